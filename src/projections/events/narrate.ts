@@ -1,44 +1,72 @@
 // "Now": the most important fact about the whole cluster, why it matters, and the fact that comes next.
 
-import { isPdGroup, pdLeader } from '../facts/pd-group.ts';
+import { assertNever } from '../../base/assert.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { PD_NODE, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { shortfallsOf, type Availability } from '../facts/availability.ts';
-import { leaderOf, openOperations, termSpans } from '../facts/questions.ts';
-import { mapRegions, reachesMajority } from '../facts/region-map.ts';
+import { operationStatus } from '../facts/operation-status.ts';
+import { isPdGroup, pdLeader } from '../facts/pd-group.ts';
+import { openOperations } from '../facts/questions.ts';
+import { mapRegions } from '../facts/region-map.ts';
+import { lastLeadership, regionStatus } from '../facts/region-status.ts';
 import { transactionsInSight } from '../facts/transaction.ts';
 import { capital, clock, commas, counted } from '../state/format.ts';
 import type { HistoryItem } from '../state/history.ts';
 import { untilChange } from '../state/until-change.ts';
-import type { World } from '../state/world.ts';
+import type { StableWorld, World } from '../state/world.ts';
 import { brokenWords } from '../words/broken-words.ts';
-import { electionWords, unsettledWords } from '../words/election-words.ts';
+import { electionWords, type Vacancy } from '../words/election-words.ts';
 import { explanationOf, itemText, type BrokenRule } from '../words/history-words.ts';
 import { planWords, reasonWords } from '../words/operator-words.ts';
-import { missingVoters, repairWords, troubleWords } from '../words/outage-words.ts';
+import {
+  forcedSentence,
+  missingVoters,
+  repairWords,
+  troubleSentence,
+  troubleWords,
+} from '../words/outage-words.ts';
 import { canElect, noPdLeader, vacancyWords } from '../words/pd-group-words.ts';
 import { callErrorWords } from '../words/failure-words.ts';
 import { loadWords, requestWords } from '../words/request-words.ts';
 import { transactionsSentence } from '../words/txn-sentence.ts';
 
-interface News {
+interface Told {
   readonly what: string;
-  /** Why it is so, or what follows; null where there is nothing to add. */
+  /** Why it is so, or what follows. Null if there is nothing to add. */
   readonly then: string | null;
 }
 
-export interface Narration extends News {
+interface News extends Told {
+  /** The item of the event history that it tells, if it tells one. */
+  readonly item?: HistoryItem;
+  /** What to say as an aside, if not `what`. */
+  readonly brief?: string;
+}
+
+export interface Narration extends Told {
   /** What goes on meanwhile, while a lasting problem has the headline. */
   readonly aside: string | null;
 }
 
 type Source = (world: World, at: Micros) => News | null;
 
-/** `broken`: the safety rules that were found broken, at any time. */
+/** `broken` lists the invariants that were violated, at any time. */
 export function narrate(world: World, at: Micros, broken: readonly BrokenRule[] = []): Narration {
   if (mapRegions(world).length === 0) return { ...starting(world), aside: null };
   const rule = broken.findLast((each) => each.at <= at);
-  const sources = [stopped, noSpare, elections, pdOut, reduced, moves, splits, requests, newest];
+  const sources = [
+    stopped,
+    forced,
+    noSpare,
+    elections,
+    pdOut,
+    reduced,
+    moves,
+    splits,
+    requests,
+    newest,
+  ];
   const found: News[] = rule === undefined ? [] : [brokenRule(rule)];
   let isLasting = rule !== undefined;
   for (const source of sources) {
@@ -50,106 +78,172 @@ export function narrate(world: World, at: Micros, broken: readonly BrokenRule[] 
     isLasting ||= LASTING.has(source);
     if (found.length === 2 || !isLasting) break;
   }
-  const [first = QUIET, second] = found;
-  return { ...first, aside: second === undefined ? null : asideWords(world, second, at) };
+  const [{ what, then } = quiet(), second] = found;
+  // The history is right below, so its newest item is not repeated.
+  const isRepeated = second?.item !== undefined && second.item === world.history.at(-1);
+  const aside = second === undefined || isRepeated ? null : (second.brief ?? second.what);
+  return { what, then, aside };
 }
 
-const QUIET: News = { what: 'Every Region has a leader.', then: null };
-
-/** The history is right below, so its newest item is not repeated. An election is worth following step by step. */
-function asideWords(world: World, news: News, at: Micros): string | null {
-  if (news.what === newest(world, at)?.what) return null;
-  return news.what === elections(world, at)?.what ? news.then : news.what;
-}
+const quiet = (): News => ({ what: t('Every Region has a leader.'), then: null });
 
 function starting(world: World): News {
   const hasBooted = (world.nodes[PD_NODE]?.incarnation ?? 0) > 0;
   return hasBooted && !canElect(world)
     ? {
-        what: 'The cluster can’t start without PD.',
-        then: 'Each store has to register with PD first.',
+        what: t('The cluster can’t start without PD.'),
+        then: t('Each store has to register with PD first.'),
       }
     : {
-        what: 'The cluster is starting.',
-        then: 'Each store reads its disk and registers with PD.',
+        what: t('The cluster is starting.'),
+        then: t('Each store reads its disk and registers with PD.'),
       };
 }
 
 const brokenRule = ({ name, at }: BrokenRule): News => ({
-  what: `${brokenWords(name)}.`,
-  then: `That broke a safety rule at ${clock(at)}\u00a0s. The list of rules shows the evidence.`,
+  what: t('{clause}.', { clause: brokenWords(name) }),
+  then: t('That broke a safety rule at {time}\u00a0s. The list of rules shows the evidence.', {
+    time: clock(at),
+  }),
 });
 
-/** `Region 5 has`, `Four Regions have`. */
-function subject(regions: readonly RegionId[], one: string, many: string): string {
-  return regions.length === 1
-    ? `Region ${regions[0]} ${one}`
-    : `${capital(counted(regions.length))} Regions ${many}`;
+interface Troubles {
+  readonly stopped: Availability[];
+  readonly forced: RegionId[];
+  readonly vacant: { readonly id: RegionId; readonly status: Vacancy }[];
 }
+
+/** Sorts the Regions by what the guide has to say about them. */
+const troublesOf = untilChange((world): Troubles => {
+  const troubles: Troubles = { stopped: [], forced: [], vacant: [] };
+  for (const { id } of mapRegions(world)) {
+    const status = regionStatus(world, id);
+    switch (status.kind) {
+      case 'no-majority':
+        troubles.stopped.push(status.availability);
+        break;
+      case 'forced':
+        troubles.forced.push(id);
+        break;
+      case 'electing':
+      case 'leaderless':
+        if (!isJustSplitOff(world, id)) troubles.vacant.push({ id, status });
+        break;
+      case 'impaired':
+        // A leader with a bad disk is still heard, so no election timer runs out.
+        if (status.impairment === 'paused' || status.impairment === 'cut-off')
+          troubles.vacant.push({ id, status });
+        break;
+      case 'starting':
+      case 'absent':
+      case 'rivals':
+      case 'led':
+        break;
+      default:
+        assertNever(status);
+    }
+  }
+  return troubles;
+});
+
+/** The first election of a Region that a split has made is part of the split, and no news of its own. */
+const isJustSplitOff = (world: StableWorld, id: RegionId): boolean =>
+  lastLeadership(world, id) === null && world.timeline.splits.some(({ made }) => made === id);
+
+/** The subject of a sentence: `Region 5`, or `Four Regions`. */
+const regionsName = ([region = 0, ...others]: readonly RegionId[]): string =>
+  others.length === 0
+    ? t('Region {region}', { region })
+    : t('{number} Regions', { number: capital(counted(others.length + 1)) });
 
 const idsOf = (regions: readonly Availability[]): RegionId[] =>
   regions.map(({ region }) => region.id);
 
 const stopped: Source = (world) => {
-  const regions = shortfallsOf(world).stopped;
-  if (regions.length === 0) return null;
-  const trouble = troubleWords(world, missingVoters(world, regions));
-  const [has, its] =
-    regions.length === 1 ? ['the Region has', 'its'] : ['these Regions have', 'their'];
+  const regions = troublesOf(world).stopped;
+  const count = regions.length;
+  if (count === 0) return null;
   return {
-    what: `${subject(idsOf(regions), 'has', 'have')} stopped.`,
-    then: `${trouble}, so ${has} no majority. No write to ${its} keys can be committed.`,
+    what: t('{regions} {count, plural, one {has} other {have}} stopped.', {
+      regions: regionsName(idsOf(regions)),
+      count,
+    }),
+    then: t(
+      '{count, plural, one {{trouble}, so the Region has no majority. No write to its keys can be committed.} other {{trouble}, so these Regions have no majority. No write to their keys can be committed.}}',
+      { trouble: troubleWords(world, missingVoters(world, regions)), count },
+    ),
+  };
+};
+
+const forced: Source = (world) => {
+  const regions = troublesOf(world).forced;
+  const count = regions.length;
+  if (count === 0) return null;
+  return {
+    what: t('{regions} {count, plural, one {has a forced leader} other {have forced leaders}}.', {
+      regions: regionsName(regions),
+      count,
+    }),
+    then: count > 1 ? t('They serve no requests until the recovery ends.') : forcedSentence(),
   };
 };
 
 const noSpare: Source = (world, at) => {
   const regions = shortfallsOf(world).noSpare;
-  if (regions.length === 0) return null;
-  const trouble = troubleWords(world, missingVoters(world, regions));
-  const [left, ...other] = new Set(
-    regions.map(({ working, voters }) => `${working.length} of ${voters.length}`),
-  );
-  const effect =
-    other.length > 0
-      ? 'one more failure could stop them'
-      : `${regions.length === 1 ? 'the Region' : 'each'} is left with ${left}`;
+  const count = regions.length;
+  if (count === 0) return null;
   const ids = idsOf(regions);
-  const electing = leaderless(world).filter((id) => ids.includes(id));
-  const next =
-    electing.length === 0
-      ? repairWords(world, regions, at)
-      : `${ids.length === 1 ? 'It needs' : subject(electing, 'needs', 'need')} a new leader.`;
+  const vacant = troublesOf(world)
+    .vacant.map(({ id }) => id)
+    .filter((id) => ids.includes(id));
   return {
-    what: `${subject(ids, 'has', 'have')} no replica to spare.`,
-    then: `${trouble}, so ${effect}.${next === null ? '' : ` ${next}`}`,
+    what: t('{regions} {count, plural, one {has} other {have}} no replica to spare.', {
+      regions: regionsName(ids),
+      count,
+    }),
+    then: paragraph([
+      remainderSentence(world, regions),
+      vacant.length === 0 ? repairWords(world, regions, at) : newLeaderSentence(vacant, count),
+    ]),
   };
 };
 
-/** Regions that have a majority, but no leader that reaches it. One that a split has just made is not missing a leader yet. */
-const leaderless = untilChange((world): RegionId[] => {
-  const without = new Set(idsOf(shortfallsOf(world).stopped));
-  const made = new Set(world.timeline.splits.map((split) => split.made));
-  const isNew = (id: RegionId) =>
-    made.has(id) && termSpans(world, id).every(({ leader }) => leader === null);
-  const isLed = (id: RegionId) => {
-    const store = leaderOf(world, id)?.store;
-    if (store === undefined) return false;
-    return world.nodes[store]?.status === 'up' && reachesMajority(world, id, store);
-  };
-  return mapRegions(world)
-    .map(({ id }) => id)
-    .filter((id) => !without.has(id) && !isLed(id) && !isNew(id));
-});
+function remainderSentence(world: World, regions: readonly Availability[]): string {
+  const trouble = troubleWords(world, missingVoters(world, regions));
+  const working = regions[0]?.working.length ?? 0;
+  const voters = regions[0]?.voters.length ?? 0;
+  return regions.every((each) => each.working.length === working && each.voters.length === voters)
+    ? t(
+        '{trouble}, so {count, plural, one {the Region} other {each}} is left with {working} of {voters}.',
+        { trouble, count: regions.length, working, voters },
+      )
+    : t('{trouble}, so one more failure could stop them.', { trouble });
+}
+
+/** `mentioned` is how many Regions the sentence before this one is about. */
+const newLeaderSentence = (vacant: readonly RegionId[], mentioned: number): string =>
+  mentioned > 1
+    ? t('{regions} {count, plural, one {needs} other {need}} a new leader.', {
+        regions: regionsName(vacant),
+        count: vacant.length,
+      })
+    : t('It needs a new leader.');
 
 const elections: Source = (world, at) => {
-  const regions = leaderless(world);
-  const [only] = regions;
-  if (only === undefined) return null;
-  const what = `${subject(regions, 'needs', 'need')} a leader.`;
-  if (regions.length > 1)
-    return { what, then: 'Each Region holds its own election. Its writes wait until then.' };
-  const words = [electionWords(world, only, at), unsettledWords(world, only)];
-  return { what, then: words.filter((each) => each !== null).join(' ') };
+  const { vacant } = troublesOf(world);
+  const [first] = vacant;
+  if (first === undefined) return null;
+  const count = vacant.length;
+  const what = t('{regions} {count, plural, one {needs} other {need}} a leader.', {
+    regions: regionsName(vacant.map(({ id }) => id)),
+    count,
+  });
+  const then =
+    count > 1
+      ? t('Each Region holds its own election. Its writes wait until then.')
+      : electionWords(world, first.id, first.status, at);
+  // An election is worth following step by step, even as an aside.
+  return { what, then, brief: then };
 };
 
 const pdOut: Source = (world) =>
@@ -158,20 +252,22 @@ const pdOut: Source = (world) =>
     : isPdGroup(world)
       ? { what: noPdLeader(), then: vacancyWords(world) }
       : {
-          what: `${troubleWords(world, [PD_NODE])}.`,
-          then: 'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
+          what: troubleSentence(world, [PD_NODE]),
+          then: t(
+            'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
+          ),
         };
 
 const reduced: Source = (world) => {
   const regions = shortfallsOf(world).reduced;
   if (regions.length === 0) return null;
   return {
-    what: `${troubleWords(world, missingVoters(world, regions))}.`,
-    then: 'Every Region still has a majority, and a replica to spare.',
+    what: troubleSentence(world, missingVoters(world, regions)),
+    then: t('Every Region still has a majority, and a replica to spare.'),
   };
 };
 
-const LASTING: ReadonlySet<Source> = new Set([stopped, noSpare, pdOut, reduced]);
+const LASTING: ReadonlySet<Source> = new Set([stopped, forced, noSpare, pdOut, reduced]);
 
 /** Moves and splits take milliseconds, so they stay in the news for this long, or until the user does something. */
 const STILL_NEWS: Micros = 3_000_000;
@@ -180,7 +276,7 @@ function recent(world: World, at: Micros, types: readonly HistoryItem['type'][])
   const item = world.history.findLast(({ type }) => type === 'single' || types.includes(type));
   if (item === undefined || item.type === 'single' || at - item.at > STILL_NEWS) return null;
   const isAskedSince = ownRequests(world).some(({ startedAt }) => startedAt >= item.at);
-  return isAskedSince ? null : { what: itemText(item), then: explanationOf(world, item) };
+  return isAskedSince ? null : { what: itemText(item), then: explanationOf(world, item), item };
 }
 
 const moves: Source = (world, at) => {
@@ -190,8 +286,14 @@ const moves: Source = (world, at) => {
   const { regionId, steps, reason } = first.plan;
   const changed = new Set(operators.map(({ plan }) => plan.regionId)).size;
   return {
-    what: `PD is changing ${changed === 1 ? `Region ${regionId}` : `${commas(changed)} Regions`}.`,
-    then: `It wants to ${planWords(regionId, steps)}, because ${reasonWords(reason)}.`,
+    what:
+      changed > 1
+        ? t('PD is changing {number} Regions.', { number: commas(changed) })
+        : t('PD is changing Region {region}.', { region: regionId }),
+    then: t('It wants to {plan}, because {reason}.', {
+      plan: planWords(regionId, steps),
+      reason: reasonWords(reason),
+    }),
   };
 };
 
@@ -207,21 +309,34 @@ const requests: Source = (world, at) => {
     .toSorted((a, b) => a.startedAt - b.startedAt)
     .at(-1);
   if (asked !== undefined) {
-    const { client, request, waiting } = asked;
-    const retry = waiting && `It will try again soon, because ${callErrorWords(waiting.error)}.`;
+    const status = operationStatus(asked);
     return {
-      what: `${client} is waiting to ${requestWords(request)}.`,
-      then: retry ?? transactions(world, at),
+      what: t('{client} is waiting to {operation}.', {
+        client: asked.client,
+        operation: requestWords(asked.request),
+      }),
+      then:
+        status.kind === 'retrying'
+          ? t('It will try again soon, because {reason}.', {
+              reason: callErrorWords(status.backoff.error),
+            })
+          : transactions(world, at),
     };
   }
-  const { node, load } = Object.values(world.clients).find((each) => each.load !== null) ?? {};
-  return load
-    ? { what: `${node} is running a load.`, then: `It sends ${loadWords(load.load)}.` }
-    : null;
+  const loaded = Object.values(world.clients).find(({ load }) => load !== null);
+  if (!loaded?.load) return null;
+  return {
+    what: t('{client} is running a load.', { client: loaded.node }),
+    then: t('It sends {load}.', { load: loadWords(loaded.load.load) }),
+  };
 };
 
 const newest: Source = (world, at) => {
   const item = world.history.at(-1);
   if (item === undefined) return null;
-  return { what: itemText(item), then: explanationOf(world, item) ?? transactions(world, at) };
+  return {
+    what: itemText(item),
+    then: explanationOf(world, item) ?? transactions(world, at),
+    item,
+  };
 };

@@ -1,43 +1,46 @@
-// Regions that ask for attention, the most urgent first: what a picture of hundreds of Regions must not hide. All others
-// are quiet. Derived on the spot.
+// Finds the Regions that need attention, the most urgent first, so that a picture of hundreds of Regions cannot hide them.
 
+import { assertNever } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
-import type { Bytes } from '../../base/bytes.ts';
-import { canDecide, isAlive, termSpans } from './questions.ts';
 import type { Replica } from '../state/raft.ts';
-import { mapRegions, reachesMajority, type MappedRegion } from './region-map.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
+import { isAlive } from './questions.ts';
+import { mapRegions, type MappedRegion } from './region-map.ts';
+import { lastLeadership, regionStatus, type StatusOfKind } from './region-status.ts';
 
-/** In the order of urgency. `unavailable`: too few of its voters run to elect anybody. */
-export const ALARM_KINDS = [
-  'unavailable',
+/** An alarm is a Region's status, if that is not well, or else a problem that a Region can have under a working leader. */
+export type Alarm = { readonly region: RegionId } & (
+  | StatusOfKind<'no-majority' | 'forced' | 'impaired' | 'electing' | 'rivals'>
+  | { readonly kind: 'leaderless'; readonly lastLeader: NodeId }
+  | { readonly kind: 'old-lock'; readonly key: Bytes; readonly expiredFor: Micros }
+  | {
+      readonly kind: 'lag';
+      readonly store: NodeId;
+      readonly leader: NodeId;
+      readonly behind: number;
+    }
+);
+
+export type AlarmKind = Alarm['kind'];
+
+const BY_URGENCY: readonly AlarmKind[] = [
+  'no-majority',
+  'forced',
   'leaderless',
-  'election',
-  'two-leaders',
+  'impaired',
+  'electing',
+  'rivals',
   'old-lock',
   'lag',
-] as const;
-export type AlarmKind = (typeof ALARM_KINDS)[number];
+];
 
-export interface Alarm {
-  readonly kind: AlarmKind;
-  readonly region: RegionId;
-  /** Who asks for votes, who leads the newest term, who lags. */
-  readonly store: NodeId | null;
-  /** Who leads the older term, who led before. */
-  readonly other: NodeId | null;
-  /** Voters that run, the term asked for, entries that are missing, how long a lock is past its time. */
-  readonly count: number;
-  /** The locked key. */
-  readonly key: Bytes | null;
-}
-
-/** So many entries behind the leader ask for attention. */
+/** A replica that is this many entries behind its leader needs attention. */
 export const LAG_THAT_ALARMS = 10;
 
-/** The newest answer: several views ask for the same moment. */
+/** The newest answer is kept, because several views ask for the same moment. */
 let newest: { world: World; records: number; now: Micros; alarms: Alarm[] } | null = null;
 
 /** At most one for each Region, the most urgent first. */
@@ -51,110 +54,79 @@ export function alarmsOf(world: World, now: Micros): readonly Alarm[] {
 
 function findAlarms(world: World, now: Micros): Alarm[] {
   const locks = oldLocks(world, now);
-  const found: Alarm[] = [];
-  const { regions, unwell } = checkRegions(world);
-  for (const region of regions) {
-    if (!locks.has(region.id) && !unwell.has(region)) continue;
-    const replicas = replicasAt(world, region);
-    const alarm =
-      alarmOf(world, region, replicas) ?? locks.get(region.id) ?? lagging(world, region, replicas);
-    if (alarm !== undefined && alarm !== null) found.push(alarm);
-  }
-  const rank = (alarm: Alarm) => ALARM_KINDS.indexOf(alarm.kind);
-  return found.toSorted((a, b) => rank(a) - rank(b) || b.count - a.count);
+  const found = raftAlarms(world).flatMap(({ region, alarm }) => {
+    const lock = alarm === null || alarm.kind === 'lag' ? locks.get(region) : undefined;
+    return lock ?? alarm ?? [];
+  });
+  const rank = (alarm: Alarm) => BY_URGENCY.indexOf(alarm.kind);
+  return found.toSorted((a, b) => rank(a) - rank(b) || sizeOf(b) - sizeOf(a));
 }
 
-const checkRegions = untilChange((world) => {
-  const regions = mapRegions(world);
-  return { regions, unwell: new Set(regions.filter((region) => !isHealthy(world, region))) };
-});
+/** Among alarms of one kind, the larger number comes first. */
+function sizeOf(alarm: Alarm): number {
+  if (alarm.kind === 'no-majority') return alarm.alive.length;
+  if (alarm.kind === 'electing') return alarm.candidates[0].campaign.term;
+  if (alarm.kind === 'rivals') return alarm.leader.term;
+  if (alarm.kind === 'old-lock') return alarm.expiredFor;
+  return alarm.kind === 'lag' ? alarm.behind : 0;
+}
 
-/** All its stores run, one leads, none campaigns or lags. True of nearly every Region, so this check builds no lists. */
-function isHealthy(world: StableWorld, { id, stores }: MappedRegion): boolean {
-  let leaders = 0;
-  let shortest = Infinity;
-  let longest = 0;
+/** Unlike a lock, these alarms do not age, so they are kept until the world changes. */
+const raftAlarms = untilChange((world) =>
+  mapRegions(world).map((region) => ({ region: region.id, alarm: raftAlarm(world, region) })),
+);
+
+function raftAlarm(world: StableWorld, mapped: MappedRegion): Alarm | null {
+  const region = mapped.id;
+  const status = regionStatus(world, region);
+  switch (status.kind) {
+    case 'starting':
+    case 'absent':
+      return null;
+    case 'forced':
+    case 'no-majority':
+    case 'electing':
+    case 'impaired':
+    case 'rivals':
+      return { ...status, region };
+    case 'leaderless': {
+      // A Region that waits for its first election has not lost a leader.
+      const last = lastLeadership(world, region);
+      return last === null ? null : { kind: 'leaderless', region, lastLeader: last.store };
+    }
+    case 'led':
+      return lagAlarm(world, mapped, status.leader);
+  }
+  return assertNever(status);
+}
+
+function lagAlarm(world: StableWorld, { id, stores }: MappedRegion, leader: Replica): Alarm | null {
+  let worst = leader;
   for (const store of stores) {
     const replica = world.replicas[store]?.[id];
-    if (replica === undefined || replica.campaign !== null || !isAlive(world, store)) return false;
-    if (replica.role === 'leader') leaders += 1;
-    shortest = Math.min(shortest, replica.log.lastIndex);
-    longest = Math.max(longest, replica.log.lastIndex);
-  }
-  return leaders === 1 && longest - shortest < LAG_THAT_ALARMS;
-}
-
-const NONE = { store: null, other: null, count: 0, key: null } as const;
-
-/** `replicas`: those of the Region on stores that are to hold it. */
-function alarmOf(world: World, region: MappedRegion, replicas: readonly Replica[]): Alarm | null {
-  const { id } = region;
-  const leaders = replicas.filter(
-    (replica) => replica.role === 'leader' && isAlive(world, replica.store),
-  );
-  const runs = (store: NodeId) => isAlive(world, store);
-  if (!canDecide(world, id, runs)) {
-    const count = region.voters.filter(runs).length;
-    return { ...NONE, kind: 'unavailable', region: id, count };
-  }
-  const candidate = replicas.find(
-    (replica) => replica.campaign !== null && isAlive(world, replica.store),
-  );
-  const isServed = () => leaders.some(({ store }) => reachesMajority(world, id, store));
-  const newest = leaders.toSorted((a, b) => b.term - a.term);
-  if (candidate !== undefined && (candidate.role === 'candidate' || !isServed())) {
-    const other = newest[0]?.store ?? ledBefore(world, id);
-    const term = candidate.campaign?.term ?? candidate.term;
-    return { ...NONE, kind: 'election', region: id, store: candidate.store, other, count: term };
-  }
-  if (leaders.length > 1) {
-    const [first, second] = newest;
-    const stores = { store: first?.store ?? null, other: second?.store ?? null };
-    return { ...NONE, ...stores, kind: 'two-leaders', region: id, count: first?.term ?? 0 };
-  }
-  // Before anybody was elected for the first time, nobody is missed.
-  if (leaders.length > 0 || ledBefore(world, id) === null) return null;
-  return { ...NONE, kind: 'leaderless', region: id, other: ledBefore(world, id) };
-}
-
-const replicasAt = (world: World, region: MappedRegion): Replica[] =>
-  region.stores.flatMap((store) => world.replicas[store]?.[region.id] ?? []);
-
-const ledBefore = (world: World, region: RegionId): NodeId | null =>
-  termSpans(world, region).findLast((span) => span.leader !== null)?.leader ?? null;
-
-function lagging(world: World, region: MappedRegion, replicas: readonly Replica[]): Alarm | null {
-  const leader = replicas.find((each) => each.role === 'leader' && isAlive(world, each.store));
-  if (leader === undefined) return null;
-  let worst: Replica | null = null;
-  for (const replica of replicas)
     if (
-      isAlive(world, replica.store) &&
-      replica.log.lastIndex < (worst ?? leader).log.lastIndex &&
-      replica.initialized
+      replica?.initialized &&
+      replica.log.lastIndex < worst.log.lastIndex &&
+      isAlive(world, store)
     )
       worst = replica;
-  const count = worst === null ? 0 : leader.log.lastIndex - worst.log.lastIndex;
-  if (worst === null || count < LAG_THAT_ALARMS) return null;
-  return {
-    ...NONE,
-    kind: 'lag',
-    region: region.id,
-    store: worst.store,
-    other: leader.store,
-    count,
-  };
+  }
+  const behind = leader.log.lastIndex - worst.log.lastIndex;
+  if (behind < LAG_THAT_ALARMS) return null;
+  return { kind: 'lag', region: id, store: worst.store, leader: leader.store, behind };
 }
 
-/** Per Region the lock that is longest past its time. */
-function oldLocks(world: World, now: Micros): Map<RegionId, Alarm> {
-  const found = new Map<RegionId, Alarm>();
+type OldLock = Extract<Alarm, { kind: 'old-lock' }>;
+
+/** For each Region, the lock that expired first. */
+function oldLocks(world: World, now: Micros): Map<RegionId, OldLock> {
+  const found = new Map<RegionId, OldLock>();
   for (const versions of Object.values(world.transactions.versions))
     for (const { key, region, lock } of versions) {
       if (lock === null) continue;
-      const past = now - (physicalOf(tsOf(lock.startTs)) + Number(lock.ttl)) * 1000;
-      if (past <= 0 || past <= (found.get(region)?.count ?? 0)) continue;
-      found.set(region, { ...NONE, kind: 'old-lock', region, count: past, key });
+      const expiredFor = now - (physicalOf(tsOf(lock.startTs)) + Number(lock.ttl)) * 1000;
+      if (expiredFor > (found.get(region)?.expiredFor ?? 0))
+        found.set(region, { kind: 'old-lock', region, key, expiredFor });
     }
   return found;
 }

@@ -8,23 +8,17 @@ import type { StableWorld } from '../state/world.ts';
 import { canTalk } from './reach.ts';
 import { leaderOf, membersIn } from './questions.ts';
 import { mapRegions, type MappedRegion } from './region-map.ts';
+import { canServe } from './store-status.ts';
 
 export interface Availability {
   readonly region: MappedRegion;
   readonly voters: readonly NodeId[];
-  /** The voters that the best placed of them can reach, itself included. */
+  /** The largest group of working voters that one of them can reach, itself included. */
   readonly working: readonly NodeId[];
   readonly hasMajority: boolean;
 }
 
-/** It runs, and its disk takes new entries. */
-export function canServe(world: StableWorld, store: NodeId): boolean {
-  const node = world.nodes[store];
-  const fault = node?.diskFault.type;
-  return node?.status === 'up' && fault !== 'stuck' && fault !== 'full';
-}
-
-/** `lost`: a store to count out, on top of those that are out already. */
+/** `lost` is a store to count out, in addition to those that are out already. */
 export function availabilityOf(
   world: StableWorld,
   region: MappedRegion,

@@ -24,10 +24,10 @@ export const storesOf = (world: StableWorld): NodeId[] =>
     .filter((node) => node.kind === 'store')
     .map((node) => node.id);
 
-/** There are several Regions: it has to be said which one is meant. */
+/** With several Regions, a sentence has to say which one it means. */
 export const hasManyRegions = ({ regions }: World): boolean => Object.keys(regions).length > 1;
 
-/** It runs; a paused node counts as running. */
+/** The node has power. A paused node counts as alive. */
 export function isAlive(world: StableWorld, node: NodeId): boolean {
   const status = world.nodes[node]?.status;
   return status === 'up' || status === 'paused';
@@ -51,8 +51,8 @@ export const leaderOf = (world: StableWorld, region: RegionId): Replica | null =
 export const newestTerm = (world: World, region: RegionId): number =>
   Math.max(0, ...replicasOf(world, region).map((replica) => replica.term));
 
-/** Who asks for votes, the newest term first. */
-export function candidatesOf(world: World, region: RegionId): Replica[] {
+/** The replicas that ask for votes, the newest term first. */
+export function candidatesOf(world: StableWorld, region: RegionId): Replica[] {
   return replicasOf(world, region)
     .filter((replica) => replica.campaign !== null && isAlive(world, replica.store))
     .toSorted((a, b) => (b.campaign?.term ?? 0) - (a.campaign?.term ?? 0));
@@ -90,12 +90,6 @@ export const commitOf = (world: World, region: RegionId): number =>
 
 export const termSpans = (world: StableWorld, region: RegionId): readonly TermSpan[] =>
   world.timeline.terms[region] ?? [];
-
-/** Since when there is no leader; null if there is one. 0 if there never was one. */
-export function leaderlessSince(world: World, region: RegionId): Micros | null {
-  if (leaderOf(world, region) !== null) return null;
-  return Math.max(0, ...termSpans(world, region).map((span) => span.leaderTo ?? 0));
-}
 
 export function openOperations(world: World): Operation[] {
   return Object.values(world.clients).flatMap((client) => client.open);
@@ -135,8 +129,10 @@ export function operationOfCall(world: World, node: NodeId, call: number): Opera
   return client?.open.find(made) ?? client?.ended.findLast(made) ?? null;
 }
 
-/** When a follower should have heard from its leader at the latest; null where it expects nothing: also while one of the
- * two sleeps. Who has just woken is not late. */
+/**
+ * When a follower should have heard from its leader at the latest. Null if it expects nothing, as while either of them
+ * hibernates. The wait starts again when they wake.
+ */
 export function heartbeatDue(world: World, replica: Replica): Micros | null {
   if (replica.role !== 'follower' || replica.leader === null || replica.heardAt === null)
     return null;

@@ -62,10 +62,15 @@ describe('the map of Regions', () => {
     expect(counts.map(({ replicas }) => replicas)).toEqual([5, 5, 5, 5, 4]);
   });
 
-  test('a link that is cut one way tears nothing', () => {
+  test('a link that is cut one way tears nothing, but can cost a Region its majority', () => {
     expect(groupsOf(world)).toEqual([['s1', 's2', 's3', 's4', 's5']]);
-    expect(weaveSentence(world, alarmsOf(world, weave.at))).toMatch(/Store 4 .*Region 1013 .*S1 /);
-    expect(alarmsIn(weave)).toEqual([[1013, 'election', 'S1 9']]);
+    expect(weaveSentence(world, alarmsOf(world, weave.at))).toBe(
+      'Store 4 is down. Region 1001 is unavailable: S4 is down and S5 is cut off.',
+    );
+    expect(alarmsIn(weave)).toEqual([
+      [1001, 'no-majority', 'S4 S5'],
+      [1013, 'electing', 'S1 9'],
+    ]);
   });
 });
 
@@ -107,7 +112,7 @@ describe('a torn network', () => {
   });
 
   test('two leaders are in different terms, and said to be', () => {
-    expect(alarmsIn(torn)).toContainEqual([1021, 'two-leaders', 'S2 S1']);
+    expect(alarmsIn(torn)).toContainEqual([1021, 'rivals', 'S2 S1']);
   });
 });
 
@@ -158,7 +163,7 @@ test('nothing is called quiet while a client works, PD moves something or a Regi
 
 test('of 300 Regions three ask for attention, the most urgent first', () => {
   expect(alarmsIn(bigStory())).toEqual([
-    [117, 'election', 'S1 9'],
+    [117, 'electing', 'S1 9'],
     [203, 'old-lock', '3.1'],
     [271, 'lag', 'S2 40 S3 400'],
   ]);
@@ -171,7 +176,7 @@ test('too few stores for a majority is said first', () => {
     if (node !== undefined) node.status = 'down';
   }
   const [first] = alarmsOf(world, weave.at);
-  expect(first?.kind).toBe('unavailable');
+  expect(first?.kind).toBe('no-majority');
   expect(weaveSentence(world, alarmsOf(world, weave.at))).toMatch(/^S1, S3 and S4 are down\./);
 });
 
@@ -183,7 +188,7 @@ test('in a joint configuration the Weave asks both sets of voters, as the ring d
   expect(isJoint(membersIn(lab.world, 1))).toBe(true);
   await runAll(lab, ['kill s1', 'kill s2']);
   const alarms = alarmsOf(lab.world, lab.world.at);
-  expect(alarms.map(({ kind }) => kind)).toEqual(['unavailable']);
+  expect(alarms.map(({ kind }) => kind)).toEqual(['no-majority']);
   expect(weaveSentence(lab.world, alarms)).toContain('3 of 5 old and 2 of 3 new');
 });
 

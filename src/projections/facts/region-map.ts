@@ -8,6 +8,8 @@ import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../tikv/mvcc/key.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { canDecide, isAlive, storesOf } from './questions.ts';
+import { canTalk } from './reach.ts';
+import { canServe } from './store-status.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey, type StableWorld } from '../state/world.ts';
 
@@ -118,9 +120,20 @@ export function isTornInTwo(world: StableWorld): boolean {
   return groups.length === 2 && groups.every(isWhole);
 }
 
-/** Whether a leader on this store can still write to the Region. */
+/** Whether this store and the working voters that it can talk to are a majority. */
 export const reachesMajority = (world: StableWorld, region: RegionId, store: NodeId): boolean =>
-  canDecide(world, region, (voter) => reaches(world, store, voter));
+  canDecide(
+    world,
+    region,
+    (voter) => voter === store || (canServe(world, voter) && canTalk(world, store, voter)),
+  );
+
+/** Whether the working voters among these stores are a majority. */
+export const holdsMajority = (
+  world: StableWorld,
+  region: RegionId,
+  stores: readonly NodeId[],
+): boolean => canDecide(world, region, (voter) => stores.includes(voter) && canServe(world, voter));
 
 /** Which of the groups can still write to a Region; null where none can. */
 export function writingGroup(
@@ -128,9 +141,7 @@ export function writingGroup(
   region: RegionId,
   groups: readonly (readonly NodeId[])[],
 ): number | null {
-  const found = groups.findIndex((group) =>
-    canDecide(world, region, (voter) => group.includes(voter) && isAlive(world, voter)),
-  );
+  const found = groups.findIndex((group) => holdsMajority(world, region, group));
   return found < 0 ? null : found;
 }
 

@@ -2,7 +2,7 @@
 
 import type { Replica, Role } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
-import { isAlive, isPaused } from './questions.ts';
+import { storeStatus } from './store-status.ts';
 
 /** How a replica is drawn. An `empty` one was created by a message and still waits for its first snapshot. */
 export type ReplicaStatus = Role | 'learner' | 'empty' | 'down';
@@ -18,26 +18,26 @@ export function replicaStatus(replica: Replica, alive: boolean): ReplicaStatus {
 export const asksForVotes = (status: string): boolean =>
   status === 'candidate' || status === 'pre-candidate';
 
+/** What a card calls a replica. It tells more cases apart than a drawing can. */
+export type Standing = ReplicaStatus | 'snapshot' | 'leaving' | 'new-voter' | 'paused';
+
 /** The role of a running replica. For a follower, a snapshot or a membership change that is under way says more. */
-export function roleWord(replica: Replica): string {
+export function roleOf(replica: Replica): Standing {
   const status = replicaStatus(replica, true);
   if (status !== 'follower' && status !== 'learner') return status;
   const { members, peer, arriving, installing } = replica;
   if (arriving !== null || installing !== null) return 'snapshot';
   if (status === 'learner') return status;
-  if (members.demoting.includes(peer)) return 'leaves';
-  return members.outgoing.length > 0 && !members.outgoing.includes(peer) ? 'new voter' : status;
+  if (members.demoting.includes(peer)) return 'leaving';
+  return members.outgoing.length > 0 && !members.outgoing.includes(peer) ? 'new-voter' : status;
 }
 
-/** The status in one word: a store that is down or paused says so instead of its role. */
-export function statusWord(world: World, replica: Replica): string {
-  if (!isAlive(world, replica.store)) return 'down';
-  return isPaused(world, replica.store) ? 'paused' : roleWord(replica);
+/** A store that is down or paused shows that instead of its replica's role. */
+export function standingOf(world: World, replica: Replica): Standing {
+  const { kind } = storeStatus(world, replica.store);
+  if (kind === 'down' || kind === 'destroyed') return 'down';
+  return kind === 'paused' ? kind : roleOf(replica);
 }
-
-/** The same word for a narrow card or row. */
-export const abbreviated = (word: string): string =>
-  word === 'pre-candidate' ? 'pre-cand.' : word;
 
 /** How many entries a replica's log is behind the leader's. */
 export const lagOf = (replica: Replica, leader: Replica | null): number =>

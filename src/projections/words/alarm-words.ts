@@ -1,18 +1,15 @@
-// What needs attention: a title and a line for each alarm, and one sentence over the whole picture.
+// Words what needs attention: a title and a line for each alarm, and one sentence over the whole picture.
 
-import { mergesInSight } from '../facts/merge.ts';
-import { mergeSentence } from './merge-words.ts';
-import { transactionsInSight } from '../facts/transaction.ts';
-import { transactionsSentence } from './txn-sentence.ts';
 import { assertNever } from '../../base/assert.ts';
-import type { RegionId } from '../../tikv/ids.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Alarm, AlarmKind } from '../facts/alarms.ts';
-import { loadWords } from './request-words.ts';
-import { majoritiesOf } from '../state/membership.ts';
-import { withoutRoom } from '../state/pd.ts';
+import { mergesInSight } from '../facts/merge.ts';
 import { membersIn, storesOf } from '../facts/questions.ts';
 import { groupsOf, mapRegions, splitsUnderWay, type MappedRegion } from '../facts/region-map.ts';
-import { linkKey, type StableWorld, type World } from '../state/world.ts';
+import { regionStatus, type Impairment } from '../facts/region-status.ts';
+import { storeStatus } from '../facts/store-status.ts';
+import { transactionsInSight } from '../facts/transaction.ts';
 import {
   capital,
   clock,
@@ -24,8 +21,15 @@ import {
   nodeNames,
   shown,
 } from '../state/format.ts';
+import { majoritiesOf } from '../state/membership.ts';
+import { withoutRoom } from '../state/pd.ts';
+import { linkKey, type StableWorld, type World } from '../state/world.ts';
+import { mergeSentence } from './merge-words.ts';
 import { roomHeadline } from './operator-words.ts';
+import { missingVoters, troubleWords } from './outage-words.ts';
 import { neededCount } from './quorum-words.ts';
+import { loadWords } from './request-words.ts';
+import { transactionsSentence } from './txn-sentence.ts';
 
 export interface AlarmWords {
   readonly title: string;
@@ -43,129 +47,198 @@ export const wordedAlarm = (world: World, alarm: Alarm): WordedAlarm => ({
   ...alarmWords(world, alarm),
 });
 
-/** `name`: what the Region is called, `R5` or `Region 5`. */
-export function alarmWords(world: World, alarm: Alarm, name = `R${alarm.region}`): AlarmWords {
-  const store = alarm.store === null ? 'No store' : nodeName(alarm.store);
-  const other = alarm.other === null ? null : nodeName(alarm.other);
+/** `region` is what the Region is called: `R5` or `Region 5`. */
+export function alarmWords(world: World, alarm: Alarm, region = `R${alarm.region}`): AlarmWords {
   switch (alarm.kind) {
-    case 'unavailable': {
-      const region = mapRegions(world).find(({ id }) => id === alarm.region);
-      const of = region?.voters.length ?? 0;
-      const needs = neededCount(majoritiesOf(membersIn(world, alarm.region)));
+    case 'no-majority':
       return {
-        title: `${name} is unavailable`,
-        line: `${alarm.count} of ${of} stores up, ${needs} needed`,
+        title: t('{region} is unavailable', { region }),
+        line: noMajorityLine(world, alarm),
       };
-    }
+    case 'forced':
+      return {
+        title: t('{region} has a forced leader', { region }),
+        line: t('{store} serves no requests yet', { store: nodeName(alarm.leader.store) }),
+      };
     case 'leaderless':
       return {
-        title: `${name} has no leader`,
-        line: other === null ? 'no election yet' : `${other} was the last one`,
+        title: t('{region} has no leader', { region }),
+        line: t('{store} was the last one', { store: nodeName(alarm.lastLeader) }),
       };
-    case 'election':
+    case 'impaired':
       return {
-        title: `${name} is electing a leader`,
-        line: `${store} asks for votes in term ${commas(alarm.count)}`,
+        title: t('{region} has a leader in trouble', { region }),
+        line: IMPAIRMENTS[alarm.impairment](nodeName(alarm.leader.store)),
       };
-    case 'two-leaders':
+    case 'electing': {
+      const [{ store, campaign }] = alarm.candidates;
       return {
-        title: `${name} has two leaders`,
-        line: `${store} in the newer term, ${other ?? ''} in an older one`,
-      };
-    case 'old-lock': {
-      const key = alarm.key === null ? '' : `${shown(alarm.key)}, `;
-      return {
-        title: `${name} has an old lock`,
-        line: `${key}expired ${duration(alarm.count)} ago`,
+        title: t('{region} is electing a leader', { region }),
+        line: t('{store} asks for votes in term {term}', {
+          store: nodeName(store),
+          term: commas(campaign.term),
+        }),
       };
     }
+    case 'rivals': {
+      const store = nodeName(alarm.leader.store);
+      const rival = nodeName(alarm.rivals[0].store);
+      return {
+        title: t('{region} has two leaders', { region }),
+        line: alarm.isSameTerm
+          ? t('{store} and {rival} in the same term', { store, rival })
+          : t('{store} in the newer term, {rival} in an older one', { store, rival }),
+      };
+    }
+    case 'old-lock':
+      return {
+        title: t('{region} has an old lock', { region }),
+        line: t('{key}, expired {time} ago', {
+          key: shown(alarm.key),
+          time: duration(alarm.expiredFor),
+        }),
+      };
     case 'lag':
       return {
-        title: `${name}: ${store} is ${commas(alarm.count)} entries behind`,
-        line: lagReason(world, alarm),
+        title: t('{region}: {store} is {behind, plural, one {# entry} other {# entries}} behind', {
+          region,
+          store: nodeName(alarm.store),
+          behind: alarm.behind,
+        }),
+        line: lagReason(world, alarm.store, alarm.leader),
       };
   }
-  return assertNever(alarm.kind);
+  return assertNever(alarm);
 }
 
-function lagReason(world: World, { store, other }: Alarm): string {
-  if (store === null || other === null) return '';
-  const link = world.links[linkKey(other, store)];
-  if (link?.cut === true) return `the link from ${nodeName(other)} is cut`;
+const IMPAIRMENTS: Readonly<Record<Impairment, (store: string) => string>> = {
+  paused: (store) => t('{store} is paused', { store }),
+  'cut-off': (store) => t('{store} reaches no majority', { store }),
+  'disk-stuck': (store) => t('{store}’s disk is stuck', { store }),
+  'disk-full': (store) => t('{store}’s disk is full', { store }),
+  'disk-almost-full': (store) => t('{store}’s disk is almost full', { store }),
+};
+
+function noMajorityLine(world: World, alarm: Extract<Alarm, { kind: 'no-majority' }>): string {
+  const { region, availability, alive, tooFewAlive } = alarm;
+  if (!tooFewAlive) return troubleWords(world, missingVoters(world, [availability]));
+  return t('{alive} of {voters} stores up, {needed} needed', {
+    alive: alive.length,
+    voters: availability.voters.length,
+    needed: neededCount(majoritiesOf(membersIn(world, region))),
+  });
+}
+
+function lagReason(world: World, follower: NodeId, leaderStore: NodeId): string {
+  const link = world.links[linkKey(leaderStore, follower)];
+  const leader = nodeName(leaderStore);
+  if (link?.cut === true) return t('the link from {leader} is cut', { leader });
   if (link?.changed === true)
-    return `the link from ${nodeName(other)} takes ${duration(link.latency)}`;
-  return `the leader is ${nodeName(other)}`;
-}
-
-/** One sentence over the picture: what is broken, else what needs attention, else what is going on, or that all is quiet. */
-export function weaveSentence(world: World, alarms: readonly Alarm[]): string {
-  const mapped = mapRegions(world);
-  const regions = mapped.length;
-  if (regions === 0) return 'The cluster is starting. The stores are registering with PD.';
-  const torn = groupsOf(world);
-  if (torn.length > 1) return tearWords(torn);
-  const down = downStores(world);
-  const before = down === null ? '' : `${down} `;
-  const split = down === null && regions <= MANY ? splitWords(world, mapped, alarms) : null;
-  if (split !== null) return split;
-  const merge = down === null && alarms.length === 0 ? mergesInSight(world).at(-1) : undefined;
-  if (merge !== undefined) return mergeSentence(merge);
-  const [first] = alarms;
-  const work = workWords(world);
-  if (first === undefined) {
-    const [waits] = withoutRoom(world.pd);
-    if (waits !== undefined) return `${before}${roomHeadline(waits)}`;
-    if (down !== null) return `${before}Every Region has a leader.`;
-    const under = transactionsInSight(world, world.at);
-    return transactionsSentence(world, under) ?? work ?? quietWords(regions);
-  }
-  if (alarms.length > 3 || regions > MANY) {
-    const well = `${commas(regions - alarms.length)} of ${commas(regions)} Regions are ${work === null ? 'quiet' : 'fine'}.`;
-    const few = `${capital(counted(alarms.length))} ${alarms.length === 1 ? 'needs' : 'need'} attention.`;
-    return `${before}${well} ${few}`;
-  }
-  return `${before}${alarmSentence(world, first)}`;
+    return t('the link from {leader} takes {time}', { leader, time: duration(link.latency) });
+  return t('the leader is {leader}', { leader });
 }
 
 /** With more Regions than this, no single one is mentioned. */
 const MANY = 24;
 
-function quietWords(regions: number): string {
-  if (regions === 1) return 'The only Region is quiet.';
-  return regions === 2 ? 'Both Regions are quiet.' : `All ${counted(regions)} Regions are quiet.`;
+/** The headline of the picture: what is broken, or else what needs attention, or else what is going on. */
+export function weaveSentence(world: World, alarms: readonly Alarm[]): string {
+  const regions = mapRegions(world);
+  if (regions.length === 0)
+    return t('The cluster is starting. The stores are registering with PD.');
+  const [smallest, ...larger] = groupsOf(world).toSorted((a, b) => a.length - b.length);
+  if (smallest !== undefined && larger.length > 0) return partitionSentence(smallest);
+  const down = downSentence(world);
+  const split = down === null && regions.length <= MANY ? splitWords(world, regions, alarms) : null;
+  if (split !== null) return split;
+  const [first] = alarms;
+  if (first === undefined) return calmWords(world, down);
+  if (alarms.length <= 3 && regions.length <= MANY)
+    return paragraph([down, alarmSentence(world, first)]);
+  const well = commas(regions.length - alarms.length);
+  const all = commas(regions.length);
+  const count = alarms.length;
+  return paragraph([
+    down,
+    workWords(world) === null
+      ? t('{well} of {all} Regions are quiet.', { well, all })
+      : t('{well} of {all} Regions are fine.', { well, all }),
+    t('{number} {count, plural, one {needs} other {need}} attention.', {
+      number: capital(counted(count)),
+      count,
+    }),
+  ]);
 }
 
-/** What keeps the cluster busy; null: nothing does. */
+/** The headline while there is no alarm. `down` is the sentence about stores that are down. */
+function calmWords(world: World, down: string | null): string {
+  const regions = mapRegions(world);
+  const merge = down === null ? mergesInSight(world).at(-1) : undefined;
+  if (merge !== undefined) return mergeSentence(merge);
+  const [stranded] = withoutRoom(world.pd);
+  if (stranded !== undefined) return paragraph([down, roomHeadline(stranded)]);
+  if (down !== null) {
+    // A Region raises no alarm before its first election.
+    const areAllLed = regions.every(({ id }) => regionStatus(world, id).kind === 'led');
+    return paragraph([down, areAllLed ? t('Every Region has a leader.') : null]);
+  }
+  return (
+    transactionsSentence(world, transactionsInSight(world, world.at)) ??
+    workWords(world) ??
+    t(
+      '{count, plural, =1 {The only Region is quiet.} =2 {Both Regions are quiet.} other {All {number} Regions are quiet.}}',
+      { count: regions.length, number: counted(regions.length) },
+    )
+  );
+}
+
+/** What keeps the cluster busy. Null if nothing does. */
 function workWords(world: World): string | null {
-  const parts: string[] = [];
-  for (const { node, load } of Object.values(world.clients))
-    if (load !== null) parts.push(`${node} runs a load: ${loadWords(load.load)}.`);
-  const waiting = Object.values(world.clients).filter(
-    ({ load, open }) => load === null && open.length > 0,
-  );
-  if (parts.length === 0 && waiting.length > 0)
-    parts.push(
-      `${nodeNames(waiting.map(({ node }) => node))} ${waiting.length === 1 ? 'is' : 'are'} waiting for an answer.`,
-    );
-  const hot = Object.entries(world.pd.flow).filter(
-    ([id, flow]) => flow.hot && world.regions[Number(id)] !== undefined,
-  );
-  if (hot.length > 0)
-    parts.push(
-      hot.length === 1
-        ? `Region ${hot[0]?.[0]} is hot.`
-        : `${capital(counted(hot.length))} Regions are hot.`,
-    );
-  const moved = [...new Set(Object.values(world.pd.operators).map(({ plan }) => plan.regionId))];
-  if (moved.length > 0)
-    parts.push(
-      moved.length === 1
-        ? `PD is changing Region ${moved[0]}.`
-        : `PD is changing ${counted(moved.length)} Regions.`,
-    );
+  const sentences = [
+    ...clientSentences(world),
+    hotSentence(world),
+    operatorsSentence(world),
+  ].filter((sentence) => sentence !== null);
+  if (sentences.length === 0) return null;
   // A load alone says nothing about the Regions.
-  if (parts.length === 1) parts.push('No Region needs attention.');
-  return parts.length === 0 ? null : parts.join(' ');
+  return paragraph([...sentences, sentences.length === 1 ? t('No Region needs attention.') : null]);
+}
+
+function clientSentences(world: World): string[] {
+  const clients = Object.values(world.clients);
+  const loads = clients.flatMap(({ node, load }) =>
+    load === null
+      ? []
+      : t('{client} runs a load: {load}.', { client: node, load: loadWords(load.load) }),
+  );
+  const waiting = clients.filter(({ open }) => open.length > 0).map(({ node }) => node);
+  if (loads.length > 0 || waiting.length === 0) return loads;
+  return [
+    t('{clients} {count, plural, one {is} other {are}} waiting for an answer.', {
+      clients: nodeNames(waiting),
+      count: waiting.length,
+    }),
+  ];
+}
+
+function hotSentence({ pd, regions }: World): string | null {
+  const hot = Object.entries(pd.flow)
+    .filter(([id, flow]) => flow.hot && regions[Number(id)] !== undefined)
+    .map(([id]) => id);
+  const [region] = hot;
+  if (region === undefined) return null;
+  return hot.length > 1
+    ? t('{number} Regions are hot.', { number: capital(counted(hot.length)) })
+    : t('Region {region} is hot.', { region });
+}
+
+function operatorsSentence({ pd }: World): string | null {
+  const changed = new Set(Object.values(pd.operators).map(({ plan }) => plan.regionId));
+  const [region] = changed;
+  if (region === undefined) return null;
+  return changed.size > 1
+    ? t('PD is changing {number} Regions.', { number: counted(changed.size) })
+    : t('PD is changing Region {region}.', { region });
 }
 
 /** A split that is under way, if nothing but its own elections needs attention. */
@@ -176,44 +249,61 @@ function splitWords(
 ): string | null {
   const [split] = splitsUnderWay(world, regions);
   if (split === undefined) return null;
-  const parts = [split.left.id, split.right.id];
-  const own = ({ kind, region }: Alarm) => kind === 'election' && parts.includes(region);
-  if (!alarms.every(own)) return null;
   const { left, right, applied, late } = split;
-  const have = `${nodeNames(applied)} ${applied.length === 1 ? 'has' : 'have'} applied the split`;
-  const not = `${nodeNames(late)} ${late.length === 1 ? 'has' : 'have'} not yet`;
-  return `Regions ${left.id} and ${right.id} are splitting at ${right.from}. ${have}, ${not}.`;
+  const isItsElection = ({ kind, region }: Alarm) =>
+    kind === 'electing' && (region === left.id || region === right.id);
+  if (!alarms.every(isItsElection)) return null;
+  return paragraph([
+    t('Regions {left} and {right} are splitting at {key}.', {
+      left: left.id,
+      right: right.id,
+      key: right.from ?? '',
+    }),
+    t(
+      '{done} {doneCount, plural, one {has} other {have}} applied the split, {late} {lateCount, plural, one {has} other {have}} not yet.',
+      {
+        done: nodeNames(applied),
+        doneCount: applied.length,
+        late: nodeNames(late),
+        lateCount: late.length,
+      },
+    ),
+  ]);
 }
 
 function alarmSentence(world: World, alarm: Alarm): string {
-  const name = `Region ${alarm.region}`;
-  if (alarm.kind === 'two-leaders')
-    return `${name} has two leaders in different terms. Only the newer one can commit.`;
-  const { title, line } = alarmWords(world, alarm, name);
-  return `${title}: ${line}.`;
+  const { region } = alarm;
+  if (alarm.kind === 'rivals' && !alarm.isSameTerm)
+    return t('Region {region} has two leaders in different terms. Only the newer one can commit.', {
+      region,
+    });
+  const { title, line } = alarmWords(world, alarm, t('Region {region}', { region }));
+  return t('{what}: {reason}.', { what: title, reason: line });
 }
 
-function tearWords(groups: readonly (readonly string[])[]): string {
-  const [small] = groups.toSorted((a, b) => a.length - b.length);
-  if (small === undefined) return '';
-  return small.length === 1
-    ? `${nodeNames(small)} is cut off from every other store.`
-    : `${nodeNames(small)} reach each other, but no other store.`;
-}
+const partitionSentence = (smallestGroup: readonly NodeId[]): string =>
+  t(
+    '{count, plural, one {{stores} is cut off from every other store.} other {{stores} reach each other, but no other store.}}',
+    { stores: nodeNames(smallestGroup), count: smallestGroup.length },
+  );
 
-function downStores(world: World): string | null {
+function downSentence(world: World): string | null {
   const down = storesOf(world).filter((store) => {
-    const status = world.nodes[store]?.status;
-    return status === 'down' || status === 'destroyed';
+    const { kind } = storeStatus(world, store);
+    return kind === 'down' || kind === 'destroyed';
   });
-  const [one] = down;
-  if (one === undefined) return null;
-  return down.length === 1 ? `${longName(one)} is down.` : `${nodeNames(down)} are down.`;
+  const [first] = down;
+  if (first === undefined) return null;
+  return down.length > 1
+    ? t('{stores} are down.', { stores: nodeNames(down) })
+    : t('{store} is down.', { store: longName(first) });
 }
 
-/** Of a store that is down or paused: `down`, `since 11.9`. */
-export function outWords(world: StableWorld, store: string): readonly [string, string] | null {
-  const node = world.nodes[store];
-  if (node === undefined || node.status === 'up') return null;
-  return [node.status, `since ${clock(node.since).slice(0, -2)}`];
+const OUT = { destroyed: () => t('destroyed'), down: () => t('down'), paused: () => t('paused') };
+
+/** Two labels for a store that does not run, such as `down` and `since 11.9`. */
+export function outWords(world: StableWorld, store: NodeId): readonly [string, string] | null {
+  const status = storeStatus(world, store);
+  if (!('since' in status)) return null;
+  return [OUT[status.kind](), t('since {time}', { time: clock(status.since).slice(0, -2) })];
 }

@@ -1,53 +1,67 @@
-// An election in one Region, for people who see a cluster for the first time: what goes on, and why.
+// Explains an election in one Region to people who see a cluster for the first time.
 
+import { paragraph, t } from '../../language/translate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import {
-  canDecide,
-  candidatesOf,
-  leaderlessSince,
-  leaderOf,
-  termSpans,
-} from '../facts/questions.ts';
+import { canDecide, leaderOf } from '../facts/questions.ts';
+import { lastLeadership, type Candidate, type StatusOfKind } from '../facts/region-status.ts';
 import { counted, duration, nodeName } from '../state/format.ts';
-import type { Campaign } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { NOTICED, unsettled } from './moment.ts';
-import { neededWords } from './quorum-words.ts';
+import { neededVotes } from './quorum-words.ts';
 
-/** For a Region that has a majority but no working leader. */
-export function electionWords(world: World, region: RegionId, at: Micros): string {
-  const [candidate] = candidatesOf(world, region).filter(
-    ({ store }) => world.nodes[store]?.status === 'up',
-  );
-  if (candidate?.campaign) return campaignWords(nodeName(candidate.store), candidate.campaign);
-  const timer = 'The first store whose election timer runs out will ask for votes.';
-  const leader = leaderOf(world, region);
-  if (leader !== null)
-    return `${nodeName(leader.store)} still thinks it is the leader, but without a majority it can commit nothing. ${timer}`;
-  const since = leaderlessSince(world, region) ?? 0;
-  return since === 0 || at - since < NOTICED
-    ? timer
-    : `There has been no leader for ${duration(at - since)}. ${timer}`;
+/** The statuses of a Region that has a majority but no leader that it can hear. */
+export type Vacancy = StatusOfKind<'electing' | 'leaderless' | 'impaired'>;
+
+export function electionWords(world: World, region: RegionId, status: Vacancy, at: Micros): string {
+  if (status.kind === 'electing')
+    return paragraph([campaignWords(status.candidates[0]), unsettledSentence(world, region)]);
+  return paragraph([
+    status.kind === 'impaired'
+      ? t('{store} still thinks it is the leader, but without a majority it can commit nothing.', {
+          store: nodeName(status.leader.store),
+        })
+      : vacancySentence(world, region, at),
+    t('The first store whose election timer runs out will ask for votes.'),
+    unsettledSentence(world, region),
+  ]);
 }
 
-function campaignWords(name: string, { kind, term, majorities }: Campaign): string {
-  return kind === 'pre-vote'
-    ? `${name} asks the others whether it could win an election. This pre-vote changes no term, so it cannot disturb a working leader.`
-    : `${name} asks for votes in term ${term}. It needs ${neededWords(majorities, 'votes', counted)}. Each store votes once per term, so only one candidate can win.`;
+function vacancySentence(world: World, region: RegionId, at: Micros): string | null {
+  const last = lastLeadership(world, region);
+  return last === null || at - last.endedAt < NOTICED
+    ? null
+    : t('There has been no leader for {time}.', { time: duration(at - last.endedAt) });
 }
 
-/** An entry that a majority has on disk, and that is not committed because its leader failed. */
-export function unsettledWords(world: World, region: RegionId): string | null {
+function campaignWords({ store: node, campaign }: Candidate): string {
+  const store = nodeName(node);
+  return campaign.kind === 'pre-vote'
+    ? t(
+        '{store} asks the others whether it could win an election. This pre-vote changes no term, so it cannot disturb a working leader.',
+        { store },
+      )
+    : t(
+        '{store} asks for votes in term {term}. It needs {votes}. Each store votes once per term, so only one candidate can win.',
+        { store, term: campaign.term, votes: neededVotes(campaign, counted) },
+      );
+}
+
+/** Names an entry that a majority has on disk, and that is not committed because its leader failed. */
+function unsettledSentence(world: World, region: RegionId): string | null {
   const open = unsettled(world, region);
-  if (
-    open === null ||
-    !canDecide(world, region, (store) => open.disks.some((each) => each.store === store))
-  )
-    return null;
-  const leader = leaderOf(world, region);
-  if (leader !== null) return null;
-  const dead = termSpans(world, region).findLast((span) => span.leader !== null);
-  const by = dead?.leader ?? null;
-  const why = by === null ? '' : `: ${nodeName(by)} stopped leading before it could commit it`;
-  return `Entry ${open.index} is on ${counted(open.disks.length)} disks, but not committed${why}.`;
+  if (open === null || leaderOf(world, region) !== null) return null;
+  const { index, disks } = open;
+  if (!canDecide(world, region, (store) => disks.some((each) => each.store === store))) return null;
+  const last = lastLeadership(world, region);
+  const count = disks.length;
+  const where = t('{number} {count, plural, one {disk} other {disks}}', {
+    number: counted(count),
+    count,
+  });
+  return last === null
+    ? t('Entry {index} is on {disks}, but not committed.', { index, disks: where })
+    : t(
+        'Entry {index} is on {disks}, but not committed: {store} stopped leading before it could commit it.',
+        { index, disks: where, store: nodeName(last.store) },
+      );
 }

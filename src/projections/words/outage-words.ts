@@ -1,11 +1,14 @@
-// Why Regions miss replicas, and what PD will do about it.
+// Why a Region lacks replicas or a working leader, and what PD will do about it.
 
-import { pdLeader } from '../facts/pd-group.ts';
+import { t } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { canServe, type Availability } from '../facts/availability.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Availability } from '../facts/availability.ts';
+import { pdLeader } from '../facts/pd-group.ts';
 import { reaches } from '../facts/region-map.ts';
-import { listed, nodeNames } from '../state/format.ts';
+import type { Impairment, StatusOfKind } from '../facts/region-status.ts';
+import { storeStatus, type StoreStatus } from '../facts/store-status.ts';
+import { listed, nodeName, nodeNames } from '../state/format.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { StableWorld } from '../state/world.ts';
 
@@ -17,29 +20,66 @@ export function missingVoters(world: StableWorld, regions: readonly Availability
   return Object.keys(world.nodes).filter((node) => missing.has(node));
 }
 
-function troubleOf(world: StableWorld, store: NodeId): string {
-  const status = world.nodes[store]?.status;
-  if (status === 'paused') return 'paused';
-  if (status !== 'up') return 'down';
-  return canServe(world, store) ? 'cut off' : 'unable to write to disk';
+type Clause = (stores: string, count: number) => string;
+
+const areDown: Clause = (stores, count) =>
+  t('{stores} {count, plural, one {is} other {are}} down', { stores, count });
+
+const areCutOff: Clause = (stores, count) =>
+  t('{stores} {count, plural, one {is} other {are}} cut off', { stores, count });
+
+/** A store that works can be missing from a Region only because its links to the other voters are cut. */
+const TROUBLES: Readonly<Record<StoreStatus['kind'], Clause>> = {
+  destroyed: areDown,
+  down: areDown,
+  paused: (stores, count) =>
+    t('{stores} {count, plural, one {is} other {are}} paused', { stores, count }),
+  'disk-trouble': (stores, count) =>
+    t('{stores} {count, plural, one {is} other {are}} unable to write to disk', { stores, count }),
+  'cut-off': areCutOff,
+  retiring: areCutOff,
+  retired: areCutOff,
+  running: areCutOff,
+};
+
+/** Why these voters are missing, as a clause: `S4 and S5 are down and S2 is cut off`. */
+export function troubleWords(world: StableWorld, stores: readonly NodeId[]): string {
+  const groups = new Map<Clause, NodeId[]>();
+  for (const store of stores) {
+    const clause = TROUBLES[storeStatus(world, store).kind];
+    groups.set(clause, [...(groups.get(clause) ?? []), store]);
+  }
+  return listed([...groups].map(([clause, group]) => clause(nodeNames(group), group.length)));
 }
 
-/** `S4 and S5 are down and S2 is cut off`. */
-export function troubleWords(world: StableWorld, stores: readonly NodeId[]): string {
-  const troubles = [...new Set(stores.map((store) => troubleOf(world, store)))];
-  return listed(
-    troubles.map((trouble) => {
-      const those = stores.filter((store) => troubleOf(world, store) === trouble);
-      return `${nodeNames(those)} ${those.length === 1 ? 'is' : 'are'} ${trouble}`;
-    }),
-  );
-}
+export const troubleSentence = (world: StableWorld, stores: readonly NodeId[]): string =>
+  t('{clause}.', { clause: troubleWords(world, stores) });
+
+const IMPAIRED: Readonly<Record<Impairment, (store: string) => string>> = {
+  paused: (store) => t('{store} is the leader, but paused.', { store }),
+  'cut-off': (store) => t('{store} is the leader, but cut off.', { store }),
+  'disk-stuck': (store) => t('{store} is the leader, but its disk is stuck.', { store }),
+  'disk-full': (store) => t('{store} is the leader, but its disk is full.', { store }),
+  'disk-almost-full': (store) =>
+    t('{store} is the leader, but its disk is almost full.', { store }),
+};
+
+export const impairedSentence = ({ leader, impairment }: StatusOfKind<'impaired'>): string =>
+  IMPAIRED[impairment](nodeName(leader.store));
+
+/** It follows a sentence that names the forced leader or its Region. */
+export const forcedSentence = (): string => t('It serves no requests until the recovery ends.');
+
+export const absentSentence = (region: RegionId, { mergedInto }: StatusOfKind<'absent'>): string =>
+  mergedInto === null
+    ? t('There is no Region {region}.', { region })
+    : t('Region {region} was merged into Region {target}.', { region, target: mergedInto });
 
 const SECOND = 1_000_000;
 /** Commands that cannot delay a store's heartbeats, or restart PD's count. */
 const HARMLESS: readonly string[] = ['load', 'load-stop', 'join', 'pd'];
 
-/** For Regions that still have a majority. Null where PD's next step is not certain. */
+/** What PD will do for Regions that still have a majority. Null if its next step is not certain. */
 export function repairWords(
   world: StableWorld,
   regions: readonly Availability[],
@@ -47,15 +87,18 @@ export function repairWords(
 ): string | null {
   const pd = pdLeader(world);
   if (pd === null) return null;
-  const replicas = regions.length === 1 ? 'replica' : 'replicas';
+  const count = regions.length;
   const isRepaired = ({ region }: Availability) =>
     operatorOn(world.pd, region.id)?.plan.reason.type === 'store-down';
-  if (regions.some(isRepaired)) return `PD is replacing the missing ${replicas}.`;
+  if (regions.some(isRepaired))
+    return t('PD is replacing the missing {count, plural, one {replica} other {replicas}}.', {
+      count,
+    });
   const missing = missingVoters(world, regions);
   const known = Object.values(world.pd.stores);
   const free = known.filter(({ node, state }) => state === 'Up' && reaches(world, pd, node));
   if (!regions.some(({ region }) => free.some(({ node }) => !region.stores.includes(node))))
-    return 'PD has no other store for a new replica.';
+    return t('PD has no other store for a new replica.');
   // PD counts from the last heartbeat. Only for a store that was heard until it failed is that time known.
   const [store, ...others] = missing;
   const node = store === undefined ? undefined : world.nodes[store];
@@ -73,6 +116,12 @@ export function repairWords(
     );
   const left = Math.round((node.since + patience - now) / SECOND);
   return isUndisturbed && left > 0 && reaches(world, pd, regions[0]?.working[0] ?? '')
-    ? `In about ${left}\u00a0s, PD starts replacing the missing ${replicas}.`
-    : `If ${nodeNames(missing)} stays silent, PD will replace the missing ${replicas}.`;
+    ? t(
+        'In about {seconds}\u00a0s, PD starts replacing the missing {count, plural, one {replica} other {replicas}}.',
+        { seconds: left, count },
+      )
+    : t(
+        'If {store} stays silent, PD will replace the missing {count, plural, one {replica} other {replicas}}.',
+        { store: nodeName(node.id), count },
+      );
 }

@@ -1,21 +1,35 @@
-// How many have to agree, in words: one majority, or one of the old and one of the new voters.
+// How many voters have to agree: one majority, or in a joint configuration a majority of the old and of the new voters.
 
+import { t } from '../../language/translate.ts';
 import type { Majority } from '../state/membership.ts';
+import type { Campaign } from '../state/raft.ts';
 
-type Say = (count: number) => string;
+type FormatCount = (count: number) => string;
 
-/** `2`; while it is joint `2 of 3 old and 3 of 5 new`. */
-export const neededCount = (majorities: readonly Majority[], say: Say = String): string =>
-  majorities.length === 1 ? say(majorities[0]?.needed ?? 1) : neededWords(majorities, '', say);
+const shareOf = ({ needed, voters }: Majority, format: FormatCount): string =>
+  t('{needed} of {voters}', { needed: format(needed), voters: format(voters.length) });
 
-/** `2 of 3`; while it is joint `2 of 3 old and 3 of 5 new`. `thing`: what is counted, `votes`. */
-export function neededWords(
-  majorities: readonly Majority[],
-  thing = '',
-  say: Say = String,
-): string {
-  const parts = majorities.map(({ side, voters, needed }) =>
-    [say(needed), 'of', say(voters.length), ...(side === 'only' ? [] : [side])].join(' '),
-  );
-  return `${parts.join(' and ')}${thing === '' ? '' : ` ${thing}`}`;
+/** `2`, or in a joint configuration `2 of 3 old and 3 of 5 new`. */
+export const neededCount = (majorities: readonly Majority[]): string =>
+  majorities.length === 1 ? String(majorities[0]?.needed) : neededWords(majorities);
+
+/** `2 of 3`, or in a joint configuration `2 of 3 old and 3 of 5 new`. */
+export function neededWords(majorities: readonly Majority[]): string {
+  const [oldShare = '', newShare] = majorities.map((each) => shareOf(each, String));
+  return newShare === undefined
+    ? oldShare
+    : t('{oldShare} old and {newShare} new', { oldShare, newShare });
+}
+
+/** `2 of 3 votes`, or in a joint configuration `2 of 3 old and 3 of 5 new votes`. */
+export function neededVotes({ kind, majorities }: Campaign, format: FormatCount = String): string {
+  const isPre = kind === 'pre-vote';
+  const [share = '', newShare] = majorities.map((each) => shareOf(each, format));
+  return newShare === undefined
+    ? t('{share} {isPre, select, true {pre-votes} other {votes}}', { share, isPre })
+    : t('{oldShare} old and {newShare} new {isPre, select, true {pre-votes} other {votes}}', {
+        oldShare: share,
+        newShare,
+        isPre,
+      });
 }

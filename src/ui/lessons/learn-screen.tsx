@@ -3,7 +3,6 @@
 
 import { useMemo } from 'react';
 import { isKeyPicture, type Challenge } from '../../scenes/scene-format.ts';
-import { canDecide, isAlive, leaderOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
@@ -13,6 +12,7 @@ import { useScreenKind } from '../kit/use-size.ts';
 import { answer } from '../player/scene-player.ts';
 import { isChallengeOpen, useInScene, useScene, type SceneState } from '../session/scene-store.ts';
 import { refusedVote } from '../../projections/facts/refused-vote.ts';
+import { regionStatus } from '../../projections/facts/region-status.ts';
 import { useLive, useLiveModel, useModel, useSessionState } from '../session/live.ts';
 import { hasProgram } from '../session/program-run.ts';
 import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
@@ -44,9 +44,11 @@ const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
 const StoryList = later(() => import('../stage/story-list.tsx'), 'StoryList');
 const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 'TimelineDeck');
 
-/** Nobody leads the visitor's cluster, and somebody will. */
-const isLeaderless = (world: World, _now: Micros, region: RegionId): boolean =>
-  leaderOf(world, region) === null && canDecide(world, region, (store) => isAlive(world, store));
+/** The visitor's cluster has no leader, but will elect one. */
+function isLeaderless(world: World, _now: Micros, region: RegionId): boolean {
+  const { kind } = regionStatus(world, region);
+  return kind === 'leaderless' || kind === 'electing';
+}
 
 export function LearnScreen() {
   const scene = useScene((state) => state.scene);

@@ -1,5 +1,6 @@
 // Clients, operations, PD, Regions and links under the inspector.
 
+import { assertNever } from '../../base/assert.ts';
 import { isPdGroup, pdMembers } from '../../projections/facts/pd-group.ts';
 import { memberSentence, memberWords } from '../../projections/words/pd-group-words.ts';
 import { printRequest } from '../../lab/commands/clients.ts';
@@ -28,6 +29,7 @@ import type { Operation } from '../../projections/state/clients.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
 import { commitOf, leaderOf, operation as operationOf } from '../../projections/facts/questions.ts';
+import { operationStatus } from '../../projections/facts/operation-status.ts';
 import { linkKey, type World } from '../../projections/state/world.ts';
 import { messageLabel } from '../../projections/words/message-label.ts';
 import { microsOf } from '../../tikv/config.ts';
@@ -72,14 +74,26 @@ export function inspectClient(world: World, node: NodeState): Inspected {
   };
 }
 
-function toldWords(each: Operation): string {
-  if (each.outcome !== null) {
-    const served = servedWord(each);
-    const answer = `${answerWords(each.outcome, each.setback)}${elsewhereWord(each)}`;
-    return served === null ? answer : `${answer} (${served})`;
+function toldWords(operation: Operation): string {
+  const status = operationStatus(operation);
+  switch (status.kind) {
+    case 'asking-pd':
+      return 'waiting';
+    case 'waiting':
+      return `waiting for ${nodeName(status.store)}`;
+    case 'retrying':
+      return 'waiting to retry';
+    case 'abandoned':
+      return 'no answer: the client lost power';
+    case 'ok':
+    case 'failed':
+    case 'unknown': {
+      const served = servedWord(operation);
+      const answer = `${answerWords(status.outcome, operation.setback)}${elsewhereWord(operation)}`;
+      return served === null ? answer : `${answer} (${served})`;
+    }
   }
-  if (each.abandoned) return 'no answer: the client lost power';
-  return each.to === null ? 'waiting' : `waiting for ${nodeName(each.to)}`;
+  return assertNever(status);
 }
 
 /** RPCs that serve a request, by its type; a transaction's own steps are its two phases. */
@@ -136,14 +150,24 @@ export function inspectOperation(world: World, op: number, now: Micros): Inspect
   };
 }
 
-function endWords(found: Operation, now: Micros): string {
-  const { outcome } = found;
-  if (outcome !== null) return endedSentence(longName(found.client), { ...found, outcome });
-  if (found.abandoned) return 'The client lost power, so no one is waiting for the answer.';
-  if (found.waiting === null) return 'It has no answer yet.';
-  const left = duration(found.waiting.until - now);
-  const { kind } = found.waiting;
-  return `${capital(callErrorWords(found.waiting.error))}. The client will retry in ${left} (backoff ${kind}).`;
+function endWords(operation: Operation, now: Micros): string {
+  const status = operationStatus(operation);
+  switch (status.kind) {
+    case 'asking-pd':
+    case 'waiting':
+      return 'It has no answer yet.';
+    case 'retrying': {
+      const { error, until, kind } = status.backoff;
+      return `${capital(callErrorWords(error))}. The client will retry in ${duration(until - now)} (backoff ${kind}).`;
+    }
+    case 'abandoned':
+      return 'The client lost power, so no one is waiting for the answer.';
+    case 'ok':
+    case 'failed':
+    case 'unknown':
+      return endedSentence(longName(operation.client), { ...operation, outcome: status.outcome });
+  }
+  return assertNever(status);
 }
 
 /** The timestamps of the transaction that the operation belongs to. */

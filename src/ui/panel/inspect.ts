@@ -18,6 +18,7 @@ import { votersFor } from '../../projections/facts/vote.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { entryAt } from '../../projections/state/log-window.ts';
 import { isAlive, replicasOf, termSpans } from '../../projections/facts/questions.ts';
+import { storeStatus } from '../../projections/facts/store-status.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { microsOf } from '../../tikv/config.ts';
@@ -89,11 +90,12 @@ function inspectNode(world: World, region: RegionId, id: NodeId, now: Micros): I
   if (node.kind === 'pd') return inspectPd(world, node);
   const replica = world.replicas[id]?.[region];
   const base = { ...NOTHING, node: id };
-  if (replica === undefined) return { ...base, title: longName(id), under: statusWords(node, now) };
+  if (replica === undefined)
+    return { ...base, title: longName(id), under: statusWords(world, node, now) };
   return {
     ...base,
     title: `${longName(id)}, Region ${region}`,
-    under: node.status === 'up' ? roleWords(world, replica) : statusWords(node, now),
+    under: node.status === 'up' ? roleWords(world, replica) : statusWords(world, node, now),
     fields: isAlive(world, id)
       ? [...replicaFields(replica), ...timingFields(world, replica, now)]
       : diskFields(replica),
@@ -103,10 +105,11 @@ function inspectNode(world: World, region: RegionId, id: NodeId, now: Micros): I
   };
 }
 
-function statusWords(node: NodeState, now: Micros): string {
-  if (node.status === 'up') return `running since ${clock(node.bootedAt)}`;
-  const word = node.status === 'destroyed' ? 'destroyed with its disk' : node.status;
-  return `${word} since ${clock(node.since)}, for ${duration(now - node.since)}`;
+function statusWords(world: World, node: NodeState, now: Micros): string {
+  const status = storeStatus(world, node.id);
+  if (!('since' in status)) return `running since ${clock(node.bootedAt)}`;
+  const word = status.kind === 'destroyed' ? 'destroyed with its disk' : status.kind;
+  return `${word} since ${clock(status.since)}, for ${duration(now - status.since)}`;
 }
 
 function roleWords(world: World, replica: Replica): string {
@@ -225,11 +228,30 @@ function progressTable(world: World, leader: Replica): InspectedTable {
 }
 
 function storeRemark(world: World, node: NodeState, replica: Replica): string | null {
-  if (node.panic !== null) return `Stopped because of ${culpritOf(world)}: ${node.panic}`;
-  if (node.status === 'down')
-    return `It lost power, and what was only in its memory is gone. ${nodeName(node.id)} will restart from its disk.`;
-  if (node.status === 'paused')
-    return 'It processes nothing. Its clock runs on, and messages wait for it.';
+  const status = storeStatus(world, node.id);
+  switch (status.kind) {
+    case 'destroyed':
+      return null;
+    case 'down':
+      return status.panic === null
+        ? `It lost power, and what was only in its memory is gone. ${nodeName(node.id)} will restart from its disk.`
+        : `Stopped because of ${culpritOf(world)}: ${status.panic}`;
+    case 'paused':
+      return 'It processes nothing. Its clock runs on, and messages wait for it.';
+    case 'disk-trouble':
+      return `Its disk is ${status.fault}, so it stores no new entries.`;
+    case 'retiring':
+      return 'It is retiring: PD moves its replicas to other stores.';
+    case 'retired':
+      return 'It has retired: PD no longer counts it as part of the cluster.';
+    case 'cut-off':
+    case 'running':
+      return runningRemark(world, node, replica);
+  }
+  return assertNever(status);
+}
+
+function runningRemark(world: World, node: NodeState, replica: Replica): string | null {
   if (node.writes.length > 0)
     return `${plural(node.writes.length, 'synced write')} on the way to its disk.`;
   const cut = Object.keys(world.nodes).filter(

@@ -13,12 +13,8 @@ import {
   replicasOf,
 } from '../../projections/facts/questions.ts';
 import type { Campaign, Replica } from '../../projections/state/raft.ts';
-import {
-  mapped,
-  reaches,
-  reachesMajority,
-  type MappedRegion,
-} from '../../projections/facts/region-map.ts';
+import { mapped, reaches, type MappedRegion } from '../../projections/facts/region-map.ts';
+import { impairmentOf, regionStatus } from '../../projections/facts/region-status.ts';
 import { wordedAlarm, type WordedAlarm } from '../../projections/words/alarm-words.ts';
 import {
   progressWords,
@@ -76,14 +72,20 @@ export function regionRows(world: World, id: RegionId): Row[] {
   ];
 }
 
-/** Who holds it; of two leaders, which of them can still write. */
+/** The stores that hold the Region. If it has several leaders, each gets a row that says whether it can write. */
 function leaderRows(world: World, { id, voters, stores }: MappedRegion): Row[] {
   const leaders = leadersOf(world, id);
   const [leader] = leaders;
+  const status = regionStatus(world, id);
+  const canWrite = (replica: Replica) =>
+    status.kind === 'rivals' &&
+    replica.term === status.leader.term &&
+    impairmentOf(world, replica) === null;
   if (leaders.length > 1)
-    return leaders.map(({ store, term, log, commit }) => {
+    return leaders.map((replica) => {
+      const { store, term, log, commit } = replica;
       const reached = voters.filter((voter) => reaches(world, store, voter)).length;
-      const serves = reachesMajority(world, id, store) ? 'can write' : 'cannot write';
+      const serves = canWrite(replica) ? 'can write' : 'cannot write';
       const reach = `reaches ${reached} of ${voters.length} voters, ${serves}`;
       const ends = `log to ${commas(log.lastIndex)}, commit ${commas(commit)}`;
       return [`Leader ${nodeName(store)}`, `term ${term}: ${reach}; ${ends}`];

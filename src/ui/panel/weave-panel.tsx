@@ -21,10 +21,12 @@ import { MergeButtons, MergePart } from './merge-part.tsx';
 import { splitCard } from './split-card.ts';
 
 const GLYPHS: Readonly<Record<AlarmKind, Glyph>> = {
-  unavailable: 'fault',
+  'no-majority': 'fault',
+  forced: 'fault',
+  impaired: 'fault',
   leaderless: 'timer',
-  election: 'candidate',
-  'two-leaders': 'leader',
+  electing: 'candidate',
+  rivals: 'leader',
   'old-lock': 'undetermined',
   lag: 'overdue',
 };

@@ -1,14 +1,10 @@
 // What to try now: commands that would work at this moment, the most interesting first.
 
-import {
-  canDecide,
-  hasManyRegions,
-  isAlive,
-  leaderOf,
-  openOperations,
-  replicasOf,
-  storesOf,
-} from '../../projections/facts/questions.ts';
+import { assertNever } from '../../base/assert.ts';
+import { hasManyRegions, openOperations, storesOf } from '../../projections/facts/questions.ts';
+import { regionStatus } from '../../projections/facts/region-status.ts';
+import { canServe } from '../../projections/facts/store-status.ts';
+import type { Replica } from '../../projections/state/raft.ts';
 import { withoutRoom } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 import { nameIn, nodeName, shown } from '../../projections/state/format.ts';
@@ -39,15 +35,36 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** At most three, the most telling first. */
 export function tryNext(world: World, region: RegionId): Suggestion[] {
-  // Without PD no store starts.
-  if (replicasOf(world, region).length === 0) return mending(world).slice(0, MOST);
-  const leader = leaderOf(world, region);
-  const waits = openOperations(world).length > 0;
-  const mends = mending(world);
-  if (leader === null) return [...mends, ...leaderless(world, region)].slice(0, MOST);
-  const [first, ...others] = led(world, region, leader.store, waits);
-  const all = [...mends, ...(first === undefined ? [] : [first]), BANK, ...others];
-  return all.slice(0, MOST);
+  const suggestions = suggestionsFor(world, region);
+  return [...mending(world), ...suggestions].slice(0, MOST);
+}
+
+function suggestionsFor(world: World, region: RegionId): Suggestion[] {
+  const status = regionStatus(world, region);
+  switch (status.kind) {
+    // There is nothing to read or write yet, or the Region serves no requests.
+    case 'starting':
+    case 'absent':
+    case 'forced':
+      return [];
+    case 'no-majority':
+      return status.leader === null
+        ? [withoutLeader(world, region)]
+        : withLeader(world, status.leader);
+    case 'electing':
+    case 'leaderless':
+      return [withoutLeader(world, region), ...campaign(world, region)];
+    case 'impaired':
+    case 'rivals':
+    case 'led':
+      return withLeader(world, status.leader);
+  }
+  return assertNever(status);
+}
+
+function withLeader(world: World, { region, store }: Replica): Suggestion[] {
+  const found = led(world, region, store, openOperations(world).length > 0);
+  return found.toSpliced(1, 0, BANK);
 }
 
 /** What is broken can be mended. */
@@ -73,25 +90,20 @@ function mending(world: World): Suggestion[] {
   return found;
 }
 
-function leaderless(world: World, region: RegionId): Suggestion[] {
+function withoutLeader(world: World, region: RegionId): Suggestion {
   const written = keyOf(world, region);
-  const living = storesOf(world).filter((store) => isAlive(world, store));
-  const first = living.find(
-    (store) => (world.replicas[store]?.[region]?.campaign ?? null) === null,
+  return written === null
+    ? of('write', 'Write a key without a leader', 'send', put('a', '1'))
+    : of('read', `Read ${shown(written)} without a leader`, 'send', get(written));
+}
+
+function campaign(world: World, region: RegionId): Suggestion[] {
+  const node = storesOf(world).find(
+    (store) => canServe(world, store) && world.replicas[store]?.[region]?.campaign === null,
   );
-  const found: Suggestion[] = [];
-  if (written !== null)
-    found.push(of('read', `Read ${shown(written)} without a leader`, 'send', get(written)));
-  else found.push(of('write', 'Write a key without a leader', 'send', put('a', '1')));
-  if (first !== undefined && canDecide(world, region, (store) => living.includes(store)))
-    found.push(
-      of('campaign', `Let ${nodeName(first)} start an election`, 'target', {
-        type: 'campaign',
-        node: first,
-        region,
-      }),
-    );
-  return found;
+  if (node === undefined) return [];
+  const words = `Let ${nodeName(node)} start an election`;
+  return [of('campaign', words, 'target', { type: 'campaign', node, region })];
 }
 
 function led(world: World, region: RegionId, leader: NodeId, waits: boolean): Suggestion[] {

@@ -1,5 +1,7 @@
 // What has become of an operation so far, in a sentence.
 
+import { assertNever } from '../../../base/assert.ts';
+import { operationStatus } from '../../../projections/facts/operation-status.ts';
 import { operation } from '../../../projections/facts/questions.ts';
 import { callErrorWords } from '../../../projections/words/failure-words.ts';
 import { endedSentence } from '../../../projections/words/outcome-words.ts';
@@ -10,12 +12,23 @@ import type { World } from '../../../projections/state/world.ts';
 export function outcomeOf(world: World, op: number | null): string | null {
   const found = op === null ? null : operation(world, op);
   if (found === null) return null;
-  const { outcome } = found;
-  if (outcome !== null) return endedSentence(found.client, { ...found, outcome });
-  if (found.abandoned) return `${found.client} lost power, so no one is waiting for the answer.`;
-  if (found.waiting !== null)
-    return `${found.client} will try again soon, because ${callErrorWords(found.waiting.error)}.`;
-  return found.to === null
-    ? `${found.client} is asking PD where to send it.`
-    : `${found.client} is waiting for ${nodeName(found.to)}.`;
+  const { client } = found;
+  const status = operationStatus(found);
+  switch (status.kind) {
+    case 'asking-pd':
+      return status.wants === 'region'
+        ? `${client} is asking PD where to send it.`
+        : `${client} is asking PD for a timestamp.`;
+    case 'waiting':
+      return `${client} is waiting for ${nodeName(status.store)}.`;
+    case 'retrying':
+      return `${client} will try again soon, because ${callErrorWords(status.backoff.error)}.`;
+    case 'abandoned':
+      return `${client} lost power, so no one is waiting for the answer.`;
+    case 'ok':
+    case 'failed':
+    case 'unknown':
+      return endedSentence(client, { ...found, outcome: status.outcome });
+  }
+  return assertNever(status);
 }

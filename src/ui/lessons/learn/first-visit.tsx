@@ -1,6 +1,7 @@
 // One's own cluster, plain: one sentence, one button that is worth pressing now, and three stores that hold the same data.
 
 import { useEffect } from 'react';
+import { paragraph } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { plainMoment } from '../../../projections/words/plain-moment.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -75,10 +76,10 @@ const makeMoment = (world: World, _now: Micros, region: RegionId) => plainMoment
 
 /** On a phone there is no room for it between the stores. */
 function Moment() {
-  const { title, lines } = useModel(makeMoment);
+  const { title, sentences } = useModel(makeMoment);
   return (
     <p>
-      <strong>{title}.</strong> {lines.join(' ')}
+      <strong>{title}.</strong> {paragraph(sentences)}
     </p>
   );
 }

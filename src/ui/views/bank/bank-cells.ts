@@ -11,21 +11,16 @@ import {
 import { txnOf } from '../../../projections/facts/transaction.ts';
 import { regionOfKey } from '../../../projections/facts/key-home.ts';
 import { versionsOn } from '../../../projections/state/mvcc.ts';
-import {
-  isAlive,
-  isPaused,
-  leaderOf,
-  replicasOf,
-  storesOf,
-} from '../../../projections/facts/questions.ts';
+import { isAlive, leaderOf, replicasOf, storesOf } from '../../../projections/facts/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import {
   asksForVotes,
   replicaStatus,
-  roleWord,
-  statusWord,
+  roleOf,
+  standingOf,
 } from '../../../projections/facts/replica-status.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
+import { standingWord } from '../../../projections/words/replica-words.ts';
 import { letterOf } from '../../../projections/words/account-words.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -108,10 +103,10 @@ function cellOf(
     .map((key) => versionsOn(world.transactions, store, key)?.lock ?? null)
     .find((each) => each !== null);
   const holder = lock ? txnOf(world, lock.startTs) : null;
-  const said = statusWord(world, replica);
-  const word = said === 'leader' && !leads ? 'old leader' : said;
+  const standing = standingOf(world, replica);
+  const word = standing === 'leader' && !leads ? 'old leader' : standingWord(standing);
   const done = entries.findLast(({ state }) => state === 'applied');
-  const spoken = isPaused(world, store) ? `paused ${roleWord(replica)}` : word;
+  const spoken = standing === 'paused' ? `paused ${standingWord(roleOf(replica))}` : word;
   const ariaLabel = `${nodeName(store)}, ${spoken} of Region ${region}, term ${term}`;
   return {
     store,

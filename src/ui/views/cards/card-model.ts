@@ -57,7 +57,7 @@ export interface CardsModel {
   readonly cards: readonly LearnCard[];
   readonly links: readonly LinkModel[];
   readonly title: string;
-  readonly lines: readonly string[];
+  readonly sentences: readonly string[];
 }
 
 const WORDS: Readonly<Partial<Record<CardLook, string>>> = {

@@ -13,6 +13,7 @@ import type { Lane, Lanes } from '../../kit/lane-route.ts';
 import { LanesView, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { laneLength, spotOn } from '../../kit/message-path.ts';
+import { wrapped } from '../../kit/text-width.ts';
 import { useTempo } from '../ring/tempo.ts';
 import { isChallengeOpen, useInScene, useScene } from '../../session/scene-store.ts';
 import { useSessionState, useStageModel, type Make } from '../../session/live.ts';
@@ -171,11 +172,13 @@ export function CardsPicture(props: PictureProps) {
           <text className="learn-centre-head" y={-6}>
             {isPaused ? 'Paused' : model.title}
           </text>
-          {(lines ? model.lines : []).map((line, i) => (
-            <text key={line} className="learn-centre-line" y={22 + i * 23}>
-              {line}
-            </text>
-          ))}
+          {(lines ? model.sentences : [])
+            .flatMap((sentence) => wrapped(sentence, 16, centre.width))
+            .map((line, i) => (
+              <text key={line} className="learn-centre-line" y={22 + i * 23}>
+                {line}
+              </text>
+            ))}
         </g>
       )}
       <Sides model={model} layout={layout} onChoose={chooseNode} />

@@ -6,6 +6,7 @@ import { hasEntry } from '../../../projections/facts/writes.ts';
 import { isAlive } from '../../../projections/facts/questions.ts';
 import type { LogEntry } from '../../../projections/state/raft.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
+import { operationStatus } from '../../../projections/facts/operation-status.ts';
 import { plural, shown } from '../../../projections/state/format.ts';
 import { endedHeadline } from '../../../projections/words/outcome-words.ts';
 import { requestWords } from '../../../projections/words/request-words.ts';
@@ -58,7 +59,7 @@ function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
       ariaLabel: `${card.name}${runs ? '' : `, ${card.word}`}: has ${plural(held ?? 0, 'Region')}, leads ${led}`,
     };
   });
-  return { ...model, cards, title: plural(regions.length, 'Region'), lines: [] };
+  return { ...model, cards, title: plural(regions.length, 'Region'), sentences: [] };
 }
 
 const whatOf = ({ content }: LogEntry): string =>
@@ -108,11 +109,12 @@ export function footOf(world: World, { cards }: CardsModel) {
     if (!isAlive(world, node)) return `${node} is down`;
     if (load !== null) return `${node} keeps sending requests`;
     const last = open.at(-1) ?? ended.at(-1);
-    if (last === undefined || last.abandoned) return [];
-    const { outcome, request } = last;
-    return outcome === null
-      ? `${node} is trying to ${requestWords(request)}`
-      : endedHeadline(node, { ...last, outcome });
+    if (last === undefined) return [];
+    const status = operationStatus(last);
+    if (status.kind === 'abandoned') return [];
+    return 'outcome' in status
+      ? endedHeadline(node, { ...last, outcome: status.outcome })
+      : `${node} is trying to ${requestWords(last.request)}`;
   });
   const dashes = cards.some(({ writes, log }) => [...writes, ...(log?.rows ?? [])].some(isOpen));
   return { clients: clients.join(' · '), dashes };

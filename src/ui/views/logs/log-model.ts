@@ -16,7 +16,8 @@ import { neededWords } from '../../../projections/words/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { entryWord } from '../../kit/words.ts';
-import { abbreviated, statusWord } from '../../../projections/facts/replica-status.ts';
+import { standingOf } from '../../../projections/facts/replica-status.ts';
+import { shortStandingWord, standingWord } from '../../../projections/words/replica-words.ts';
 import { progressWords, shortProgress } from '../../controls/raft/progress-words.ts';
 import { lastLeaderOf } from '../../session/readings.ts';
 
@@ -76,8 +77,8 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
   return {
     store: replica.store,
     name: nodeName(replica.store),
-    word: statusWord(world, replica),
-    shortWord: abbreviated(statusWord(world, replica)),
+    word: standingWord(standingOf(world, replica)),
+    shortWord: shortStandingWord(standingOf(world, replica)),
     under: alive ? `commit ${commas(replica.commit)}` : 'disk only',
     leads: leads?.store === replica.store,
     down: !alive,

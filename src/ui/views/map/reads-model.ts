@@ -3,7 +3,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { isAlive, replicasOf } from '../../../projections/facts/questions.ts';
 import { mapRegions, regionAt } from '../../../projections/facts/region-map.ts';
-import { statusWord } from '../../../projections/facts/replica-status.ts';
+import { standingOf, type Standing } from '../../../projections/facts/replica-status.ts';
 import type { Operation, Try } from '../../../projections/state/clients.ts';
 import { capital, nodeName, shown } from '../../../projections/state/format.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
@@ -27,7 +27,7 @@ export interface LogCell {
 
 export interface ReadRow {
   readonly store: NodeId;
-  readonly status: string;
+  readonly status: Standing;
   readonly term: number;
   readonly cells: readonly LogCell[];
   readonly data: string;
@@ -59,7 +59,7 @@ export function readsOf(world: World): Reads {
   const tried = operation?.request.type === 'get' ? operation.tries?.at(-1) : undefined;
   const rows = replicas.map((replica) => ({
     store: replica.store,
-    status: statusWord(world, replica),
+    status: standingOf(world, replica),
     term: replica.term,
     cells: indexes.filter((index) => index >= first).map((index) => cellOf(world, replica, index)),
     data: key === null ? 'empty' : dataWords(world, replica, key),

@@ -1,6 +1,7 @@
 // The end of each replica's log beside the value in its data, and below them what the newest read waits for.
 
 import { nodeName } from '../../../projections/state/format.ts';
+import { standingWord } from '../../../projections/words/replica-words.ts';
 import { useModel } from '../../session/live.ts';
 import { Board, Progress, type PictureProps } from './picture-parts.tsx';
 import { readsOf, type LogCell } from './reads-model.ts';
@@ -39,7 +40,8 @@ export function ReadsView(props: PictureProps) {
               data-asked={isAsked || undefined}
             >
               <th scope="row">
-                <strong>{nodeName(store)}</strong> <span>{status}</span> <small>term {term}</small>
+                <strong>{nodeName(store)}</strong> <span>{standingWord(status)}</span>{' '}
+                <small>term {term}</small>
               </th>
               {cells.map(({ index, text, term: written, state }) => (
                 <td key={index} className="reads-entry" data-state={state}>

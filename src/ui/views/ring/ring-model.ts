@@ -1,6 +1,7 @@
 // What the ring shows of a world: one plain card per store, client and driver, and the state of each lane. Messages are
 // drawn apart, once a frame.
 
+import { assertNever } from '../../../base/assert.ts';
 import { printWhat } from '../../../lab/commands/clients.ts';
 import type { ClientState, Operation } from '../../../projections/state/clients.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
@@ -16,7 +17,6 @@ import { votersWho, votesOf } from '../../../projections/facts/vote.ts';
 import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
 import {
   isAlive,
-  isPaused,
   leaderOf,
   leaseOf,
   membersIn,
@@ -25,7 +25,10 @@ import {
 import { backOffShort } from '../../../projections/words/failure-words.ts';
 import { cutWords } from '../../../projections/words/reach-words.ts';
 import { commas, nodeName, plural } from '../../../projections/state/format.ts';
-import { abbreviated, lagOf, roleWord } from '../../../projections/facts/replica-status.ts';
+import { lagOf, roleOf } from '../../../projections/facts/replica-status.ts';
+import { operationStatus } from '../../../projections/facts/operation-status.ts';
+import { storeStatus, type StoreStatus } from '../../../projections/facts/store-status.ts';
+import { shortStandingWord, standingWord } from '../../../projections/words/replica-words.ts';
 import { installWords } from '../../controls/raft/progress-words.ts';
 import { outcomeWord, servedWord } from '../../kit/words.ts';
 import { memberModels } from '../pd/member-model.ts';
@@ -104,8 +107,9 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
   const replica = world.replicas[node.id]?.[region] ?? null;
   const write = node.writes[0];
   const alive = isAlive(world, node.id);
-  const paused = isPaused(world, node.id);
-  const look = lookOf(node, replica);
+  const status = storeStatus(world, node.id);
+  const paused = status.kind === 'paused';
+  const look = lookOf(status, replica);
   const word = cardWord(world, look, replica, region);
   return {
     node: node.id,
@@ -114,7 +118,10 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
     paused,
     /** The role in a word, in full and for narrow cards. */
     word: paused ? `${word}, paused` : word,
-    shortWord: paused ? 'paused' : abbreviated(word),
+    shortWord:
+      paused || look === 'pre-candidate'
+        ? shortStandingWord(paused ? 'paused' : 'pre-candidate')
+        : word,
     term: alive ? (replica?.term ?? null) : null,
     note: alive ? noteOf(replica) : null,
     lastIndex: replica?.log.lastIndex ?? 0,
@@ -142,18 +149,16 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
   };
 }
 
-function lookOf(node: NodeState, replica: Replica | null): CardLook {
-  if (node.status === 'destroyed') return 'destroyed';
-  if (node.status === 'down') return 'down';
-  return replica?.role ?? 'starting';
-}
+const lookOf = ({ kind }: StoreStatus, replica: Replica | null): CardLook =>
+  kind === 'destroyed' || kind === 'down' ? kind : (replica?.role ?? 'starting');
 
 function cardWord(world: World, look: CardLook, replica: Replica | null, region: RegionId): string {
-  if (look === 'starting' && world.regions[region] !== undefined) return 'no replica';
-  if (look !== 'follower' || replica === null) return look === 'destroyed' ? 'disk gone' : look;
-  const word = roleWord(replica);
+  if (look === 'starting') return world.regions[region] === undefined ? 'starting' : 'no replica';
+  if (look === 'destroyed') return 'disk gone';
+  if (look !== 'follower' || replica === null) return standingWord(look);
+  const role = roleOf(replica);
   const lag = lagOf(replica, leaderOf(world, region));
-  return word === 'follower' && lag > LAG_WORTH_A_WORD ? `lags ${commas(lag)}` : word;
+  return role === 'follower' && lag > LAG_WORTH_A_WORD ? `lags ${commas(lag)}` : standingWord(role);
 }
 
 function leaseDial(world: World, replica: Replica): LeaseDialModel | null {
@@ -262,29 +267,28 @@ const newestOf = (client: ClientState): Operation | undefined =>
   client.open.at(-1) ?? client.ended.at(-1);
 
 function answerOf(operation: Operation): Pick<ClientCardModel, 'tone' | 'answer'> {
-  if (operation.abandoned) return { tone: 'failed', answer: 'the client lost power' };
-  if (operation.outcome !== null)
-    return {
-      tone:
-        operation.outcome.status === 'ok'
-          ? 'ok'
-          : operation.outcome.status === 'failed'
-            ? 'failed'
-            : 'unsure',
-      answer:
-        operation.outcome.status === 'undetermined'
-          ? 'unknown'
-          : [outcomeWord(operation, operation.outcome), servedWord(operation)]
-              .filter(Boolean)
-              .join(' · '),
-    };
-  if (operation.waiting !== null)
-    return { tone: 'waits', answer: backOffShort(operation.waiting.kind, operation.waiting.error) };
-  return {
-    tone: 'waits',
-    answer:
-      operation.to === null ? 'asking PD for the Region' : `waiting for ${nodeName(operation.to)}`,
-  };
+  const status = operationStatus(operation);
+  switch (status.kind) {
+    case 'asking-pd':
+      return {
+        tone: 'waits',
+        answer: status.wants === 'region' ? 'asking PD for the Region' : 'waiting for PD',
+      };
+    case 'waiting':
+      return { tone: 'waits', answer: `waiting for ${nodeName(status.store)}` };
+    case 'retrying':
+      return { tone: 'waits', answer: backOffShort(status.backoff.kind, status.backoff.error) };
+    case 'abandoned':
+      return { tone: 'failed', answer: 'the client lost power' };
+    case 'unknown':
+      return { tone: 'unsure', answer: 'unknown' };
+    case 'ok':
+    case 'failed': {
+      const parts = [outcomeWord(operation, status.outcome), servedWord(operation)];
+      return { tone: status.kind, answer: parts.filter(Boolean).join(' · ') };
+    }
+  }
+  return assertNever(status);
 }
 
 function pdCard(world: World, node: NodeState, region: RegionId): PdCardModel {

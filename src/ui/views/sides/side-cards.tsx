@@ -1,6 +1,5 @@
 // The cards of the two sides: a store with its newest entries, and a client with its request.
 
-import { abbreviated } from '../../../projections/facts/replica-status.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
@@ -84,7 +83,7 @@ export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
             )}
           </text>
           <text className="learn-word" x={8} y={box.height / 2 + 14}>
-            {fitted(wasLeader && word === 'follower' ? 'was leader' : abbreviated(word), 13, x - 6)}
+            {fitted(card.shortWord, 13, x - 6)}
           </text>
         </>
       ) : (
@@ -112,9 +111,8 @@ export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
 function Entry({ entry, place }: { readonly entry: EntryBox; readonly place: Box }) {
   const { index, has, isWrite } = entry;
   const { x, y, width, height } = place;
-  // In a narrow box, `S3 elected` takes both lines.
-  const wraps = entry.bottom === 'no data' && textWidth(entry.top, 12) > width - 2;
-  const [top = '', bottom = entry.bottom] = wraps ? entry.top.split(' ') : [entry.top];
+  const isTight = textWidth(entry.top, 12) > width - 2;
+  const [top, bottom] = (isTight ? entry.narrow : undefined) ?? [entry.top, entry.bottom];
   const middle = { x: width / 2, y: height / 2 };
   const isLow = height < 44;
   return (
@@ -154,7 +152,7 @@ function Entry({ entry, place }: { readonly entry: EntryBox; readonly place: Box
 export function SideClientCard({ card, box, onChoose }: CardProps<SideClient>) {
   const { node, does, tone } = card;
   const isLow = box.height < 50;
-  const state = isLow ? card.state.replace('Still waiting after', 'Waiting') : card.state;
+  const state = isLow ? (card.shortState ?? card.state) : card.state;
   const line = isLow ? box.height / 2 + 5 : box.height / 2 - 6;
   const room = box.width - 76 - (isLow ? textWidth(state, 13, true) : 0);
   return (

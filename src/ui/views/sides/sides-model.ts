@@ -1,9 +1,8 @@
 // A partition as two sides: who is on each, what each can still do, and the newest entries of every log with their values.
 
-import { canServe } from '../../../projections/facts/availability.ts';
+import { assertNever } from '../../../base/assert.ts';
 import { entryState, lastIndexOf } from '../../../projections/facts/entry.ts';
 import {
-  canDecide,
   leadersOf,
   leaseOf,
   replicasOf,
@@ -11,13 +10,17 @@ import {
   termSpans,
   votingReplicas,
 } from '../../../projections/facts/questions.ts';
-import { groupsOf, isTornInTwo } from '../../../projections/facts/region-map.ts';
-import { statusWord } from '../../../projections/facts/replica-status.ts';
+import { groupsOf, holdsMajority, isTornInTwo } from '../../../projections/facts/region-map.ts';
+import { operationStatus } from '../../../projections/facts/operation-status.ts';
+import { standingOf, type Standing } from '../../../projections/facts/replica-status.ts';
+import { canServe, storeStatus } from '../../../projections/facts/store-status.ts';
 import { hasEntry, type HasWrite } from '../../../projections/facts/writes.ts';
 import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import type { Operation } from '../../../projections/state/clients.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { LogEntry, Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { shortStandingWord, standingWord } from '../../../projections/words/replica-words.ts';
 import { requestWords } from '../../../projections/words/request-words.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { clipped } from '../../kit/words.ts';
@@ -28,14 +31,18 @@ export interface EntryBox {
   readonly has: HasWrite;
   readonly top: string;
   readonly bottom: string;
-  /** It holds a key and a value; else two lines of words. */
+  /** Two lines that replace `top` and `bottom` in a box that is too narrow for `top`. */
+  readonly narrow?: readonly [top: string, bottom: string];
+  /** The lines are a key and a value, and not words. */
   readonly isWrite: boolean;
 }
 
 export interface SideStore {
   readonly node: NodeId;
-  readonly look: string;
+  readonly look: Standing | 'spare' | 'destroyed';
   readonly word: string;
+  /** The word for a card that is one row high. */
+  readonly shortWord: string;
   readonly wasLeader: boolean;
   readonly boxes: readonly EntryBox[];
   /** A write that a new leader has replaced in this log. */
@@ -46,6 +53,8 @@ export interface SideClient {
   readonly node: NodeId;
   readonly does: string;
   readonly state: string;
+  /** The state for a card that is one row high, if it has a shorter form. */
+  readonly shortState?: string;
   readonly tone: 'waits' | 'ok' | 'bad' | 'idle';
   readonly to: NodeId | null;
 }
@@ -84,7 +93,7 @@ function arrange(world: World, region: RegionId): { stores: NodeId[]; clients: N
     const groups = groupsOf(world);
     const talks = (client: NodeId, group: NodeId[]) =>
       group.some((store) => !isCut(world, client, store) && !isCut(world, store, client));
-    const strong = groups.find((group) => canWork(world, region, group)) ?? groups[0];
+    const strong = groups.find((group) => holdsMajority(world, region, group)) ?? groups[0];
     const homeOf = (client: NodeId) => {
       const reached = groups.filter((group) => talks(client, group));
       return reached.length === 1 ? reached[0] : strong;
@@ -110,16 +119,13 @@ function arrange(world: World, region: RegionId): { stores: NodeId[]; clients: N
   });
 }
 
-const canWork = (world: World, region: RegionId, stores: readonly NodeId[]): boolean =>
-  canDecide(world, region, (store) => stores.includes(store) && canServe(world, store));
-
 export function sidesModel(world: World, now: Micros, region: RegionId): SidesModel {
   const isTorn = isTornInTwo(world);
   const indexes = indexesOf(world, region);
   const voters = votingReplicas(world, region).map(({ store }) => store);
   const sides = arrange(world, region).map(({ stores, clients }): Side => {
     const count = stores.filter((store) => voters.includes(store) && canServe(world, store)).length;
-    const can = canWork(world, region, stores);
+    const can = holdsMajority(world, region, stores);
     return {
       title: `${count} of ${plural(voters.length, voters.length === storesOf(world).length ? 'store' : 'voter')}`,
       verdict: isTorn ? (can ? `${count === 1 ? 'carries' : 'carry'} on` : 'can only wait') : null,
@@ -180,28 +186,33 @@ function storeOf(
   indexes: readonly number[],
 ): SideStore {
   const replica = world.replicas[node]?.[region];
-  const status = statusOf(world, node);
-  if (replica === undefined || status === 'destroyed') {
-    const word = { up: 'no replica', down: 'down', paused: 'paused', destroyed: 'disk gone' }[
-      status
-    ];
-    return { node, look: status, word, wasLeader: false, boxes: [], struck: null };
-  }
-  const word = statusWord(world, replica);
+  const { kind } = storeStatus(world, node);
+  if (kind === 'destroyed') return emptyStore(node, kind, 'disk gone');
+  if (replica === undefined)
+    return kind === 'down' || kind === 'paused'
+      ? emptyStore(node, kind, standingWord(kind))
+      : emptyStore(node, 'spare', 'no replica');
+  const standing = standingOf(world, replica);
   const led = termSpans(world, region).find(({ term }) => term === replica.term)?.leader;
   const { removed } = replica.log;
   const torn = world.timeline.faults.findLast(
     ({ command }) => command.type === 'partition' || command.type === 'isolate',
   );
   const lost = removed !== null && removed.at >= (torn?.at ?? 0) ? removed.entries : [];
+  const wasLeader = led === node && replica.role !== 'leader';
   return {
     node,
-    look: word === 'pre-candidate' ? 'follower' : word,
-    word,
-    wasLeader: led === node && replica.role !== 'leader',
+    look: standing === 'pre-candidate' ? 'follower' : standing,
+    word: standingWord(standing),
+    shortWord: wasLeader && standing === 'follower' ? 'was leader' : shortStandingWord(standing),
+    wasLeader,
     boxes: indexes.map((index) => boxOf(world, replica, index)),
     struck: lost.map(writeWords).find((words) => words !== null) ?? null,
   };
+}
+
+function emptyStore(node: NodeId, look: SideStore['look'], word: string): SideStore {
+  return { node, look, word, shortWord: word, wasLeader: false, boxes: [], struck: null };
 }
 
 function boxOf(world: World, replica: Replica, index: number): EntryBox {
@@ -228,12 +239,10 @@ function boxOf(world: World, replica: Replica, index: number): EntryBox {
       return { ...words, has, top: content.command, bottom: 'no data' };
     case 'empty': {
       const leader = termSpans(world, replica.region).find((span) => span.term === term)?.leader;
-      return {
-        ...words,
-        has,
-        top: leader ? `${nodeName(leader)} elected` : 'new leader',
-        bottom: 'no data',
-      };
+      const narrow = leader
+        ? ([nodeName(leader), 'elected'] as const)
+        : (['new', 'leader'] as const);
+      return { ...words, has, top: narrow.join(' '), bottom: 'no data', narrow };
     }
   }
 }
@@ -241,27 +250,49 @@ function boxOf(world: World, replica: Replica, index: number): EntryBox {
 function clientOf(world: World, node: NodeId, now: Micros): SideClient {
   const { open = [], ended = [] } = world.clients[node] ?? {};
   const operation = open.at(-1) ?? ended.at(-1);
-  const idle = { node, does: '', tone: 'idle', to: null } as const;
+  const idle = idleClient(node);
   if (statusOf(world, node) !== 'up') return { ...idle, state: statusOf(world, node), tone: 'bad' };
   const isAlone = storesOf(world).every((store) => isCut(world, node, store));
   if (isAlone) return { ...idle, state: 'Cut off from both sides', tone: 'bad' };
-  if (operation === undefined || operation.abandoned) return { ...idle, state: 'Idle' };
-  const { request, outcome, startedAt, to } = operation;
-  const asked = requestWords(request);
-  const does = (verb: string) => (request.type === 'put' ? asked.replace('write', verb) : asked);
-  if (outcome === null) {
-    const waited = now - startedAt - ((now - startedAt) % 100_000);
-    const state = waited <= 0 ? 'Waiting' : `Still waiting after ${duration(waited)}`;
-    return { node, does: does('writes'), state, tone: 'waits', to };
+  return operation === undefined ? idleClient(node) : busyClient(operation, now);
+}
+
+function idleClient(node: NodeId): SideClient {
+  return { node, does: '', state: 'Idle', tone: 'idle', to: null };
+}
+
+function busyClient(operation: Operation, now: Micros): SideClient {
+  const { client: node, request, startedAt, to } = operation;
+  const does = (verb: string) =>
+    request.type === 'put'
+      ? `${verb} ${shown(request.key)} = ${shown(request.value)}`
+      : requestWords(request);
+  const status = operationStatus(operation);
+  switch (status.kind) {
+    case 'asking-pd':
+    case 'waiting':
+    case 'retrying': {
+      const waited = now - startedAt - ((now - startedAt) % 100_000);
+      const waiting = { node, does: does('writes'), state: 'Waiting', tone: 'waits', to } as const;
+      if (waited <= 0) return waiting;
+      const time = duration(waited);
+      return { ...waiting, state: `Still waiting after ${time}`, shortState: `Waiting ${time}` };
+    }
+    case 'abandoned':
+      return idleClient(node);
+    case 'failed':
+      return { node, does: does('tried'), state: 'Failed', tone: 'bad', to: null };
+    case 'unknown':
+      return { node, does: does('tried'), state: 'Outcome unknown', tone: 'bad', to: null };
+    case 'ok': {
+      const { result } = status.outcome;
+      const read =
+        result.type === 'get' &&
+        (result.value === null ? 'Not found' : `Got ${shown(result.value)}`);
+      return { node, does: does('wrote'), state: read || 'Confirmed', tone: 'ok', to };
+    }
   }
-  if (outcome.status !== 'ok') {
-    const state = outcome.status === 'failed' ? 'Failed' : 'Outcome unknown';
-    return { node, does: does('tried'), state, tone: 'bad', to: null };
-  }
-  const { result } = outcome;
-  const read =
-    result.type === 'get' && (result.value === null ? 'Not found' : `Got ${shown(result.value)}`);
-  return { node, does: does('wrote'), state: read || 'Confirmed', tone: 'ok', to };
+  return assertNever(status);
 }
 
 /** The write that this side will lose, or the newest one that only this side has committed. */

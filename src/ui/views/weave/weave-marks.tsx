@@ -150,10 +150,12 @@ function namedColumns(
 }
 
 const FLAG_TONES: Readonly<Record<AlarmKind, string>> = {
-  unavailable: 'fa',
+  'no-majority': 'fa',
+  forced: 'fa',
+  impaired: 'fa',
   leaderless: 'el',
-  election: 'el',
-  'two-leaders': 'fa',
+  electing: 'el',
+  rivals: 'fa',
   'old-lock': 'lo',
   lag: 'fa',
 };

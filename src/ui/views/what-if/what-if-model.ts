@@ -9,6 +9,7 @@ import { endingOf, seconds } from '../../../lab/what-if/verdict.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { versionsNow } from '../../../projections/facts/key-home.ts';
 import { hasManyRegions, leaderOf, storesOf } from '../../../projections/facts/questions.ts';
+import { regionStatus, type RegionStatus } from '../../../projections/facts/region-status.ts';
 import { duration, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { requestWords } from '../../../projections/words/request-words.ts';
@@ -58,13 +59,30 @@ export interface Stretch {
   readonly look: 'led' | 'nobody' | 'locked';
 }
 
+const HAS_WORKING_LEADER: Readonly<Record<RegionStatus['kind'], boolean>> = {
+  starting: false,
+  absent: false,
+  forced: false,
+  'no-majority': false,
+  electing: false,
+  leaderless: false,
+  impaired: false,
+  rivals: true,
+  led: true,
+};
+
 /** The most notable thing about a world, in a few words. */
 export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
   const regions = Object.keys(world.regions).map(Number);
-  const leaderless = regions.filter((region) => leaderOf(world, region) === null).length;
   const isMany = regions.length > 1;
-  if (leaderless > 0 || regions.length === 0)
+  const unled = regions.filter((region) => !HAS_WORKING_LEADER[regionStatus(world, region).kind]);
+  if (regions.length === 0 || unled.some((region) => leaderOf(world, region) === null))
     return { look: 'nobody', words: isMany ? 'Regions without a leader' : 'no leader' };
+  if (unled.length > 0)
+    return {
+      look: 'nobody',
+      words: isMany ? 'Regions without a working leader' : 'no working leader',
+    };
   const locked = versionsNow(world).flatMap(({ key, lock }) => (lock === null ? [] : shown(key)));
   if (locked.length > 0)
     return {

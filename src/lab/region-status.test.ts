@@ -1,0 +1,60 @@
+// What the readers of a Region's status say about a real cluster whose leader is in trouble.
+
+import { expect, test } from 'vitest';
+import { narrate } from '../projections/events/narrate.ts';
+import { alarmsOf } from '../projections/facts/alarms.ts';
+import { weaveSentence } from '../projections/words/alarm-words.ts';
+import { momentOf } from '../projections/words/moment.ts';
+import { plainMoment } from '../projections/words/plain-moment.ts';
+import { labAfter, type ScriptStep } from '../testing/harness/lab-after.ts';
+
+/** S1 leads when the steps begin. */
+async function saidAfter(steps: readonly ScriptStep[], stores = 3) {
+  const { world } = await labAfter(steps, [], { stores, 'replication.max-replicas': stores });
+  const { title, lines } = momentOf(world, 1, world.at);
+  return {
+    cards: Object.values(plainMoment(world, 1)).flat().join(' | '),
+    ring: [title, ...lines].join(' | '),
+    weave: weaveSentence(world, alarmsOf(world, world.at)),
+    guide: narrate(world, world.at).then,
+  };
+}
+
+test('a paused leader is not said to take every write', async () => {
+  expect(await saidAfter(['pause s1', 0.2])).toEqual({
+    cards: 'S1 is paused | It is still the leader, but it answers no requests.',
+    ring: 'Term 6 | S1 is the leader, but paused.',
+    weave: 'Region 1 has a leader in trouble: S1 is paused.',
+    guide: 'S1 is paused, so the Region is left with 2 of 3. It needs a new leader.',
+  });
+});
+
+test('an isolated leader is not said to take every write', async () => {
+  expect(await saidAfter(['isolate s1', 0.2])).toEqual({
+    cards: 'S1 is cut off | It is still the leader, but it cannot finish a write.',
+    ring: 'Term 6 | S1 is the leader, but cut off.',
+    weave: 'S1 is cut off from every other store.',
+    guide: 'S1 is cut off, so the Region is left with 2 of 3. It needs a new leader.',
+  });
+});
+
+test('paused followers leave no majority, in every view', async () => {
+  expect(await saidAfter(['pause s2', 'pause s3'])).toMatchObject({
+    cards: 'No majority | S2 and S3 are paused.',
+    ring: 'No majority | S1 leads, but cannot commit. | S2 and S3 are paused.',
+    weave: 'Region 1 is unavailable: S2 and S3 are paused.',
+  });
+});
+
+test('one store that is down is singular', async () => {
+  const { world } = await labAfter(['operator add remove-peer 1 3', 1, 'kill s2'], [], {
+    'replication.max-replicas': 3,
+    'schedule.replica-schedule-limit': 0,
+  });
+  expect(Object.values(plainMoment(world, 1)).flat()).toContain('One of two stores is down.');
+});
+
+test('two old leaders are plural', async () => {
+  const steps = ['pause s1', 3, "pause {leader('r1')}", 3];
+  expect((await saidAfter(steps, 5)).cards).toMatch(/\| S\d and S1 do not know yet\.$/);
+});
