@@ -69,6 +69,7 @@ describe('the map of Regions', () => {
     );
     expect(alarmsIn(weave)).toEqual([
       [1001, 'no-majority', 'S4 S5'],
+      [1025, 'no-majority', 'S4 S5'],
       [1013, 'electing', 'S1 9'],
     ]);
   });
