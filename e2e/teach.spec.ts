@@ -73,7 +73,6 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   await page.getByRole('button', { name: 'Save what I did as a lesson' }).click();
   await expect(page.getByText('Each thing that you did is a step.')).toBeVisible();
   await page.reload();
-  await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: 'What I did in Cluster 1', exact: true }).click();
   await page.locator('.scene-next').click();
   await expect(page.getByText('Step 2 of')).toBeVisible();

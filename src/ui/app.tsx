@@ -1,6 +1,8 @@
 // The page: the screen, or what stands in its place, in the theme that was chosen.
 
 import { useEffect } from 'react';
+import { kindOf } from './navigation/route.ts';
+import { useNavigation } from './navigation/navigate.ts';
 import { Failed, PhasePage } from './shell/clusters/pages.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { PageOverlays } from './shell/page-overlays.tsx';
@@ -25,8 +27,13 @@ export function App({ live }: { live: Live }) {
 /** The scene that is open, or else the visitor's cluster. */
 function Drawn({ live }: { live: Live }) {
   const scene = useScene((state) => state.live);
+  const { route, visit } = useNavigation();
+  const failure = useViewer((viewer) => viewer.failure);
+  // Until a scene has its thread, the visitor's cluster must not stand in for it.
+  if (scene === null && kindOf(route) === 'scene' && failure === null)
+    return <PhasePage phase={{ name: 'starting' }} />;
   return (
-    <LiveContext value={scene ?? live} key={scene === null ? 'home' : 'scene'}>
+    <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>
       <ErrorBoundary>
         <Phases />
       </ErrorBoundary>

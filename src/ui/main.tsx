@@ -5,6 +5,12 @@ import { createRoot } from 'react-dom/client';
 import { openSession } from '../browser/page/session.ts';
 import type { Remote } from '../browser/protocol/remote.ts';
 import type { Session } from '../browser/protocol/session-types.ts';
+import { clusterScreen, followClusterScreen, followViews } from './session/cluster-screen.ts';
+import { startKeys } from './navigation/keys.ts';
+import { pageSearch, routeNow, startNavigation, useNavigation } from './navigation/navigate.ts';
+import { followRoute } from './shell/follow-route.ts';
+import { drawClusters } from './player/scene-threads.ts';
+import { hasAllTools } from './navigation/route.ts';
 import { App } from './app.tsx';
 import { keepPins } from './session/pins.ts';
 import { enlargeType } from './kit/use-size.ts';
@@ -19,10 +25,8 @@ import { actingInPast } from './session/act-in-past.ts';
 import { keepPage } from './session/offline.ts';
 import { endWhenCached } from './session/page-cache.ts';
 import { keepClock, keepView } from './session/page-memory.ts';
-import { drawHome } from './player/scene-player.ts';
 import { followLinks, linkToOpen } from './session/page-link.ts';
 import { watchForUpdates } from './session/updates.ts';
-import { setViewer, useViewer } from './session/viewer-store.ts';
 import { WorldSource } from './session/world-source.ts';
 
 declare global {
@@ -36,34 +40,25 @@ declare global {
 const typeOf = (query: URLSearchParams): number =>
   Math.min(2, Math.max(1, Number(query.get('type') ?? 1) || 1));
 
-/** An address that opens a lesson, or a run of a challenge. */
-const LEADS_ON = /[?&](?:scene|challenge)=|#s=/;
-
 /** The assignment of a SCORM package (grading/scorm.ts). */
 const packaged = document.querySelector<HTMLMetaElement>('meta[name="loom-assignment"]')?.content;
 
-async function followCourse(): Promise<void> {
-  if (packaged !== undefined || /^#[aw]=/.test(location.hash))
-    await (await import('./lessons/course-address.ts')).openCourseAddress(packaged);
-}
-
 /** Such a page always opens live, and is not kept offline, because it must be the build that its server has. */
-const isPlayground = (): boolean => new URLSearchParams(location.search).has('playground');
+const isPlayground = (): boolean => new URLSearchParams(pageSearch()).has('playground');
 
 async function openPage(): Promise<Session> {
-  const query = new URLSearchParams(location.search);
+  const query = new URLSearchParams(pageSearch());
   if (query.has('type')) enlargeType(typeOf(query));
-  setViewer({ rule: query.get('rule') });
   if (query.has('still')) {
     const { waitForStaticPage } = await import('./static-page/static-page.ts');
     return waitForStaticPage();
   }
   const left = new AbortController();
   // All packages of a platform share one origin, and would compete for the stored cluster.
-  const search = packaged === undefined ? location.search : '?storage=memory';
+  const search = packaged === undefined ? pageSearch() : '?storage=memory';
   const session = await openSession(search, linkToOpen(), {
     signal: left.signal,
-    filled: !useViewer.getState().allTools && !query.has('bank'),
+    filled: clusterScreen().screen === 'first',
   });
   endWhenCached(session, () => left.abort());
   return session;
@@ -72,30 +67,30 @@ async function openPage(): Promise<Session> {
 async function start(root: HTMLElement): Promise<void> {
   watchForUpdates();
   try {
-    // Who wants everything gets it while the cluster starts.
-    if (useViewer.getState().allTools) void import('./shell/full-screen.tsx');
+    startNavigation(packaged);
+    startKeys();
+    followClusterScreen();
+    // The tools load while the cluster starts.
+    if (hasAllTools(routeNow())) void import('./shell/full-screen.tsx');
     const session = await openPage();
     if (!isPlayground()) keepClock(session);
     const source = new WorldSource(session);
     const live = { session: actingInPast(persistOnUse(session), source), source };
     holdWhileLooking(session, source);
-    keepView(session);
     keepPins(session);
-    drawHome(session, source);
+    keepView(session);
+    drawClusters({ session, source });
+    followViews(session);
     followLinks(session, source);
     followPublicAddress();
     checkEmbedding();
     window.loomRemote = async () => (await import('./shell/remote.ts')).remoteOf(live);
-    const openAddress = async () => (await import('./player/open-address.ts')).openAddress();
-    const leadsOn = LEADS_ON.test(location.search + location.hash);
-    if (leadsOn) await openAddress();
-    await followCourse();
-    addEventListener('hashchange', () => void (packaged === undefined && followCourse()));
+    followRoute();
     createRoot(root).render(<App live={live} />);
     if (packaged === undefined && !isPlayground()) keepPage();
-    if (new URLSearchParams(location.search).has('bank'))
+    const { route, by } = useNavigation.getState();
+    if (route.screen === 'bank' && by === 'address')
       void import('./views/bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
-    if (!leadsOn) await openAddress();
     const { keepAddress } = await import('./player/scene-address.ts');
     keepAddress();
   } catch (error) {

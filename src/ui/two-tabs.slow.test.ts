@@ -278,11 +278,11 @@ test.each([
 
 test('two tabs that edit one draft end up with two', () => {
   reset({ 'loom.editor': '{"text":"old"}' });
-  for (const tab of tabs) tab.act((page) => page.openEditor());
+  for (const tab of tabs) tab.act((page) => page.chooseDraft());
   expect(b.page.useEditor.getState().text).toBe('old');
   for (const text of ['old a', 'old ab']) a.act((page) => page.writeLesson(text));
   b.act((page) => page.writeLesson('old b'));
-  b.act((page) => page.openEditor('a stored lesson'));
+  b.act((page) => page.chooseDraft('a stored lesson'));
   b.act((page) => page.writeLesson('a changed lesson'));
   settle();
   const drafts = a.page.useEditor.getState().drafts.map(({ text }) => text);

@@ -95,19 +95,23 @@ function connectTo({ port }: ConductorThread): Ends {
   return { session, caller };
 }
 
-/** A thread of its own for a scene, beside the visitor's; `window.lab` is the scene's until it is closed. */
-export async function openSceneSession(): Promise<SceneSession> {
+/** A thread of its own for a scene. `takeLab` makes `window.lab` the scene's, until the function that it returns is called. */
+export async function openSceneSession(): Promise<{ on: SceneSession; takeLab: () => () => void }> {
   const { newSceneSession } = await import('./scene-session.ts');
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
-  const before = putLab(newPageLab(session, caller, VERSION));
+  const lab = newPageLab(session, caller, VERSION);
   let isOpen = true;
   void conductor.ended.then((reason) => isOpen && session.lose(reason));
-  return newSceneSession(session, caller, () => {
+  const on = newSceneSession(session, caller, () => {
     isOpen = false;
-    putLab(before);
     conductor.end();
   });
+  const takeLab = (): (() => void) => {
+    const before = putLab(lab);
+    return () => void putLab(before);
+  };
+  return { on, takeLab };
 }
 
 /** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `seed`. */

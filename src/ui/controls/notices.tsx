@@ -6,6 +6,7 @@ import { divergenceWords } from '../../lab/recording/divergence-words.ts';
 import { editionWords } from '../../projections/words/edition-words.ts';
 import { listed, longName, nodeName, plural } from '../../projections/state/format.ts';
 import { later } from '../kit/later.ts';
+import { reloadPage } from '../navigation/navigate.ts';
 import { copy } from '../session/copy.ts';
 import { saveHistory } from '../session/say-done.ts';
 import { useModel, useSession, useSessionState } from '../session/live.ts';
@@ -71,7 +72,7 @@ export function Notices() {
       )}
       {updated && (
         <Box head="Loom was updated." text="Some parts will not open until you reload the page.">
-          <Button look="small" onClick={() => location.reload()}>
+          <Button look="small" onClick={reloadPage}>
             Reload the page
           </Button>
         </Box>

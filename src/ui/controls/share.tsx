@@ -2,6 +2,8 @@
 
 import { create } from 'zustand';
 import { forClass } from '../../scenes/for-students.ts';
+import { hasAllTools } from '../navigation/route.ts';
+import { routeNow } from '../navigation/navigate.ts';
 import { useAttempt } from '../player/referee-store.ts';
 import { Button } from '../kit/button.tsx';
 import type { Session } from '../../browser/protocol/session-types.ts';
@@ -15,7 +17,7 @@ import { useScene } from '../session/scene-store.ts';
 import { copy } from '../session/copy.ts';
 import { useSession } from '../session/live.ts';
 import { addressOf } from '../session/page-link.ts';
-import { showStatus, useViewer } from '../session/viewer-store.ts';
+import { showStatus } from '../session/viewer-store.ts';
 
 interface TooLongProps {
   readonly reason: string;
@@ -77,8 +79,7 @@ export async function share(session: Session): Promise<void> {
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
   const { at, fragment } = made;
-  const { allTools, lessonTools } = useViewer.getState();
-  const hasStatusLine = state.scene === null ? allTools : lessonTools;
+  const hasStatusLine = hasAllTools(routeNow());
   if (await copyMoment(fragment, at, hasStatusLine ? 'caller' : 'note', lastingWarning(session)))
     showStatus(
       'share',

@@ -8,12 +8,12 @@ import type { GivenAt } from '../../lab/histories/histories.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CloseButton } from '../kit/close-button.tsx';
+import { openWhatIf } from '../session/open-what-if.ts';
 import { undoStartOver } from '../session/say-done.ts';
 import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../session/live.ts';
 import { noteDone } from '../session/history-note.ts';
 import { isFollowing } from '../session/playground.ts';
 import { doneWords, runLine } from '../session/tools.ts';
-import { setViewer } from '../session/viewer-store.ts';
 
 interface Toast {
   readonly words: string;
@@ -60,7 +60,7 @@ export function UndoToast() {
         <kbd className="key">Ctrl Z</kbd>
       </Button>
       {typeof undo === 'object' && (
-        <Button look="small" icon="branch" onClick={() => setViewer({ whatIf: undo })}>
+        <Button look="small" icon="branch" onClick={() => openWhatIf(live.session, undo)}>
           What if…
         </Button>
       )}

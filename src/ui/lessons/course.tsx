@@ -12,11 +12,11 @@ import {
 } from '../../lessons/catalogue.ts';
 import { goToBank } from '../views/bank/open-bank.ts';
 import { Icon } from '../kit/icon.tsx';
+import { navigate, useNavigation } from '../navigation/navigate.ts';
+import { clusterScreen } from '../session/cluster-screen.ts';
 import { useOwnExercises } from '../player/own-exercises.ts';
 import { useRuleWork, workOn } from '../player/rule-work.ts';
-import { closeScene, openSceneNamed } from '../player/scene-player.ts';
 import { useLive } from '../session/live.ts';
-import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { YourAssignments } from './homework/your-assignments.tsx';
 import { OwnLessons } from './teach/own-lessons.tsx';
 import { Teachers } from './teach/teachers.tsx';
@@ -44,10 +44,7 @@ function nextOf(progress: Progress): { lesson: SceneSource; group: Group } | nul
   return null;
 }
 
-function open(id: string): void {
-  setViewer({ courseOpen: false });
-  void openSceneNamed(id);
-}
+const open = (id: string): void => navigate({ screen: 'scene', source: id });
 
 export function Course() {
   const progress = useProgress();
@@ -55,19 +52,15 @@ export function Course() {
   const next = nextOf(progress);
   const sections = [useRuleSection(), ...trackSections(progress)];
   useEffect(() => {
-    if (useViewer.getState().opensAtOperations) goToOperations();
-    setViewer({ opensAtOperations: false });
+    const { route, by } = useNavigation.getState();
+    // A visitor who returns finds the list where they left it.
+    if (by === 'return') return;
+    if (route.screen === 'operators') goToOperations();
+    if (route.screen === 'teachers') document.querySelector('.teachers')?.scrollIntoView();
   }, []);
   return (
     <div className="course-page">
-      <LearnBar
-        back="Your cluster"
-        onBack={() => {
-          setViewer({ courseOpen: false });
-          void closeScene();
-        }}
-        title="Lessons"
-      />
+      <LearnBar back="Your cluster" onBack={() => navigate(clusterScreen())} title="Lessons" />
       <main className="course">
         <div className="course-head">
           <h1>{headline(done)}</h1>
@@ -203,7 +196,7 @@ function useRuleSection(): Section {
           title,
           done: solved !== null,
           note: `${number === null ? 'Your own' : `Rule ${number}`}${tried}`,
-          open: () => void closeScene().then(() => setViewer({ rule: name, courseOpen: false })),
+          open: () => navigate({ screen: 'rule', name }),
         };
       },
     ),

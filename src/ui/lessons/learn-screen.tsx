@@ -9,13 +9,15 @@ import { Button } from '../kit/button.tsx';
 import { CloseButton } from '../kit/close-button.tsx';
 import { later } from '../kit/later.ts';
 import { useScreenKind } from '../kit/use-size.ts';
+import { navigate, openList, setMode } from '../navigation/navigate.ts';
+import { chooseScreen } from '../session/cluster-screen.ts';
 import { answer } from '../player/scene-player.ts';
 import { isChallengeOpen, useInScene, useScene, type SceneState } from '../session/scene-store.ts';
 import { refusedVote } from '../../projections/facts/refused-vote.ts';
 import { regionStatus } from '../../projections/facts/region-status.ts';
 import { useLive, useLiveModel, useModel, useSessionState } from '../session/live.ts';
 import { hasProgram } from '../session/program-run.ts';
-import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
+import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { Notices } from '../controls/notices.tsx';
 import { OpenButton } from '../controls/open-file.tsx';
@@ -184,15 +186,11 @@ function PlainBar() {
     <LearnBar>
       <HistoriesMenu short={phone} />
       {!phone && <OpenButton />}
-      <Button look="plain" icon="book" onClick={() => setViewer({ courseOpen: true })}>
+      <Button look="plain" icon="book" onClick={openList}>
         Lessons
       </Button>
       {!phone && (
-        <Button
-          look="plain"
-          icon="disk"
-          onClick={() => setViewer({ courseOpen: true, opensAtOperations: true })}
-        >
+        <Button look="plain" icon="disk" onClick={() => navigate({ screen: 'operators' })}>
           Operations
         </Button>
       )}
@@ -227,7 +225,7 @@ function Parts() {
       <Button
         look="plain"
         icon="panels"
-        onClick={() => (scene ? setViewer({ lessonTools: true }) : setAllTools(true))}
+        onClick={() => (scene ? setMode({ tools: true }) : chooseScreen('bench'))}
       >
         All tools
       </Button>

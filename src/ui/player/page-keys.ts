@@ -1,5 +1,6 @@
 // The keys of a presenter's remote: forward and back. They are heard before all others while a scene is open.
 
+import { FIELDS, hasModifier, isInside, listenToKeys } from '../navigation/keys.ts';
 import { nextStep, previousStep } from './scene-player.ts';
 import { useScene } from '../session/scene-store.ts';
 
@@ -10,21 +11,12 @@ const TURNS: Readonly<Record<string, () => void>> = {
   ArrowLeft: previousStep,
 };
 
-const TAKEN =
-  'input, textarea, select, [contenteditable="true"], [role="dialog"], [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]';
+const TAKEN = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
 
-/** Listens until the answer is called. */
-export function listenToPages(): () => void {
-  const onKey = (event: KeyboardEvent): void => {
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey)
-      return;
-    const turn = TURNS[event.key];
-    if (turn === undefined || useScene.getState().scene === null) return;
-    if (event.target instanceof Element && event.target.closest(TAKEN) !== null) return;
-    event.preventDefault();
-    event.stopPropagation();
-    turn();
-  };
-  addEventListener('keydown', onKey, { capture: true });
-  return () => removeEventListener('keydown', onKey, { capture: true });
-}
+/** Listens until the returned function is called. */
+export const listenToPages = (): (() => void) =>
+  listenToKeys('lesson', (event) => {
+    if (event.defaultPrevented || hasModifier(event) || event.shiftKey) return null;
+    if (useScene.getState().scene === null || isInside(event, TAKEN)) return null;
+    return TURNS[event.key] ?? null;
+  });

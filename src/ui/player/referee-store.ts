@@ -16,12 +16,31 @@ interface Refereed {
 
 export const useAttempt = create<Refereed>()(() => ({ attempt: null }));
 
-/** The referee of the present, or one that has seen only so many records. */
-let refereeAt: (records: number | null) => Referee | null = () => null;
+/** The referee of one scene's thread. It keeps its attempt while another screen is shown. */
+export interface Watch {
+  readonly attempt: () => Attempt | null;
+  /** The referee of the present, or one that has seen only so many records. */
+  readonly at: (records: number | null) => Referee | null;
+  readonly hasActions: () => boolean;
+  readonly stop: () => void;
+}
 
-/** Watches every history of this session until the answer is called. */
-export async function watchChallenge(scene: Scene, session: Session): Promise<() => void> {
-  if (scene.challenge === null) return () => undefined;
+let shown: Watch | null = null;
+
+/** The page shows this referee's attempt from now on. */
+export function showReferee(watch: Watch | null): void {
+  shown = watch;
+  publish();
+}
+
+function publish(): void {
+  const attempt = shown?.attempt() ?? null;
+  if (attempt !== useAttempt.getState().attempt) useAttempt.setState({ attempt });
+}
+
+/** Watches every history of this session. Returns null for a scene without a challenge. */
+export async function watchChallenge(scene: Scene, session: Session): Promise<Watch | null> {
+  if (scene.challenge === null) return null;
   const [{ Lab }, { refereeIn }] = await Promise.all([
     import('../../lab/lab.ts'),
     import('../../scenes/referee.ts'),
@@ -33,37 +52,35 @@ export async function watchChallenge(scene: Scene, session: Session): Promise<()
     return { lab, referee: its };
   };
   let judged = newReferee([]);
-  const show = (): void => {
-    const attempt = judged.referee?.hasBegun === true ? judged.referee.attempt : null;
-    if (attempt !== useAttempt.getState().attempt) useAttempt.setState({ attempt });
-  };
+  const attempt = (): Attempt | null =>
+    judged.referee?.hasBegun === true ? judged.referee.attempt : null;
   const begin = (records: readonly JournalRecord[]): void => {
     judged = newReferee(records);
   };
   const keptBefore = (records: number): readonly JournalRecord[] =>
     session.kept()[0]?.n === 0 ? session.kept().slice(0, records) : [];
-  refereeAt = (records) => (records === null ? judged : newReferee(keptBefore(records))).referee;
   const stop = session.onRecords({
     reset: () => {
       begin([]);
-      show();
+      publish();
     },
     // A challenge changes history only while the page keeps all its records. The next batch shows the attempt.
     rewind: () => begin(session.kept()),
     records: (batch) => {
       judged.lab.take(batch);
-      show();
+      publish();
     },
   });
-  return () => {
-    stop();
-    refereeAt = () => null;
-    useAttempt.setState({ attempt: null });
+  return {
+    attempt,
+    at: (records) => (records === null ? judged : newReferee(keptBefore(records))).referee,
+    hasActions: () => (attempt()?.actions ?? 0) > 0,
+    stop,
   };
 }
 
 /** Why the visitor cannot do this in the open challenge, now or after so many records; null if it is allowed. */
 export function challengeRefusal(command: Command, records: number | null = null): string | null {
-  const referee = refereeAt(records);
+  const referee = shown?.at(records);
   return referee?.hasBegun === true ? referee.refusal(command) : null;
 }

@@ -1,29 +1,8 @@
-// Where in a scene an address leads: to a step, or paused at a question, with a sentence of the teacher's own.
-//
-//   ?scene=elect&step=3        the end of the third step
-//   ?scene=elect&question=2&say=Discuss+it+with+your+neighbor.
+// Turns a place in an address into a number of steps, and the state of a scene back into a place.
 
 import type { Scene } from '../../scenes/scene-format.ts';
+import type { Place } from '../navigation/route.ts';
 import type { SceneState } from '../session/scene-store.ts';
-
-export interface Place {
-  /** Counted from 1. */
-  readonly step?: number;
-  /** Counted from 1. */
-  readonly question?: number;
-  readonly say?: string;
-}
-
-export const SAY_MAX = 200;
-
-export function placeOf(query: URLSearchParams): Place {
-  const number = (name: string) => {
-    const text = query.get(name) ?? '';
-    return /^[1-9]\d?$/.test(text) ? { [name]: Number(text) } : {};
-  };
-  const say = query.get('say')?.trim().slice(0, SAY_MAX) ?? '';
-  return { ...number('step'), ...number('question'), ...(say === '' ? {} : { say }) };
-}
 
 /** How many steps have come about there. */
 export function stepsAt({ script }: Scene, { step, question }: Place): number {

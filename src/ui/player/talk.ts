@@ -1,16 +1,17 @@
 // A talk: what stands on the wall beside the lesson's own state, and how it goes on and back.
 
 import { create } from 'zustand';
+import { isEmbedded, routeNow, setMode, useNavigation } from '../navigation/navigate.ts';
+import { listenToKeys } from '../navigation/keys.ts';
+import { kindOf } from '../navigation/route.ts';
 import { answer, nextStep, previousStep } from './scene-player.ts';
 import { setScene, useScene } from '../session/scene-store.ts';
-import { isEmbedded, needs, noteBlocked } from '../session/embedding.ts';
+import { needs, noteBlocked } from '../session/embedding.ts';
 import type { Live } from '../session/live.ts';
-import { useViewer } from '../session/viewer-store.ts';
 import { lookAtPrevious, runToNext } from '../session/run-on.ts';
 import { isQuestionShown } from './sayings.ts';
 
 interface Talk {
-  readonly on: boolean;
   readonly black: boolean;
   /** The pointer is a spotlight. */
   readonly spot: boolean;
@@ -18,14 +19,7 @@ interface Talk {
   readonly chosen: string | null;
 }
 
-/** `?present` in the page's address, as links for talks have it. */
-const isAsked = (): boolean => {
-  const wanted = new URLSearchParams(location.search).get('present');
-  return wanted !== null && wanted !== '0';
-};
-
 export const useTalk = create<Talk>()(() => ({
-  on: isAsked(),
   black: false,
   spot: false,
   chosen: null,
@@ -33,36 +27,27 @@ export const useTalk = create<Talk>()(() => ({
 
 const setTalk = useTalk.setState;
 
-/** The address says it too, so that loading the page again does not end the talk. */
-function noteInAddress(on: boolean): void {
-  const address = new URL(location.href);
-  if (on) address.searchParams.set('present', '1');
-  else address.searchParams.delete('present');
-  history.replaceState(null, '', address);
-}
-
 export function beginTalk(): void {
-  removeEventListener('keydown', resume);
-  noteInAddress(true);
-  setTalk({ on: true, black: false, spot: false, chosen: null });
+  setTalk({ black: false, spot: false, chosen: null });
+  setMode({ present: true });
   fullScreen();
 }
 
-/** One button of a remote sends Escape and F5 in turn. Where no talk can begin, F5 reloads as always. */
-function resume(event: KeyboardEvent): void {
-  const { courseOpen, teaching } = useViewer.getState();
-  if (event.key !== 'F5' || event.ctrlKey || courseOpen || teaching !== null) return;
-  if (useScene.getState().scene?.challenge) return;
-  event.preventDefault();
-  beginTalk();
+export function endTalk(): void {
+  setMode({ present: false });
+  // One button of a remote sends Escape and F5 in turn. Where no talk can begin, F5 reloads as always.
+  listenToKeys('ended-talk', ({ key, ctrlKey }) => {
+    const canBegin = kindOf(routeNow()) !== 'page' && !useScene.getState().scene?.challenge;
+    return key === 'F5' && !ctrlKey && canBegin ? beginTalk : null;
+  });
 }
 
-export function endTalk(): void {
-  addEventListener('keydown', resume);
-  noteInAddress(false);
-  setTalk({ on: false, black: false, spot: false });
+// Back can end a talk too.
+useNavigation.subscribe(({ route }, before) => {
+  if (route.present === true || before.route.present !== true) return;
+  setTalk({ black: false, spot: false });
   if (document.fullscreenElement !== null) void document.exitFullscreen();
-}
+});
 
 export function fullScreen(): void {
   if (isEmbedded() && !document.fullscreenEnabled)

@@ -1,9 +1,8 @@
 // What a page that embeds Loom in an iframe may forbid. Browsers fail such calls silently, so Loom says which permission
 // is missing.
 
+import { isEmbedded } from '../navigation/navigate.ts';
 import { showNote, type PageNote } from './page-notes.ts';
-
-export const isEmbedded = (): boolean => window.parent !== window;
 
 /** The sentence for a permission that the iframe lacks. */
 export const needs = (permission: string): string =>

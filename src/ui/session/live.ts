@@ -144,3 +144,13 @@ function useSameLines(read: (source: WorldSource) => readonly Line[]): readonly 
     return kept.current.lines;
   });
 }
+
+/** Calls `then` once, as soon as the session has a running cluster. */
+export function whenRunning(session: Session, then: () => void): void {
+  if (session.state().phase.name === 'running') return then();
+  const stop = session.subscribe(() => {
+    if (session.state().phase.name !== 'running') return;
+    stop();
+    then();
+  });
+}

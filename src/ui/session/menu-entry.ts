@@ -1,6 +1,7 @@
 // What a menu of a store, a link or a message is made of.
 
 import type { Command } from '../../sim/command.ts';
+import type { WhatIfSubject } from './what-if-command.ts';
 import type { ViewerState } from './viewer-store.ts';
 import type { IconName } from '../kit/icon.tsx';
 
@@ -16,6 +17,8 @@ export interface MenuEntry {
   readonly opens?: 'inspector' | 'link' | 'chronicle';
   /** Instead of commands: what the page shows then. */
   readonly shows?: Partial<ViewerState>;
+  /** Instead of commands: the question that “What if” opens with. */
+  readonly whatIf?: WhatIfSubject;
   /** Instead of commands: a menu beside it. */
   readonly more?: readonly MenuEntry[];
 }

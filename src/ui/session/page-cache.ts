@@ -2,6 +2,7 @@
 // lock the next page out of the cluster.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
+import { reloadPage } from '../navigation/navigate.ts';
 
 /** Calls `end` when the page is put into the cache with a stored cluster, and reloads the page if you come back to it. */
 export function endWhenCached(session: Session, end: () => void): void {
@@ -9,6 +10,6 @@ export function endWhenCached(session: Session, end: () => void): void {
     // A cluster in memory locks nobody out, and would not survive the reload.
     if (!persisted || session.state().storage.kind === 'memory') return;
     end();
-    addEventListener('pageshow', () => location.reload(), { once: true });
+    addEventListener('pageshow', () => reloadPage(), { once: true });
   });
 }

@@ -1,8 +1,8 @@
-// Links to a moment and the page's address: a link that was followed is taken out of it, so that loading the page again does
-// not follow it again; one that is pasted into the address of an open page is followed too.
+// Links to a moment. One that was followed is taken out of the address, so that a reload or Forward does not follow it again.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
-import { isLink } from '../../lab/recording/is-link.ts';
+import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
+import { whenRunning } from './live.ts';
 import { showCallsIfAny } from './program-run.ts';
 import { linkBase } from './public-address.ts';
 import type { WorldSource } from './world-source.ts';
@@ -10,30 +10,26 @@ import type { WorldSource } from './world-source.ts';
 /** A whole link for other people, from its query and fragment. */
 export const addressOf = (rest: string): string => linkBase() + rest;
 
-/** A run that was handed in: its address keeps it, and it never becomes a cluster of the visitor's. */
-const isHandIn = (): boolean =>
-  isLink(location.hash) && new URLSearchParams(location.search).has('challenge');
-
-/** The link that leads to a cluster of its own; else nothing. */
-export const linkToOpen = (): string => (isHandIn() ? '' : location.hash);
-
-export function followLinks(session: Session, source: WorldSource): void {
-  if (isLink(linkToOpen())) {
-    const stop = session.subscribe(() => {
-      if (session.state().phase.name !== 'running') return;
-      stop();
-      showCallsIfAny(source);
-    });
-  }
-  if (!isHandIn()) takeOut();
-  addEventListener('hashchange', () => {
-    const link = location.hash;
-    if (!isLink(link)) return;
-    takeOut();
-    void session.openLink(link).then(({ ok }) => ok && showCallsIfAny(source));
-  });
+/** The `#m=` link in the address, or nothing. */
+export function linkToOpen(): string {
+  const route = routeNow();
+  return route.screen === 'first' || route.screen === 'bench' ? (route.moment ?? '') : '';
 }
 
 function takeOut(): void {
-  if (isLink(location.hash)) history.replaceState(null, '', location.pathname + location.search);
+  const route = routeNow();
+  if (route.screen === 'first' || route.screen === 'bench')
+    replaceRoute({ ...route, moment: undefined });
+}
+
+/** The session has opened the page's first link. This follows those that are pasted into the address later. */
+export function followLinks(session: Session, source: WorldSource): void {
+  if (linkToOpen() !== '') whenRunning(session, () => showCallsIfAny(source));
+  takeOut();
+  useNavigation.subscribe(() => {
+    const link = linkToOpen();
+    if (link === '') return;
+    takeOut();
+    void session.openLink(link).then(({ ok }) => ok && showCallsIfAny(source));
+  });
 }

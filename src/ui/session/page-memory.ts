@@ -1,6 +1,7 @@
-// What survives a reload of this tab: its clock, the view and the selected Region.
+// What survives a reload of this tab: its clock, the selected Region, and which of the Map's pictures it shows.
 
 import type { Session, Speed } from '../../browser/protocol/session-types.ts';
+import { whenRunning } from './live.ts';
 import { useScene } from './scene-store.ts';
 import { SPEEDS } from './speed.ts';
 import { recall, remember } from './memory.ts';
@@ -23,11 +24,9 @@ export function keepClock(session: Session): void {
 
 /** Chooses again what was chosen before the reload, once the cluster is there, and from then on notes each choice. */
 export function keepView(session: Session): void {
-  const stop = session.subscribe(() => {
-    const { phase, cluster } = session.state();
-    if (phase.name !== 'running' || cluster === null) return;
-    stop();
-    setViewer(read(cluster.id));
+  whenRunning(session, () => {
+    const { cluster } = session.state();
+    if (cluster !== null) setViewer(read(cluster.id));
     useViewer.subscribe(({ view, region }, before) => {
       if (useScene.getState().scene !== null) return;
       if (view !== before.view || region !== before.region)
@@ -36,7 +35,8 @@ export function keepView(session: Session): void {
   });
 }
 
-const KEPT_VIEWS = ['ring', 'weave', 'map', 'versions', 'client-map'] as const;
+/** The address names the view, but calls all of these `keys`. */
+const KEPT_VIEWS = ['map', 'versions', 'client-map'] as const;
 
 function read(cluster: string): Partial<ViewerState> {
   const kept = recall('sessionStorage', 'view');

@@ -3,7 +3,8 @@
 import { create } from 'zustand';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { setViewer } from './viewer-store.ts';
+import { replaceRoute, routeNow } from '../navigation/navigate.ts';
+import { kindOf } from '../navigation/route.ts';
 import type { WorldSource } from './world-source.ts';
 
 export const hasProgram = ({ program, cluster }: World): boolean =>
@@ -25,5 +26,5 @@ export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: n
 export function showCallsIfAny(source: WorldSource): void {
   const isRun = source.live.cluster.program !== undefined;
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });
-  if (isRun) setViewer({ allTools: false });
+  if (isRun && kindOf(routeNow()) === 'cluster') replaceRoute({ screen: 'first' });
 }

@@ -7,6 +7,7 @@ import { regionOfKey } from '../../projections/facts/key-home.ts';
 import { hasManyRegions } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
+import { useRoute } from '../navigation/navigate.ts';
 import { useScene } from './scene-store.ts';
 import { useModel, type Live } from './live.ts';
 import { regionShown } from './readings.ts';
@@ -45,7 +46,7 @@ export function useView(): StageView {
   const pinned = usePins();
   const many = useModel((world) => areApart(world, pinned), [pinned]);
   const picture = useScene(({ scene }) => scene?.picture);
-  const tools = useViewer((viewer) => viewer.lessonTools);
+  const tools = useRoute((route) => route.tools === true);
   if (isKeyPicture(picture) && (chosen === null || !tools)) return picture;
   return chosen ?? (many ? 'weave' : 'ring');
 }

@@ -3,8 +3,7 @@
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
 import type { KeyPicture } from '../../scenes/scene-format.ts';
-import type { Command } from '../../sim/command.ts';
-import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { readText, recall, remember } from './memory.ts';
 
@@ -12,14 +11,6 @@ import { readText, recall, remember } from './memory.ts';
 export type Selection = Selectable & {
   readonly via?: { readonly n: number; readonly text: string };
 };
-
-/** What “What if” was opened from: a command and its time, or only a time. */
-export interface WhatIfSubject {
-  readonly at: Micros;
-  readonly command?: Command;
-  /** The title for leaving that command out, if the usual one does not fit. */
-  readonly question?: string;
-}
 
 type Selectable =
   | { readonly type: 'node'; readonly node: NodeId }
@@ -118,22 +109,6 @@ export interface ViewerState {
   readonly opened: Opened | null;
   /** The list of messages under way. */
   readonly messagesOpen: boolean;
-  /** All panels and tools of one's own cluster; else one sentence and one button. Kept in this browser. */
-  readonly allTools: boolean;
-  /** The same beside a lesson; each begins without them. */
-  readonly lessonTools: boolean;
-  /** The list of lessons is in place of the cluster. */
-  readonly courseOpen: boolean;
-  /** The list of lessons is to open at the operator's track. */
-  readonly opensAtOperations: boolean;
-  /** The rule exercise that is in place of the cluster, by its id. */
-  readonly rule: string | null;
-  /** A page for teachers is in place of the cluster. */
-  readonly teaching: 'hand-ins' | 'class-links' | 'handouts' | 'assignments' | 'gradebook' | null;
-  /** A student's assignment is open, and takes the place of the list of lessons. */
-  readonly homework: boolean;
-  /** The run that is shown was opened from the gradebook. */
-  readonly fromGradebook: boolean;
   /** Beside a lesson, or the plain cluster. */
   readonly timelineOpen: boolean;
   /** Null: as the size of the window suggests. */
@@ -143,14 +118,9 @@ export interface ViewerState {
   readonly legendOpen: boolean | null;
   /** The event log with its columns. */
   readonly logOpen: boolean;
-  readonly helpOpen: boolean;
-  /** Null while “What if” is closed. */
-  readonly whatIf: WhatIfSubject | null;
   /** The unsafe recovery that the page asks about. Null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   readonly recoveryStagesOpen: boolean;
-  /** The place in the manual at which Help opens, such as `views.md#keyboard`. Null: where it was closed. */
-  readonly helpAt: string | null;
   readonly consoleOpen: boolean;
   readonly sheet: Sheet;
   readonly said: SaidLine | null;
@@ -168,14 +138,6 @@ function firstTheme(): ViewerState['theme'] {
 }
 
 export const useViewer = create<ViewerState>()(() => ({
-  allTools: recall('localStorage', 'tools')?.['all'] === true,
-  lessonTools: false,
-  courseOpen: false,
-  opensAtOperations: false,
-  rule: null,
-  teaching: null,
-  homework: false,
-  fromGradebook: false,
   timelineOpen: false,
   theme: firstTheme(),
   selection: null,
@@ -195,11 +157,8 @@ export const useViewer = create<ViewerState>()(() => ({
   panelOpen: false,
   legendOpen: null,
   logOpen: false,
-  helpOpen: false,
-  whatIf: null,
   recovery: null,
   recoveryStagesOpen: false,
-  helpAt: null,
   consoleOpen: false,
   sheet: 'stage',
   said: null,
@@ -219,12 +178,6 @@ export function reportFailure(error: unknown): void {
   if (useViewer.getState().failure !== null) return;
   const failure = error instanceof Error ? (error.stack ?? error.message) : String(error);
   setViewer({ failure });
-}
-
-/** Opens or closes all panels and tools of one's own cluster. */
-export function setAllTools(allTools: boolean): void {
-  remember('localStorage', 'tools', { all: allTools });
-  setViewer({ allTools });
 }
 
 export function setTheme(theme: ViewerState['theme']): void {

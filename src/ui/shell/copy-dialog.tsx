@@ -3,8 +3,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { Button } from '../kit/button.tsx';
 import { Window } from '../kit/window.tsx';
+import { isEmbedded } from '../navigation/navigate.ts';
 import { useCopyDialog, writeClipboard, type Copy } from '../session/copy.ts';
-import { isEmbedded, needs } from '../session/embedding.ts';
+import { needs } from '../session/embedding.ts';
 import { addressOf } from '../session/page-link.ts';
 import { usePublicAddress } from '../session/public-address.ts';
 import { LinkAdvice } from '../controls/link-advice.tsx';

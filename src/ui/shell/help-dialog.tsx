@@ -3,14 +3,14 @@
 import { Suspense } from 'react';
 import { later } from '../kit/later.ts';
 import { Window } from '../kit/window.tsx';
-import { setViewer, useViewer } from '../session/viewer-store.ts';
+import { closeLayer, useRoute } from '../navigation/navigate.ts';
 import { useReader } from './help/reader-store.ts';
 
 const Manual = later(() => import('./help/manual.tsx'), 'Manual');
 
 function close(): void {
   useReader.setState({ query: '', contentsOpen: false });
-  setViewer({ helpOpen: false, helpAt: null });
+  closeLayer('help');
 }
 
 /** Esc ends a search before it closes Help. */
@@ -21,7 +21,7 @@ function endSearch(event: KeyboardEvent): void {
 }
 
 export function HelpDialog() {
-  const open = useViewer((viewer) => viewer.helpOpen);
+  const open = useRoute(({ help }) => help !== undefined);
   return (
     <Window
       title="Help"

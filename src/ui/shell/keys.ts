@@ -1,5 +1,9 @@
 // The keyboard: single keys act where no field has the focus and no dialog is open. The manual lists them in views.md.
 
+import { openHelp, routeNow } from '../navigation/navigate.ts';
+import { hasModifier, listenToKeys } from '../navigation/keys.ts';
+import { isExercise } from '../navigation/route.ts';
+import { openWhatIf } from '../session/open-what-if.ts';
 import { mapViewNow, regionNow } from '../session/use-view.ts';
 import { mapRegions } from '../../projections/facts/region-map.ts';
 import { openConsole } from '../controls/console/console-log.ts';
@@ -54,7 +58,7 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   M: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveTogether(live)),
   c: ({ session }) => void share(session),
   y: (live) => void import('../controls/console/ask-why.tsx').then(({ askWhy }) => askWhy(live)),
-  i: ({ source }) => setViewer({ whatIf: { at: source.shownAt() } }),
+  i: ({ session, source }) => openWhatIf(session, { at: source.shownAt() }),
   w: () => document.getElementById('client-key')?.focus(),
   '/': openConsole,
   '\\': () => setViewer({ railOpen: !railIsOpen() }),
@@ -67,7 +71,7 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   },
   '[': (live) => turnRegion(live, -1),
   ']': (live) => turnRegion(live, 1),
-  '?': () => setViewer({ helpOpen: true, helpAt: 'views.md#keyboard' }),
+  '?': () => openHelp('views.md#keyboard'),
   Escape: putDown,
 };
 
@@ -105,30 +109,23 @@ const THINGS = '[role="button"]:not(button), [role="gridcell"]';
  * Runs or stops time by Space, also where a click has left the focus on a thing of the picture: there Space would only
  * choose it again. Where the Tab key led to it, Space is its own.
  */
-function listenToSpace(live: Live, signal: AbortSignal): void {
+function listenToSpace(live: Live): () => void {
   let clicked = false;
-  const onKey = (event: KeyboardEvent) => {
-    if (/^(?:Tab|Arrow)/.test(event.key)) clicked = false;
-    if (event.key !== ' ' || !clicked || !(event.target instanceof Element)) return;
-    if (!event.target.matches(THINGS)) return;
-    event.preventDefault();
-    event.stopPropagation();
-    ACTIONS[' ']?.(live);
+  const noteClick = (): void => void (clicked = true);
+  document.addEventListener('pointerdown', noteClick, { capture: true });
+  const stop = listenToKeys('picture', ({ key, target }) => {
+    if (/^(?:Tab|Arrow)/.test(key)) clicked = false;
+    const isOnThing = clicked && target instanceof Element && target.matches(THINGS);
+    return key === ' ' && isOnThing ? () => ACTIONS[' ']?.(live) : null;
+  });
+  return () => {
+    stop();
+    document.removeEventListener('pointerdown', noteClick, { capture: true });
   };
-  const options = { capture: true, signal };
-  document.addEventListener('pointerdown', () => (clicked = true), options);
-  document.addEventListener('keydown', onKey, options);
 }
 
 const isUndo = (event: KeyboardEvent): boolean =>
   event.key === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
-
-/** In a field Ctrl Z is the field's own. */
-function takeBack(live: Live, event: KeyboardEvent): void {
-  if (event.defaultPrevented || isTaken(event.target, event.key)) return;
-  event.preventDefault();
-  void undoNewest(live);
-}
 
 /** To the Region before or behind, in the order of the keyspace. */
 function turnRegion({ source }: Live, by: 1 | -1): void {
@@ -147,35 +144,34 @@ const VIEW_KEYS: Readonly<Record<string, StageView>> = {
   Digit5: 'spacetime',
 };
 
-/** Alt with a number changes the view. */
-function showView(event: KeyboardEvent): boolean {
-  const view = VIEW_KEYS[event.code];
-  if (view === undefined) return false;
-  event.preventDefault();
-  setViewer({ view: view === 'map' ? mapViewNow() : view });
-  return true;
+/** Alt with a number changes the view, also in a field. */
+function viewAction({ altKey, ctrlKey, metaKey, code }: KeyboardEvent): Act | null {
+  const view = altKey && !ctrlKey && !metaKey ? VIEW_KEYS[code] : undefined;
+  if (view === undefined) return null;
+  return () => setViewer({ view: view === 'map' ? mapViewNow() : view });
 }
 
-/** Listens until the answer is called. */
-export function listenToKeys(live: Live): () => void {
-  const onKey = (event: KeyboardEvent) => {
+function actionOf(event: KeyboardEvent): Act | null {
+  const { key, shiftKey } = event;
+  if (event.defaultPrevented || isTaken(event.target, key)) return null;
+  if (isUndo(event)) return (live) => void undoNewest(live);
+  if (hasModifier(event)) return null;
+  if (/^[1-9]$/.test(key)) return (live) => chooseNumber(live, key);
+  if (/^(?:ArrowLeft|ArrowRight|Home|End)$/.test(key))
+    return ({ source }) => void moveByKey(source, key, shiftKey);
+  return ACTIONS[key] ?? ACTIONS[shiftKey ? '' : key.toLowerCase()] ?? null;
+}
+
+/** Listens until the returned function is called. */
+export function listenToClusterKeys(live: Live): () => void {
+  const stopSpace = listenToSpace(live);
+  const stop = listenToKeys('cluster', (event) => {
     // An exercise hides the cluster, and a stray key must not act on it.
-    if (useViewer.getState().rule !== null) return undefined;
-    if (isUndo(event)) return takeBack(live, event);
-    if (event.altKey && !event.ctrlKey && !event.metaKey && showView(event)) return;
-    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (isTaken(event.target, event.key)) return;
-    if (/^[1-9]$/.test(event.key)) return chooseNumber(live, event.key);
-    const moves = /^(?:ArrowLeft|ArrowRight|Home|End)$/.test(event.key);
-    const action = moves
-      ? () => moveByKey(live.source, event.key, event.shiftKey)
-      : (ACTIONS[event.key] ?? ACTIONS[event.shiftKey ? '' : event.key.toLowerCase()]);
-    if (action === undefined) return undefined;
-    event.preventDefault();
-    return action(live);
+    const action = isExercise(routeNow()) ? null : (viewAction(event) ?? actionOf(event));
+    return action && (() => action(live));
+  });
+  return () => {
+    stop();
+    stopSpace();
   };
-  const stop = new AbortController();
-  document.addEventListener('keydown', onKey, { signal: stop.signal });
-  listenToSpace(live, stop.signal);
-  return () => stop.abort();
 }

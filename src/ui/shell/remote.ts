@@ -7,7 +7,8 @@ import type { World } from '../../projections/state/world.ts';
 import { failureWords } from '../../scenes/scene-run.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { onward, useTalk } from '../player/talk.ts';
+import { replaceRoute, routeNow, setMode } from '../navigation/navigate.ts';
+import { onward } from '../player/talk.ts';
 import type { Live } from '../session/live.ts';
 import { PINS_MAX } from '../session/pins.ts';
 import { useScene } from '../session/scene-store.ts';
@@ -40,13 +41,13 @@ function show(live: Live, view: View, keys: readonly Bytes[]): string | null {
     return `The view ${view} needs 1 to ${PINS_MAX} keys, such as view('${view}', 'ann', 'bob').`;
   stopFollowing?.();
   const tools = WITH_TOOLS[view];
-  useTalk.setState({ on: tools === undefined });
+  const route = routeNow();
+  if (tools === undefined) setMode({ present: true });
+  else if (useScene.getState().scene !== null) setMode({ present: false, tools: true });
+  else if (route.screen === 'first') replaceRoute({ screen: 'bench' });
+  else setMode({ present: false });
   if (view !== 'auto') pin(keys);
-  setViewer(
-    tools === undefined
-      ? { view: null }
-      : { ...tools, allTools: true, lessonTools: true, railOpen: false },
-  );
+  setViewer(tools === undefined ? { view: null } : { ...tools, railOpen: false });
   stopFollowing = view === 'auto' ? followTransactions(live) : null;
   return null;
 }

@@ -1,4 +1,4 @@
-// The whole screen: the list of lessons; a lesson, or the plain cluster; or everything at once.
+// The whole screen, as a function of the route.
 
 import { Tooltip } from 'radix-ui';
 import { lazy, Suspense, useEffect, type ReactNode } from 'react';
@@ -7,13 +7,20 @@ import { useScreenKind, type ScreenKind } from '../kit/use-size.ts';
 import { listenToMenus } from '../controls/faults/open-menu.ts';
 import { LearnScreen } from '../lessons/learn-screen.tsx';
 import { StageTerms } from '../lessons/learn/terms.tsx';
-import { listenToKeys } from './keys.ts';
+import {
+  hasAllTools,
+  isExercise,
+  kindOf,
+  type Route,
+  type TeachersPage,
+} from '../navigation/route.ts';
+import { useNavigation, useRoute } from '../navigation/navigate.ts';
+import { KeepScroll } from './keep-scroll.ts';
+import { listenToClusterKeys } from './keys.ts';
 import { useLive, useLiveModel } from '../session/live.ts';
 import { hasProgram } from '../session/program-run.ts';
 import { useViewer } from '../session/viewer-store.ts';
-import { useTalk } from '../player/talk.ts';
-import { useInScene, useScene } from '../session/scene-store.ts';
-import { useEditor } from '../lessons/teach/editor-store.ts';
+import { useScene } from '../session/scene-store.ts';
 import { HistoryToast } from '../controls/histories/history-toast.tsx';
 import { useDroppedRecording } from '../controls/open-file.tsx';
 import { ShareDialog } from '../controls/share.tsx';
@@ -41,6 +48,8 @@ const RecoveryStages = later(
   () => import('../views/recovery/recovery-stages.tsx'),
   'RecoveryStages',
 );
+const RuleTask = later(() => import('../lessons/homework/rule-task.tsx'), 'RuleTask');
+const WhyLayer = later(() => import('../controls/console/ask-why.tsx'), 'WhyLayer');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
 export function Screen() {
@@ -49,9 +58,11 @@ export function Screen() {
   const { phone } = kind;
   const recovery = useViewer((viewer) => viewer.recovery);
   const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
-  const whatIf = useViewer((viewer) => viewer.whatIf);
+  const { why, whatIf } = useRoute((route) => route);
+  // A scene that is on its way to a step has not given all its commands yet.
+  const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const isProgram = useLiveModel(hasProgram);
-  useEffect(() => listenToKeys(live), [live]);
+  useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
   useEffect(() => {
     document.documentElement.dataset['layout'] = phone ? 'phone' : 'desk';
@@ -73,64 +84,96 @@ export function Screen() {
       <Suspense>{isProgram && <CallKeeper />}</Suspense>
       <Suspense>{recovery !== null && <RecoveryView request={recovery} />}</Suspense>
       <Suspense>{stagesOpen && <RecoveryStages />}</Suspense>
-      <Suspense>{whatIf !== null && <WhatIfView subject={whatIf} />}</Suspense>
+      <Suspense>
+        {whatIf !== undefined && isSettled && <WhatIfView key={whatIf} number={whatIf} />}
+      </Suspense>
+      <Suspense>{why !== undefined && <WhyLayer op={why} />}</Suspense>
     </Tooltip.Provider>
   );
 }
 
-/** The list of lessons or a page for teachers, if one is open. They need no cluster. */
-function useListPage(): ReactNode {
-  const course = useViewer((viewer) => viewer.courseOpen);
-  const teaching = useViewer((viewer) => viewer.teaching);
-  const rule = useViewer((viewer) => viewer.rule);
-  const homework = useViewer((viewer) => viewer.homework);
-  if (rule !== null) return <RulePage which={rule} />;
-  if (teaching === 'assignments') return <Assignments />;
-  if (teaching === 'gradebook') return <Gradebook />;
-  if (course && homework) return <Homework />;
-  if (teaching === 'hand-ins') return <HandIns />;
-  if (teaching === 'class-links') return <ClassLinks />;
-  if (teaching === 'handouts') return <Handouts />;
-  return course ? <Course /> : null;
+const TEACHERS: Readonly<Record<TeachersPage, ReactNode>> = {
+  handouts: <Handouts />,
+  links: <ClassLinks />,
+  'hand-ins': <HandIns />,
+  assignments: <Assignments />,
+  gradebook: <Gradebook />,
+};
+
+/** Null for a screen that draws a cluster. */
+function pageOf(route: Route): ReactNode {
+  switch (route.screen) {
+    case 'course':
+    case 'operators':
+      return <Course />;
+    case 'teachers':
+      return route.page === undefined ? <Course /> : TEACHERS[route.page];
+    case 'work':
+      return <Gradebook />;
+    case 'rule':
+      return <RulePage name={route.name} answer={route.answer} link={route.link} />;
+    case 'assignment':
+      return <Homework body={route.body} />;
+    case 'task':
+      return isExercise(route) ? <RuleTask body={route.body} task={route.task} /> : null;
+    case 'first':
+    case 'bench':
+    case 'bank':
+    case 'editor':
+    case 'scene':
+    case 'hand-in':
+    case 'run':
+      return null;
+  }
 }
 
-/** The screen while the visitor's cluster cannot run, as in a second tab. `children` says why. */
-export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
-  const page = useListPage();
+/** A screen that needs no cluster. Each visit starts with a page of its own. */
+function Page() {
+  const { route, visit } = useNavigation();
+  return (
+    <Suspense key={visit}>
+      {pageOf(route)}
+      <KeepScroll visit={visit} />
+    </Suspense>
+  );
+}
+
+/** A phone has no room for the editor. */
+function BesideEditor({ children }: { children: ReactNode }) {
   const { phone } = useScreenKind();
-  const editing = useEditor(({ open }) => open) && !phone;
-  const withEditor = (
+  const isEditor = useRoute(({ screen }) => screen === 'editor');
+  if (!isEditor || phone) return children;
+  return (
     <div className="with-editor">
       <LessonEditor />
       {children}
     </div>
   );
+}
+
+/** The screen while the visitor's cluster cannot run, as in a second tab. `children` says why. */
+export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
+  const isPage = useRoute(kindOf) === 'page';
   return (
     <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
-      <Suspense>{page ?? (editing ? withEditor : children)}</Suspense>
-      <Suspense>{(page !== null || editing) && <HelpDialog />}</Suspense>
+      <Suspense>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</Suspense>
+      <Suspense>
+        <HelpDialog />
+      </Suspense>
     </Tooltip.Provider>
   );
 }
 
 function Frame(kind: ScreenKind) {
-  const page = useListPage();
-  const allTools = useViewer((viewer) => viewer.allTools);
-  const lessonTools = useViewer((viewer) => viewer.lessonTools);
-  const scene = useInScene();
-  const talk = useTalk(({ on }) => on);
-  const editing = useEditor(({ open }) => open);
+  const route = useRoute((now) => now);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
-  useDroppedRecording(page === null && !scene && !editing);
-  if (page !== null) return page;
-  if (talk && !challenge) return <Present />;
-  if (editing && !kind.phone)
-    return (
-      <div className="with-editor">
-        <LessonEditor />
-        <LearnScreen />
-      </div>
-    );
-  if (scene ? !lessonTools : !allTools) return <LearnScreen />;
-  return <FullScreen {...kind} />;
+  useDroppedRecording(kindOf(route) === 'cluster');
+  if (kindOf(route) === 'page') return <Page />;
+  if (route.present === true && !challenge) return <Present />;
+  if (hasAllTools(route)) return <FullScreen {...kind} />;
+  return (
+    <BesideEditor>
+      <LearnScreen />
+    </BesideEditor>
+  );
 }

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { isKeyPicture } from '../../scenes/scene-format.ts';
 import { Button } from '../kit/button.tsx';
 import { Logo } from '../kit/icon.tsx';
+import { openHelp, openList } from '../navigation/navigate.ts';
 import { ClusterMenu } from './clusters/cluster-menu.tsx';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { RulesChip } from '../controls/raft/rules-chip.tsx';
@@ -27,12 +28,7 @@ export function TopBar({ phone, children }: { phone: boolean; children?: ReactNo
         <span className="top-line" aria-hidden="true" />
         {!scene && <ClusterMenu />}
         <HistoriesMenu short={phone} />
-        <Button
-          look={phone ? 'bare' : 'plain'}
-          icon="book"
-          aria-label="Lessons"
-          onClick={() => setViewer({ courseOpen: true })}
-        >
+        <Button look={phone ? 'bare' : 'plain'} icon="book" aria-label="Lessons" onClick={openList}>
           {!phone && 'Lessons'}
         </Button>
         {children}
@@ -47,7 +43,7 @@ export function TopBar({ phone, children }: { phone: boolean; children?: ReactNo
           look={phone ? 'bare' : 'plain'}
           icon="help"
           aria-label="Help"
-          onClick={() => setViewer({ helpOpen: true })}
+          onClick={() => openHelp()}
         >
           {!phone && 'Help'}
         </Button>

@@ -9,12 +9,13 @@ import type { World } from '../../projections/state/world.ts';
 import { narrate, type Narration } from '../../projections/events/narrate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Icon } from '../kit/icon.tsx';
+import { chooseScreen } from '../session/cluster-screen.ts';
 import { useLive, useModel } from '../session/live.ts';
 import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
 import { useBrokenRules } from './story.ts';
 import { StoryList } from './story-list.tsx';
 import { act } from '../session/tools.ts';
-import { setAllTools, setViewer } from '../session/viewer-store.ts';
+import { setViewer } from '../session/viewer-store.ts';
 import { Hint } from '../kit/hint.tsx';
 import { tryNext, type Suggestion } from './try-next.ts';
 
@@ -43,7 +44,7 @@ export const Guide = memo(function Guide() {
           <h2 className="panel-heading" id="guide-now">
             Now
           </h2>
-          <Button look="plain small" className="rail-fewer" onClick={() => setAllTools(false)}>
+          <Button look="plain small" className="rail-fewer" onClick={() => chooseScreen('first')}>
             Fewer tools
           </Button>
           <Button

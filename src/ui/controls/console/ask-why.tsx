@@ -1,6 +1,7 @@
 // "Why?" about the selected thing, at the moment on screen. The answer stays while its steps lead to other moments.
 
 import { isPdGroup } from '../../../projections/facts/pd-group.ts';
+import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { World } from '../../../projections/state/world.ts';
 import { recordsOf } from '../../../projections/why/search.ts';
@@ -8,9 +9,21 @@ import { why, type WhyAnswer, type WhySubject } from '../../../projections/why/w
 import { txnLabel } from '../../../projections/words/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
+import { t } from '../../../language/translate.ts';
+import { operation } from '../../../projections/facts/questions.ts';
+import { closeLayer, openLayer, routeNow } from '../../navigation/navigate.ts';
+import { kindOf } from '../../navigation/route.ts';
+import { refuseLayer } from '../../session/cluster-screen.ts';
 import { useLive, type Live } from '../../session/live.ts';
 import { regionNow } from '../../session/use-view.ts';
-import { setViewer, showStatus, useViewer, type Selection } from '../../session/viewer-store.ts';
+import {
+  reportFailure,
+  select,
+  setViewer,
+  showStatus,
+  useViewer,
+  type Selection,
+} from '../../session/viewer-store.ts';
 import { WhyAnswerView } from './why-answer.tsx';
 
 const useAsked = create<{ about: Selection | null; answer: WhyAnswer | null }>(() => ({
@@ -67,6 +80,46 @@ export function askWhy(live: Live): void {
     return showStatus('why', 'Select something first: a store, a message, an event, a key.', true);
   useAsked.setState({ about: selection, answer: answerFor(live, selection) });
   setViewer({ panelOpen: true });
+  const op = operationIn(selection);
+  if (op !== null && kindOf(routeNow()) === 'cluster') openLayer('why', op);
+}
+
+/** Only a question about an operation has an address. */
+const operationIn = (selection: Selection | null): number | null =>
+  selection?.type === 'operation' && selection.via === undefined ? selection.op : null;
+
+/** The operation whose answer is on screen. */
+function answeredOperation(): number | null {
+  const { selection, panelOpen } = useViewer.getState();
+  return panelOpen && useAsked.getState().about === selection ? operationIn(selection) : null;
+}
+
+/** Shows the answer that the route names, for as long as it does. Closing the answer changes the route too. */
+export function WhyLayer({ op }: { readonly op: number }): null {
+  const live = useLive();
+  useEffect(() => {
+    let isWanted = true;
+    const ask = (): void => {
+      if (!isWanted) return;
+      if (operation(live.source.world, op) === null)
+        return refuseLayer('why', t('This run has no operation {op}, so Why cannot open.', { op }));
+      select({ type: 'operation', op });
+      askWhy(live);
+    };
+    // After a reload, the page has all its records only once the cluster has answered.
+    if (answeredOperation() !== op) live.session.run('hash').then(ask, reportFailure);
+    const stop = useViewer.subscribe((now, before) => {
+      const wasShown = before.panelOpen && before.selection === useAsked.getState().about;
+      const hasChanged = now.selection !== before.selection || !now.panelOpen;
+      if (wasShown && hasChanged && operationIn(before.selection) === op) closeLayer('why');
+    });
+    return () => {
+      isWanted = false;
+      stop();
+      if (routeNow().why !== op && answeredOperation() === op) select(null);
+    };
+  }, [live, op]);
+  return null;
 }
 
 /** The answer about this selection, if it has been asked for. */

@@ -1,6 +1,7 @@
 // An entry of a menu, as a button beside others.
 
 import { Button } from '../../kit/button.tsx';
+import { openWhatIf } from '../../session/open-what-if.ts';
 import { useLive } from '../../session/live.ts';
 import type { MenuEntry } from '../../session/menu-entry.ts';
 import { setViewer } from '../../session/viewer-store.ts';
@@ -8,6 +9,11 @@ import { give } from './touch.ts';
 
 export function EntryButton({ entry, className }: { entry: MenuEntry; className?: string }) {
   const live = useLive();
+  const choose = (): void => {
+    if (entry.whatIf !== undefined) openWhatIf(live.session, entry.whatIf);
+    else if (entry.shows !== undefined) setViewer(entry.shows);
+    else give(live, entry.commands);
+  };
   return (
     <Button
       look="small"
@@ -15,9 +21,7 @@ export function EntryButton({ entry, className }: { entry: MenuEntry; className?
       icon={entry.icon}
       disabled={(entry.why ?? null) !== null}
       title={entry.why ?? undefined}
-      onClick={() =>
-        entry.shows === undefined ? give(live, entry.commands) : setViewer(entry.shows)
-      }
+      onClick={choose}
     >
       {entry.word}
     </Button>

@@ -306,5 +306,5 @@ function whatIfEntries(world: World, node: NodeId): MenuEntry[] {
       (command.type === 'kill' || command.type === 'destroy') && command.node === node,
   );
   if (whatIf === undefined) return [];
-  return [{ word: 'What if it had stayed up?', icon: 'branch', commands: [], shows: { whatIf } }];
+  return [{ word: 'What if it had stayed up?', icon: 'branch', commands: [], whatIf }];
 }

@@ -3,6 +3,7 @@
 import { DropdownMenu } from 'radix-ui';
 import { Fragment } from 'react';
 import { Menu, MenuItem, MenuLine, SubMenu } from '../../kit/menu.tsx';
+import { openWhatIf } from '../../session/open-what-if.ts';
 import { useLive, useModel } from '../../session/live.ts';
 import {
   select,
@@ -50,7 +51,8 @@ function OpenMenu({ opened }: { opened: Opened }) {
 /** The entries alone, for menus that have a button of their own. */
 export function MenuEntries({ model, target }: { model: MenuModel; target: Target }) {
   const live = useLive();
-  const choose = ({ opens, shows, commands }: MenuEntry) => {
+  const choose = ({ opens, shows, whatIf, commands }: MenuEntry) => {
+    if (whatIf !== undefined) return openWhatIf(live.session, whatIf);
     if (shows !== undefined) return setViewer(shows);
     if (opens === undefined) return give(live, commands);
     if (opens === 'link') {

@@ -2,9 +2,9 @@
 
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import { Button } from '../../kit/button.tsx';
+import { navigate } from '../../navigation/navigate.ts';
 import { useSession } from '../../session/live.ts';
 import { act } from '../../session/tools.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 
 export function WrittenRules({ written }: { written: Readonly<Record<string, string>> }) {
   const session = useSession();
@@ -17,7 +17,7 @@ export function WrittenRules({ written }: { written: Readonly<Record<string, str
           <code>{text}</code>
         </p>
         {exercise !== undefined && (
-          <Button look="small" onClick={() => setViewer({ rule: exercise.name })}>
+          <Button look="small" onClick={() => navigate({ screen: 'rule', name: exercise.name })}>
             Open the exercise
           </Button>
         )}

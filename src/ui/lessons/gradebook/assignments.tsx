@@ -22,13 +22,13 @@ import type { Finding } from '../../../scenes/scene-warnings.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { navigate } from '../../navigation/navigate.ts';
 import { useOwnExercises } from '../../player/own-exercises.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
 import { copy } from '../../session/copy.ts';
 import { addressOf } from '../../session/page-link.ts';
 import { usePublicAddress } from '../../session/public-address.ts';
 import { offerFile } from '../../session/say-done.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import {
   keepAssignment,
@@ -228,7 +228,7 @@ function HandOut({ assignment, findings }: { assignment: Assignment; findings: F
   };
   const grade = () => {
     chooseAssignment(assignment.id);
-    setViewer({ teaching: 'gradebook' });
+    navigate({ screen: 'teachers', page: 'gradebook' });
   };
   return (
     <>

@@ -16,10 +16,11 @@ import { gradebookCsv, handInCount, withoutHandIn } from '../../../grading/table
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
+import { navigate } from '../../navigation/navigate.ts';
 import { sourcesOfDrop, sourcesOfFiles } from '../../player/dropped-files.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { offerFile } from '../../session/say-done.ts';
-import { reportFailure, setViewer } from '../../session/viewer-store.ts';
+import { reportFailure } from '../../session/viewer-store.ts';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import { openAssignmentFiles, useAssignments } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
@@ -62,7 +63,6 @@ export function Gradebook() {
     [assignment, entries, people, decisions],
   );
   useEffect(() => {
-    setViewer({ fromGradebook: false });
     document.addEventListener('paste', onPaste);
     return () => document.removeEventListener('paste', onPaste);
   }, []);
@@ -107,7 +107,7 @@ function NoAssignment() {
       <button
         type="button"
         className="big-button"
-        onClick={() => setViewer({ teaching: 'assignments' })}
+        onClick={() => navigate({ screen: 'teachers', page: 'assignments' })}
       >
         <strong>Set an assignment</strong>
       </button>

@@ -7,7 +7,6 @@ import type { Cell, Row } from '../../../grading/gradebook.ts';
 import { handInOf, sceneOfRun } from '../../../grading/marks.ts';
 import type { TaskWork } from '../../../grading/work.ts';
 import { openHandIn } from '../../player/scene-player.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { useGradebook, type Graded } from './gradebook-store.ts';
 
 export type Opened =
@@ -38,8 +37,7 @@ export function replay(cell: Cell): void {
     return;
   const { by } = best.entry;
   show(null);
-  setViewer({ fromGradebook: true });
-  void openHandIn(
+  openHandIn(
     sceneOfRun({ assignment, library: LIBRARY }, task, work, by),
     handInOf(task, work, by),
   );

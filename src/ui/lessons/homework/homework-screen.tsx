@@ -1,28 +1,29 @@
 // A student's assignment: the name, the tasks with how far each is, and one hand-in for all of them.
 
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { plural } from '../../../projections/state/format.ts';
 import { fileNameOf, keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
 import { isSolved, scoreOf, type Sheet } from '../../../grading/sheet.ts';
 import { writeWork, writeWorkLink } from '../../../grading/work.ts';
 import { NAME_MAX } from '../../../grading/hand-in.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { openList } from '../../navigation/navigate.ts';
 import { copy } from '../../session/copy.ts';
 import { addressOf } from '../../session/page-link.ts';
 import { offerFile } from '../../session/say-done.ts';
 import { LearnBar } from '../learn/learn-bar.tsx';
-import { leaveHomework, report, signAs, useHomework } from './homework-store.ts';
-import { closeTask, openTask } from './open-task.ts';
+import { report, signAs, useHomework } from './homework-store.ts';
+import { openTask } from './open-task.ts';
 
-export function HomeworkScreen() {
-  const { assignment, sheet, platform } = useHomework();
-  useEffect(closeTask, []);
-  if (assignment === null) return null;
+/** `body` is the encoded assignment. */
+export function HomeworkScreen({ body }: { readonly body: string }) {
+  const { assignment, sheet, platform, body: loaded } = useHomework();
+  if (assignment === null || loaded !== body) return null;
   return (
     <div className="desk-page">
       <LearnBar
         back={platform === null ? 'All lessons' : null}
-        onBack={leaveHomework}
+        onBack={openList}
         group="Assignment"
         title={assignment.title}
       />
@@ -217,7 +218,7 @@ function TaskRow({ task, sheet, locked }: { task: Task; sheet: Sheet | null; loc
   const state = stateOf(task, sheet);
   return (
     <li>
-      <button type="button" disabled={sheet === null || locked} onClick={() => void openTask(task)}>
+      <button type="button" disabled={sheet === null || locked} onClick={() => openTask(task)}>
         <span>
           <strong>{task.title}</strong>
           <small>{KINDS[task.kind]}</small>

@@ -4,7 +4,7 @@
 import { create } from 'zustand';
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { ASSIGNMENT_MARK, readAssignmentBody } from '../../../grading/assignment-link.ts';
+import { readAssignmentBody } from '../../../grading/assignment-link.ts';
 import { keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
 import { nameKey } from '../../../grading/names.ts';
 import {
@@ -17,16 +17,15 @@ import {
   type Standing,
 } from '../../../grading/sheet.ts';
 import { tidyName, type TaskWork } from '../../../grading/work.ts';
-import { closeScene } from '../../player/scene-player.ts';
+import { isPackaged } from '../../navigation/navigate.ts';
 import { NO_ROOM, recall, remember, watchOtherTabs, writeText } from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { askToPersist } from '../../session/persistence.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { findApi, Lms } from './lms.ts';
 
 interface Homework {
   readonly assignment: Assignment | null;
-  /** What follows the mark in its link. */
+  /** The encoded assignment, as its link has it. */
   readonly body: string;
   /** Null until the student has given a name. */
   readonly sheet: Sheet | null;
@@ -48,29 +47,17 @@ const sheetKey = ({ id }: Assignment, by: string): string => `sheet.${id}.${name
 const storedSheet = (assignment: Assignment, by: string): Sheet | null =>
   readSheet(recall('localStorage', sheetKey(assignment, by)));
 
-/** `isPackaged`: the page is a SCORM package, and this is its assignment. */
-export function openHomework(body: string, isPackaged = false): Done {
+/** Makes the encoded assignment the open one. */
+export function loadHomework(body: string): Done {
+  if (useHomework.getState().body === body && body !== '') return { ok: true };
   const read = readAssignmentBody(body, LIBRARY);
   if (!read.ok) return read;
   const { assignment } = read;
   useHomework.setState({ assignment, body, sheet: null });
-  if (isPackaged) joinPlatform(assignment);
-  else
-    history.replaceState(
-      null,
-      '',
-      `${location.pathname}${location.search}${ASSIGNMENT_MARK}${body}`,
-    );
+  if (isPackaged()) joinPlatform(assignment);
   const by = recall('localStorage', `homework.${assignment.id}`)?.['by'];
   if (lms === null) signAs(typeof by === 'string' ? by : '');
-  void closeScene();
-  setViewer({ homework: true, courseOpen: true, teaching: null, rule: null });
   return { ok: true };
-}
-
-export function leaveHomework(): void {
-  history.replaceState(null, '', location.pathname + location.search);
-  setViewer({ homework: false, courseOpen: true });
 }
 
 /** An empty name asks for one again. */

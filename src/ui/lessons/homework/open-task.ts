@@ -7,6 +7,7 @@ import { revisionOf } from '../../../grading/challenge-revision.ts';
 import {
   keyOf,
   questionCount,
+  type Assignment,
   type ChallengeTask,
   type LessonTask,
   type RuleTask,
@@ -15,39 +16,60 @@ import {
 import type { Question } from '../../../grading/marks.ts';
 import { seededScene } from '../../../grading/names.ts';
 import { rightAnswers } from '../../../grading/sheet.ts';
+import type { RouteTo } from '../../navigation/route.ts';
+import { isCurrent, navigate, redirect, useNavigation } from '../../navigation/navigate.ts';
+import { refuseAddress } from '../../session/cluster-screen.ts';
+import { hasThread } from '../../player/scene-threads.ts';
 import { lendExercise } from '../../player/own-exercises.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 import { useRuleWork, workOn } from '../../player/rule-work.ts';
-import { closeScene, openScene } from '../../player/scene-player.ts';
+import { playScene } from '../../player/scene-player.ts';
 import { isChallengeOpen, useScene } from '../../session/scene-store.ts';
-import { reportFailure, setViewer } from '../../session/viewer-store.ts';
+import { reportFailure } from '../../session/viewer-store.ts';
 import { hintsOf, useProgress } from '../learn/progress.ts';
-import { keepWork, useHomework } from './homework-store.ts';
+import { keepWork, loadHomework, useHomework } from './homework-store.ts';
 
-let stopWatching = (): void => undefined;
+/** Whose work each visit's scene holds. Back must not add one student's run to the sheet of the next. */
+const opened = new Map<string, { assignment: Assignment; by: string; scene: Scene }>();
 
-export async function openTask(task: Task): Promise<void> {
-  const { assignment, sheet } = useHomework.getState();
-  if (assignment === null || sheet === null) return;
-  stopWatching();
-  await closeScene();
-  if (task.kind === 'rule') {
-    const name = lendExercise(task);
-    stopWatching = watchRule(task, name);
-    return setViewer({ rule: name, courseOpen: false });
+export const openTask = (task: Task): void =>
+  navigate({ screen: 'task', body: useHomework.getState().body, task: keyOf(task) });
+
+/** Loads the assignment that the route names, and starts its task. */
+export async function followHomework(
+  route: RouteTo<'assignment' | 'task'>,
+  visit: string,
+): Promise<void> {
+  const loaded = loadHomework(route.body);
+  if (!loaded.ok) return refuseAddress('this assignment', loaded.reason);
+  const { assignment, sheet, platform } = useHomework.getState();
+  const tasks = assignment?.tasks ?? [];
+  if (route.screen === 'assignment') {
+    // The page may have been closed before a verdict.
+    for (const task of tasks) if (task.kind === 'lesson') settle(task);
+    return;
   }
-  const scene = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, sheet.work.by);
-  stopWatching = task.kind === 'lesson' ? watchLesson(task) : watchRuns(task, scene);
-  return openScene(scene, {});
+  const task = tasks.find((each) => keyOf(each) === route.task);
+  if (assignment === null || sheet === null || task === undefined || platform === 'finished')
+    return redirect({ screen: 'assignment', body: route.body });
+  if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, lendExercise(task)));
+  const { by } = sheet.work;
+  const before = opened.get(visit);
+  const isResumed = before?.assignment === assignment && before.by === by && hasThread(visit);
+  const fresh = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, by);
+  const scene = isResumed ? before.scene : fresh;
+  opened.set(visit, { assignment, by, scene });
+  stopOnLeaving(visit, task.kind === 'lesson' ? watchLesson(task) : watchRuns(task, scene));
+  if (!isResumed) await playScene(scene, {});
 }
 
-/** Back at the list, nothing that the student opens later belongs to the last task. */
-export function closeTask(): void {
-  stopWatching();
-  void closeScene();
-  // The page may have been closed before a verdict.
-  for (const task of useHomework.getState().assignment?.tasks ?? [])
-    if (task.kind === 'lesson') settle(task);
+/** Nothing that the student opens later belongs to this task. */
+function stopOnLeaving(visit: string, stopWatching: () => void): void {
+  const stop = useNavigation.subscribe(() => {
+    if (isCurrent(visit)) return;
+    stop();
+    stopWatching();
+  });
 }
 
 const played = new WeakMap<Scene, Promise<readonly Question[]>>();

@@ -1,6 +1,7 @@
 // The assignments that were opened in this browser, in the list of lessons.
 
 import { useState } from 'react';
+import { navigate } from '../../navigation/navigate.ts';
 import { isRecord, itemsOf, parseJson } from '../../session/memory.ts';
 
 export function YourAssignments() {
@@ -13,8 +14,9 @@ export function YourAssignments() {
   });
   if (stored.length === 0) return null;
   const open = async (body: string) => {
-    const done = (await import('./homework-store.ts')).openHomework(body);
-    if (!done.ok) setProblem(done.reason);
+    const done = (await import('./homework-store.ts')).loadHomework(body);
+    if (done.ok) navigate({ screen: 'assignment', body });
+    else setProblem(done.reason);
   };
   return (
     <section className="course-more" aria-label="Your assignments">

@@ -12,16 +12,16 @@ import { attemptFailureWords } from '../../../scenes/attempt.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
 import { offerFile } from '../../session/say-done.ts';
 import { copy } from '../../session/copy.ts';
 import { addressOf } from '../../session/page-link.ts';
 import { useSession } from '../../session/live.ts';
 import { act } from '../../session/tools.ts';
-import { backTo, openSceneNamed } from '../../player/scene-player.ts';
+import { backTo } from '../../player/scene-player.ts';
 import { isOwn } from '../../player/own-scenes.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { useScene } from '../../session/scene-store.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from './close-tools.tsx';
 import { isOperated } from './operator-lines.ts';
@@ -38,7 +38,7 @@ const started = new WeakSet<object>();
 
 export function ChallengeColumn({ scene, challenge }: Props) {
   const attempt = useAttempt((state) => state.attempt);
-  const tools = useViewer((viewer) => viewer.lessonTools);
+  const tools = useRoute((route) => route.tools === true);
   const solved = attempt !== null && attempt.solvedAt !== null;
   const failed = attempt?.failed ?? null;
   const session = useSession();
@@ -53,7 +53,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
     if (!started.has(steps)) session.play();
     started.add(steps);
   }, [session, steps]);
-  const homework = useViewer((viewer) => viewer.homework);
+  const homework = useRoute(({ screen }) => screen === 'task');
   const foot = solved
     ? 'The link replays your whole run.'
     : 'This challenge has a cluster of its own.';
@@ -216,13 +216,13 @@ function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
 function Result({ scene, challenge }: Props) {
   const { attempt } = useAttempt();
   const hints = useHintsRead(scene.id, challenge.hints);
-  const homework = useViewer((viewer) => viewer.homework);
+  const homework = useRoute(({ screen }) => screen === 'task');
   if (attempt === null) return null;
   const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
   const next = ALL_CHALLENGES[ALL_CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
   // An operator goes on to the next challenge; a student hands in first.
   const goOn = () =>
-    next === undefined ? setViewer({ courseOpen: true }) : void openSceneNamed(next.id);
+    next === undefined ? openList() : navigate({ screen: 'scene', source: next.id });
   const onward = !homework && (
     <button type="button" className="lesson-link" onClick={goOn}>
       {next === undefined
@@ -251,11 +251,7 @@ function Result({ scene, challenge }: Props) {
         </dd>
       </dl>
       {homework ? (
-        <button
-          type="button"
-          className="big-button big-primary"
-          onClick={() => setViewer({ courseOpen: true })}
-        >
+        <button type="button" className="big-button big-primary" onClick={openList}>
           <strong>All tasks</strong>
         </button>
       ) : (

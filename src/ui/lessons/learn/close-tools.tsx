@@ -1,15 +1,15 @@
 // The way back from all tools to the picture of a lesson.
 
 import { useScreenKind } from '../../kit/use-size.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { setMode, useRoute } from '../../navigation/navigate.ts';
 
 /** On a phone it stands in the bar, because a sheet may hide the lesson's words. */
 export function CloseTools({ inBar = false }: { readonly inBar?: boolean }) {
   const { phone } = useScreenKind();
-  const tools = useViewer((viewer) => viewer.lessonTools);
+  const tools = useRoute((route) => route.tools === true);
   if (!tools || inBar !== phone) return null;
   return (
-    <button type="button" className="lesson-link" onClick={() => setViewer({ lessonTools: false })}>
+    <button type="button" className="lesson-link" onClick={() => setMode({ tools: false })}>
       Close the tools
     </button>
   );

@@ -8,7 +8,8 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
-import { openSceneNamed } from '../../player/scene-player.ts';
+import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { navigate } from '../../navigation/navigate.ts';
 import { useLive, useModel } from '../../session/live.ts';
 import { act } from '../../session/tools.ts';
 import { useViewer } from '../../session/viewer-store.ts';
@@ -21,16 +22,10 @@ export function FirstVisit() {
   const kills = next?.command?.type === 'kill' ? next.command : null;
   useEffect(() => {
     if (kills === null) return undefined;
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'k' || event.ctrlKey || event.metaKey || event.altKey) return;
-      const taken = event.target instanceof Element && event.target.closest('[role="dialog"]');
-      if (taken || useViewer.getState().selection !== null) return;
-      event.preventDefault();
-      event.stopPropagation();
-      void act(session, kills);
-    };
-    addEventListener('keydown', onKey, { capture: true });
-    return () => removeEventListener('keydown', onKey, { capture: true });
+    return listenToKeys('first-screen', (event) => {
+      const isTaken = isInside(event, FIELDS) || useViewer.getState().selection !== null;
+      return event.key !== 'k' || hasModifier(event) || isTaken ? null : () => act(session, kills);
+    });
   }, [kills, session]);
   return (
     <section className="first-visit" aria-label="Now">
@@ -46,7 +41,7 @@ export function FirstVisit() {
             className="big-button big-primary big-next"
             onClick={() =>
               next.command === null
-                ? void openSceneNamed('lose-the-leader')
+                ? navigate({ screen: 'scene', source: 'lose-the-leader' })
                 : void act(session, next.command)
             }
           >

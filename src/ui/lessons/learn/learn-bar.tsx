@@ -4,10 +4,10 @@ import type { ReactNode } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { Icon, Logo } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
+import { openHelp, openList, useRoute } from '../../navigation/navigate.ts';
 import { beginTalk } from '../../player/talk.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { ShareButton } from '../../controls/share.tsx';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { ThemeButton } from '../../controls/theme-button.tsx';
 
 interface Props {
@@ -23,7 +23,7 @@ interface Props {
 
 export function LearnBar({ back, onBack, group, title, share = false, children }: Props) {
   const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
-  const homework = useViewer((viewer) => viewer.homework);
+  const homework = useRoute(({ screen }) => screen === 'task');
   const { phone } = useScreenKind();
   return (
     <header className="top-bar learn-bar">
@@ -56,7 +56,7 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
         )}
         {share && <ShareButton />}
         <ThemeButton />
-        <Button look="plain" icon="help" onClick={() => setViewer({ helpOpen: true })}>
+        <Button look="plain" icon="help" onClick={() => openHelp()}>
           Help
         </Button>
       </div>
@@ -64,9 +64,7 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
   );
 }
 
-const backToCourse = () => setViewer({ teaching: null, courseOpen: true });
-
 /** The bar of a page for teachers. */
 export const TeachBar = ({ title }: { readonly title: string }) => (
-  <LearnBar back="Lessons" onBack={backToCourse} group="For teachers" title={title} />
+  <LearnBar back="Lessons" onBack={openList} group="For teachers" title={title} />
 );

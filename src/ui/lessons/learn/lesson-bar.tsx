@@ -4,10 +4,8 @@ import { COURSE, TRACKS } from '../../../lessons/catalogue.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
-import { closeScene } from '../../player/scene-player.ts';
+import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
 import { useScene } from '../../session/scene-store.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
-import { useHandIns } from '../../player/hand-in-store.ts';
 import { LearnBar } from './learn-bar.tsx';
 
 export function LessonBar() {
@@ -17,18 +15,14 @@ export function LessonBar() {
     COURSE.find(({ lessons, more }) => [...lessons, ...more].some(isOpen)) ??
     TRACKS.find(({ scenes }) => scenes.some(isOpen));
   const { phone } = useScreenKind();
-  const fromTable = useHandIns(({ runs }) => runs.length > 0);
-  const isHandIn = useScene((state) => state.handIn !== null) && fromTable;
-  const fromGradebook = useViewer((viewer) => viewer.fromGradebook);
-  const homework = useViewer((viewer) => viewer.homework);
-  const table = fromGradebook ? 'gradebook' : isHandIn ? 'hand-ins' : null;
+  const homework = useRoute(({ screen }) => screen === 'task');
+  const table = useRoute((route) => (route.screen === 'run' ? route.table : undefined));
   return (
     <LearnBar
       back={capital(table ?? 'lessons')}
-      onBack={() => {
-        setViewer(table === null ? { courseOpen: true } : { teaching: table });
-        void closeScene();
-      }}
+      onBack={() =>
+        table === undefined ? openList() : navigate({ screen: 'teachers', page: table })
+      }
       group={group?.title ?? (scene?.challenge ? 'Challenges' : undefined)}
       title={scene?.title ?? ''}
       share={!homework}

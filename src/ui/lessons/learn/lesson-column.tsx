@@ -9,15 +9,10 @@ import { SCENES, TRACKS } from '../../../lessons/catalogue.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
+import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
 import { listenToPages } from '../../player/page-keys.ts';
-import {
-  answer,
-  backTo,
-  nextStep,
-  openSceneNamed,
-  playWorld,
-  previousStep,
-} from '../../player/scene-player.ts';
+import { answer, backTo, nextStep, playWorld, previousStep } from '../../player/scene-player.ts';
 import { useScene, type SceneState } from '../../session/scene-store.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { CloseTools } from './close-tools.tsx';
@@ -25,7 +20,6 @@ import { LessonMerge } from './lesson-merge.tsx';
 import { noteAnswer, noteDone } from './progress.ts';
 import { StoryTools } from './story-tools.tsx';
 import { Terms } from './terms.tsx';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
 
 export function LessonColumn() {
   const state = useScene();
@@ -192,24 +186,15 @@ function keyOf({ options }: Ask, option: Option, i: number): string {
   return others > 1 || others === options.length ? `${i + 1}` : (numberOf(option) ?? '0');
 }
 
-const FIELDS = 'input, textarea, select, [contenteditable="true"], [role="dialog"]';
-
 /** The keys beside the answers, before all others: 2 chooses S2. */
 function useAnswerKeys(ask: Ask, asking: boolean): void {
   useEffect(() => {
     if (!asking) return undefined;
-    const onKey = (event: KeyboardEvent) => {
-      if (event.ctrlKey || event.metaKey || event.altKey) return;
-      const { target } = event;
-      if (target instanceof Element && target.closest(FIELDS) !== null) return;
+    return listenToKeys('answers', (event) => {
+      if (hasModifier(event) || isInside(event, FIELDS)) return null;
       const option = ask.options.find((each, i) => keyOf(ask, each, i) === event.key);
-      if (option === undefined) return;
-      event.preventDefault();
-      event.stopPropagation();
-      answer(option.id);
-    };
-    addEventListener('keydown', onKey, { capture: true });
-    return () => removeEventListener('keydown', onKey, { capture: true });
+      return option === undefined ? null : () => answer(option.id);
+    });
   }, [ask, asking]);
 }
 
@@ -360,7 +345,7 @@ function Onward({ state, quiet = false }: { state: SceneState; quiet?: boolean }
 
 function Ended({ id, look }: { id: string; look: string }) {
   const isThis = (scene: { readonly id: string }): boolean => scene.id === id;
-  const homework = useViewer((viewer) => viewer.homework);
+  const homework = useRoute(({ screen }) => screen === 'task');
   // A lesson of one's own is in no order, and neither is a task of an assignment.
   const order = [SCENES, ...TRACKS.map(({ scenes }) => scenes)].find((each) => each.some(isThis));
   const next = homework ? undefined : order?.[order.findIndex(isThis) + 1];
@@ -369,7 +354,7 @@ function Ended({ id, look }: { id: string; look: string }) {
       type="button"
       className={look}
       onClick={() =>
-        next === undefined ? setViewer({ courseOpen: true }) : void openSceneNamed(next.id)
+        next === undefined ? openList() : navigate({ screen: 'scene', source: next.id })
       }
     >
       <strong>{homework ? 'All tasks' : next === undefined ? 'All lessons' : 'Next lesson'}</strong>

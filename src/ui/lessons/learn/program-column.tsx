@@ -12,10 +12,10 @@ import { OpenButton } from '../../controls/open-file.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
+import { openList } from '../../navigation/navigate.ts';
 import { copy } from '../../session/copy.ts';
 import { useLive, useSessionState } from '../../session/live.ts';
 import { saveRun } from '../../session/say-done.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { FIRST_PROGRAMS, type Language } from '../../views/program/first-programs.ts';
 import {
   chooseCall,
@@ -49,7 +49,7 @@ export function ProgramBar() {
           Save
         </Button>
       )}
-      <Button look="plain" icon="book" onClick={() => setViewer({ courseOpen: true })}>
+      <Button look="plain" icon="book" onClick={openList}>
         Lessons
       </Button>
     </LearnBar>

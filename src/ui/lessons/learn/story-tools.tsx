@@ -7,6 +7,7 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { parseNodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { openWhatIf } from '../../session/open-what-if.ts';
 import { useLive } from '../../session/live.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { select, setViewer } from '../../session/viewer-store.ts';
@@ -31,21 +32,21 @@ function Tools({ about }: { about: string }) {
       <Button onClick={() => void why()}>
         Ask {parseNodeId(about) === null ? about : nodeName(about)} why
       </Button>
-      <Button onClick={() => setViewer({ whatIf: { at: live.source.shownAt() } })}>What if</Button>
+      <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
+        What if
+      </Button>
       <Button onClick={() => setViewer({ panelOpen: true, selection: null })}>What happened</Button>
     </div>
   );
 }
 
 function Ending({ story: { guard, reports } }: { story: TrueStory }) {
-  const { source } = useLive();
+  const { session, source } = useLive();
   const compare = (rule: string): void =>
-    setViewer({
-      whatIf: {
-        at: source.shownAt(),
-        command: { type: 'mutate', rule, on: true },
-        question: 'What if the guard had been in place?',
-      },
+    openWhatIf(session, {
+      at: source.shownAt(),
+      command: { type: 'mutate', rule, on: true },
+      question: 'What if the guard had been in place?',
     });
   return (
     <>

@@ -1,6 +1,8 @@
 // The keys of a talk, as the remotes of Logitech (R400, R500) and Kensington send them. They are heard before all others;
 // the letters of the faults stay what they are.
 
+import { routeNow } from '../../navigation/navigate.ts';
+import { hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { useScene } from '../../session/scene-store.ts';
 import type { Live } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
@@ -44,21 +46,15 @@ function actOf(key: string): Act | null {
   return KEYS[key] ?? null;
 }
 
-/** Listens until the answer is called. */
-export function listenInTalk(live: Live): () => void {
-  const onKey = (event: KeyboardEvent) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const { helpOpen, tool } = useViewer.getState();
+/** Listens until the returned function is called. */
+export const listenInTalk = (live: Live): (() => void) =>
+  listenToKeys('talk', (event) => {
+    const { key } = event;
+    if (hasModifier(event) || (key === ' ' && isInside(event, 'button'))) return null;
     // A dialog or a tool in hand is put away first.
-    if (helpOpen || (event.key === 'Escape' && tool !== null)) return;
+    const hasTool = useViewer.getState().tool !== null;
+    if (routeNow().help !== undefined || (key === 'Escape' && hasTool)) return null;
     const { black } = useTalk.getState();
-    const act = black ? (event.key === 'Escape' ? endTalk : toggleBlack) : actOf(event.key);
-    const isButton = event.target instanceof Element && event.target.closest('button') !== null;
-    if (act === null || (isButton && event.key === ' ')) return;
-    event.preventDefault();
-    event.stopPropagation();
-    act(live);
-  };
-  addEventListener('keydown', onKey, { capture: true });
-  return () => removeEventListener('keydown', onKey, { capture: true });
-}
+    const act = black ? (key === 'Escape' ? endTalk : toggleBlack) : actOf(key);
+    return act && (() => act(live));
+  });

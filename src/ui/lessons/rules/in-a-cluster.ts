@@ -5,9 +5,10 @@ import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleStory } from '../../../exercises/verdict.ts';
 import { writeLink } from '../../../lab/recording/moment-link.ts';
 import { askWhy } from '../../controls/console/ask-why.tsx';
+import { chooseScreen } from '../../session/cluster-screen.ts';
 import type { Live } from '../../session/live.ts';
 import { showNote } from '../../session/page-notes.ts';
-import { select, setAllTools, setViewer, showStatus } from '../../session/viewer-store.ts';
+import { select, setViewer, showStatus } from '../../session/viewer-store.ts';
 
 const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
 
@@ -17,8 +18,8 @@ function enter(done: Done): boolean {
     showNote({ topic: 'lesson', text: done.reason });
     return false;
   }
-  setAllTools(true);
-  setViewer({ rule: null, selection: null, region: null, sheet: 'stage' });
+  chooseScreen('bench');
+  setViewer({ selection: null, region: null, sheet: 'stage' });
   // A note would cover the banner that says what went wrong.
   showStatus('rule', 'This is a new cluster. Yours is under All clusters.');
   return true;

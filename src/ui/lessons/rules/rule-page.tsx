@@ -4,53 +4,47 @@
 import { useEffect, useState } from 'react';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import { Button } from '../../kit/button.tsx';
+import { openList, replaceRoute, routeNow } from '../../navigation/navigate.ts';
 import { exerciseAddress, exerciseAt, type Found } from '../../player/own-exercises.ts';
 import { workOn } from '../../player/rule-work.ts';
 import { copy } from '../../session/copy.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { LearnBar } from '../learn/learn-bar.tsx';
 import { Refuted } from './refuted.tsx';
 import { useAttempt } from './use-attempt.ts';
 import { Writing } from './writing.tsx';
 
-const back = (): void => setViewer({ rule: null, courseOpen: true });
-
-/** A reload returns to the open exercise. What a link brought is taken out, so that it is not offered again. */
-function showInAddress(name: string | null): void {
-  const address = new URL(location.href);
-  address.searchParams.delete('answer');
-  if (name === null) address.searchParams.delete('rule');
-  else address.searchParams.set('rule', name);
-  if (address.hash.startsWith('#x=')) address.hash = '';
-  history.replaceState(null, '', address);
+interface Props {
+  /** The exercise's name or number, or the path of its file. */
+  readonly name: string;
+  readonly answer?: string | undefined;
+  readonly link?: string | undefined;
 }
 
-export function RulePage({ which }: { which: string }) {
-  const [opened, setOpened] = useState<{ found: Found; offered: string | null } | null>(null);
+/** It reads its props once, because it then takes the answer and the link out of the address. A reload must not offer them again. */
+export function RulePage(props: Props) {
+  const [{ name, answer: offered = null, link = '' }] = useState(props);
+  const [found, setFound] = useState<Found | null>(null);
   useEffect(() => {
     let isWanted = true;
-    const offered = new URLSearchParams(location.search).get('answer');
-    void exerciseAt(which, location.hash).then((found) => {
+    void exerciseAt(name, link).then((read) => {
       if (!isWanted) return;
-      setOpened({ found, offered });
-      if (found.ok) showInAddress(found.exercise.name);
+      setFound(read);
+      const route = routeNow();
+      if (read.ok && route.screen === 'rule')
+        replaceRoute({ ...route, name: read.exercise.name, answer: undefined, link: undefined });
     });
-    return () => {
-      isWanted = false;
-      showInAddress(null);
-    };
-  }, [which]);
-  if (opened === null) return null;
-  const { found, offered } = opened;
+    return () => void (isWanted = false);
+  }, [name, link]);
+  if (found === null) return null;
   if (found.ok)
     return <Open key={found.exercise.name} exercise={found.exercise} offered={offered} />;
   return (
     <div className="rules">
-      <LearnBar back="Lessons" onBack={back} title="Rules" />
+      <LearnBar back="Lessons" onBack={openList} title="Rules" />
       <main className="rule-words">
         <h1 className="lesson-head">Loom could not open this exercise.</h1>
         <p className="lesson-say rule-refusal">{found.reason}</p>
-        <button type="button" className="big-button big-primary" onClick={back}>
+        <button type="button" className="big-button big-primary" onClick={openList}>
           <strong>All exercises</strong>
         </button>
       </main>
@@ -70,7 +64,7 @@ function Open({ exercise, offered }: { exercise: Exercise; offered: string | nul
   const { refuted } = attempt;
   return (
     <div className="rules" data-screen={refuted === null ? 'write' : 'refuted'}>
-      <LearnBar back="Lessons" onBack={back} group="Rules" title={exercise.title}>
+      <LearnBar back="Lessons" onBack={openList} group="Rules" title={exercise.title}>
         <Button look="plain" icon="upload" hint="Copy a link to your rule" onClick={share}>
           Share
         </Button>

@@ -10,9 +10,9 @@ import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Ticked } from '../../kit/ticked.tsx';
+import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
 import { noteWork, useRuleWork, workOn } from '../../player/rule-work.ts';
 import { useLive } from '../../session/live.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { Terms } from '../learn/terms.tsx';
 import { FactPicture } from './fact-picture.tsx';
 import { runLive } from './in-a-cluster.ts';
@@ -186,15 +186,15 @@ function mainAction(attempt: Attempt, homework: boolean): { label: string; act: 
   return next === undefined || homework
     ? {
         label: homework ? 'All tasks' : 'All lessons',
-        act: () => setViewer({ rule: null, courseOpen: true }),
+        act: openList,
       }
-    : { label: 'Next rule', act: () => setViewer({ rule: next.name }) };
+    : { label: 'Next rule', act: () => navigate({ screen: 'rule', name: next.name }) };
 }
 
 function Actions({ attempt }: { attempt: Attempt }) {
   const { exercise, work, compiled, test } = attempt;
   const live = useLive();
-  const homework = useViewer((viewer) => viewer.homework);
+  const homework = useRoute(({ screen }) => screen === 'task');
   const { label, act } = mainAction(attempt, homework);
   const hints = exercise.hints.slice(0, work.hints);
   const link = (text: string, onClick: () => void) => (

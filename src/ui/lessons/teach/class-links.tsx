@@ -9,7 +9,7 @@ import { useKnownGroups } from '../../player/known-scenes.ts';
 import { saveScene } from '../../player/scene-file.ts';
 import { openScene } from '../../player/scene-player.ts';
 import { sceneAddress } from '../../player/scene-address.ts';
-import { SAY_MAX, type Place } from '../../player/scene-places.ts';
+import { SAY_MAX, type Place } from '../../navigation/route.ts';
 import { copy } from '../../session/copy.ts';
 import { usePublicAddress } from '../../session/public-address.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
@@ -110,7 +110,7 @@ function TheLink({ scene, place }: { scene: Scene; place: Place }) {
         <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copyLink()}>
           Copy the link
         </Button>
-        <Button icon="play" onClick={() => void openScene(scene, place)}>
+        <Button icon="play" onClick={() => openScene(scene, place)}>
           Try it
         </Button>
         <span role="status">{copied === address && 'Copied.'}</span>

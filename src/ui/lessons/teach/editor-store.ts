@@ -2,6 +2,7 @@
 // version that it was made from. So two tabs that edit at once end up with two drafts, and neither overwrites the other.
 
 import { create } from 'zustand';
+import { navigate } from '../../navigation/navigate.ts';
 import {
   forget,
   itemsOf,
@@ -19,7 +20,6 @@ import { askToPersist } from '../../session/persistence.ts';
 const KIND = 'editor';
 
 interface Editor {
-  readonly open: boolean;
   /** The text in this tab's editor. Null: it starts with the example. */
   readonly text: string | null;
   /** The stored drafts of all tabs, newest first. */
@@ -34,7 +34,6 @@ function storedDrafts(): Item[] {
 }
 
 export const useEditor = create<Editor>()(() => ({
-  open: false,
   text: null,
   drafts: storedDrafts(),
 }));
@@ -65,14 +64,18 @@ export function writeLesson(text: string): void {
   useEditor.setState({ text, drafts: storedDrafts() });
 }
 
-/** Opens a stored draft, or starts a new one from a text. Without either, it continues this tab's draft or the newest one. */
-export function openEditor(from?: Item | string): void {
+/** Takes a stored draft, or starts a new one from a text. Without either, it continues this tab's draft or the newest one. */
+export function chooseDraft(from?: Item | string): void {
   const chosen = from ?? (useEditor.getState().text === null ? storedDrafts()[0] : undefined);
   if (chosen !== undefined) {
     base = typeof chosen === 'string' ? null : chosen.key;
     useEditor.setState({ text: typeof chosen === 'string' ? chosen : chosen.text });
   }
-  useEditor.setState({ open: true });
+}
+
+export function openEditor(from?: Item | string): void {
+  chooseDraft(from);
+  navigate({ screen: 'editor' });
 }
 
 /** Returns a function that undoes it. */
@@ -80,7 +83,7 @@ export function removeDraft({ key, text }: Item): () => void {
   forget(key);
   if (key === base) {
     base = null;
-    useEditor.setState({ text: null, open: false });
+    useEditor.setState({ text: null });
   }
   refresh();
   return () => {

@@ -69,11 +69,7 @@ export function HandInColumn({ scene, handIn }: Props) {
           </li>
         ))}
       </ol>
-      <button
-        type="button"
-        className="big-button"
-        onClick={() => void openScene(keepScene(scene), {})}
-      >
+      <button type="button" className="big-button" onClick={() => openScene(keepScene(scene))}>
         <Icon name="play" />
         <strong>Try it yourself</strong>
       </button>

@@ -232,7 +232,7 @@ const Row = memo(function Row({ run: { found, grade }, scene, equal }: RowProps)
           <button
             type="button"
             className="lesson-link"
-            onClick={() => void openHandIn(scene, found.handIn)}
+            onClick={() => openHandIn(scene, found.handIn)}
           >
             {found.by || 'No name'}
           </button>

@@ -7,12 +7,15 @@ import { typosOf } from '../../../scenes/scene-typos.ts';
 import { plural } from '../../../projections/state/format.ts';
 import guide from '../../../manual/writing-lessons.md?raw';
 import { Button } from '../../kit/button.tsx';
+import { navigate, openHelp, replaceRoute } from '../../navigation/navigate.ts';
+import { clusterScreen } from '../../session/cluster-screen.ts';
+import { keepScene } from '../../player/own-scenes.ts';
 import { offerFile } from '../../session/say-done.ts';
-import { openSceneText } from '../../player/scene-player.ts';
+import { playScene } from '../../player/scene-player.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { useLive } from '../../session/live.ts';
-import { setViewer } from '../../session/viewer-store.ts';
-import { useEditor, writeLesson } from './editor-store.ts';
+import { reportFailure } from '../../session/viewer-store.ts';
+import { chooseDraft, useEditor, writeLesson } from './editor-store.ts';
 import { newLessonEditor, showWrong, type Wrong } from './editor-view.ts';
 
 /** The guide's example is where one begins. */
@@ -20,6 +23,13 @@ const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: 
 
 /** After the last key, so that nobody is corrected in the middle of a word. */
 const PATIENCE_MS = 500;
+
+/** A lesson that is playing stays on screen. */
+function close(): void {
+  const { scene } = useScene.getState();
+  if (scene === null) navigate(clusterScreen());
+  else replaceRoute({ screen: 'scene', source: scene.id });
+}
 
 export function LessonEditor() {
   const { source } = useLive();
@@ -34,11 +44,14 @@ export function LessonEditor() {
     setWrong(found);
     if (found.some(isMistake)) return;
     const { main } = view.current.state.selection;
-    void openSceneText(text, { step: stepAt(text, main.head) });
+    const read = readSceneText(text);
+    if (read.ok)
+      playScene(keepScene(read.scene), { step: stepAt(text, main.head) }).catch(reportFailure);
   }, []);
   useEffect(() => {
     if (place.current === null) return undefined;
     let timer = 0;
+    chooseDraft();
     const text = useEditor.getState().text ?? EXAMPLE;
     const editor = newLessonEditor(place.current, text, {
       world: () => source.world,
@@ -81,19 +94,10 @@ export function LessonEditor() {
         >
           Save
         </Button>
-        <Button
-          look="plain"
-          icon="help"
-          onClick={() => setViewer({ helpOpen: true, helpAt: 'writing-lessons.md' })}
-        >
+        <Button look="plain" icon="help" onClick={() => openHelp('writing-lessons.md')}>
           Guide
         </Button>
-        <Button
-          look="bare"
-          icon="close"
-          hint="Close the editor"
-          onClick={() => useEditor.setState({ open: false })}
-        />
+        <Button look="bare" icon="close" hint="Close the editor" onClick={close} />
       </div>
       <div className="editor-text" ref={place} />
       <p className="editor-said" role="status">

@@ -7,8 +7,10 @@ import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import { navigate } from '../../navigation/navigate.ts';
 import { askForFile } from '../../session/file-text.ts';
-import { openRun } from '../../player/open-address.ts';
+import { keepSceneText, readRun } from '../../player/open-address.ts';
 import {
   exerciseAddress,
   keepExercise,
@@ -18,12 +20,10 @@ import {
 import { copy } from '../../session/copy.ts';
 import { freeSceneId, keepScene, removeScene, useOwnScenes } from '../../player/own-scenes.ts';
 import { saveScene, sceneText } from '../../player/scene-file.ts';
-import { openSceneNamed, openSceneText } from '../../player/scene-player.ts';
+import { openHandIn, openScene } from '../../player/scene-player.ts';
 import { sceneAddress } from '../../player/scene-address.ts';
 import { useSession, useSessionState } from '../../session/live.ts';
-import type { Item } from '../../session/memory.ts';
 import { checkPersistence, usePersistence } from '../../session/persistence.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { showLessonLink } from '../../controls/share.tsx';
 import { openEditor } from './editor-store.ts';
 import { DraftRows, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
@@ -40,7 +40,7 @@ export function OwnLessons() {
       say(`Loom could not open ${name}. ${reason}`),
     );
     if (file === null) return;
-    const opened = isHandInFile(file.text) ? openRun(file.text) : await openSceneText(file.text);
+    const opened = await openText(file.text);
     if (!opened.ok) say(`Loom could not open ${file.name}. ${opened.reason}`);
   };
   const openExercise = async () => {
@@ -48,7 +48,7 @@ export function OwnLessons() {
     const file = await askForFile('.yaml,.yml,.json', refused);
     if (file === null) return;
     const kept = keepExercise(file.text);
-    if (kept.ok) setViewer({ rule: kept.exercise.name, courseOpen: false });
+    if (kept.ok) navigate({ screen: 'rule', name: kept.exercise.name });
     else refused(file.name, kept.reason);
   };
   const saveRun = async () => {
@@ -72,11 +72,11 @@ export function OwnLessons() {
           <OwnLesson key={scene.id} scene={scene} stored={!unstored.includes(scene)} say={say} />
         ))}
         <OwnExercises />
-        <DraftRows edit={phone ? null : write} say={say} />
+        <DraftRows edit={phone ? null : openEditor} say={say} />
         <UnreadableRows say={say} />
       </ul>
       {!phone && (
-        <Button icon="console" onClick={() => write()}>
+        <Button icon="console" onClick={() => openEditor()}>
           Write a lesson
         </Button>
       )}
@@ -124,9 +124,16 @@ function Persistence() {
   );
 }
 
-function write(from?: Item | string): void {
-  openEditor(from);
-  setViewer({ courseOpen: false });
+/** Opens a lesson's file, or a hand-in's. */
+async function openText(text: string): Promise<Done> {
+  if (isHandInFile(text)) {
+    const run = readRun(text);
+    if (run.ok) openHandIn(run.scene, run.handIn);
+    return run;
+  }
+  const kept = await keepSceneText(text);
+  if (kept.ok) openScene(kept.scene);
+  return kept;
 }
 
 interface OwnLessonProps {
@@ -141,10 +148,10 @@ function OwnLesson({ scene, stored, say }: OwnLessonProps) {
     const made = sceneAddress(scene, {});
     return made.ok ? showLessonLink(scene, made.address) : say(made.reason);
   };
-  const edit = async () => write(await sceneText(scene));
+  const edit = async () => openEditor(await sceneText(scene));
   return (
     <li>
-      <button type="button" className="lesson-link" onClick={() => void openSceneNamed(id)}>
+      <button type="button" className="lesson-link" onClick={() => openScene(scene)}>
         {title}
       </button>
       <Button look="bare" icon="console" hint={`Edit ${title}`} onClick={() => void edit()} />
@@ -170,7 +177,7 @@ function OwnExercises() {
         <button
           type="button"
           className="lesson-link"
-          onClick={() => setViewer({ rule: name, courseOpen: false })}
+          onClick={() => navigate({ screen: 'rule', name })}
         >
           Write the rule: {title}
         </button>

@@ -1,14 +1,15 @@
 // What the list of lessons offers to teachers.
 
 import { Icon, type IconName } from '../../kit/icon.tsx';
+import type { TeachersPage } from '../../navigation/route.ts';
+import { navigate } from '../../navigation/navigate.ts';
 import { useOffline } from '../../session/offline.ts';
-import { setViewer, type ViewerState } from '../../session/viewer-store.ts';
 
 interface Page {
   readonly icon: IconName;
   readonly title: string;
   readonly about: string;
-  readonly page: NonNullable<ViewerState['teaching']>;
+  readonly page: TeachersPage;
 }
 
 const PAGES: readonly Page[] = [
@@ -16,7 +17,7 @@ const PAGES: readonly Page[] = [
   {
     icon: 'link',
     title: 'Class links',
-    page: 'class-links',
+    page: 'links',
     about: 'Open a lesson at any question',
   },
   { icon: 'inbox', title: 'Hand-ins', about: 'Check the whole class at once', page: 'hand-ins' },
@@ -41,7 +42,7 @@ export function Teachers() {
           key={page}
           type="button"
           className="course-challenge"
-          onClick={() => setViewer({ teaching: page })}
+          onClick={() => navigate({ screen: 'teachers', page })}
         >
           <Icon name={icon} size={20} />
           <span>

@@ -5,12 +5,12 @@ import { useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Phase } from '../../../browser/protocol/session-types.ts';
 import { Button } from '../../kit/button.tsx';
 import { Logo } from '../../kit/icon.tsx';
-import { closeScene } from '../../player/scene-player.ts';
+import { navigate, openList, reloadPage } from '../../navigation/navigate.ts';
+import { clusterScreen } from '../../session/cluster-screen.ts';
 import { useInScene } from '../../session/scene-store.ts';
 import { copy } from '../../session/copy.ts';
 import { LiveContext, useSession, useSessionState } from '../../session/live.ts';
 import { useUpdates } from '../../session/updates.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { ClusterRows } from './cluster-list.tsx';
 import { NewClusterForm } from './new-cluster.tsx';
 import { offerFile } from '../../session/say-done.ts';
@@ -92,7 +92,7 @@ function WaysOn({ first }: { first: 'reload' | 'new' }) {
       <div className="page-actions">
         {first === 'reload' ? ways : ways.toReversed()}
         {first === 'new' && (
-          <Button icon="book" onClick={() => setViewer({ courseOpen: true })}>
+          <Button icon="book" onClick={openList}>
             Lessons
           </Button>
         )}
@@ -104,7 +104,7 @@ function WaysOn({ first }: { first: 'reload' | 'new' }) {
 }
 
 const Reload = ({ look }: { look: string }) => (
-  <Button look={look} icon="restart" onClick={() => location.reload()}>
+  <Button look={look} icon="restart" onClick={reloadPage}>
     Reload the page
   </Button>
 );
@@ -203,7 +203,7 @@ function useReloadOnceOpen(): void {
   const { phase, cluster } = useSessionState();
   const failed = useRef(cluster?.id);
   useEffect(() => {
-    if (phase.name === 'running' && cluster?.id !== failed.current) location.reload();
+    if (phase.name === 'running' && cluster?.id !== failed.current) reloadPage();
   }, [phase, cluster]);
 }
 
@@ -211,10 +211,7 @@ const SceneFailed = ({ reason }: { reason: string }) => (
   <Page title="The scene stopped because of a bug in Loom">
     <p>Your own cluster is not touched.</p>
     <div className="page-actions">
-      <Button
-        look="primary"
-        onClick={() => void closeScene().then(() => setViewer({ failure: null }))}
-      >
+      <Button look="primary" onClick={() => navigate(clusterScreen())}>
         Back to your cluster
       </Button>
     </div>

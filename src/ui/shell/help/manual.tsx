@@ -3,8 +3,8 @@
 import { useLayoutEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent } from 'react';
 import { LOOM_VERSION } from '../../../browser/protocol/version.ts';
 import { Button } from '../../kit/button.tsx';
+import { openHelp, routeNow } from '../../navigation/navigate.ts';
 import { useOffline } from '../../session/offline.ts';
-import { useViewer } from '../../session/viewer-store.ts';
 import { idOf, type Page } from './markdown.ts';
 import { allPages, groups, INDEX } from './pages.ts';
 import { goBack, goTo, noteScroll, resume, useReader, type Visit } from './reader-store.ts';
@@ -29,9 +29,15 @@ function onKeyDown(event: KeyboardEvent): void {
 export function Manual() {
   const { visit, earlier, query, contentsOpen } = useReader();
   useLayoutEffect(() => {
-    const { helpAt } = useViewer.getState();
-    if (helpAt === null) resume();
-    else goTo(helpAt);
+    const { help = '' } = routeNow();
+    if (help === '' || help === useReader.getState().visit.place) resume();
+    else goTo(help);
+    // The reader has a Back button of its own, so its pages share one entry in the browser's history.
+    const showPlace = (): void => {
+      if (routeNow().help !== undefined) openHelp(useReader.getState().visit.place);
+    };
+    showPlace();
+    return useReader.subscribe(showPlace);
   }, []);
   const [name] = visit.place.split('#');
   const page = allPages().find((each) => each.name === name) ?? allPages()[0];

@@ -8,8 +8,9 @@ import { heldKeys, leaderOfKey, regionOfKey } from '../../../projections/facts/k
 import { storesOf } from '../../../projections/facts/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
+import { chooseScreen, rememberTools } from '../../session/cluster-screen.ts';
 import type { Live } from '../../session/live.ts';
-import { setAllTools, setViewer, showStatus } from '../../session/viewer-store.ts';
+import { setViewer, showStatus } from '../../session/viewer-store.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { hasCuts } from '../../session/readings.ts';
 import { useRunOn } from '../../session/run-on.ts';
@@ -34,18 +35,13 @@ export async function openBank(live: Live): Promise<void> {
 
 /** From the lessons: the bank needs all tools. */
 export function goToBank(live: Live): void {
-  setAllTools(true);
-  setViewer({ courseOpen: false });
+  chooseScreen('bank');
   void openBank(live);
 }
 
-/** `?bank`, once: loading the page again stays where the visitor is. */
+/** For a new `?bank` address. Back, Forward and a reload show the bank that is there, and set up nothing. */
 export async function openBankAddress(live: Live): Promise<void> {
-  const address = new URL(location.href);
-  if (!address.searchParams.has('bank')) return;
-  address.searchParams.delete('bank');
-  history.replaceState(null, '', address);
-  setAllTools(true);
+  rememberTools(true);
   // Before that it is not known what the cluster holds.
   await live.session.run(LED);
   await openBank(live);

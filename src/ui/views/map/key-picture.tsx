@@ -2,8 +2,9 @@
 
 import type { KeyPicture as Name } from '../../../scenes/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
+import { useRoute } from '../../navigation/navigate.ts';
 import { useInScene, useScene, type SceneState } from '../../session/scene-store.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { setViewer } from '../../session/viewer-store.ts';
 import { ClientMapView } from './client-map-view.tsx';
 import { LocksView } from './locks-view.tsx';
 import { MapView } from './map-view.tsx';
@@ -59,7 +60,7 @@ export function KeyPicture({ name, width, height, scale, wallFrom }: KeyPictureP
   const step = useScene(({ scene, steps }) => `${scene?.id} ${steps.length}`);
   const inScene = useInScene();
   const wall = wallFrom !== undefined;
-  const tools = useViewer(({ lessonTools }) => !inScene || lessonTools) && !wall;
+  const tools = useRoute((route) => !inScene || route.tools === true) && !wall;
   const hasSwitch = tools && SWITCH.some(([view]) => view === name);
   const above = hasSwitch ? SWITCH_HEIGHT : 0;
   const View = VIEWS[name];

@@ -6,6 +6,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { clock, duration } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { typeScale } from '../../kit/use-size.ts';
+import { openWhatIf } from '../../session/open-what-if.ts';
 import {
   useFrame,
   useFrameAndLayout,
@@ -13,7 +14,6 @@ import {
   useLiveModel,
   useLooking,
 } from '../../session/live.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { moveByKey } from './move-by-key.ts';
 import { snapped, type TimelineLayout, type TimelineWindow } from './timeline-layout.ts';
 import { markAt, type TimelineModel } from './timeline-model.ts';
@@ -42,7 +42,7 @@ function preventFlings(timeline: HTMLElement | null): void {
 }
 
 export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
-  const { source } = useLive();
+  const { session, source } = useLive();
   const { lookBack } = source;
   const [pointed, setPointed] = useState<Micros | null>(null);
   /** Where the pointer is pressed, in the drawing's own units. */
@@ -118,7 +118,7 @@ export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
           aria-hidden="true"
           style={{ left: `calc(${layout.x(at)} * var(--px))` }}
           onPointerDown={(event) => event.stopPropagation()}
-          onClick={() => setViewer({ whatIf: { at, command } })}
+          onClick={() => openWhatIf(session, { at, command })}
         />
       ))}
     </div>

@@ -4,12 +4,12 @@ import { Slider } from '../../kit/slider.tsx';
 import { useLayoutEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { clock, commas } from '../../../projections/state/format.ts';
+import { openWhatIf } from '../../session/open-what-if.ts';
 import { useFrame, useLive, useLooking, useSession, useSessionState } from '../../session/live.ts';
 import { isTimeRunning, toggleTime } from '../../session/playground.ts';
 import { RunOnControls } from './run-on-controls.tsx';
 import { zoomBy } from './timeline-stretch.ts';
 import { SPEEDS, speedWords, stopOf } from '../../session/speed.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 
 /** The left half of the timeline's head. */
 export function Transport({ short }: { short: boolean }) {
@@ -60,7 +60,7 @@ export function Transport({ short }: { short: boolean }) {
           iconSize={18}
           hint="What if: change a command"
           shortcut="I"
-          onClick={() => setViewer({ whatIf: { at: source.shownAt() } })}
+          onClick={() => openWhatIf(session, { at: source.shownAt() })}
         />
       )}
       <SpeedSlider short={short} />

@@ -1,33 +1,13 @@
-// Which command a question is about, and what "a moment earlier" means for it.
+// What "a moment earlier" means for a command.
 
-import { equalPlain } from '../../../base/plain.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
-import type { Recording, TimedCommand } from '../../../sim/recording.ts';
+import type { Recording } from '../../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../../tikv/client/commit-step.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { commandMark } from '../../../projections/commands/all.ts';
-import type { WhatIfSubject } from '../../session/viewer-store.ts';
 
 /** About one round trip on the default network, so each press can change the order of two events. */
 const MOMENT: Micros = 50_000;
-
-/** The index of the command that was pointed at; without one, of the last fault up to that time. */
-export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject): number {
-  const wishes: ((timed: TimedCommand) => boolean)[] = [
-    (timed) => timed.at === at && equalPlain(timed.command, command),
-    // A client that dies at a step of its commit is marked where it dies, not where you planned it.
-    ({ command: each }) =>
-      command?.type === 'kill' && each.type === 'kill-at' && each.node === command.node,
-    // A story knows which command it means, but not when it was given.
-    (timed) => equalPlain(timed.command, command),
-    ({ command: each }) =>
-      each.type !== 'power-cut' && (commandMark(each).kind === 'fault' || stepOf(each) !== null),
-    () => true,
-  ];
-  const found = wishes.map((wish) => commands.findLastIndex((each) => each.at <= at && wish(each)));
-  return found.find((index) => index >= 0) ?? 0;
-}
 
 /** The change that gives the command one moment earlier or later than `change` does; null if there is no room. */
 export function nudged(recording: Recording, change: Change, by: 1 | -1): Change | null {

@@ -14,27 +14,31 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
+import { t } from '../../../language/translate.ts';
+import { closeLayer, isCurrent } from '../../navigation/navigate.ts';
+import { listenToKeys } from '../../navigation/keys.ts';
+import { refuseLayer } from '../../session/cluster-screen.ts';
+import { useAskedWhatIf } from '../../session/open-what-if.ts';
 import { noteDone, showHistoryNote } from '../../session/history-note.ts';
 import { useSession } from '../../session/live.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { changeInSceneVoice, runInSceneVoice } from '../../session/scene-voice.ts';
-import { setViewer, type WhatIfSubject } from '../../session/viewer-store.ts';
 import { BoardPicture } from './board-picture.tsx';
 import { CardPicture } from './card-picture.tsx';
 import { ChangeForm } from './change-form.tsx';
-import { indexOf } from './choose-change.ts';
 import { HistoryBands } from './history-bands.tsx';
 import { useComparison } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
 import { fitsCards, inVoiceOf, nameOf, opposite, SIDES, worldAt } from './what-if-model.ts';
 
-const close = (): void => setViewer({ whatIf: null });
+const close = (): void => closeLayer('whatIf');
 
 const LONGER: Micros = 5_000_000;
 /** Of a long run, the bands first show only this much after the change. */
 const ZOOMED: Micros = 15_000_000;
 
-export function WhatIfView({ subject }: { subject: WhatIfSubject }) {
+/** `number` counts the run's commands from 1. */
+export function WhatIfView({ number }: { number: number }) {
   const session = useSession();
   const [read, setRead] = useState<ReturnType<typeof readRecording> | null>(null);
   useEffect(() => {
@@ -43,9 +47,17 @@ export function WhatIfView({ subject }: { subject: WhatIfSubject }) {
     void session.exportRecording().then((text) => setRead(readRecording(text)));
     return () => void (playing && session.play());
   }, [session]);
-  if (read === null) return null;
-  if (read.ok && read.recording.commands.length > 0)
-    return <Comparison given={read.recording} subject={subject} />;
+  const count = read?.ok === true ? read.recording.commands.length : null;
+  const isUnknown = count !== null && (number > count || (number === 0 && count > 0));
+  useEffect(() => {
+    if (isUnknown)
+      refuseLayer(
+        'whatIf',
+        t('This run has no command {number}, so What if cannot open.', { number }),
+      );
+  }, [isUnknown, number]);
+  if (read === null || isUnknown) return null;
+  if (read.ok && number > 0) return <Comparison given={read.recording} pointed={number - 1} />;
   const about = read.ok
     ? 'There is nothing to change yet. Kill a store or write a key, and then ask again.'
     : read.reason;
@@ -63,9 +75,11 @@ export function WhatIfView({ subject }: { subject: WhatIfSubject }) {
   );
 }
 
-function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubject }) {
+function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
   const [recording, setRecording] = useState(given);
-  const [pointed] = useState(() => indexOf(given, subject));
+  const ownTitle = useAskedWhatIf(({ asked }) =>
+    asked?.number === pointed + 1 && isCurrent(asked.visit) ? asked.question : null,
+  );
   const [change, setChange] = useState<Change>({ type: 'remove', index: pointed });
   const [shown, setShown] = useState<Side | 'both'>('other');
   const [isZoomed, setZoomed] = useState(true);
@@ -83,16 +97,16 @@ function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubje
   const { question: asked, noun } = changeWords(recording, change);
   const question = changeInSceneVoice(scene, changedCommand(recording, change).at, asked);
   const isAsOpened = change.type === 'remove' && change.index === pointed;
-  const title = isAsOpened ? (subject.question ?? question) : question;
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent): void => {
-      if (!event.altKey || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
-      event.preventDefault();
-      setShown(event.key === 'ArrowLeft' ? 'yours' : 'other');
-    };
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
-  }, []);
+  const title = isAsOpened ? (ownTitle ?? question) : question;
+  useEffect(
+    () =>
+      listenToKeys('what-if', ({ altKey, key }) =>
+        altKey && (key === 'ArrowLeft' || key === 'ArrowRight')
+          ? () => setShown(key === 'ArrowLeft' ? 'yours' : 'other')
+          : null,
+      ),
+    [],
+  );
   const playBoth = (): void => {
     setShown('both');
     go(playing ? at : fork, !playing);

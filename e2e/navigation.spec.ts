@@ -1,0 +1,169 @@
+// Addresses, Back, Forward and reloads between the screens.
+
+import { BLANK, complete, openStopped, run, waitForPhase } from './support/live-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+const button = (page: Page, name: string | RegExp) =>
+  page.getByRole('button', { name, exact: true }).first();
+
+const expectAddress = (page: Page, address: string): Promise<void> =>
+  expect.poll(() => page.url().replace(/^[^?#]*/, '')).toBe(address);
+
+const powerCuts = (page: Page): Promise<number> =>
+  page.evaluate(async () => {
+    const { commands } = JSON.parse(await window.lab.export()) as {
+      commands: { command: { type: string } }[];
+    };
+    return commands.filter(({ command }) => command.type === 'power-cut').length;
+  });
+
+const hash = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
+
+test('Back, Forward and a reload lead through the first screen, the course, a lesson and Help', async ({
+  page,
+}) => {
+  const screens = [
+    { address: '?host=one', shows: page.locator('.first-visit') },
+    { address: '?course&host=one', shows: page.locator('.course') },
+    { address: '?scene=one-map&step=1&host=one', shows: page.locator('.scene-next') },
+    { address: '?scene=one-map&step=1&help=views&host=one', shows: page.locator('.help-manual') },
+  ];
+  const expectScreen = async (index: number): Promise<void> => {
+    for (const [each, { address, shows }] of screens.entries()) {
+      if (each === index) await expectAddress(page, address);
+      // Help lies over the lesson.
+      await expect(shows).toBeVisible({ visible: each === index || (each === 2 && index === 3) });
+    }
+  };
+  const walk = async (afterEach: (index: number) => Promise<void>): Promise<void> => {
+    for (const [move, index] of [2, 1, 0, 1, 2, 3].entries()) {
+      await (move < 3 ? page.goBack() : page.goForward());
+      await expectScreen(index);
+      await afterEach(index);
+    }
+  };
+  const scrolled = () => page.locator('.course').evaluate((list) => list.scrollTop);
+
+  await openStopped(page, '?host=one');
+  await run(page, 'kill s3');
+  const own = await hash(page);
+  await button(page, 'Lessons').click();
+  await expectScreen(1);
+  const lesson = page.locator('.course-lesson').first();
+  await lesson.evaluate((first) => first.closest('.course')?.scrollTo(0, 60));
+  await lesson.click();
+  await expectScreen(2);
+  await run(page, 'kill s1');
+  await page.evaluate(() => window.lab.stop());
+  const lessons = await hash(page);
+  await button(page, 'Help').click();
+  await expectScreen(3);
+
+  await walk(async (index) => {
+    expect(await hash(page)).toBe(index < 2 ? own : lessons);
+    expect(await powerCuts(page)).toBe(0);
+    if (index === 1) expect(await scrolled()).toBe(60);
+  });
+  await walk(async (index) => {
+    await page.reload();
+    await expectScreen(index);
+    if (index === 1) expect(await scrolled()).toBe(60);
+  });
+
+  // Closing Help leaves its entry, so one Back leaves the lesson.
+  await page.keyboard.press('Escape');
+  await expectScreen(2);
+  await page.goBack();
+  await expectScreen(1);
+});
+
+test('a challenge keeps its work and its referee while another is played', async ({ page }) => {
+  await page.goto('/?scene=two-leaders&storage=memory&host=one');
+  await expect(page.getByText('0 of 4 actions')).toBeVisible();
+  await run(page, 'pause s3');
+  await expect(page.getByText('1 of 4 actions')).toBeVisible();
+  await button(page, 'Lessons').click();
+  await page.locator('.course-lesson').first().click();
+  // The lesson is left in the middle of a step.
+  await page.locator('.scene-next').click();
+  await page.evaluate(() => history.go(-2));
+  await expect(page.getByText('1 of 4 actions')).toBeVisible();
+  await run(page, 'pause s2');
+  await expect(page.getByText('2 of 4 actions')).toBeVisible();
+  await page.evaluate(() => history.go(2));
+  await expect(page.locator('.challenge')).toBeHidden();
+  await expect(page).toHaveURL(/scene=one-map&step=2/);
+});
+
+test('the bench has addresses for its views, Why, What if and the bank', async ({ page }) => {
+  await openStopped(page, '?bench=keys&host=one&seed=7');
+  const rest = '&host=one&seed=7';
+  const entries = () => page.evaluate(() => history.length);
+  const before = await entries();
+  await expect(button(page, 'Map')).toHaveAttribute('aria-current', /./);
+  await button(page, 'Ring').click();
+  await expectAddress(page, `?bench=region${rest}`);
+  expect(await entries()).toBe(before);
+
+  await complete(page, 'put a 1');
+  await page.locator('body').press('i');
+  await expectAddress(page, `?bench=region&what-if=1${rest}`);
+  await page.reload();
+  await expect(page.locator('.what-if')).toBeVisible();
+  await page.goBack();
+  await expect(page.locator('.what-if')).toBeHidden();
+
+  await page.goto(`/?bench&why=op-1${rest}`);
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('Operation 1');
+  for (const [layer, said] of [
+    ['why=op-99', 'no operation 99'],
+    ['what-if=99', 'no command 99'],
+  ] as const) {
+    await page.goto(`/?bench&${layer}${rest}`);
+    await expect(page.getByTestId('console-line')).toContainText(said);
+    await expectAddress(page, `?bench${rest}`);
+  }
+
+  await button(page, 'Lessons').click();
+  await button(page, /^Try it yourself/).click();
+  await expectAddress(page, `?bank${rest}`);
+  await expect.poll(() => page.evaluate(() => window.lab.export())).toContain('"key":"bob"');
+  await page.goBack();
+  await page.goForward();
+  await page.reload();
+  await waitForPhase(page, 'running');
+  await expectAddress(page, `?bank${rest}`);
+  expect((await page.evaluate(() => window.lab.clusters.list())).clusters).toHaveLength(2);
+});
+
+test('the editor keeps its text through Back and a reload', async ({ page }) => {
+  await page.goto('/?teachers&storage=memory&host=one');
+  await button(page, 'Write a lesson').click();
+  const editor = page.getByRole('textbox', { name: 'Lesson' });
+  await editor.fill('title: Half a thought');
+  await page.goBack();
+  await expect(editor).toBeHidden();
+  await page.goForward();
+  await expect(editor).toContainText('title: Half a thought');
+  await page.reload();
+  await expect(editor).toContainText('title: Half a thought');
+});
+
+test('an iframe adds nothing to the history of the page around it', async ({ page }) => {
+  await page.route('**/around.html', (route) =>
+    route.fulfill({
+      contentType: 'text/html',
+      body: '<iframe src="/?storage=memory&host=one" width="1200" height="760"></iframe>',
+    }),
+  );
+  await page.goto('/around.html');
+  const frame = page.frameLocator('iframe');
+  await frame.getByRole('button', { name: 'Lessons' }).click();
+  await frame.getByRole('button', { name: 'Help', exact: true }).click();
+  await frame.getByRole('button', { name: 'Close help' }).click();
+  await expect(frame.locator('.course')).toBeVisible();
+  await page.goBack();
+  expect(page.url()).toContain(BLANK);
+});

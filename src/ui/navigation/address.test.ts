@@ -1,0 +1,85 @@
+// Routes and their addresses.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parse, print } from './address.ts';
+import { BENCH_VIEWS, TEACHERS_PAGES, type Route } from './route.ts';
+
+const ADDRESSES: readonly [string, Route][] = [
+  ['', { screen: 'first' }],
+  ['?course', { screen: 'course' }],
+  ['?operators', { screen: 'operators' }],
+  ['?teachers', { screen: 'teachers' }],
+  ...TEACHERS_PAGES.map((page): [string, Route] => [
+    `?teachers=${page}`,
+    { screen: 'teachers', page },
+  ]),
+  ['?teachers=write', { screen: 'editor' }],
+  ['?teachers=gradebook&run', { screen: 'run', table: 'gradebook' }],
+  ['?scene=elect&step=3', { screen: 'scene', source: 'elect', place: { step: 3 } }],
+  [
+    '?scene=elect&tools&present',
+    { screen: 'scene', source: 'elect', place: {}, tools: true, present: true },
+  ],
+  [
+    '?question=2&say=Vote+now.#s=1.a',
+    { screen: 'scene', source: '#s=1.a', place: { question: 2, say: 'Vote now.' } },
+  ],
+  [
+    '?rule=mine&answer=true#x=1.a',
+    { screen: 'rule', name: 'mine', answer: 'true', link: '#x=1.a' },
+  ],
+  ['?bench', { screen: 'bench' }],
+  ...BENCH_VIEWS.map((view): [string, Route] => [`?bench=${view}`, { screen: 'bench', view }]),
+  ['?bank', { screen: 'bank' }],
+  ['?bench&why=op-4', { screen: 'bench', why: 4 }],
+  ['?bench&what-if=6', { screen: 'bench', whatIf: 6 }],
+  ['?course&help=views%23keyboard', { screen: 'course', help: 'views.md#keyboard' }],
+  ['#m=1.a', { screen: 'first', moment: '#m=1.a' }],
+  ['#a=1.a', { screen: 'assignment', body: '1.a' }],
+  ['?task=rule%3Avote#a=1.a', { screen: 'task', body: '1.a', task: 'rule:vote' }],
+  ['?by=Mia%20Park#w=1.a', { screen: 'work', query: 'by=Mia%20Park', link: '#w=1.a' }],
+  [
+    '?challenge=x&rev=2&by=Bo#m=1.a&s=1.b',
+    { screen: 'hand-in', query: 'challenge=x&rev=2&by=Bo', link: '#m=1.a&s=1.b' },
+  ],
+];
+
+test.each(ADDRESSES)('“%s” is read and written', (address, route) => {
+  expect(parse(address)).toEqual(route);
+  expect(print(route)).toBe(address);
+});
+
+test.each([
+  ['?course#m=1.a', '#m=1.a'],
+  ['?bank#m=1.a', '?bench#m=1.a'],
+  ['?rule=vote&scene=elect&step=2#s=1.a', '?step=2#s=1.a'],
+  ['?scene=elect#a=1.a', '#a=1.a'],
+  ['?challenge=two-leaders', '?scene=two-leaders'],
+  ['?present=1', '?present'],
+  ['?present=0', ''],
+  ['?bench=nothing&why=4&what-if=x', '?bench'],
+  ['?course=leaders&why=op-4&step=2#top', '?course'],
+])('“%s” means “%s”', (address, same) => {
+  expect(print(parse(address))).toBe(same);
+});
+
+test('the page’s own parameters survive as they were written, and the last route’s do not', () => {
+  const search = '?host=one&scene=elect&step=2&playground&lms=a%20b&help=views';
+  expect(print({ screen: 'course' }, search)).toBe('?course&host=one&playground&lms=a%20b');
+});
+
+test('any address gives a route that its own address gives again', () => {
+  const pairs = ADDRESSES.flatMap(([address]) => address.replace(/#.*/, '').split(/[?&]/));
+  const name = fc.constantFrom(...pairs.map((pair) => pair.replace(/=.*/, '')));
+  const odd = fc.tuple(name, fc.string()).map(([key, text]) => `${key}=${text}`);
+  const query = fc.array(fc.oneof(fc.constantFrom(...pairs), odd), { maxLength: 4 });
+  const link = fc.constantFrom('', '', '#m=a', '#s=a', '#x=a', '#a=a', '#w=a', '#top');
+  fc.assert(
+    fc.property(query, link, (parts, hash) => {
+      const route = parse(`?${parts.join('&')}${hash}`);
+      expect(parse(print(route))).toEqual(route);
+    }),
+    { seed: 1, numRuns: 1000 },
+  );
+});

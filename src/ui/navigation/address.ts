@@ -1,0 +1,174 @@
+// Reads a route from an address and writes it back. The manual lists the addresses in hosting.md.
+
+import {
+  BENCH_VIEWS,
+  kindOf,
+  SAY_MAX,
+  TEACHERS_PAGES,
+  type Layers,
+  type Modes,
+  type Place,
+  type Route,
+} from './route.ts';
+
+const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
+
+/** The parameters that a route owns. All others, such as `host`, belong to the page and survive navigation. */
+const ROUTE_PARAMETERS = new Set([
+  ...HAND_IN_PARAMETERS,
+  ...'course operators teachers run scene step question say rule answer task'.split(' '),
+  ...'bench bank tools present why what-if help'.split(' '),
+]);
+
+/** The `name=value` pairs of a query, as they were written. */
+const pairsOf = (search: string): string[] => search.replace(/^\?/, '').split('&').filter(Boolean);
+
+const nameOf = (pair: string): string => [...new URLSearchParams(pair).keys()][0] ?? '';
+
+/** `address` is a query and a fragment. Any text is some route. */
+export function parse(address: string): Route {
+  const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(address) ?? [];
+  const query = new URLSearchParams(search);
+  const screen = linkedScreen(search, hash) ?? namedScreen(query, hash);
+  return { ...screen, ...layersOf(query, screen) };
+}
+
+/** A link carries what it opens, so it wins over the parameters that name a screen. */
+function linkedScreen(search: string, link: string): Route | null {
+  const query = new URLSearchParams(search);
+  const handIn = pairsOf(search).filter((pair) => HAND_IN_PARAMETERS.has(nameOf(pair)));
+  const task = query.get('task');
+  switch (link.slice(0, 3)) {
+    case '#s=':
+      return { screen: 'scene', source: link, place: placeOf(query) };
+    case '#a=':
+      return task === null
+        ? { screen: 'assignment', body: link.slice(3) }
+        : { screen: 'task', body: link.slice(3), task };
+    case '#w=':
+      return { screen: 'work', query: handIn.join('&'), link };
+    case '#m=':
+      if (query.has('challenge')) return { screen: 'hand-in', query: handIn.join('&'), link };
+      return query.has('bench') || query.has('bank')
+        ? { screen: 'bench', view: viewOf(query), moment: link }
+        : { screen: 'first', moment: link };
+    default:
+      return null;
+  }
+}
+
+function namedScreen(query: URLSearchParams, hash: string): Route {
+  const source = query.get('scene') ?? query.get('challenge');
+  if (source !== null) return { screen: 'scene', source, place: placeOf(query) };
+  const name = query.get('rule');
+  const link = hash.startsWith('#x=') ? hash : undefined;
+  if (name !== null)
+    return { screen: 'rule', name, answer: query.get('answer') ?? undefined, link };
+  if (query.has('teachers')) return teachersScreen(query);
+  if (query.has('operators')) return { screen: 'operators' };
+  if (query.has('course')) return { screen: 'course' };
+  if (query.has('bank')) return { screen: 'bank' };
+  return query.has('bench') ? { screen: 'bench', view: viewOf(query) } : { screen: 'first' };
+}
+
+function teachersScreen(query: URLSearchParams): Route {
+  if (query.get('teachers') === 'write') return { screen: 'editor' };
+  const page = TEACHERS_PAGES.find((each) => each === query.get('teachers'));
+  const hasRuns = page === undefined || page === 'hand-ins' || page === 'gradebook';
+  return query.has('run') && hasRuns
+    ? { screen: 'run', table: page }
+    : { screen: 'teachers', page };
+}
+
+const viewOf = (query: URLSearchParams) => BENCH_VIEWS.find((each) => each === query.get('bench'));
+
+function placeOf(query: URLSearchParams): Place {
+  const counted = (name: string): Place => {
+    const text = query.get(name) ?? '';
+    return /^[1-9]\d?$/.test(text) ? { [name]: Number(text) } : {};
+  };
+  const say = query.get('say')?.trim().slice(0, SAY_MAX) ?? '';
+  return { ...counted('step'), ...counted('question'), ...(say !== '' && { say }) };
+}
+
+function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
+  const kind = kindOf(screen);
+  const number = (name: string, form: RegExp): number | undefined => {
+    const digits = form.exec(query.get(name) ?? '')?.[1];
+    return digits === undefined ? undefined : Number(digits);
+  };
+  const isOn = (name: string): true | undefined => (query.get(name) ?? '0') !== '0' || undefined;
+  return {
+    present: isOn('present'),
+    tools: kind === 'scene' || kind === 'editor' ? isOn('tools') : undefined,
+    why: kind === 'cluster' ? number('why', /^op-(\d{1,15})$/) : undefined,
+    whatIf: kind === 'page' ? undefined : number('what-if', /^(\d{1,15})$/),
+    // An address leaves out the page's `.md`.
+    help: query.get('help')?.replace(/^([\w-]+)(?=#|$)/, '$1.md'),
+  };
+}
+
+/** A value of `true` writes the bare name, and undefined writes nothing. */
+type Parameters = Readonly<Record<string, string | number | boolean | undefined>>;
+
+interface Written {
+  readonly parameters?: Parameters;
+  readonly pairs?: readonly string[];
+  readonly link?: string | undefined;
+}
+
+function written(route: Route): Written {
+  switch (route.screen) {
+    case 'first':
+      return { link: route.moment };
+    case 'bench':
+      return { parameters: { bench: route.view ?? true }, link: route.moment };
+    case 'bank':
+    case 'course':
+    case 'operators':
+      return { parameters: { [route.screen]: true } };
+    case 'teachers':
+      return { parameters: { teachers: route.page ?? true } };
+    case 'editor':
+      return { parameters: { teachers: 'write' } };
+    case 'run':
+      return { parameters: { teachers: route.table ?? true, run: true } };
+    case 'scene':
+      return route.source.startsWith('#s=')
+        ? { parameters: { ...route.place }, link: route.source }
+        : { parameters: { scene: route.source, ...route.place } };
+    case 'rule':
+      return { parameters: { rule: route.name, answer: route.answer }, link: route.link };
+    case 'assignment':
+      return { link: `#a=${route.body}` };
+    case 'task':
+      return { parameters: { task: route.task }, link: `#a=${route.body}` };
+    case 'hand-in':
+    case 'work':
+      return { pairs: pairsOf(route.query), link: route.link };
+  }
+}
+
+const toPairs = (parameters: Parameters): string[] =>
+  Object.entries(parameters).flatMap(([name, value]) => {
+    if (value === undefined || value === false) return [];
+    return value === true ? [name] : [`${new URLSearchParams({ [name]: `${value}` })}`];
+  });
+
+/** The query and fragment that open a route. The page's own parameters are copied from `search`. */
+export function print(route: Route, search = ''): string {
+  const { parameters = {}, pairs = [], link = '' } = written(route);
+  const all = [
+    ...toPairs(parameters),
+    ...pairs,
+    ...toPairs({
+      tools: route.tools,
+      present: route.present,
+      why: route.why === undefined ? undefined : `op-${route.why}`,
+      'what-if': route.whatIf,
+      help: route.help?.replace(/\.md(?=#|$)/, ''),
+    }),
+    ...pairsOf(search).filter((pair) => !ROUTE_PARAMETERS.has(nameOf(pair))),
+  ];
+  return (all.length === 0 ? '' : `?${all.join('&')}`) + link;
+}

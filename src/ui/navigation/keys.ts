@@ -1,0 +1,49 @@
+// The one dispatcher for keys that act on the whole page. A key goes to the open scopes in order, until one takes it.
+
+/** These scopes get a key before the element that has the focus, and a key that they take never reaches it. */
+const BEFORE_FOCUS = ['talk', 'answers', 'lesson', 'first-screen', 'picture'] as const;
+/** These scopes get what the element with the focus has let pass. */
+const AFTER_FOCUS = ['what-if', 'cluster', 'ended-talk'] as const;
+
+type Scope = (typeof BEFORE_FOCUS)[number] | (typeof AFTER_FOCUS)[number];
+
+/** Returns what the key does, or null to pass it on. */
+export type KeyHandler = (event: KeyboardEvent) => (() => unknown) | null;
+
+const handlers = new Map<Scope, KeyHandler>();
+
+/** Opens a scope until the returned function is called. */
+export function listenToKeys(scope: Scope, handler: KeyHandler): () => void {
+  handlers.set(scope, handler);
+  return () => void (handlers.get(scope) === handler && handlers.delete(scope));
+}
+
+/** Returns whether a scope took the key. */
+function dispatch(scopes: readonly Scope[], event: KeyboardEvent): boolean {
+  for (const scope of scopes) {
+    const act = handlers.get(scope)?.(event) ?? null;
+    if (act === null) continue;
+    event.preventDefault();
+    act();
+    return true;
+  }
+  return false;
+}
+
+export function startKeys(): void {
+  const beforeFocus = (event: KeyboardEvent): void => {
+    if (dispatch(BEFORE_FOCUS, event)) event.stopPropagation();
+  };
+  addEventListener('keydown', beforeFocus, { capture: true });
+  addEventListener('keydown', (event) => void dispatch(AFTER_FOCUS, event));
+}
+
+/** Whether Ctrl, ⌘ or Alt is held. Such keys usually belong to the browser. */
+export const hasModifier = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
+  ctrlKey || metaKey || altKey;
+
+export const isInside = ({ target }: KeyboardEvent, selector: string): boolean =>
+  target instanceof Element && target.closest(selector) !== null;
+
+/** Where letters are text, or belong to a dialog. */
+export const FIELDS = 'input, textarea, select, [contenteditable="true"], [role="dialog"]';

@@ -1,0 +1,168 @@
+// The page's current route, and the only code that touches the browser's address and history.
+//
+// A visit is one stay on a screen. It lasts through changes within the screen and through layers such as Help. Each entry of
+// the browser's history names its visit, so Back and Forward can return to what that visit left behind.
+
+import { create } from 'zustand';
+import { parse, print } from './address.ts';
+import type { Layers, Modes, Route } from './route.ts';
+
+export interface Navigation {
+  readonly route: Route;
+  readonly visit: string;
+  /** How the visit was reached: by a new address, by a control in Loom, or by Back, Forward or a reload. */
+  readonly by: 'address' | 'control' | 'return';
+}
+
+/** What an entry of the browser's history stores. */
+interface Entry {
+  readonly visit: string;
+  /** The layer that added this entry. The entry before it is the same screen without that layer. */
+  readonly layer: keyof Layers | null;
+}
+
+export const useNavigation = create<Navigation>()(() => ({
+  route: { screen: 'first' },
+  visit: '',
+  by: 'address',
+}));
+
+export const useRoute = <T>(select: (route: Route) => T): T =>
+  useNavigation(({ route }) => select(route));
+
+export const routeNow = (): Route => useNavigation.getState().route;
+
+export const isEmbedded = (): boolean => window.parent !== window;
+
+/** Whether the route is written to the address. It is not in a SCORM package, whose address belongs to its platform. */
+let hasAddress = false;
+/** The assignment of a SCORM package, which takes the place of the course. */
+let packaged: Route | null = null;
+let topLayer: Entry['layer'] = null;
+/** While the browser is still going back from a closed layer, writes would land in the wrong entry, so they wait here. */
+let waiting: (() => void)[] | null = null;
+
+const newVisit = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
+
+/** Reads the first route. `assignment` is the encoded assignment if this page is a SCORM package. */
+export function startNavigation(assignment: string | undefined): void {
+  if (assignment !== undefined) {
+    packaged = { screen: 'assignment', body: assignment };
+    return useNavigation.setState({ route: packaged, visit: newVisit() });
+  }
+  hasAddress = true;
+  readAddress();
+  // A link that is pasted into the address bar of the open page fires this too.
+  addEventListener('popstate', () => {
+    const writes = waiting;
+    waiting = null;
+    if (writes === null) readAddress();
+    else for (const each of writes) each();
+  });
+}
+
+function readAddress(): void {
+  const route = parse(location.search + location.hash);
+  const entry = history.state as Partial<Entry> | null;
+  topLayer = entry?.layer ?? null;
+  if (typeof entry?.visit === 'string')
+    return useNavigation.setState({ route, visit: entry.visit, by: 'return' });
+  // A fragment that means nothing to Loom must not open the screen again.
+  const now = useNavigation.getState();
+  const visit = now.visit !== '' && print(route) === print(now.route) ? now.visit : newVisit();
+  store('replaceState', { visit, layer: null }, location.href);
+  useNavigation.setState({ route, visit, by: 'address' });
+}
+
+function store(how: 'pushState' | 'replaceState', entry: Entry, address: string): void {
+  try {
+    history[how](entry, '', address);
+  } catch {
+    // Safari refuses more than 100 changes in a short time. The screen still follows the route.
+  }
+}
+
+function show(next: Navigation, how: 'pushState' | 'replaceState'): void {
+  const entry = { visit: next.visit, layer: topLayer };
+  const write = (): void => {
+    const address = location.pathname + print(next.route, location.search);
+    // An iframe shares its history with the page around it, whose Back button is not Loom's to take.
+    store(isEmbedded() ? 'replaceState' : how, entry, address);
+  };
+  if (waiting !== null) waiting.push(write);
+  else if (hasAddress) write();
+  useNavigation.setState(next);
+}
+
+function open(route: Route, how: 'pushState' | 'replaceState'): void {
+  topLayer = null;
+  const { present } = routeNow();
+  show({ route: { present, ...route }, visit: newVisit(), by: 'control' }, how);
+}
+
+/** Opens a screen. Back returns to the current one. */
+export const navigate = (route: Route): void => open(route, 'pushState');
+
+/** Opens a screen in place of one that cannot be shown. */
+export const redirect = (route: Route): void => open(route, 'replaceState');
+
+/** Changes the route within the current visit, without a new entry. */
+export function replaceRoute(route: Route): void {
+  if (print(route) !== print(routeNow()))
+    show({ ...useNavigation.getState(), route }, 'replaceState');
+}
+
+export const setMode = (modes: Modes): void => replaceRoute({ ...routeNow(), ...modes });
+
+/** Opens a layer over the screen, or changes what the open layer shows. */
+export function openLayer<Name extends keyof Layers>(
+  name: Name,
+  value: NonNullable<Layers[Name]>,
+): void {
+  const route = { ...routeNow(), [name]: value };
+  if (routeNow()[name] !== undefined) return replaceRoute(route);
+  topLayer = name;
+  show({ ...useNavigation.getState(), route }, 'pushState');
+}
+
+/** Also leaves the layer's entry, so that the next Back leaves the screen. */
+export function closeLayer(name: keyof Layers): void {
+  if (routeNow()[name] === undefined) return;
+  if (topLayer === name && hasAddress && !isEmbedded() && waiting === null) {
+    waiting = [];
+    history.back();
+  }
+  if (topLayer === name) topLayer = null;
+  replaceRoute({ ...routeNow(), [name]: undefined });
+}
+
+export const openHelp = (place = ''): void => openLayer('help', place);
+
+/** Opens the list that the current screen belongs to: a task's assignment, or else the course. */
+export function openList(): void {
+  const route = routeNow();
+  if (route.screen === 'task') navigate({ screen: 'assignment', body: route.body });
+  else navigate(packaged ?? { screen: 'course' });
+}
+
+/** Calls `arrive` for the current visit, and whenever another one is shown. */
+export function onVisit(arrive: (navigation: Navigation) => void): void {
+  let last: string | null = null;
+  const look = (): void => {
+    const now = useNavigation.getState();
+    if (now.visit === last) return;
+    last = now.visit;
+    arrive(now);
+  };
+  useNavigation.subscribe(look);
+  look();
+}
+
+export const isPackaged = (): boolean => packaged !== null;
+
+export const isCurrent = (visit: string): boolean => useNavigation.getState().visit === visit;
+
+/** The page's query, for the parameters that are not part of the route. */
+export const pageSearch = (): string => location.search;
+
+export const reloadPage = (): void => location.reload();

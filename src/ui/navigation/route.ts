@@ -1,0 +1,107 @@
+// The route: which screen the page shows, and what lies over it. `address.ts` reads and writes it as an address.
+
+export const TEACHERS_PAGES = [
+  'handouts',
+  'links',
+  'hand-ins',
+  'assignments',
+  'gradebook',
+] as const;
+export type TeachersPage = (typeof TEACHERS_PAGES)[number];
+
+export const BENCH_VIEWS = ['region', 'regions', 'keys', 'versions', 'messages'] as const;
+export type BenchView = (typeof BENCH_VIEWS)[number];
+
+/** Where a scene opens: at the end of a step, or paused at a question. Both count from 1. */
+export interface Place {
+  readonly step?: number;
+  readonly question?: number;
+  /** A sentence from the teacher, which is shown there. */
+  readonly say?: string;
+}
+
+export const SAY_MAX = 200;
+
+/** The screens of the visitor's own cluster. `moment` is an `#m=` link that has not been followed yet. */
+export type ClusterScreen =
+  | { readonly screen: 'first'; readonly moment?: string | undefined }
+  | {
+      readonly screen: 'bench';
+      readonly view?: BenchView | undefined;
+      readonly moment?: string | undefined;
+    }
+  | { readonly screen: 'bank' };
+
+type Screen =
+  | ClusterScreen
+  | { readonly screen: 'course' }
+  | { readonly screen: 'operators' }
+  | { readonly screen: 'teachers'; readonly page?: TeachersPage | undefined }
+  | { readonly screen: 'editor' }
+  /** `source` is a scene's name, the path of its file, or its `#s=` link. */
+  | { readonly screen: 'scene'; readonly source: string; readonly place?: Place | undefined }
+  /** `link` is an `#x=` link that carries the exercise, and `answer` a rule to offer in its editor. */
+  | {
+      readonly screen: 'rule';
+      readonly name: string;
+      readonly answer?: string | undefined;
+      readonly link?: string | undefined;
+    }
+  /** `body` is the encoded assignment, which follows `#a=`. */
+  | { readonly screen: 'assignment'; readonly body: string }
+  /** `task` is the task's key, such as `lesson:elect`. */
+  | { readonly screen: 'task'; readonly body: string; readonly task: string }
+  /** A challenge's hand-in (`#m=`), or the work for an assignment (`#w=`). `query` is kept as the student's link has it. */
+  | { readonly screen: 'hand-in' | 'work'; readonly query: string; readonly link: string }
+  /** A hand-in from one of the teacher's tables, or else from a file. Only this tab's memory has it. */
+  | { readonly screen: 'run'; readonly table?: 'hand-ins' | 'gradebook' | undefined };
+
+/** What covers a screen and has an entry of its own in the browser's history, so that Back closes it. */
+export interface Layers {
+  /** A place in the manual, such as `views.md#keyboard`. Empty: where Help was closed. */
+  readonly help?: string | undefined;
+  /** The number of an operation. */
+  readonly why?: number | undefined;
+  /** The number of a command, from 1. It is 0 for a run without commands. */
+  readonly whatIf?: number | undefined;
+}
+
+/** Other ways to draw the same screen. */
+export interface Modes {
+  readonly present?: boolean | undefined;
+  /** All tools are open beside a scene. */
+  readonly tools?: boolean | undefined;
+}
+
+export type Route = Screen & Layers & Modes;
+
+export type RouteTo<Name extends Route['screen']> = Route & { readonly screen: Name };
+
+/** `cluster` draws the visitor's cluster, `scene` a cluster of its own, and `page` none. The editor draws either. */
+type RouteKind = 'cluster' | 'scene' | 'editor' | 'page';
+
+const KINDS: Readonly<Record<Route['screen'], RouteKind>> = {
+  first: 'cluster',
+  bench: 'cluster',
+  bank: 'cluster',
+  scene: 'scene',
+  task: 'scene',
+  'hand-in': 'scene',
+  run: 'scene',
+  editor: 'editor',
+  course: 'page',
+  operators: 'page',
+  teachers: 'page',
+  rule: 'page',
+  assignment: 'page',
+  work: 'page',
+};
+
+export const isExercise = (route: Route): boolean =>
+  route.screen === 'rule' || (route.screen === 'task' && route.task.startsWith('rule:'));
+
+export const kindOf = (route: Route): RouteKind =>
+  isExercise(route) ? 'page' : KINDS[route.screen];
+
+export const hasAllTools = ({ screen, tools }: Route): boolean =>
+  screen === 'bench' || screen === 'bank' || tools === true;
