@@ -9,6 +9,9 @@ type Write = { readonly from: Tab; readonly key: string; readonly text: string |
 
 const loadPage = async () => ({
   ...(await import('./player/own-scenes.ts')),
+  ...(await import('./player/stored-scenes.ts')),
+  ...(await import('./player/own-exercises.ts')),
+  ...(await import('./player/rule-work.ts')),
   ...(await import('./lessons/learn/progress.ts')),
   ...(await import('./lessons/teach/editor-store.ts')),
   ...(await import('./controls/console/console-history.ts')),
@@ -102,10 +105,10 @@ function reset(stored: Record<string, string> = {}): void {
   disk.clear();
   for (const [key, text] of Object.entries(stored)) disk.set(key, text);
   for (const tab of tabs) {
+    tab.act(({ storedScenes }) => storedScenes.remove(storedScenes.use.getState().entries));
     for (const key of Object.keys(tab.copy)) delete tab.copy[key];
     Object.assign(tab.copy, stored);
     for (const queue of [tab.outgoing, tab.unconfirmed, tab.incoming]) queue.length = 0;
-    tab.page.useOwnScenes.setState({ unstored: [] });
     tab.page.usePageNotes.setState({ notes: [] });
     tab.hear(null);
   }
@@ -251,10 +254,10 @@ test.each([
   a.act((page) => page.keepScene(lesson('mine')));
   settle();
   expect(disk.get('loom.scenes')).toBe(text);
-  const unreadable = () => b.page.useOwnScenes.getState().unreadable;
+  const unreadable = () => b.page.storedScenes.use.getState().unreadable;
   const [found] = unreadable();
   expect(found?.reason).toMatch(reason);
-  const undo = b.act((page) => page.removeItems(unreadable()));
+  const undo = b.act((page) => page.storedScenes.remove(unreadable()));
   expect([unreadable(), titles(b)]).toEqual([[], ['mine']]);
   b.act(undo);
   expect(unreadable()[0]?.text).toBe(found?.text);
@@ -276,6 +279,15 @@ test.each([
   expect(JSON.parse(disk.get('loom.progress') ?? '')).toMatchObject({ challenges });
 });
 
+test('an unreadable exercise or rule is listed, and survives a new one of its name', () => {
+  reset({ 'loom.exercise.mine': 'format: loom-rule/9', 'loom.rule.vote': '[1]' });
+  expect(b.page.storedExercises.use.getState().unreadable).toMatchObject([{ name: 'mine' }]);
+  a.act((page) => page.noteWork('vote', { text: 'true' }));
+  settle();
+  expect(b.page.workOn('vote').text).toBe('true');
+  expect(b.page.storedRules.use.getState().unreadable).toMatchObject([{ text: '[1]' }]);
+});
+
 test('two tabs that edit one draft end up with two', () => {
   reset({ 'loom.editor': '{"text":"old"}' });
   for (const tab of tabs) tab.act((page) => page.chooseDraft());
@@ -285,7 +297,7 @@ test('two tabs that edit one draft end up with two', () => {
   b.act((page) => page.chooseDraft('a stored lesson'));
   b.act((page) => page.writeLesson('a changed lesson'));
   settle();
-  const drafts = a.page.useEditor.getState().drafts.map(({ text }) => text);
+  const drafts = a.page.drafts.use.getState().entries.map(({ text }) => text);
   expect(drafts.toSorted()).toEqual(['a changed lesson', 'old ab', 'old b']);
 });
 

@@ -183,7 +183,7 @@ const trackSections = (progress: Progress): Section[] =>
 
 function useRuleSection(): Section {
   const works = useRuleWork();
-  const { own } = useOwnExercises();
+  const own = useOwnExercises();
   return {
     title: 'Write the rule',
     about: 'You write one line, the cluster runs on it, and Loom tries to break it.',

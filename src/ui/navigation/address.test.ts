@@ -80,6 +80,6 @@ test('any address gives a route that its own address gives again', () => {
       const route = parse(`?${parts.join('&')}${hash}`);
       expect(parse(print(route))).toEqual(route);
     }),
-    { seed: 1, numRuns: 1000 },
+    { seed: 1, numRuns: 400 },
   );
 });

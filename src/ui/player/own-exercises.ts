@@ -1,6 +1,5 @@
 // Teachers' rule exercises: from a file, a link or the server. Each is kept in this browser as the text that it came in.
 
-import { create } from 'zustand';
 import { findExercise, builtInExercises } from '../../exercises/catalog.ts';
 import type { ExerciseFile } from '../../exercises/exercise-file.ts';
 import { readExerciseText } from '../../exercises/exercise-text.ts';
@@ -9,7 +8,8 @@ import { ownFile } from '../../grading/own-rule.ts';
 import { readBody, writeBody } from '../../lab/recording/link-body.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../grading/assignment.ts';
-import { forget, itemsOf, NO_ROOM, watchOtherTabs, writeText } from '../session/memory.ts';
+import { storedCollection, type Entry } from '../session/stored-collection.ts';
+import { NO_ROOM } from '../session/memory.ts';
 import { addressOf } from '../session/page-link.ts';
 import { showNote } from '../session/page-notes.ts';
 import { fetchBeside } from './read-body.ts';
@@ -20,19 +20,18 @@ export interface OwnExercise extends ExerciseFile {
 
 export type Found = Read<{ readonly exercise: Exercise }>;
 
-const KIND = 'exercise';
 const MARK = '#x=';
 
-/** A text that this version cannot read stays in storage. */
-const readAll = (): { own: readonly OwnExercise[] } => ({
-  own: itemsOf(KIND).flatMap(({ text }) => {
-    const read = readExerciseText(text);
-    return read.ok ? [{ ...read, text }] : [];
-  }),
+export const storedExercises = storedCollection<OwnExercise>('exercise', (text, name) => {
+  const read = readExerciseText(text);
+  return read.ok ? { ok: true, value: { ...read, text } } : { ...read, name };
 });
 
-export const useOwnExercises = create(readAll);
-watchOtherTabs(`${KIND}.`, () => useOwnExercises.setState(readAll()));
+export const useOwnExercises = (): OwnExercise[] =>
+  storedExercises.use(({ entries }) => entries).map(({ value }) => value);
+
+const entryNamed = (name: string): Entry<OwnExercise> | undefined =>
+  storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
 
 /** The exercises of an assignment. They are not stored, or a teacher who tries the link would lose the answer. */
 const lent = new Map<string, OwnExercise>();
@@ -48,10 +47,7 @@ export function lendExercise({ id, own }: RuleTask): string {
 }
 
 const ownNamed = (name: string): OwnExercise | undefined =>
-  lent.get(name) ?? useOwnExercises.getState().own.find(({ exercise }) => exercise.name === name);
-
-const othersThan = (name: string): OwnExercise[] =>
-  useOwnExercises.getState().own.filter(({ exercise }) => exercise.name !== name);
+  lent.get(name) ?? entryNamed(name)?.value;
 
 /** A new version replaces the one of the same name, which the user can take back. The learner's rule stays. */
 export function keepExercise(text: string): Found {
@@ -59,8 +55,7 @@ export function keepExercise(text: string): Found {
   if (!read.ok) return read;
   const { exercise } = read;
   const old = ownNamed(exercise.name);
-  useOwnExercises.setState({ own: [{ ...read, text }, ...othersThan(exercise.name)] });
-  if (!writeText('localStorage', `${KIND}.${exercise.name}`, text))
+  if (storedExercises.put(text, { name: exercise.name }).refusal !== null)
     showNote({ topic: 'lesson', text: `This exercise is not stored. ${NO_ROOM}` });
   else if (old !== undefined && old.text !== text)
     offerUndo(`This replaced your earlier version of “${old.exercise.title}”`, old);
@@ -68,8 +63,8 @@ export function keepExercise(text: string): Found {
 }
 
 export function removeExercise(own: OwnExercise): void {
-  forget(`${KIND}.${own.exercise.name}`);
-  useOwnExercises.setState({ own: othersThan(own.exercise.name) });
+  const entry = entryNamed(own.exercise.name);
+  if (entry !== undefined) storedExercises.remove([entry]);
   offerUndo(`Removed the exercise “${own.exercise.title}”`, own);
 }
 

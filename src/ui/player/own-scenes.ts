@@ -6,36 +6,30 @@ import type { Scene } from '../../scenes/scene-format.ts';
 import { forClass, lacksSolution } from '../../scenes/for-students.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';
-import { NO_ROOM, watchOtherTabs, type Item, type Unreadable } from '../session/memory.ts';
+import { NO_ROOM } from '../session/memory.ts';
 import { showNote } from '../session/page-notes.ts';
 import { askToPersist } from '../session/persistence.ts';
-import { KIND, readStored, removeItem, storeText } from './stored-scenes.ts';
+import { listScenes, storedScenes } from './stored-scenes.ts';
 
 interface OwnScenes {
   /** Newest first, with the unstored ones. */
   readonly scenes: readonly Scene[];
   /** Those that storage refused. They can be played and saved as files until this tab closes. */
   readonly unstored: readonly Scene[];
-  readonly unreadable: readonly Unreadable[];
 }
 
-function current(unstored: readonly Scene[]): OwnScenes {
-  const { stored, unreadable } = readStored();
-  const others = stored
+function current(): OwnScenes {
+  const listed = listScenes();
+  const unstored = listed.flatMap(({ scene, isStored }) => (isStored ? [] : [scene]));
+  const others = listed
     .map(({ scene }) => scene)
     .filter(({ id }) => unstored.every((scene) => scene.id !== id));
-  return { scenes: [...unstored, ...others], unstored, unreadable };
+  return { scenes: [...unstored, ...others], unstored };
 }
 
-export const useOwnScenes = create<OwnScenes>()(() => current([]));
+export const useOwnScenes = create<OwnScenes>()(current);
 
-const refresh = (unstored = useOwnScenes.getState().unstored): void =>
-  useOwnScenes.setState(current(unstored));
-
-const unstoredExcept = (id: string): Scene[] =>
-  useOwnScenes.getState().unstored.filter((scene) => scene.id !== id);
-
-watchOtherTabs(KIND, () => refresh());
+storedScenes.use.subscribe(() => useOwnScenes.setState(current()));
 
 /** The keys that this tab wrote. An author who plays a lesson again and again need not hear that it was replaced. */
 const storedHere = new Set<string>();
@@ -49,7 +43,6 @@ export function keepScene(given: Scene): Scene {
   const original = originalOf(scene);
   if (original !== undefined) return original;
   const problem = store(scene);
-  refresh([...(problem === null ? [] : [scene]), ...unstoredExcept(scene.id)]);
   if (problem !== null)
     showNote({
       topic: 'lesson',
@@ -68,17 +61,19 @@ const originalOf = (given: Scene): Scene | undefined =>
 
 /** Null if it is stored now; otherwise the reason why not. */
 function store(scene: Scene): string | null {
-  const { stored } = readStored();
-  const old = stored.find((each) => each.scene.id === scene.id);
-  if (old !== undefined && isSame(old.scene, scene)) return null;
-  if (old === undefined && stored.length >= OWN_LESSONS_MAX)
-    return `Loom stores at most ${OWN_LESSONS_MAX} of your own lessons.`;
-  const key = storeText(JSON.stringify(scene));
-  if (key === null) return NO_ROOM;
+  const versions = listScenes().filter((each) => each.scene.id === scene.id);
+  const old = versions.find(({ isStored }) => isStored);
+  if (old !== undefined && isSame(old.scene, scene)) {
+    storedScenes.remove(versions.flatMap((each) => (each === old ? [] : each.items)));
+    return null;
+  }
+  const replaces = versions.flatMap(({ items }) => items);
+  const { key, refusal } = storedScenes.put(JSON.stringify(scene), { replaces });
+  if (refusal === 'limit') return `Loom stores at most ${OWN_LESSONS_MAX} of your own lessons.`;
+  if (refusal === 'no-room') return NO_ROOM;
   storedHere.add(key);
   askToPersist();
   if (old === undefined) return null;
-  for (const item of old.items) removeItem(item);
   if (!old.items.some((item) => storedHere.has(item.key)))
     showNote({
       topic: 'lesson',
@@ -103,34 +98,8 @@ export const wouldReplace = (given: Scene): boolean =>
   useOwnScenes.getState().scenes.some((scene) => scene.id === given.id && !isSame(scene, given));
 
 /** Removes the lesson as this tab lists it, not a newer version from another tab. Returns a function that undoes it. */
-export function removeScene(id: string): () => void {
-  const { scenes, unstored } = useOwnScenes.getState();
-  const listed = scenes.find((scene) => scene.id === id);
-  if (listed === undefined) return () => undefined;
-  if (unstored.includes(listed)) {
-    refresh(unstoredExcept(id));
-    return () => refresh([listed, ...unstoredExcept(id)]);
-  }
-  const found = readStored().stored.find(({ scene }) => isSame(scene, listed));
-  return removeItems(found?.items ?? []);
-}
-
-/** Returns a function that undoes it. */
-export function removeItems(items: readonly Item[]): () => void {
-  for (const item of items) removeItem(item);
-  refresh();
-  const restore = (): void => {
-    const [item] = items;
-    if (item !== undefined && storeText(item.text) === null)
-      showNote({
-        topic: 'lesson',
-        text: `Loom could not restore the lesson. ${NO_ROOM} Remove another lesson, then try again.`,
-        actions: [{ label: 'Try again', run: restore }],
-      });
-    refresh();
-  };
-  return restore;
-}
+export const removeScene = (id: string): (() => void) =>
+  storedScenes.remove(listScenes().find(({ scene }) => scene.id === id)?.items ?? []);
 
 /** Whether this browser knows it only because it was opened here. */
 export const isOwn = (id: string): boolean =>

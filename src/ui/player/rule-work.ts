@@ -1,14 +1,8 @@
 // What the learner has written and tried in each rule exercise. It is stored with every key press, one key per exercise.
 
 import { create } from 'zustand';
-import {
-  isRecord,
-  itemsOf,
-  NO_ROOM,
-  parseJson,
-  remember,
-  watchOtherTabs,
-} from '../session/memory.ts';
+import { storedCollection, type Contents, type ItemRead } from '../session/stored-collection.ts';
+import { isRecord, NO_ROOM, parseJson } from '../session/memory.ts';
 import { showNote } from '../session/page-notes.ts';
 import { askToPersist } from '../session/persistence.ts';
 
@@ -24,62 +18,52 @@ export interface RuleWork {
   readonly solved: string | null;
 }
 
-const KIND = 'rule';
 const NO_WORK: RuleWork = { text: '', tries: 0, hints: 0, tested: null, solved: null };
 
 const textOf = (data: unknown): string | null => (typeof data === 'string' ? data : null);
 const countOf = (data: unknown): number => (typeof data === 'number' ? data : 0);
 
 /** A damaged field costs only itself. */
-function readWork(stored: string): RuleWork {
+function readWork(stored: string, name: string): ItemRead<RuleWork> {
   const data = parseJson(stored);
-  if (!isRecord(data)) return NO_WORK;
+  if (!isRecord(data))
+    return { ok: false, name: `Your rule for ${name}`, reason: 'It is not a JSON object.' };
   const last = isRecord(data['tested']) ? data['tested'] : {};
   const text = textOf(last['text']);
   const verdict = textOf(last['verdict']);
-  return {
+  const value = {
     text: textOf(data['text']) ?? '',
     tries: countOf(data['tries']),
     hints: countOf(data['hints']),
     tested: text === null || verdict === null ? null : { text, verdict },
     solved: textOf(data['solved']),
   };
+  return { ok: true, value };
 }
 
 type Works = Readonly<Record<string, RuleWork>>;
 
-const readAll = (): Works =>
-  Object.fromEntries(
-    itemsOf(KIND).map(({ key, text }) => [key.slice(KIND.length + 1), readWork(text)]),
-  );
+export const storedRules = storedCollection('rule', readWork);
+
+const worksOf = ({ entries }: Contents<RuleWork>): Works =>
+  Object.fromEntries(entries.map(({ name, value }) => [name, value]));
 
 /** By the id of the exercise. */
-export const useRuleWork = create<Works>()(readAll);
+export const useRuleWork = create<Works>()(() => worksOf(storedRules.use.getState()));
 
-/** Exercises whose newest work storage has refused. Another tab's change must not replace it. */
-const unstored = new Set<string>();
-
-watchOtherTabs(`${KIND}.`, () =>
-  useRuleWork.setState(
-    Object.fromEntries(Object.entries(readAll()).filter(([id]) => !unstored.has(id))),
-  ),
-);
+storedRules.use.subscribe((contents) => useRuleWork.setState(worksOf(contents), true));
 
 export const workOn = (id: string, works: Works = useRuleWork.getState()): RuleWork =>
   (Object.hasOwn(works, id) ? works[id] : undefined) ?? NO_WORK;
 
 export function noteWork(id: string, change: Partial<RuleWork>): void {
   const work = { ...workOn(id), ...change };
-  useRuleWork.setState({ [id]: work });
-  if (remember('localStorage', `${KIND}.${id}`, work)) {
-    unstored.delete(id);
+  const wasRefused = storedRules.use.getState().entries.some(({ isStored }) => !isStored);
+  if (storedRules.put(JSON.stringify(work), { name: id }).refusal === null) {
     if (change.tested !== undefined) askToPersist();
-    return;
-  }
-  if (unstored.size === 0)
+  } else if (!wasRefused)
     showNote({
       topic: 'progress',
       text: `Your rule is not stored. ${NO_ROOM} It lasts until you close this tab.`,
     });
-  unstored.add(id);
 }

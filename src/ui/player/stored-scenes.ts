@@ -7,59 +7,52 @@
 import { problemWords } from '../../lab/syntax/field-path.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
+import { OWN_LESSONS_MAX } from '../../lab/recording/limits.ts';
+import { storedCollection, type ItemRead } from '../session/stored-collection.ts';
 import {
   forget,
   isRecord,
-  itemsOf,
-  newKey,
   parseJson,
   readText,
   recall,
   remember,
-  writeText,
   type Item,
-  type Unreadable,
 } from '../session/memory.ts';
 
-/** Both kinds of key start with this. */
-export const KIND = 'scene';
 const LIST = 'scenes';
 /** Stands in for the key of an entry in the list, which has none. */
 const IN_LIST = 'scenes[]';
 
-export interface StoredScene {
+interface Parsed {
   readonly scene: Scene;
-  /** Where it is stored: more than once if two tabs stored it at the same time. */
+  readonly canonical: string;
+}
+
+export const storedScenes = storedCollection('scene', parse, {
+  limit: OWN_LESSONS_MAX,
+  earlier: { items: listItems, remove: removeFromList },
+});
+
+export interface ListedScene {
+  readonly scene: Scene;
+  readonly isStored: boolean;
+  /** It has several copies if two tabs stored it at the same time. */
   readonly items: Item[];
 }
 
-type Parsed =
-  | { readonly ok: true; readonly scene: Scene; readonly canonical: string }
-  | { readonly ok: false; readonly name: string; readonly reason: string };
-
-/** By stored text, so that an unchanged lesson stays the same object and is checked only once. */
-let parsed = new Map<string, Parsed>();
-
-/** Newest first. */
-export function readStored(): { stored: StoredScene[]; unreadable: Unreadable[] } {
-  const before = parsed;
-  parsed = new Map();
-  const byContent = new Map<string, StoredScene>();
-  const unreadable: Unreadable[] = [];
+/** Newest first, and each lesson once. An unstored lesson may share its id with the stored one that it could not replace. */
+export function listScenes(): ListedScene[] {
+  const byContent = new Map<string, ListedScene>();
   const ids = new Set<string>();
-  for (const item of [...itemsOf(KIND), ...listItems()]) {
-    const read = parsed.get(item.text) ?? before.get(item.text) ?? parse(item.text);
-    parsed.set(item.text, read);
-    if (!read.ok) {
-      unreadable.push({ ...item, name: read.name, reason: read.reason });
-      continue;
-    }
-    const found = byContent.get(read.canonical) ?? { scene: distinct(read.scene, ids), items: [] };
+  for (const { value, isStored, ...item } of storedScenes.use.getState().entries) {
+    const scene = isStored ? distinct(value.scene, ids) : value.scene;
+    const content = `${isStored} ${value.canonical}`;
+    const found = byContent.get(content) ?? { scene, isStored, items: [] };
     found.items.push(item);
-    byContent.set(read.canonical, found);
-    ids.add(found.scene.id);
+    byContent.set(content, found);
+    if (isStored) ids.add(found.scene.id);
   }
-  return { stored: [...byContent.values()], unreadable };
+  return [...byContent.values()];
 }
 
 /** Two tabs can store different lessons under one id. The older lesson is then listed under another id. */
@@ -69,11 +62,11 @@ function distinct(scene: Scene, taken: ReadonlySet<string>): Scene {
   return id === scene.id ? scene : { ...scene, id };
 }
 
-function parse(text: string): Parsed {
+function parse(text: string): ItemRead<Parsed> {
   const data = parseJson(text);
   if (data === undefined) return { ok: false, name: 'Lesson data', reason: 'It is not JSON.' };
   const read = readScene(data);
-  if (read.ok) return { ...read, canonical: writeScene(read.scene) };
+  if (read.ok) return { ok: true, value: { scene: read.scene, canonical: writeScene(read.scene) } };
   const title = isRecord(data) ? data['title'] : null;
   const name = typeof title === 'string' ? title.slice(0, 80) : 'Lesson data';
   return { ok: false, name, reason: problemWords(read.problem, data) };
@@ -89,13 +82,7 @@ function listItems(): Item[] {
   return entries.map((entry) => ({ key: IN_LIST, text: JSON.stringify(entry) }));
 }
 
-/** The key of the new item, or null if there is no room. */
-export function storeText(text: string): string | null {
-  const key = newKey(KIND);
-  return writeText('localStorage', key, text) ? key : null;
-}
-
-export function removeItem({ key, text }: Item): void {
+function removeFromList({ key, text }: Item): void {
   if (key !== IN_LIST) return forget(key);
   const list = recall('localStorage', LIST);
   const entries: unknown = list?.['scenes'];

@@ -16,19 +16,16 @@ import {
   type AssignmentRead,
 } from '../../../grading/assignment.ts';
 import { studentsCopyWords } from '../../../scenes/for-students.ts';
-import {
-  forget,
-  itemsOf,
-  NO_ROOM,
-  parseJson,
-  remember,
-  watchOtherTabs,
-} from '../../session/memory.ts';
+import { storedCollection, type Contents } from '../../session/stored-collection.ts';
+import { NO_ROOM, parseJson } from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { askToPersist } from '../../session/persistence.ts';
 import { offerFile } from '../../session/say-done.ts';
 
-const KIND = 'assignment';
+const stored = storedCollection<Assignment>('assignment', (text, name) => {
+  const read = readAssignment(parseJson(text), LIBRARY);
+  return read.ok ? { ok: true, value: read.assignment } : { ...read, name };
+});
 
 interface Assignments {
   readonly all: readonly Assignment[];
@@ -36,33 +33,22 @@ interface Assignments {
   readonly unreadable: readonly string[];
 }
 
-function readAll(): Assignments {
-  const read = itemsOf(KIND).map(({ key, text }) => ({
-    ...readAssignment(parseJson(text), LIBRARY),
-    id: key.slice(KIND.length + 1),
-  }));
-  return {
-    all: read.flatMap((each) => (each.ok ? [each.assignment] : [])).toReversed(),
-    unreadable: read.flatMap((each) => (each.ok ? [] : [`${each.id}: ${each.reason}`])),
-  };
-}
+const listOf = ({ entries, unreadable }: Contents<Assignment>): Assignments => ({
+  all: entries.map(({ value }) => value).toReversed(),
+  unreadable: unreadable.map(({ name, reason }) => `${name}: ${reason}`),
+});
 
-export const useAssignments = create<Assignments>()(readAll);
+export const useAssignments = create<Assignments>()(() => listOf(stored.use.getState()));
 
-watchOtherTabs(`${KIND}.`, () => useAssignments.setState(readAll()));
+stored.use.subscribe((contents) => useAssignments.setState(listOf(contents)));
 
 export const assignmentNamed = (id: string): Assignment | undefined =>
   useAssignments.getState().all.find((each) => each.id === id);
 
 /** Stores it in place of the one with its id. */
 export function keepAssignment(assignment: Assignment): void {
-  const { all } = useAssignments.getState();
-  const old = assignmentNamed(assignment.id);
-  useAssignments.setState({
-    all: old ? all.map((each) => (each === old ? assignment : each)) : [...all, assignment],
-  });
-  if (remember('localStorage', `${KIND}.${assignment.id}`, assignmentData(assignment)))
-    return askToPersist();
+  const text = JSON.stringify(assignmentData(assignment));
+  if (stored.put(text, { name: assignment.id }).refusal === null) return askToPersist();
   return showNote({
     topic: 'lesson',
     text: `“${assignment.title}” is not stored. ${NO_ROOM} Save its file before you close this tab.`,
@@ -70,8 +56,7 @@ export function keepAssignment(assignment: Assignment): void {
 }
 
 export function removeAssignment(assignment: Assignment): void {
-  forget(`${KIND}.${assignment.id}`);
-  useAssignments.setState(({ all }) => ({ all: all.filter(({ id }) => id !== assignment.id) }));
+  stored.remove(stored.use.getState().entries.filter(({ value }) => value.id === assignment.id));
   showNote({
     topic: 'lesson',
     text: `Removed “${assignment.title}”.`,

@@ -286,7 +286,7 @@ interface PickerProps {
 
 function Picker({ tasks, findings, change }: PickerProps) {
   const own = useOwnScenes(({ scenes }) => scenes);
-  const exercises = useOwnExercises((state) => state.own);
+  const exercises = useOwnExercises();
   const rules = useMemo(
     () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
     [exercises],

@@ -18,7 +18,8 @@ import {
 } from '../../../grading/sheet.ts';
 import { tidyName, type TaskWork } from '../../../grading/work.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
-import { NO_ROOM, recall, remember, watchOtherTabs, writeText } from '../../session/memory.ts';
+import { joined } from './joined.ts';
+import { NO_ROOM, recall, watchOtherTabs, writeText } from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { askToPersist } from '../../session/persistence.ts';
 import { findApi, Lms } from './lms.ts';
@@ -55,8 +56,8 @@ export function loadHomework(body: string): Done {
   const { assignment } = read;
   useHomework.setState({ assignment, body, sheet: null });
   if (isPackaged()) joinPlatform(assignment);
-  const by = recall('localStorage', `homework.${assignment.id}`)?.['by'];
-  if (lms === null) signAs(typeof by === 'string' ? by : '');
+  const before = joined.use.getState().entries.find(({ name }) => name === assignment.id);
+  if (lms === null) signAs(before?.value.by ?? '');
   return { ok: true };
 }
 
@@ -68,7 +69,7 @@ export function signAs(name: string): void {
   const sheet = storedSheet(assignment, by) ?? emptySheet(assignment, by);
   useHomework.setState({ sheet: by === '' ? null : { ...sheet, work: { ...sheet.work, by } } });
   const { id, title } = assignment;
-  if (platform === null) remember('localStorage', `homework.${id}`, { title, body, by });
+  if (platform === null) joined.put(JSON.stringify({ title, body, by }), { name: id });
 }
 
 /** The platform's copy counts, because a teacher may have reset the attempt. */

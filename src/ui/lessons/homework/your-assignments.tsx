@@ -2,16 +2,11 @@
 
 import { useState } from 'react';
 import { navigate } from '../../navigation/navigate.ts';
-import { isRecord, itemsOf, parseJson } from '../../session/memory.ts';
+import { joined } from './joined.ts';
 
 export function YourAssignments() {
   const [problem, setProblem] = useState('');
-  const stored = itemsOf('homework').flatMap(({ key, text }) => {
-    const data = parseJson(text);
-    return isRecord(data)
-      ? [{ key, title: String(data['title']), body: String(data['body']) }]
-      : [];
-  });
+  const stored = joined.use(({ entries }) => entries);
   if (stored.length === 0) return null;
   const open = async (body: string) => {
     const done = (await import('./homework-store.ts')).loadHomework(body);
@@ -21,7 +16,7 @@ export function YourAssignments() {
   return (
     <section className="course-more" aria-label="Your assignments">
       <h2>Your assignments</h2>
-      {stored.map(({ key, title, body }) => (
+      {stored.map(({ key, value: { title, body } }) => (
         <button key={key} type="button" className="lesson-link" onClick={() => void open(body)}>
           {title}
         </button>

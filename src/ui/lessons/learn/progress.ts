@@ -5,15 +5,14 @@
 // that finds a fact missing there writes it again.
 
 import { create } from 'zustand';
+import { storedCollection } from '../../session/stored-collection.ts';
 import {
   forget,
   isRecord,
-  itemsOf,
   NO_ROOM,
   parseJson,
   readText,
   remember,
-  watchOtherTabs,
   writeText,
   type Unreadable,
 } from '../../session/memory.ts';
@@ -54,8 +53,8 @@ export function hintsOf({ hints }: Pick<Progress, 'hints'>, id: string): number 
 }
 
 /** The same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
-function withFacts(progress: Progress, facts: readonly string[]): Progress {
-  return facts.reduce((sum, fact) => {
+function withFacts(progress: Progress, added: readonly string[]): Progress {
+  return added.reduce((sum, fact) => {
     const [kind, id = '', detail = ''] = fact.split('.');
     const lesson = progressOf(sum, id);
     const changed = (change: Partial<LessonProgress>): Progress => ({
@@ -109,8 +108,13 @@ function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
   return { summary, unreadable };
 }
 
-/** Facts that storage refused. They count in this tab, and are offered again with the next change. */
-let unstored: Fact[] = [];
+/** A fact is the name of an empty item. */
+const facts = storedCollection(KEY, (_, value) => ({ ok: true, value }));
+
+const factsThat = (areStored: boolean): string[] =>
+  facts.use
+    .getState()
+    .entries.flatMap(({ value, isStored }) => (isStored === areStored ? [value] : []));
 
 export const useProgress = create<Progress>()(() => ({ lessons: {}, challenges: {}, last: null }));
 
@@ -121,28 +125,26 @@ export const useUnreadableProgress = create<{ readonly unreadable: Unreadable | 
 
 function refresh(last?: string): void {
   const { summary, unreadable } = readSummary();
-  const facts = itemsOf(KEY).map(({ key }) => key.slice(KEY.length + 1));
-  const sum = withFacts(summary, facts);
+  const sum = withFacts(summary, factsThat(true));
   const stored = last === undefined || last === sum.last ? sum : { ...sum, last };
   if (stored !== summary && unreadable === null) remember('localStorage', KEY, stored);
-  const shown = withFacts(stored, unstored);
+  const shown = withFacts(stored, factsThat(false));
   const { lessons, challenges, hints = {} } = shown;
   useProgress.setState({ lessons, challenges, hints, last: shown.last });
   useUnreadableProgress.setState({ unreadable });
 }
 
 refresh();
-watchOtherTabs(KEY, () => refresh());
+facts.use.subscribe(() => refresh());
 
 function note(fact: Fact, lesson?: string): void {
   const known = useProgress.getState();
   if (withFacts(known, [fact]) !== known) {
-    const failedBefore = unstored.length > 0;
-    unstored = [...unstored, fact].filter(
-      (each) => !writeText('localStorage', `${KEY}.${each}`, ''),
-    );
-    if (unstored.length === 0) askToPersist();
-    else if (!failedBefore)
+    // Facts that storage refused are offered again with each new one.
+    const refused = factsThat(false);
+    for (const name of [...refused, fact]) facts.put('', { name });
+    if (factsThat(false).length === 0) askToPersist();
+    else if (refused.length === 0)
       showNote({
         topic: 'progress',
         text: `Your new progress is not stored. ${NO_ROOM} It lasts until you close this tab.`,

@@ -3,72 +3,55 @@
 
 import { create } from 'zustand';
 import { navigate } from '../../navigation/navigate.ts';
-import {
-  forget,
-  itemsOf,
-  newKey,
-  NO_ROOM,
-  readText,
-  recall,
-  watchOtherTabs,
-  writeText,
-  type Item,
-} from '../../session/memory.ts';
+import { storedCollection } from '../../session/stored-collection.ts';
+import { NO_ROOM, readText, recall, type Item } from '../../session/memory.ts';
 import { closeNote, showNote } from '../../session/page-notes.ts';
 import { askToPersist } from '../../session/persistence.ts';
 
 const KIND = 'editor';
 
-interface Editor {
-  /** The text in this tab's editor. Null: it starts with the example. */
-  readonly text: string | null;
-  /** The stored drafts of all tabs, newest first. */
-  readonly drafts: readonly Item[];
-}
-
 /** Earlier releases stored their only draft as JSON under the bare key. */
-function storedDrafts(): Item[] {
+function earlierDraft(): Item[] {
   const field = recall('localStorage', KIND)?.['text'];
   const text = typeof field === 'string' ? field : readText('localStorage', KIND);
-  return [...itemsOf(KIND), ...(text === null ? [] : [{ key: KIND, text }])];
+  return text === null ? [] : [{ key: KIND, text }];
 }
 
-export const useEditor = create<Editor>()(() => ({
-  text: null,
-  drafts: storedDrafts(),
-}));
+/** The drafts of all tabs, newest first. Any text is a draft. */
+export const drafts = storedCollection(KIND, (value) => ({ ok: true, value }), {
+  earlier: { items: earlierDraft },
+});
 
-const refresh = (): void => useEditor.setState({ drafts: storedDrafts() });
+/** The text in this tab's editor. Null: it starts with the example. */
+export const useEditor = create<{ readonly text: string | null }>()(() => ({ text: null }));
 
-watchOtherTabs(KIND, refresh);
-
-/** The key of the stored version that this tab's text was made from. */
-let base: string | null = null;
-/** Storage refused the last change. The author is told once, not at every key. */
-let refused = false;
+/** The version that this tab's text was made from, and the newest one if storage refused it. */
+let base: Item | null = null;
+let refused: Item | null = null;
 
 export function writeLesson(text: string): void {
-  const key = newKey(KIND);
-  const stored = writeText('localStorage', key, text);
-  if (stored) {
-    if (base !== null) forget(base);
-    base = key;
+  const put = drafts.put(text, { replaces: [base, refused].filter((item) => item !== null) });
+  if (put.refusal === null) {
+    base = put;
     askToPersist();
-    if (refused) closeNote('draft');
-  } else if (!refused)
+    if (refused !== null) closeNote('draft');
+  } else if (refused === null)
+    // The author hears it once, not at every key.
     showNote({
       topic: 'draft',
       text: `Your changes are not stored. ${NO_ROOM} Press Save to keep them as a file.`,
     });
-  refused = !stored;
-  useEditor.setState({ text, drafts: storedDrafts() });
+  refused = put.refusal === null ? null : put;
+  useEditor.setState({ text });
 }
 
 /** Takes a stored draft, or starts a new one from a text. Without either, it continues this tab's draft or the newest one. */
 export function chooseDraft(from?: Item | string): void {
-  const chosen = from ?? (useEditor.getState().text === null ? storedDrafts()[0] : undefined);
+  const [newest] = drafts.use.getState().entries;
+  const chosen = from ?? (useEditor.getState().text === null ? newest : undefined);
   if (chosen !== undefined) {
-    base = typeof chosen === 'string' ? null : chosen.key;
+    base = typeof chosen === 'string' ? null : chosen;
+    refused = null;
     useEditor.setState({ text: typeof chosen === 'string' ? chosen : chosen.text });
   }
 }
@@ -79,15 +62,11 @@ export function openEditor(from?: Item | string): void {
 }
 
 /** Returns a function that undoes it. */
-export function removeDraft({ key, text }: Item): () => void {
-  forget(key);
-  if (key === base) {
+export function removeDraft(draft: Item): () => void {
+  if (draft.key === (refused ?? base)?.key) {
     base = null;
+    refused = null;
     useEditor.setState({ text: null });
   }
-  refresh();
-  return () => {
-    if (!writeText('localStorage', newKey(KIND), text)) openEditor(text);
-    refresh();
-  };
+  return drafts.remove([draft]);
 }

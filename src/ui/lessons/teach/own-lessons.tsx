@@ -61,7 +61,7 @@ export function OwnLessons() {
     if (!made.ok) return say(made.reason);
     // The id is chosen only now, because another tab may have taken one during the replay.
     const kept = keepScene({ ...made.scene, id: freeSceneId('my-run') });
-    if (useOwnScenes.getState().unstored.includes(kept)) return setSaid(null);
+    if (useOwnScenes.getState().unstored.some(({ id }) => id === kept.id)) return setSaid(null);
     return say('Saved. Each thing that you did is a step. To change the sentences, save its file.');
   };
   return (
@@ -168,7 +168,7 @@ function OwnLesson({ scene, stored, say }: OwnLessonProps) {
 }
 
 function OwnExercises() {
-  return useOwnExercises().own.map((own) => {
+  return useOwnExercises().map((own) => {
     const { name, title } = own.exercise;
     const copyLink = () =>
       copy({ text: exerciseAddress(own.exercise, ''), title: 'Link to this exercise', link: {} });

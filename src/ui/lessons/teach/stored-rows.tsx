@@ -1,11 +1,15 @@
 // Rows of "Your own lessons" that cannot be played: drafts, and data that this version cannot read.
 
 import { Button } from '../../kit/button.tsx';
+import { joined } from '../homework/joined.ts';
+import { storedRules } from '../../player/rule-work.ts';
+import { storedExercises } from '../../player/own-exercises.ts';
+import { storedScenes } from '../../player/stored-scenes.ts';
+import type { Collection } from '../../session/stored-collection.ts';
 import { offerFile } from '../../session/say-done.ts';
 import { removeUnreadableProgress, useUnreadableProgress } from '../learn/progress.ts';
-import { removeItems, useOwnScenes } from '../../player/own-scenes.ts';
 import type { Item, Unreadable } from '../../session/memory.ts';
-import { removeDraft, useEditor } from './editor-store.ts';
+import { drafts, removeDraft } from './editor-store.ts';
 
 export type Say = (words: string, undo?: () => void) => void;
 
@@ -31,8 +35,8 @@ export const SaveAndRemove = ({ name, save, remove, say }: SaveAndRemoveProps) =
 
 /** `edit` is null where the screen has no room for the editor. */
 export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null; say: Say }) {
-  const drafts = useEditor((editor) => editor.drafts);
-  return drafts.map((draft) => {
+  const { entries } = drafts.use();
+  return entries.map((draft) => {
     const title = /^title: *["']?(.*?)["']? *$/m.exec(draft.text)?.[1]?.slice(0, 80);
     const name = `Draft: ${title || 'untitled'}`;
     return (
@@ -55,26 +59,51 @@ export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null;
   });
 }
 
+interface UnreadableProps {
+  readonly item: Unreadable;
+  /** The name of the file that saves it. */
+  readonly file: string;
+  readonly remove: () => () => void;
+  readonly say: Say;
+}
+
+const UnreadableRow = ({ item, file, remove, say }: UnreadableProps) => (
+  <li>
+    <span className="own-text">
+      <strong>{item.name}</strong> is unreadable in this version of Loom. {item.reason}
+    </span>
+    <SaveAndRemove
+      name={item.name}
+      save={() => offerFile(item.text, file)}
+      remove={remove}
+      say={say}
+    />
+  </li>
+);
+
+function UnreadableIn<T>({ list, file, say }: { list: Collection<T>; file: string; say: Say }) {
+  const { unreadable } = list.use();
+  return unreadable.map((item, i) => (
+    <UnreadableRow key={i} item={item} file={file} remove={() => list.remove([item])} say={say} />
+  ));
+}
+
 export function UnreadableRows({ say }: { say: Say }) {
-  const lessons = useOwnScenes((own) => own.unreadable);
   const { unreadable: progress } = useUnreadableProgress();
-  const row = (item: Unreadable, key: number | string, remove: () => () => void) => (
-    <li key={key}>
-      <span className="own-text">
-        <strong>{item.name}</strong> is unreadable in this version of Loom. {item.reason}
-      </span>
-      <SaveAndRemove
-        name={item.name}
-        save={() => offerFile(item.text, `unreadable-${item === progress ? key : 'lesson'}.json`)}
-        remove={remove}
-        say={say}
-      />
-    </li>
-  );
   return (
     <>
-      {lessons.map((item, i) => row(item, i, () => removeItems([item])))}
-      {progress !== null && row(progress, 'progress', removeUnreadableProgress)}
+      <UnreadableIn list={storedScenes} file="unreadable-lesson.json" say={say} />
+      <UnreadableIn list={storedExercises} file="unreadable-exercise.yaml" say={say} />
+      <UnreadableIn list={storedRules} file="unreadable-rule.json" say={say} />
+      <UnreadableIn list={joined} file="unreadable-assignment.json" say={say} />
+      {progress !== null && (
+        <UnreadableRow
+          item={progress}
+          file="unreadable-progress.json"
+          remove={removeUnreadableProgress}
+          say={say}
+        />
+      )}
     </>
   );
 }

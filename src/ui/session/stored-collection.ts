@@ -1,0 +1,143 @@
+// A list of people's work in localStorage, with one key for each item. All tabs share it.
+//
+// Nothing in it is lost silently. An item that this version cannot read stays, and is listed as unreadable. An item that
+// storage or the limit refuses lasts until this tab closes, and never pushes out an older one.
+
+import { create, type StoreApi, type UseBoundStore } from 'zustand';
+import { t } from '../../language/translate.ts';
+import {
+  forget,
+  itemsOf,
+  newKey,
+  NO_ROOM,
+  watchOtherTabs,
+  writeText,
+  type Item,
+  type Unreadable,
+} from './memory.ts';
+import { showNote } from './page-notes.ts';
+
+export type ItemRead<T> =
+  | { readonly ok: true; readonly value: T }
+  | { readonly ok: false; readonly name: string; readonly reason: string };
+
+export interface Entry<T> extends Item {
+  /** What follows `kind.` in its key. */
+  readonly name: string;
+  readonly value: T;
+  /** False: only this tab has it. */
+  readonly isStored: boolean;
+}
+
+export interface Contents<T> {
+  /** The unstored entries come first, and then the others, last key first. An unchanged item keeps its value's identity. */
+  readonly entries: readonly Entry<T>[];
+  readonly unreadable: readonly Unreadable[];
+}
+
+interface Options {
+  /** The most items that are stored. */
+  readonly limit?: number;
+  /** Items in an earlier release's layout, under keys that start with the kind. They are read where they are. */
+  readonly earlier?: { readonly items: () => Item[]; readonly remove?: (item: Item) => void };
+}
+
+interface Placing {
+  /** The end of its key, so that it overwrites the item of that name. Without one it gets a key that no other tab uses. */
+  readonly name?: string;
+  /** Earlier versions. The stored ones are removed only once the new one is stored. */
+  readonly replaces?: readonly Item[];
+}
+
+export interface Collection<T> {
+  readonly use: UseBoundStore<StoreApi<Contents<T>>>;
+  readonly put: (text: string, placing?: Placing) => Put;
+  /** Removes copies of one item. Returns a function that undoes it. */
+  readonly remove: (copies: readonly Item[]) => () => void;
+}
+
+interface Put extends Item {
+  readonly refusal: 'limit' | 'no-room' | null;
+}
+
+/** `read` gets an item's text and name. */
+export function storedCollection<T>(
+  kind: string,
+  read: (text: string, name: string) => ItemRead<T>,
+  { limit = Infinity, earlier }: Options = {},
+): Collection<T> {
+  let unstored: readonly Item[] = [];
+  let cache = new Map<string, ItemRead<T>>();
+
+  function readAll(): Contents<T> {
+    const before = cache;
+    cache = new Map();
+    const entries: Entry<T>[] = [];
+    const unreadable: Unreadable[] = [];
+    const stored = [...itemsOf(kind), ...(earlier?.items() ?? [])];
+    for (const item of [...unstored, ...stored.filter((each) => !hasKey(unstored, each))]) {
+      const id = `${item.key} ${item.text}`;
+      const name = item.key.slice(kind.length + 1);
+      const found = before.get(id) ?? read(item.text, name);
+      cache.set(id, found);
+      if (found.ok)
+        entries.push({ ...item, name, value: found.value, isStored: !unstored.includes(item) });
+      else unreadable.push({ ...item, name: found.name, reason: found.reason });
+    }
+    return { entries, unreadable };
+  }
+
+  const use = create(readAll);
+  const refresh = (): void => use.setState(readAll());
+  watchOtherTabs(kind, refresh);
+
+  function erase(item: Item): void {
+    if (item.key.startsWith(`${kind}.`) || earlier?.remove === undefined) forget(item.key);
+    else earlier.remove(item);
+  }
+
+  function write(item: Item, replaces: readonly Item[], max: number): Put {
+    const { entries, unreadable } = readAll();
+    const stored = entries.filter(({ isStored }) => isStored);
+    const isNew = ![item, ...replaces].some((each) => hasKey(stored, each));
+    const isOverLimit = isNew && new Set(stored.map(({ text }) => text)).size >= max;
+    // An unreadable item moves aside, because a later version of Loom may be able to read it.
+    const inTheWay = unreadable.find(({ key }) => key === item.key);
+    const isStored =
+      !isOverLimit &&
+      (inTheWay === undefined || writeText('localStorage', newKey(kind), inTheWay.text)) &&
+      writeText('localStorage', item.key, item.text);
+    unstored = unstored.filter((each) => !hasKey([item, ...replaces], each));
+    if (isStored) replaces.filter(({ key }) => key !== item.key).forEach(erase);
+    else unstored = [item, ...unstored];
+    refresh();
+    const refusal = isOverLimit ? 'limit' : 'no-room';
+    return { ...item, refusal: isStored ? null : refusal };
+  }
+
+  return {
+    use,
+    put: (text, { name, replaces = [] } = {}) =>
+      write({ key: name === undefined ? newKey(kind) : `${kind}.${name}`, text }, replaces, limit),
+    remove(copies) {
+      copies.forEach(erase);
+      unstored = unstored.filter((each) => !hasKey(copies, each));
+      refresh();
+      const [item] = copies;
+      // It returns under a new key, because another tab may be about to remove the old one.
+      return () => {
+        if (item === undefined) return;
+        if (write({ key: newKey(kind), text: item.text }, [], Infinity).refusal !== null)
+          showNote({
+            topic: 'lesson',
+            text: t('It is back, but not stored. {reason} It lasts until you close this tab.', {
+              reason: NO_ROOM,
+            }),
+          });
+      };
+    },
+  };
+}
+
+const hasKey = (items: readonly Item[], { key }: Item): boolean =>
+  items.some((item) => item.key === key);
