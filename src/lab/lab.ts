@@ -25,6 +25,7 @@ import { replayTo, type Cut } from '../sim/replay.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { timestampAt } from '../projections/state/mvcc.ts';
 import { nextTransaction, openOperations } from '../projections/facts/questions.ts';
+import { irreversibleWords } from '../projections/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { clock } from '../projections/state/format.ts';
 import { worldOnDisks } from '../projections/fold/world-on-disks.ts';
@@ -330,7 +331,8 @@ export class Lab {
   async #undo(): Promise<RunAnswer> {
     const step = newestUndo(this.world);
     if (step === null) return lineRefused(nothingToUndo(), this.now());
-    if (step.why !== null) return this.#refuse('cannot-undo', step.why);
+    if (step.why !== null)
+      return this.#refuse('cannot-undo', irreversibleWords(step.why, this.world));
     const back = step.back.slice(step.done);
     for (const command of back) {
       const given = await this.give(command);

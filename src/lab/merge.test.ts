@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { mergedOn, mergesInSight, regionsInSight } from '../projections/facts/merge.ts';
 import { mapRegions } from '../projections/facts/region-map.ts';
-import { historyLines } from '../projections/words/history-words.ts';
+import { historyLines } from '../projections/events/history-words.ts';
 import { mergePhases, mergeSentence } from '../projections/words/merge-words.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 

@@ -6,7 +6,7 @@ import { narrate } from '../projections/events/narrate.ts';
 import { costOfLosing, shortfallsOf } from '../projections/facts/availability.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
 import { costWords } from '../projections/words/cost-words.ts';
-import { historyLines } from '../projections/words/history-words.ts';
+import { historyLines } from '../projections/events/history-words.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
 

@@ -2,12 +2,12 @@
 
 import { printCommand } from '../lab/commands/print-command.ts';
 import { t } from '../language/translate.ts';
-import { commandMark, commandWords } from '../projections/commands/all.ts';
+import { commandMark, commandText } from '../projections/commands/all.ts';
+import { givenIn } from '../projections/commands/given.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { capital, clock, nodeName, series } from '../projections/state/format.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
 import { brokenWords } from '../projections/words/broken-words.ts';
-import { wordsOf } from '../projections/words/line.ts';
 import { brokenName } from '../projections/words/mutation-words.ts';
 import { requestWords } from '../projections/words/request-words.ts';
 import type { Command } from '../sim/command.ts';
@@ -67,8 +67,7 @@ function stepWords(command: Command, world: World): string {
       client: nodeName(command.client),
       operation: requestWords(command.request),
     });
-  const line = commandWords(command).line(command, world);
-  return line === null ? capital(commandMark(command).text) : wordsOf(line.pieces);
+  return commandText(givenIn(world, command)) ?? capital(commandMark(command).text);
 }
 
 /** Runs the story, because the words for a command depend on the cluster at its moment. */

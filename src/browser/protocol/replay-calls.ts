@@ -12,6 +12,7 @@ import { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
 import { playableWhatIf, type Playable } from '../../lab/what-if/frames.ts';
+import type { Voice } from '../../projections/words/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
@@ -46,7 +47,7 @@ export interface ReplayCalls {
   testRule(exercise: Exercise, text: string): Tested;
   ruleProgress(): RefereeProgress | null;
   /** A later call makes one that is still running fail. */
-  whatIf(recording: Recording, change: Change): Playable;
+  whatIf(recording: Recording, change: Change, voice: Voice): Playable;
   /** The share of the newest `whatIf` that is done. */
   whatIfProgress(): number;
 }
@@ -104,16 +105,17 @@ export function replayTable(): Answering<ReplayCalls> {
     recordingOfScript,
     handoutOf,
     runTrial,
-    whatIf: (recording, change) => {
+    whatIf: (recording, change, voice) => {
       const mine = (comparing = { done: 0 });
       let breathed = performance.now();
-      return playableWhatIf(recording, change, async (done) => {
+      const onProgress = async (done: number): Promise<void> => {
         mine.done = done;
         if (performance.now() - breathed < BUSY_MS) return;
         await breathe();
         breathed = performance.now();
         if (comparing !== mine) throw new Error('A newer comparison replaced this one.');
-      });
+      };
+      return playableWhatIf(recording, change, { voice, onProgress });
     },
     whatIfProgress: () => comparing.done,
   };

@@ -1,6 +1,7 @@
 // The data of a history as a reader would find it, and the keys at which two histories disagree.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { versionsNow } from '../../projections/facts/key-home.ts';
 import { versionsGap } from '../../projections/facts/ordered-map.ts';
 import { settledRead } from '../../projections/facts/read-at.ts';
@@ -25,6 +26,8 @@ export interface KeyPair {
   readonly other: Datum;
 }
 
+const idOf = (space: KeySpace, key: Bytes): string => `${space} ${key}`;
+
 function dataOf(world: World): Map<string, Datum> {
   const raw = Object.values(world.regions).flatMap(({ data }) =>
     data.map(([key, value]): Datum => ({ space: 'raw', key, value, locked: false })),
@@ -33,7 +36,7 @@ function dataOf(world: World): Map<string, Datum> {
     const { value } = settledRead(world, versions, Number.MAX_SAFE_INTEGER);
     return { space: 'txn', key: versions.key, value, locked: versions.lock !== null };
   });
-  return new Map([...raw, ...txn].map((datum) => [`${datum.space} ${datum.key}`, datum]));
+  return new Map([...raw, ...txn].map((datum) => [idOf(datum.space, datum.key), datum]));
 }
 
 /** Worlds track only so many transactional keys. Past that limit, a key that is missing may still exist. */
@@ -50,8 +53,8 @@ export function keyPairs(yourWorld: World, otherWorld: World): KeyPair[] {
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([id, { space, key }]) => {
       const none = { space, key, value: null, locked: false };
-      const isTwin = space === 'raw' && (yours.has(`txn ${key}`) || other.has(`txn ${key}`));
-      const name = `${shown(key)}${isTwin ? ' (raw)' : ''}`;
+      const isTwin = space === 'raw' && [yours, other].some((data) => data.has(idOf('txn', key)));
+      const name = isTwin ? t('{key} (raw)', { key: shown(key) }) : shown(key);
       return { space, name, yours: yours.get(id) ?? none, other: other.get(id) ?? none };
     });
 }

@@ -7,7 +7,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import type { Change } from '../verbs/verb.ts';
 import { forkOf } from './change.ts';
 import type { Outcome } from './outcome.ts';
-import { whatIf, type Compared, type Side } from './what-if.ts';
+import { whatIf, type Compared, type Side, type WhatIfOptions } from './what-if.ts';
 
 export interface Frame {
   readonly at: Micros;
@@ -38,14 +38,14 @@ function stepAt(at: Micros, fork: Micros, world: World): Micros {
 export async function playableWhatIf(
   recording: Recording,
   change: Change,
-  onProgress: (share: number) => void | Promise<void>,
+  options: Pick<WhatIfOptions, 'voice' | 'onProgress'> = {},
 ): Promise<Playable> {
   const fork = forkOf(recording, change);
   const from = Math.max(0, fork - LEAD);
   const frames: Record<Side, Frame[]> = { yours: [], other: [] };
   const due = { yours: from, other: from };
   const { yours, other, ...compared } = await whatIf(recording, change, {
-    onProgress,
+    ...options,
     onRecord(side, { at }, world) {
       if (at <= due[side]) return;
       frames[side].push({ at: Math.max(from, world.at), world: keepWorld(world) });

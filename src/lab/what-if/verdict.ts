@@ -1,19 +1,21 @@
 // Compares the outcomes of two histories, and says what would have been different, the most important thing first.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { equalPlain } from '../../base/plain.ts';
+import { t } from '../../language/translate.ts';
 import { hasManyRegions, leaderOf, openOperations } from '../../projections/facts/questions.ts';
 import {
-  commas,
+  capital,
   counted,
   duration,
   listed,
   nodeName,
-  plural,
   shown,
 } from '../../projections/state/format.ts';
-import { brokenWords } from '../../projections/words/broken-words.ts';
+import { brokenClause } from '../../projections/words/broken-words.ts';
+import { asSentence } from '../../projections/words/line.ts';
 import { requestWords } from '../../projections/words/request-words.ts';
-import type { ClientResult } from '../../tikv/client/request.ts';
+import type { Actor } from '../../projections/words/voice.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { isPartial, keyPairs, type KeyPair } from './data.ts';
 import type { Asked, Outcome } from './outcome.ts';
@@ -28,12 +30,27 @@ export interface Verdict {
 /** An operation of your run, and the same one in the other history. Null: it was refused there. */
 type Twins = readonly [yours: Asked, other: Asked | null];
 
+/** One difference. It may follow “But”, or be a sentence of its own. */
+interface Clause {
+  readonly text: string;
+  /** Keys and clients keep their case, so only a clause that begins with Loom's own words gets a capital. */
+  readonly beginsWithName: boolean;
+}
+
+const afterName = (text: string): Clause => ({ text, beginsWithName: true });
+const inOwnWords = (text: string): Clause => ({ text, beginsWithName: false });
+
 const NAMED = 3;
 /** Latency is random, so any change moves all later waits a little. Smaller differences than this are not news. */
 const NOTICEABLE: Micros = 50_000;
 
 /** `removed` is the id of the operation that the change leaves out, if any. */
-export function verdictOf(yours: Outcome, other: Outcome, removed: string | null): Verdict {
+export function verdictOf(
+  yours: Outcome,
+  other: Outcome,
+  removed: string | null,
+  actor: Actor,
+): Verdict {
   const others = new Map(other.operations.map((asked) => [asked.id, asked]));
   const twins = yours.operations
     .map((asked): Twins => [asked, others.get(asked.id) ?? null])
@@ -42,119 +59,208 @@ export function verdictOf(yours: Outcome, other: Outcome, removed: string | null
   const isSound = yours.broken.length + other.broken.length === 0;
   const keys = keyPairs(yours.world, other.world).filter(({ space }) => isSound || space === 'txn');
   const data = dataClause(keys.filter((pair) => pair.yours.value !== pair.other.value));
-  const rules = ruleClauses(yours, other);
+  const rules = ruleClauses(yours, other, actor);
   const rest = [
-    ...few(twins.flatMap(answerClause), 'more operation', 'would have ended differently'),
+    ...few(twins.flatMap(answerClause), (count) =>
+      t(
+        '{count, plural, one {# more operation} other {# more operations}} would have ended differently',
+        { count },
+      ),
+    ),
     ...lockClauses(keys),
     ...waitClauses(twins),
     ...loadClauses(yours, other),
     ...electionClauses(yours, other),
+    ...leaderClauses(yours, other),
   ];
-  const [first, ...more] = [...rules, ...(data === null ? [] : [data]), ...rest];
+  const [first, ...more] = [...rules, ...(data === null ? [] : [afterName(data)]), ...rest];
   if (first === undefined) {
     const isUnsettled =
       openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
     const words = isUnsettled
-      ? 'So far it would have made no difference, but a request or a lock is still open. Run longer to see how it ends.'
-      : 'It would have made no difference.';
+      ? t(
+          'So far it would have made no difference, but a request or a lock is still open. Run longer to see how it ends.',
+        )
+      : t('It would have made no difference.');
     return { sentence: words, more: jitter(twins) };
   }
   if (data !== null || !isSound) return { sentence: sentence(first), more: more.map(sentence) };
-  const what = isPartial(yours.world, other.world) ? 'The most recently written data' : 'The data';
-  return { sentence: `${what} would be the same. But ${first}.`, more: more.map(sentence) };
+  const difference = first.text;
+  const both = isPartial(yours.world, other.world)
+    ? t('The most recently written data would be the same. But {difference}.', { difference })
+    : t('The data would be the same. But {difference}.', { difference });
+  return { sentence: both, more: more.map(sentence) };
 }
 
-/** Keys and clients keep their case, so only Loom's own words get a capital. */
-const sentence = (clause: string): string =>
-  `${clause.replace(/^(?:there would|the rule|no new) /, (word) => word.replace(/^./, (first) => first.toUpperCase()))}.`;
+const sentence = ({ text, beginsWithName }: Clause): string =>
+  asSentence(beginsWithName ? text : capital(text));
 
-function few(clauses: readonly string[], what: string, would: string): string[] {
+/** The first few clauses, and one that counts the rest. */
+function few(clauses: readonly string[], rest: (count: number) => string): Clause[] {
   const left = clauses.length - NAMED;
-  return [...clauses.slice(0, NAMED), ...(left > 0 ? [`${plural(left, what)} ${would}`] : [])];
+  return [...clauses.slice(0, NAMED), ...(left > 0 ? [rest(left)] : [])].map(afterName);
 }
 
-function ruleClauses({ broken: yours }: Outcome, { broken: other }: Outcome): string[] {
-  const clause = (names: readonly string[], would: string, where: string): string[] => {
-    const [name] = names;
-    if (name === undefined) return [];
-    const others = names.length > 1 ? ` and ${plural(names.length - 1, 'other')}` : '';
-    const harm = brokenWords(name).replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase());
-    return [`the rule ${name}${others} ${would}${harm === name ? '' : `${where} ${harm}`}`];
-  };
-  const broken = other.filter((name) => !yours.includes(name));
-  const held = yours.filter((name) => !other.includes(name));
-  return [
-    ...clause(broken, 'would have been broken', ':'),
-    ...clause(held, 'would have held', '. In your run,'),
-  ];
+function ruleClauses(
+  { broken: yours }: Outcome,
+  { broken: other }: Outcome,
+  actor: Actor,
+): Clause[] {
+  const broken = invariantsWords(other.filter((name) => !yours.includes(name)));
+  const held = invariantsWords(yours.filter((name) => !other.includes(name)));
+  const clauses: string[] = [];
+  if (broken !== null) {
+    const { rules, harm } = broken;
+    clauses.push(
+      harm === null
+        ? t('{rules} would have been broken', { rules })
+        : t('{rules} would have been broken: {harm}', { rules, harm }),
+    );
+  }
+  if (held !== null) {
+    const { rules, harm } = held;
+    clauses.push(
+      harm === null
+        ? t('{rules} would have held', { rules })
+        : t('{rules} would have held. In {run}, {harm}', { rules, run: RUNS[actor](), harm }),
+    );
+  }
+  return clauses.map(inOwnWords);
+}
+
+const RUNS: Readonly<Record<Actor, () => string>> = {
+  you: () => t('your run'),
+  lesson: () => t('the lesson’s run'),
+};
+
+/** `harm` is what went wrong with the first invariant, if Loom has words for it. */
+function invariantsWords([name, ...others]: readonly string[]): {
+  rules: string;
+  harm: string | null;
+} | null {
+  if (name === undefined) return null;
+  const rules =
+    others.length === 0
+      ? t('the rule {name}', { name })
+      : t('the rule {name} and {count, plural, one {# other} other {# others}}', {
+          name,
+          count: others.length,
+        });
+  return { rules, harm: brokenClause(name) };
 }
 
 function dataClause(pairs: readonly KeyPair[]): string | null {
   if (pairs.length === 0) return null;
   const named = pairs.length > NAMED ? pairs.slice(0, NAMED - 1) : pairs;
-  const each = named.map(({ name, yours: { value: was }, other: { value } }) => {
-    if (value === null) return `${name} would not exist`;
-    return `${name} would be ${shown(value)} instead of ${was === null ? 'missing' : shown(was)}`;
+  const each = named.map(({ name: key, yours: { value: was }, other: { value } }) => {
+    if (value === null) return t('{key} would not exist', { key });
+    return was === null
+      ? t('{key} would be {value} instead of missing', { key, value: shown(value) })
+      : t('{key} would be {value} instead of {was}', { key, value: shown(value), was: shown(was) });
   });
-  const left = pairs.length - named.length;
-  return listed([...each, ...(left > 0 ? [`${commas(left)} more keys would differ`] : [])]);
+  const count = pairs.length - named.length;
+  return listed(
+    count > 0 ? [...each, t('{count, number} more keys would differ', { count })] : each,
+  );
 }
 
-function lockClauses(pairs: readonly KeyPair[]): string[] {
+function lockClauses(pairs: readonly KeyPair[]): Clause[] {
   return [true, false].flatMap((locked) => {
-    const keys = pairs
+    const names = pairs
       .filter(({ yours, other }) => other.locked === locked && yours.locked !== locked)
       .map(({ name }) => name);
-    const named = keys.length > NAMED ? plural(keys.length, 'key') : listed(keys);
-    return keys.length === 0 ? [] : [`${named} would ${locked ? 'still' : 'not'} be locked`];
+    const count = names.length;
+    if (count === 0) return [];
+    const keys =
+      count > NAMED ? t('{count, plural, one {# key} other {# keys}}', { count }) : listed(names);
+    return afterName(
+      locked
+        ? t('{keys} would still be locked', { keys })
+        : t('{keys} would not be locked', { keys }),
+    );
   });
 }
 
-const ENDINGS = {
-  ok: ['would have succeeded', 'succeeding'],
-  failed: ['would have failed', 'failing'],
-  undetermined: ['would have ended with an unknown outcome', 'ending with an unknown outcome'],
-  abandoned: ['would have died with the client', 'dying with the client'],
-  open: ['would still be waiting', 'still waiting'],
-  refused: ['would not have been possible', ''],
-} as const;
+type Ending = 'ok' | 'failed' | 'undetermined' | 'abandoned' | 'open' | 'refused';
 
-export function endingOf(asked: Asked | null): keyof typeof ENDINGS {
+/** By the ending in the other history. `instead` names the ending in your run. */
+const WOULD_END: Readonly<Record<Ending, (request: string, instead: string) => string>> = {
+  ok: (request, instead) =>
+    t('{request} would have succeeded instead of {instead}', { request, instead }),
+  failed: (request, instead) =>
+    t('{request} would have failed instead of {instead}', { request, instead }),
+  undetermined: (request, instead) =>
+    t('{request} would have ended with an unknown outcome instead of {instead}', {
+      request,
+      instead,
+    }),
+  abandoned: (request, instead) =>
+    t('{request} would have died with the client instead of {instead}', { request, instead }),
+  open: (request, instead) =>
+    t('{request} would still be waiting instead of {instead}', { request, instead }),
+  refused: (request) => t('{request} would not have been possible', { request }),
+};
+
+const ENDING_NOUNS: Readonly<Record<Ending, () => string>> = {
+  ok: () => t('succeeding'),
+  failed: () => t('failing'),
+  undetermined: () => t('ending with an unknown outcome'),
+  abandoned: () => t('dying with the client'),
+  open: () => t('still waiting'),
+  refused: () => t('being refused'),
+};
+
+export function endingOf(asked: Asked | null): Ending {
   if (asked === null) return 'refused';
   const { outcome } = asked;
   return outcome === null ? 'open' : outcome === 'abandoned' ? outcome : outcome.status;
 }
 
-/** What a successful operation found, without timestamps, which differ after any change. Null if it reads nothing. */
-function foundBy(result: ClientResult, show: (bytes: Bytes) => string): string | null {
-  const value = (bytes: Bytes | null): string => (bytes === null ? 'nothing' : show(bytes));
-  const pairs = (all: readonly (readonly [Bytes, Bytes | null])[]): string =>
-    listed(all.map(([key, each]) => `${show(key)} = ${value(each)}`)) || 'nothing';
-  if (result.type === 'get') return value(result.value);
-  if (result.type === 'cas') return value(result.previous);
-  if (result.type === 'lock') return pairs(result.values);
-  return 'pairs' in result ? pairs(result.pairs) : null;
+/** What a successful operation found, without timestamps, which differ after any change. */
+type Finding =
+  | { readonly value: Bytes | null }
+  | { readonly pairs: readonly (readonly [Bytes, Bytes | null])[] };
+
+/** Null if the operation reads nothing, or did not succeed. */
+function findingOf(asked: Asked | null): Finding | null {
+  const outcome = asked?.outcome;
+  if (typeof outcome !== 'object' || outcome?.status !== 'ok') return null;
+  const { result } = outcome;
+  if (result.type === 'get') return { value: result.value };
+  if (result.type === 'cas') return { value: result.previous };
+  if (result.type === 'lock') return { pairs: result.values };
+  return 'pairs' in result ? { pairs: result.pairs } : null;
 }
 
-const found = (asked: Asked | null, show: (bytes: Bytes) => string): string | null =>
-  typeof asked?.outcome === 'object' && asked.outcome?.status === 'ok'
-    ? foundBy(asked.outcome.result, show)
-    : null;
+function findingWords(finding: Finding): string {
+  const valueWords = (bytes: Bytes | null): string =>
+    bytes === null ? t('nothing') : shown(bytes);
+  if ('value' in finding) return valueWords(finding.value);
+  if (finding.pairs.length === 0) return t('nothing');
+  return listed(finding.pairs.map(([key, value]) => `${shown(key)} = ${valueWords(value)}`));
+}
 
 const LONGEST_ANSWER = 60;
 
 function answerClause([yours, other]: Twins): string[] {
-  const subject = `${yours.client}’s request to ${requestWords(yours.request)}`;
+  const request = t('{client}’s request to {operation}', {
+    client: yours.client,
+    operation: requestWords(yours.request),
+  });
   const was = endingOf(yours);
   const would = endingOf(other);
-  if (would === 'refused') return [`${subject} ${ENDINGS.refused[0]}`];
-  if (was !== would) return [`${subject} ${ENDINGS[would][0]} instead of ${ENDINGS[was][1]}`];
-  if (found(yours, JSON.stringify) === found(other, JSON.stringify)) return [];
-  const before = found(yours, shown);
-  const after = found(other, shown);
-  const isShort = before !== after && `${before}${after}`.length <= 2 * LONGEST_ANSWER;
+  if (was !== would) return [WOULD_END[would](request, ENDING_NOUNS[was]())];
+  const found = findingOf(yours);
+  const wouldFind = findingOf(other);
+  if (found === null || wouldFind === null || equalPlain(found, wouldFind)) return [];
+  const before = findingWords(found);
+  const after = findingWords(wouldFind);
+  // Long values are cut short, so different findings can look the same.
+  const isShort = before !== after && before.length + after.length <= 2 * LONGEST_ANSWER;
   return [
-    `${subject} would have found ${isShort ? `${after} instead of ${before}` : 'other data'}`,
+    isShort
+      ? t('{request} would have found {after} instead of {before}', { request, after, before })
+      : t('{request} would have found other data', { request }),
   ];
 }
 
@@ -174,50 +280,81 @@ function waitsOf(twins: readonly Twins[]) {
     .toSorted((a, b) => b.by - a.by);
 }
 
-function waitClauses(twins: readonly Twins[]): string[] {
+function waitClauses(twins: readonly Twins[]): Clause[] {
   const clauses = waitsOf(twins)
     .filter(({ by }) => by >= NOTICEABLE)
     .map(({ asked: { client, request }, was, would }) => {
-      const wait = `${would < was ? 'only ' : ''}${seconds(would)}`;
-      return `${client} would have waited ${wait} to ${requestWords(request)}, not ${seconds(was)}`;
+      const operation = requestWords(request);
+      const wait = seconds(would);
+      const actual = seconds(was);
+      return would < was
+        ? t('{client} would have waited only {wait} to {operation}, not {actual}', {
+            client,
+            wait,
+            operation,
+            actual,
+          })
+        : t('{client} would have waited {wait} to {operation}, not {actual}', {
+            client,
+            wait,
+            operation,
+            actual,
+          });
     });
-  return few(clauses, 'more wait', 'would have changed');
+  return few(clauses, (count) =>
+    t('{count, plural, one {# more wait} other {# more waits}} would have changed', { count }),
+  );
 }
 
 function jitter(twins: readonly Twins[]): string[] {
   const by = waitsOf(twins)[0]?.by ?? 0;
-  return by < 1000 ? [] : [`No wait would have changed by more than ${duration(by)}.`];
+  return by < 1000
+    ? []
+    : [t('No wait would have changed by more than {time}.', { time: duration(by) })];
 }
 
-function loadClauses({ load: yours }: Outcome, { load: other }: Outcome): string[] {
-  const clause = (what: string, was: number, would: number): string[] =>
-    was === would
-      ? []
-      : [`${plural(would, 'workload operation')} would have ${what}, not ${commas(was)}`];
-  return [
-    ...clause('failed or ended with an unknown outcome', yours.other, other.other),
-    ...clause('succeeded', yours.ok, other.ok),
-  ];
-}
-
-function electionClauses(yours: Outcome, other: Outcome): string[] {
+function loadClauses({ load: yours }: Outcome, { load: other }: Outcome): Clause[] {
   const clauses: string[] = [];
-  const was = yours.elections;
-  const would = other.elections;
-  const leaders = `${counted(would)} ${would > 1 ? 'leaders' : 'leader'}`;
-  if (was !== would)
+  if (yours.other !== other.other)
     clauses.push(
-      would === 0
-        ? 'no new leader would have been elected'
-        : `there would have been ${leaders} elected instead of ${was === 0 ? 'none' : counted(was)}`,
+      t(
+        '{count, plural, one {# workload operation} other {# workload operations}} would have failed or ended with an unknown outcome, not {actual, number}',
+        { count: other.other, actual: yours.other },
+      ),
     );
-  if (hasManyRegions(yours.world) || hasManyRegions(other.world)) return clauses;
-  const [before, after] = [yours, other].map(({ world }) => {
+  if (yours.ok !== other.ok)
+    clauses.push(
+      t(
+        '{count, plural, one {# workload operation} other {# workload operations}} would have succeeded, not {actual, number}',
+        { count: other.ok, actual: yours.ok },
+      ),
+    );
+  return clauses.map(afterName);
+}
+
+function electionClauses({ elections: was }: Outcome, { elections: count }: Outcome): Clause[] {
+  if (was === count) return [];
+  if (count === 0) return [inOwnWords(t('no new leader would have been elected'))];
+  const text = t(
+    'there would have been {number} {count, plural, one {leader} other {leaders}} elected instead of {actual}',
+    { number: counted(count), count, actual: was === 0 ? t('none') : counted(was) },
+  );
+  return [inOwnWords(text)];
+}
+
+/** With many Regions, no single leader is worth naming. */
+function leaderClauses(yours: Outcome, other: Outcome): Clause[] {
+  if (hasManyRegions(yours.world) || hasManyRegions(other.world)) return [];
+  const [actual = null, leader = null] = [yours, other].map(({ world }) => {
     const [region] = Object.keys(world.regions);
     const store = region === undefined ? undefined : leaderOf(world, Number(region))?.store;
     return store === undefined ? null : nodeName(store);
   });
-  if (before === after) return clauses;
-  if (after === null) return [...clauses, 'there would be no leader'];
-  return [...clauses, `${after} would be the leader${before === null ? '' : `, not ${before}`}`];
+  if (actual === leader) return [];
+  if (leader === null) return [inOwnWords(t('there would be no leader'))];
+  const text =
+    actual === null
+      ? t('{leader} would be the leader', { leader })
+      : t('{leader} would be the leader, not {actual}', { leader, actual });
+  return [afterName(text)];
 }

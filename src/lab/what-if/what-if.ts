@@ -1,8 +1,10 @@
 // What if: runs a recording twice up to the same instant, as it is and with one change, and compares the journals.
 
+import { t } from '../../language/translate.ts';
 import { refusalWithoutAdvice } from '../../projections/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
+import { givesAway, OWN_VOICE, type Voice } from '../../projections/words/voice.ts';
 import type { Command } from '../../sim/command.ts';
 import { rebase, type Edit, type Rebased } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -12,21 +14,16 @@ import { printCommand } from '../commands/print-command.ts';
 import { droppedWords } from '../recording/divergence.ts';
 import { refuse, type Read } from '../recording/recording-format.ts';
 import type { Change } from '../verbs/verb.ts';
-import {
-  changedCommand,
-  changeProblem,
-  numberedCommands,
-  changeWords,
-  edited,
-  forkOf,
-  type ChangeWords,
-} from './change.ts';
+import { changeWords, type ChangeWords } from './change-words.ts';
+import { changedCommand, changeProblem, numberedCommands, edited, forkOf } from './change.ts';
 import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
 import { verdictOf, type Verdict } from './verdict.ts';
 
 export type Side = 'yours' | 'other';
 
 export interface WhatIfOptions {
+  /** Whose run the sentences say it is, and whether they may name a broken rule. */
+  readonly voice?: Voice;
   /** Called with the share of the work that is done, from 0 to 1. It may yield the thread, or throw to cancel. */
   readonly onProgress?: (share: number) => void | Promise<void>;
   /** Called for every record, with the world before it. */
@@ -48,7 +45,7 @@ export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebas
 export async function whatIf(
   recording: Recording,
   change: Change,
-  { onProgress, onRecord }: WhatIfOptions = {},
+  { voice = OWN_VOICE, onProgress, onRecord }: WhatIfOptions = {},
 ): Promise<WhatIf> {
   const changed = changedCommand(recording, change);
   const changedId = operationId(changed.at, changed.command);
@@ -74,15 +71,16 @@ export async function whatIf(
   };
   const yours = await run('yours', recording, null);
   const other = await run('other', ...edited(recording, change));
+  const dropped = other.rebased.dropped.filter(({ command }) => !givesAway(command, voice));
   return {
     change,
     fork,
     end,
     yours,
     other,
-    ...changeWords(recording, change),
-    ...verdictOf(yours, other, change.type === 'remove' ? changedId : null),
-    dropped: droppedWords(other.rebased.dropped, refusalWithoutAdvice),
+    ...changeWords(recording, change, voice),
+    ...verdictOf(yours, other, change.type === 'remove' ? changedId : null, voice.actor),
+    dropped: droppedWords(dropped, refusalWithoutAdvice),
   };
 }
 
@@ -90,16 +88,25 @@ export async function whatIf(
 export function whatIfLines(recording: Recording, compared: Compared): string[] {
   const { change, question, fork, firstDifference, dropped, sentence, more } = compared;
   const { at, command } = changedCommand(recording, change);
-  const which = `command ${change.index + 1} at ${clock(at)} s (${printCommand(command)})`;
+  const number = change.index + 1;
+  const time = clock(at);
+  const line = printCommand(command);
+  const heading =
+    change.type === 'remove'
+      ? t('Without command {number} at {time} s ({line})', { number, time, line })
+      : t('With command {number} at {time} s ({line}) moved to {target}', {
+          number,
+          time,
+          line,
+          target: change.type === 'move' ? `${clock(change.at)} s` : change.step,
+        });
   return [
     question,
-    change.type === 'remove'
-      ? `Without ${which}`
-      : `With ${which} moved to ${change.type === 'move' ? `${clock(change.at)} s` : change.step}`,
-    `First difference at ${clock(fork)} s: ${firstDifference}`,
-    ...dropped.map((line) => `Left out: ${line}`),
+    heading,
+    t('First difference at {time} s: {firstDifference}', { time: clock(fork), firstDifference }),
+    ...dropped.map((refusal) => t('Left out: {refusal}', { refusal })),
     sentence,
-    ...more.map((line) => `  ${line}`),
+    ...more.map((each) => `  ${each}`),
   ];
 }
 
@@ -112,10 +119,11 @@ export async function answerWhatIf(
   if (change === null)
     return {
       ok: true,
-      text: numberedCommands(recording).join('\n') || 'This run has no commands yet.',
+      text: numberedCommands(recording).join('\n') || t('This run has no commands yet.'),
     };
   const problem = changeProblem(recording, change);
-  if (problem !== null) return refuse(`${problem} To list the commands: what-if`, 'cannot-compare');
+  if (problem !== null)
+    return refuse(t('{problem} To list the commands: what-if', { problem }), 'cannot-compare');
   const compared = await whatIf(recording, change, { onProgress });
   return { ok: true, text: whatIfLines(recording, compared).join('\n') };
 }

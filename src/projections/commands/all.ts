@@ -1,9 +1,11 @@
 // All commands: the families joined.
 
-import { LONE_PD, type WithPds } from '../state/format.ts';
-import { newWorld } from '../state/world.ts';
-import { wordsOf } from '../words/line.ts';
 import type { Command } from '../../sim/command.ts';
+import type { GivenCommand } from '../state/acts.ts';
+import { LONE_PD, type WithPds } from '../state/format.ts';
+import type { EventLine } from '../words/event-line.ts';
+import { textOfParts } from '../words/line.ts';
+import { actorSubject, OWN_VOICE } from '../words/voice.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { nodes } from './nodes.ts';
@@ -29,12 +31,16 @@ export const commandWords = ({ type }: Command): CommandWords<Command> =>
 export const commandMark = (command: Command, world: WithPds = LONE_PD): CommandMark =>
   commandWords(command).mark(command, world);
 
-const NO_WORLD = newWorld();
+/** A command's line in the event list, or null if an event tells it. */
+export function commandLine(given: GivenCommand, voice = OWN_VOICE): EventLine | null {
+  const { command } = given;
+  const telling = { ...given, actor: actorSubject(voice.actor), isRuleSecret: voice.isRuleSecret };
+  const line = commandWords(command).line?.(command, telling);
+  return line === undefined ? null : { ...line, act: { type: 'command', given } };
+}
 
-/** A command's line without what its node was doing then, which may be outdated: `You killed S1`. Null if it has none. */
-export function commandText(command: Command, { settings }: WithPds = LONE_PD): string | null {
-  const members = { 'pd.members': settings['pd.members'] ?? 1 };
-  const world = { ...NO_WORLD, settings: { ...NO_WORLD.settings, ...members } };
-  const line = commandWords(command).line(command, world);
-  return line === null ? null : wordsOf(line.pieces);
+/** The same as plain text: `You killed S1`. */
+export function commandText(given: GivenCommand, voice = OWN_VOICE): string | null {
+  const line = commandLine(given, voice);
+  return line === null ? null : textOfParts(line.parts);
 }

@@ -1,157 +1,266 @@
 // Links, and messages under way.
 
-import { flightSentBy } from '../state/flights.ts';
+import { rich, t, type Part } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../state/format.ts';
-import { strong } from '../words/line.ts';
-import { linkKey, type World } from '../state/world.ts';
 import { messageLabel } from '../words/message-label.ts';
-import { asks, breaks, mends, type Back, type WordsTable } from './table.ts';
+import { linkKey, type World } from '../state/world.ts';
+import { asks, breaks, mends, type Back, type Telling, type WordsTable } from './table.ts';
+
+const onItsWay = (): Back => ({ type: 'on-its-way' });
 
 export const network: WordsTable<NetworkCommand['type']> = {
   partition: {
-    line: ({ groups, oneWay }, world) => {
-      const sides = groups.map((group) => namesIn(world, group));
-      const how = oneWay
-        ? `${sides[0]} can no longer reach ${listed(sides.slice(1))}`
-        : sides.join(' | ');
-      return fault(groups.flat(), strong('You partitioned the network'), `: ${how}`);
+    line: ({ groups, oneWay }, told) => {
+      const { actor } = told;
+      const sides = groups.map((group) => namesIn(told, group));
+      const [first = '', ...others] = sides;
+      const parts = oneWay
+        ? rich(
+            '<strong>{actor} partitioned the network</strong>: {first} can no longer reach {others}',
+            { actor, first, others: listed(others) },
+          )
+        : rich('<strong>{actor} partitioned the network</strong>: {sides}', {
+            actor,
+            sides: sides.join(' | '),
+          });
+      return fault(groups.flat(), parts);
     },
     mark: ({ groups }, world) =>
-      breaks(`cut ${groups.map((group) => namesIn(world, group)).join(' | ')}`),
+      breaks(t('cut {sides}', { sides: groups.map((group) => namesIn(world, group)).join(' | ') })),
     back: ({ groups, oneWay }, world) => opening(world, partitioned(groups, oneWay), null),
   },
   isolate: {
-    line: ({ node }, world) =>
-      fault([node], strong(`You cut ${nameIn(world, node)} off`), ' from every other node'),
-    mark: ({ node }, world) => breaks(`isolate ${nameIn(world, node)}`),
+    line: ({ node }, told) =>
+      fault(
+        [node],
+        rich('<strong>{actor} cut {node} off</strong> from every other node', {
+          actor: told.actor,
+          node: nameIn(told, node),
+        }),
+      ),
+    mark: ({ node }, world) => breaks(t('isolate {node}', { node: nameIn(world, node) })),
     back: ({ node }, world) => {
       const others = Object.keys(world.nodes).filter((other) => other !== node);
       return opening(world, partitioned([[node], others], false), node);
     },
   },
   heal: {
-    line: ({ node }, world) =>
-      node === null
-        ? mending('heal', [], strong('You healed the network'))
-        : mending('heal', [node], strong(`You healed the links of ${nameIn(world, node)}`)),
-    mark: ({ node }, world) => mends(node === null ? 'heal' : `heal ${nameIn(world, node)}`),
+    line: ({ node }, told) => {
+      const { actor } = told;
+      return node === null
+        ? mending('heal', [], rich('<strong>{actor} healed the network</strong>', { actor }))
+        : mending(
+            'heal',
+            [node],
+            rich('<strong>{actor} healed the links of {node}</strong>', {
+              actor,
+              node: nameIn(told, node),
+            }),
+          );
+    },
+    mark: ({ node }, world) =>
+      mends(node === null ? t('heal') : t('heal {node}', { node: nameIn(world, node) })),
     back: ({ node }, { links }) =>
       Object.values(links)
         .filter(({ from, to, cut }) => cut && (node === null || from === node || to === node))
         .map(({ from, to }) => ({ type: 'cut', from, to })),
   },
   latency: {
-    line: ({ a, b, latency, jitter }, world) => {
-      const give = jitter === 0 ? '' : `, ± ${duration(jitter)}`;
-      const what = `You set the latency between ${namesIn(world, [a, b])} to ${duration(latency)}`;
-      return fault([a, b], strong(what), give);
+    line: ({ a, b, latency, jitter }, told) => {
+      const deed = t('{actor} set the latency between {nodes} to {latency}', {
+        actor: told.actor,
+        nodes: namesIn(told, [a, b]),
+        latency: duration(latency),
+      });
+      const parts =
+        jitter === 0
+          ? rich('<strong>{deed}</strong>', { deed })
+          : rich('<strong>{deed}</strong>, ± {jitter}', { deed, jitter: duration(jitter) });
+      return fault([a, b], parts);
     },
-    mark: ({ a, b }, world) => breaks(`slow ${nameIn(world, a)}–${nameIn(world, b)}`),
+    mark: ({ a, b }, world) => breaks(t('slow {link}', { link: bothWays(world, a, b) })),
     back: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
   },
   lag: {
-    line: ({ node, latency }, world) =>
+    line: ({ node, latency }, told) =>
       fault(
         [node],
-        strong(`You set the latency to and from ${nameIn(world, node)} to ${duration(latency)}`),
+        rich('<strong>{actor} set the latency to and from {node} to {latency}</strong>', {
+          actor: told.actor,
+          node: nameIn(told, node),
+          latency: duration(latency),
+        }),
       ),
-    mark: ({ node }, world) => breaks(`lag ${nameIn(world, node)}`),
+    mark: ({ node }, world) => breaks(t('lag {node}', { node: nameIn(world, node) })),
     back: ({ node }, world) =>
       Object.keys(world.nodes)
         .filter((other) => other !== node)
         .flatMap((other) => [asItWas(world, node, other), asItWas(world, other, node)]),
   },
   loss: {
-    line: ({ a, b, perMillion }, world) => {
-      const link = `link between ${namesIn(world, [a, b])}`;
+    line: ({ a, b, perMillion }, told) => {
+      const { actor } = told;
+      const nodes = namesIn(told, [a, b]);
       return perMillion === 0
-        ? mending('heal', [a, b], strong(`You made the ${link} reliable again`))
-        : fault([a, b], strong(`You made the ${link} lose ${percent(perMillion)} of its messages`));
+        ? mending(
+            'heal',
+            [a, b],
+            rich('<strong>{actor} made the link between {nodes} reliable again</strong>', {
+              actor,
+              nodes,
+            }),
+          )
+        : fault(
+            [a, b],
+            rich(
+              '<strong>{actor} made the link between {nodes} lose {share} of its messages</strong>',
+              { actor, nodes, share: percent(perMillion) },
+            ),
+          );
     },
     mark: ({ a, b, perMillion }, world) =>
-      (perMillion === 0 ? mends : breaks)(`loss ${nameIn(world, a)}–${nameIn(world, b)}`),
+      (perMillion === 0 ? mends : breaks)(t('loss {link}', { link: bothWays(world, a, b) })),
     back: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
   },
   cut: {
-    line: ({ from, to }, world) =>
-      fault([from, to], strong(`You cut the link ${way(world, from, to)}`)),
-    mark: ({ from, to }, world) => breaks(`cut ${way(world, from, to)}`),
+    line: ({ from, to }, told) =>
+      fault(
+        [from, to],
+        rich('<strong>{actor} cut the link {link}</strong>', {
+          actor: told.actor,
+          link: way(told, from, to),
+        }),
+      ),
+    mark: ({ from, to }, world) => breaks(t('cut {link}', { link: way(world, from, to) })),
     back: ({ from, to }, world) => opening(world, [[from, to]], null),
   },
   mend: {
-    line: ({ from, to }, world) =>
-      mending('heal', [from, to], strong(`You restored the link ${way(world, from, to)}`)),
-    mark: ({ from, to }, world) => mends(`mend ${way(world, from, to)}`),
+    line: ({ from, to }, told) =>
+      mending(
+        'heal',
+        [from, to],
+        rich('<strong>{actor} restored the link {link}</strong>', {
+          actor: told.actor,
+          link: way(told, from, to),
+        }),
+      ),
+    mark: ({ from, to }, world) => mends(t('mend {link}', { link: way(world, from, to) })),
     back: ({ from, to }, world) =>
       world.links[linkKey(from, to)]?.cut === true ? [{ type: 'cut', from, to }] : [],
   },
   link: {
-    line: ({ from, to, latency, lossPerMillion }, world) => {
-      const loses = lossPerMillion === 0 ? '' : `, losing ${percent(lossPerMillion)}`;
-      const what = `You set the link ${way(world, from, to)}`;
-      return fault([from, to], strong(what), ` to ${duration(latency)}${loses}`);
+    line: ({ from, to, latency: micros, lossPerMillion }, told) => {
+      const { actor } = told;
+      const link = way(told, from, to);
+      const latency = duration(micros);
+      const parts =
+        lossPerMillion === 0
+          ? rich('<strong>{actor} set the link {link}</strong> to {latency}', {
+              actor,
+              link,
+              latency,
+            })
+          : rich('<strong>{actor} set the link {link}</strong> to {latency}, losing {share}', {
+              actor,
+              link,
+              latency,
+              share: percent(lossPerMillion),
+            });
+      return fault([from, to], parts);
     },
-    mark: ({ from, to }, world) => breaks(`link ${way(world, from, to)}`),
+    mark: ({ from, to }, world) => breaks(t('link {link}', { link: way(world, from, to) })),
     back: ({ from, to }, world) => [asItWas(world, from, to)],
   },
   drop: {
-    line: ({ message }, world) => messageLine(world, message, 'dropped'),
-    mark: () => breaks('drop'),
-    back: () => 'The message is lost. Its sender sends it again where the protocol says so.',
+    line: ({ message: sent }, told) =>
+      messageLine(sent, told, (actor, message) =>
+        t('{actor} dropped {message}', { actor, message }),
+      ),
+    mark: () => breaks(t('drop')),
+    back: () => ({ type: 'message-lost' }),
   },
   'drop-kind': {
-    line: ({ kind, from, to }, world) =>
-      fault([], strong(`You dropped any ${kind ?? 'message'} on its way`), ends(world, from, to)),
-    mark: ({ kind }) => breaks(`drop ${kind ?? 'all'}`),
-    back: () => 'The messages are lost. Their senders send them again where the protocol says so.',
+    line: (command, told) => {
+      const { actor } = told;
+      const { kind } = command;
+      const deed =
+        kind === null
+          ? t('{actor} dropped any message on its way', { actor })
+          : t('{actor} dropped any {kind} on its way', { actor, kind });
+      return fault([], withEnds(deed, command, told));
+    },
+    mark: ({ kind }) => breaks(kind === null ? t('drop all') : t('drop {kind}', { kind })),
+    back: () => ({ type: 'messages-lost' }),
   },
   duplicate: {
-    line: ({ message }, world) => messageLine(world, message, 'duplicated'),
-    mark: () => breaks('duplicate'),
+    line: ({ message: sent }, told) =>
+      messageLine(sent, told, (actor, message) =>
+        t('{actor} duplicated {message}', { actor, message }),
+      ),
+    mark: () => breaks(t('duplicate')),
     back: onItsWay,
   },
   delay: {
-    line: ({ message, by }, world) => messageLine(world, message, 'delayed', ` by ${duration(by)}`),
-    mark: () => breaks('delay'),
+    line: ({ message: sent, by }, told) =>
+      messageLine(sent, told, (actor, message) =>
+        told.flight === null
+          ? t('{actor} delayed {message}', { actor, message })
+          : t('{actor} delayed {message} by {delay}', { actor, message, delay: duration(by) }),
+      ),
+    mark: () => breaks(t('delay')),
     back: onItsWay,
   },
   deliver: {
-    line: ({ message }, world) => messageLine(world, message, 'delivered'),
-    mark: () => asks('deliver'),
+    line: ({ message: sent }, told) =>
+      messageLine(sent, told, (actor, message) =>
+        t('{actor} delivered {message}', { actor, message }),
+      ),
+    mark: () => asks(t('deliver')),
     back: onItsWay,
   },
   hold: {
-    line: ({ message }, world) => messageLine(world, message, 'held back'),
-    mark: () => breaks('hold'),
+    line: ({ message: sent }, told) =>
+      messageLine(sent, told, (actor, message) =>
+        t('{actor} held back {message}', { actor, message }),
+      ),
+    mark: () => breaks(t('hold')),
     back: ({ message }) => [{ type: 'release', message }],
   },
   'hold-kind': {
-    line: ({ kind, from, to }, world) =>
-      fault(
-        [],
-        strong(`You started to hold back ${kind ?? 'every message'}`),
-        ends(world, from, to),
-      ),
-    mark: ({ kind }) => breaks(`hold ${kind ?? 'all'}`),
+    line: (command, told) => {
+      const messages = command.kind ?? t('every message');
+      const deed = t('{actor} started to hold back {messages}', { actor: told.actor, messages });
+      return fault([], withEnds(deed, command, told));
+    },
+    mark: ({ kind }) => breaks(kind === null ? t('hold all') : t('hold {kind}', { kind })),
     back: (command) => [{ ...command, type: 'release-kind' }],
   },
   'release-kind': {
-    line: ({ kind, from, to }, world) =>
-      mending('heal', [], strong(`You released ${kind ?? 'every message'}`), ends(world, from, to)),
-    mark: () => mends('release'),
+    line: (command, told) => {
+      const messages = command.kind ?? t('every message');
+      const deed = t('{actor} released {messages}', { actor: told.actor, messages });
+      return mending('heal', [], withEnds(deed, command, told));
+    },
+    mark: () => mends(t('release')),
     back: (command) => [{ ...command, type: 'hold-kind' }],
   },
   release: {
-    line: ({ message }, world) =>
-      message === null
-        ? mending('heal', [], strong('You released every held message'))
-        : messageLine(world, message, 'released'),
-    mark: () => mends('release'),
+    line: ({ message: sent }, told) =>
+      sent === null
+        ? mending(
+            'heal',
+            [],
+            rich('<strong>{actor} released every held message</strong>', { actor: told.actor }),
+          )
+        : messageLine(sent, told, (actor, message) =>
+            t('{actor} released {message}', { actor, message }),
+          ),
+    mark: () => mends(t('release')),
     back: onItsWay,
   },
 };
@@ -159,22 +268,46 @@ export const network: WordsTable<NetworkCommand['type']> = {
 // ---- words ---------------------------------------------------------------------------------------------------
 
 const way = (world: WithPds, from: NodeId, to: NodeId): string =>
-  `${nameIn(world, from)} to ${nameIn(world, to)}`;
+  t('{from} to {to}', { from: nameIn(world, from), to: nameIn(world, to) });
 
-const ends = (world: World, from: NodeId | null, to: NodeId | null): string =>
-  `${from === null ? '' : ` from ${nameIn(world, from)}`}${to === null ? '' : ` to ${nameIn(world, to)}`}`;
+const bothWays = (world: WithPds, a: NodeId, b: NodeId): string =>
+  `${nameIn(world, a)}–${nameIn(world, b)}`;
 
-function messageLine(world: World, { node, n }: RecordId, done: string, by = ''): EventLine {
-  const flight = flightSentBy(world, { node, n });
-  if (flight === undefined)
-    return fault([node], strong(`You ${done} a message of ${nameIn(world, node)}`));
-  const { from, to } = flight;
-  const label = messageLabel(flight.message);
-  return fault(
-    [from, to],
-    strong(`You ${done} a message${by}`),
-    `: ${label}, ${way(world, from, to)}`,
-  );
+interface Ends {
+  readonly from: NodeId | null;
+  readonly to: NodeId | null;
+}
+
+/** Adds the sender and the receiver, if the command names them, to a clause such as `You released every message`. */
+function withEnds(deed: string, ends: Ends, world: WithPds): Part[] {
+  const from = ends.from && nameIn(world, ends.from);
+  const to = ends.to && nameIn(world, ends.to);
+  if (from === null)
+    return to === null
+      ? rich('<strong>{deed}</strong>', { deed })
+      : rich('<strong>{deed}</strong> to {to}', { deed, to });
+  return to === null
+    ? rich('<strong>{deed}</strong> from {from}', { deed, from })
+    : rich('<strong>{deed}</strong> from {from} to {to}', { deed, from, to });
+}
+
+function messageLine(
+  sent: RecordId,
+  told: Telling,
+  deedOf: (actor: string, message: string) => string,
+): EventLine {
+  const { actor, flight } = told;
+  if (flight === null) {
+    const deed = deedOf(actor, t('a message of {node}', { node: nameIn(told, sent.node) }));
+    return fault([sent.node], rich('<strong>{deed}</strong>', { deed }));
+  }
+  const { from, to, message } = flight;
+  const parts = rich('<strong>{deed}</strong>: {label}, {link}', {
+    deed: deedOf(actor, t('a message')),
+    label: messageLabel(message),
+    link: way(told, from, to),
+  });
+  return fault([from, to], parts);
 }
 
 // ---- back ----------------------------------------------------------------------------------------------------
@@ -204,8 +337,4 @@ function asItWas(world: World, from: NodeId, to: NodeId): Command {
   const { duplicatePerMillion = 0, reorderPerMillion = 0 } = link ?? {};
   const faithful = { lossPerMillion, duplicatePerMillion, reorderPerMillion };
   return { type: 'link', from, to, latency, jitter, ...faithful };
-}
-
-function onItsWay(): Back {
-  return 'The message is already on its way and cannot be called back.';
 }

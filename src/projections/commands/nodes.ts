@@ -1,89 +1,120 @@
 // Nodes, their disks and their clocks; nodes that join; what only hosts report.
 
+import { rich, t, type Part } from '../../language/translate.ts';
 import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
-import { isPdNode, type NodeId } from '../../tikv/ids.ts';
-import { leaderOf } from '../facts/questions.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import { commitMoment } from '../words/commit-step-words.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
 import { duration, nameIn } from '../state/format.ts';
-import { strong } from '../words/line.ts';
-import type { World } from '../state/world.ts';
-import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
+import { labelsWords } from './labels.ts';
+import { asks, breaks, mends, notTakenBack, type Telling, type WordsTable } from './table.ts';
 
 export const nodes: WordsTable<NodesCommand['type']> = {
   kill: {
-    line: ({ node }, world) => hit(node, 'killed', world),
-    mark: ({ node }, world) => breaks(`kill ${nameIn(world, node)}`),
+    line: ({ node }, told) => {
+      const deed = t('{actor} killed {node}', { actor: told.actor, node: nameIn(told, node) });
+      return fault([node], withStanding(deed, told));
+    },
+    mark: ({ node }, world) => breaks(t('kill {node}', { node: nameIn(world, node) })),
     back: ({ node }) => [{ type: 'restart', node }],
   },
   'kill-at': {
-    line: ({ node, step }, world) =>
-      step === null
-        ? mending('heal', [node], strong(`You spared ${nameIn(world, node)}`))
-        : fault(
-            [node],
-            strong(`You set ${nameIn(world, node)} to die in its next commit`),
-            `, ${commitMoment(step)}`,
-          ),
+    line: ({ node, step }, told) => {
+      const { actor } = told;
+      const client = nameIn(told, node);
+      if (step === null)
+        return mending(
+          'heal',
+          [node],
+          rich('<strong>{actor} spared {client}</strong>', { actor, client }),
+        );
+      const moment = commitMoment(step);
+      return fault(
+        [node],
+        rich('<strong>{actor} set {client} to die in its next commit</strong>, {moment}', {
+          actor,
+          client,
+          moment,
+        }),
+      );
+    },
     mark: ({ node, step }, world) =>
       step === null
-        ? mends(`disarm ${nameIn(world, node)}`)
-        : asks(`plan to kill ${nameIn(world, node)}`),
+        ? mends(t('disarm {client}', { client: nameIn(world, node) }))
+        : asks(t('plan to kill {client}', { client: nameIn(world, node) })),
     back: ({ node }, { clients }) => [{ type: 'kill-at', node, step: clients[node]?.trap ?? null }],
   },
   restart: {
-    line: ({ node }, world) =>
-      mending('start', [node], strong(`You started ${nameIn(world, node)}`)),
-    mark: ({ node }, world) => mends(`restart ${nameIn(world, node)}`),
+    line: ({ node }, told) =>
+      mending(
+        'start',
+        [node],
+        rich('<strong>{actor} started {node}</strong>', {
+          actor: told.actor,
+          node: nameIn(told, node),
+        }),
+      ),
+    mark: ({ node }, world) => mends(t('restart {node}', { node: nameIn(world, node) })),
     back: ({ node }) => [{ type: 'kill', node }],
   },
   pause: {
-    line: ({ node }, world) => hit(node, 'paused', world),
-    mark: ({ node }, world) => breaks(`pause ${nameIn(world, node)}`),
+    line: ({ node }, told) => {
+      const deed = t('{actor} paused {node}', { actor: told.actor, node: nameIn(told, node) });
+      return fault([node], withStanding(deed, told));
+    },
+    mark: ({ node }, world) => breaks(t('pause {node}', { node: nameIn(world, node) })),
     back: ({ node }) => [{ type: 'resume', node }],
   },
   resume: {
-    line: ({ node }, world) =>
-      mending('start', [node], strong(`You resumed ${nameIn(world, node)}`)),
-    mark: ({ node }, world) => mends(`resume ${nameIn(world, node)}`),
+    line: ({ node }, told) =>
+      mending(
+        'start',
+        [node],
+        rich('<strong>{actor} resumed {node}</strong>', {
+          actor: told.actor,
+          node: nameIn(told, node),
+        }),
+      ),
+    mark: ({ node }, world) => mends(t('resume {node}', { node: nameIn(world, node) })),
     back: ({ node }) => [{ type: 'pause', node }],
   },
   destroy: {
-    line: ({ node }, world) => hit(node, 'destroyed', world, '. Its disk is gone'),
-    mark: ({ node }, world) => breaks(`destroy ${nameIn(world, node)}`),
-    back: ({ node }, world) =>
-      `The disk of ${nameIn(world, node)} is gone, and nothing can bring it back.${isPdNode(node) ? '' : ' A new store can take its place.'}`,
+    line: ({ node }, told) => {
+      const deed = t('{actor} destroyed {node}', { actor: told.actor, node: nameIn(told, node) });
+      const sentence = withStanding(deed, told);
+      return fault([node], rich('{sentence}. Its disk is gone', { sentence }));
+    },
+    mark: ({ node }, world) => breaks(t('destroy {node}', { node: nameIn(world, node) })),
+    back: ({ node }) => ({ type: 'disk-gone', node }),
   },
   join: {
-    line: ({ node, labels }, world) => {
-      const where = labels.map(({ key, value }) => `${key} ${value}`).join(', ');
-      const name = strong(`${nameIn(world, node)} joined`);
-      return mending('start', [node], name, where === '' ? '' : `: ${where}`);
+    line: ({ node, labels }, told) => {
+      const name = nameIn(told, node);
+      const parts =
+        labels.length === 0
+          ? rich('<strong>{node} joined</strong>', { node: name })
+          : rich('<strong>{node} joined</strong>: {labels}', {
+              node: name,
+              labels: labelsWords(labels),
+            });
+      return mending('start', [node], parts);
     },
-    mark: ({ node }, world) => asks(`join ${nameIn(world, node)}`),
+    mark: ({ node }, world) => asks(t('join {node}', { node: nameIn(world, node) })),
     back: notTakenBack,
   },
   disk: {
-    line: ({ node, fault: given }, world) => diskLine(world, node, given),
+    line: ({ node, fault: given }, told) => diskLine(node, given, told),
     mark: ({ node, fault: given }, world) =>
-      (given.type === 'none' ? mends : breaks)(`disk ${nameIn(world, node)}`),
+      (given.type === 'none' ? mends : breaks)(t('disk {node}', { node: nameIn(world, node) })),
     back: (command, { nodes: known }) => {
       const node = known[command.node];
       return node === undefined ? [] : [{ ...command, fault: node.diskFault }];
     },
   },
   skew: {
-    line: ({ node, offset, ppm }, world) => {
-      const where = `${duration(Math.abs(offset))} ${offset < 0 ? 'behind' : 'ahead'}`;
-      const drift = ppm === 0 ? '' : `, ${ppm > 0 ? 'gaining' : 'losing'} ${Math.abs(ppm)} ppm`;
-      return fault(
-        [node],
-        strong(`You set the clock of ${nameIn(world, node)}`),
-        ` ${where}${drift}`,
-      );
-    },
-    mark: ({ node }, world) => breaks(`skew ${nameIn(world, node)}`),
+    line: (command, told) => fault([command.node], skewParts(command, told)),
+    mark: ({ node }, world) => breaks(t('skew {node}', { node: nameIn(world, node) })),
     back: (command, { nodes: known }) => {
       const node = known[command.node];
       if (node === undefined) return [];
@@ -93,60 +124,111 @@ export const nodes: WordsTable<NodesCommand['type']> = {
   },
   'power-cut': {
     line: () =>
-      fault([], strong('Power cut'), ': this cluster was closed, so every node lost its memory'),
-    mark: () => breaks('reload'),
+      fault(
+        [],
+        rich('<strong>Power cut</strong>: this cluster was closed, so every node lost its memory'),
+      ),
+    mark: () => breaks(t('reload')),
     back: notTakenBack,
   },
   crash: {
-    line: ({ node }, world) =>
+    line: ({ node }, told) =>
       fault(
         [node],
-        strong(`${nameIn(world, node)} lost its thread`),
-        ', which counts as a power loss',
+        rich('<strong>{node} lost its thread</strong>, which counts as a power loss', {
+          node: nameIn(told, node),
+        }),
       ),
-    mark: ({ node }, world) => breaks(`crash ${nameIn(world, node)}`),
+    mark: ({ node }, world) => breaks(t('crash {node}', { node: nameIn(world, node) })),
     back: notTakenBack,
   },
 };
 
-function hit(node: NodeId, done: string, world: World, then = ''): EventLine {
-  const leads = Object.values(world.replicas[node] ?? {}).find(
-    (replica) => leaderOf(world, replica.region) === replica,
+/** Adds what the node was doing to a clause such as `You killed S1`. */
+function withStanding(deed: string, { standing }: Telling): Part[] {
+  switch (standing?.type) {
+    case undefined:
+      return rich('<strong>{deed}</strong>', { deed });
+    case 'leader':
+      return rich('<strong>{deed}</strong>, the leader of term {term}', {
+        deed,
+        term: standing.term,
+      });
+    case 'pd-leader':
+      return rich('<strong>{deed}</strong>, PD’s leader', { deed });
+    case 'paused':
+      return rich('<strong>{deed}</strong>, which was paused', { deed });
+    case 'candidate':
+      return rich('<strong>{deed}</strong>, which was asking for votes', { deed });
+  }
+}
+
+function skewParts(command: Extract<NodesCommand, { type: 'skew' }>, told: Telling): Part[] {
+  const { actor } = told;
+  const node = nameIn(told, command.node);
+  const offset = duration(Math.abs(command.offset));
+  const isBehind = command.offset < 0;
+  if (command.ppm === 0)
+    return rich(
+      '<strong>{actor} set the clock of {node}</strong> {offset} {isBehind, select, true {behind} other {ahead}}',
+      { actor, node, offset, isBehind },
+    );
+  return rich(
+    '<strong>{actor} set the clock of {node}</strong> {offset} {isBehind, select, true {behind} other {ahead}}, {gains, select, true {gaining} other {losing}} {ppm} ppm',
+    { actor, node, offset, isBehind, gains: command.ppm > 0, ppm: Math.abs(command.ppm) },
   );
-  const was = leads === undefined ? roleNote(world, node) : `, the leader of term ${leads.term}`;
-  return fault([node], strong(`You ${done} ${nameIn(world, node)}`), `${was}${then}`);
 }
 
-/** What a node was doing, where it did not lead. */
-function roleNote({ nodes: known, replicas, pd }: World, node: NodeId): string {
-  if (pd.group.leader === node) return ', PD’s leader';
-  if (known[node]?.status === 'paused') return ', which was paused';
-  const campaigns = Object.values(replicas[node] ?? {}).some(({ campaign }) => campaign !== null);
-  return campaigns ? ', which was asking for votes' : '';
-}
-
-function diskLine(world: World, node: NodeId, given: DiskFault): EventLine {
-  const disk = `the disk of ${nameIn(world, node)}`;
+function diskLine(id: NodeId, given: DiskFault, told: Telling): EventLine {
+  const { actor } = told;
+  const node = nameIn(told, id);
   switch (given.type) {
     case 'none':
-      return mending('heal', [node], strong(`You repaired ${disk}`));
+      return mending(
+        'heal',
+        [id],
+        rich('<strong>{actor} repaired the disk of {node}</strong>', { actor, node }),
+      );
     case 'slow':
-      return fault([node], strong(`You slowed down ${disk}`), ` by ${duration(given.by)}`);
+      return fault(
+        [id],
+        rich('<strong>{actor} slowed down the disk of {node}</strong> by {delay}', {
+          actor,
+          node,
+          delay: duration(given.by),
+        }),
+      );
     case 'stuck':
-      return fault([node], strong(`You blocked ${disk}`), ': writes never finish');
+      return fault(
+        [id],
+        rich('<strong>{actor} blocked the disk of {node}</strong>: writes never finish', {
+          actor,
+          node,
+        }),
+      );
     case 'almost-full':
       return fault(
-        [node],
-        strong(`You almost filled ${disk}`),
-        ': new transactions need more room',
+        [id],
+        rich(
+          '<strong>{actor} almost filled the disk of {node}</strong>: new transactions need more room',
+          { actor, node },
+        ),
       );
     case 'full':
-      return fault([node], strong(`You filled ${disk}`), ': it takes no more writes');
+      return fault(
+        [id],
+        rich('<strong>{actor} filled the disk of {node}</strong>: it takes no more writes', {
+          actor,
+          node,
+        }),
+      );
     case 'lying':
       return fault(
-        [node],
-        strong(`You made ${disk} lie`),
-        ': it reports writes as durable that are not',
+        [id],
+        rich(
+          '<strong>{actor} made the disk of {node} lie</strong>: it reports writes as durable that are not',
+          { actor, node },
+        ),
       );
   }
 }

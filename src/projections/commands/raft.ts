@@ -1,89 +1,115 @@
 // Elections, timers, and what a replica is asked.
 
 import { byType, type ByType } from '../../base/by-type.ts';
+import { rich, t } from '../../language/translate.ts';
 import type { RaftCommand } from '../../sim/commands/raft.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { mending } from '../words/event-line.ts';
 import { listed, nodeName, nodeNames } from '../state/format.ts';
-import { strong } from '../words/line.ts';
-import { asks, type WordsTable } from './table.ts';
+import { asks, type Back, type WordsTable } from './table.ts';
 
-const history = (): string =>
-  'The replicas have moved on since, and their history cannot be undone.';
+const movedOn = (): Back => ({ type: 'moved-on' });
 
 export const raft: WordsTable<RaftCommand['type']> = {
   campaign: {
-    line: ({ node }) =>
-      mending('start', [node], strong(`You made ${nodeName(node)} start an election`)),
-    mark: ({ node }) => asks(`campaign ${nodeName(node)}`),
-    back: history,
-  },
-  admin: {
-    line: ({ node, request }) =>
+    line: ({ node }, { actor }) =>
       mending(
         'start',
         [node],
-        strong(`You asked ${nodeName(node)} ${byType(REQUESTS, request)[0]}`),
+        rich('<strong>{actor} made {store} start an election</strong>', {
+          actor,
+          store: nodeName(node),
+        }),
       ),
-    mark: ({ request }) => asks(byType(REQUESTS, request)[1]),
-    back: history,
+    mark: ({ node }) => asks(t('campaign {store}', { store: nodeName(node) })),
+    back: movedOn,
+  },
+  admin: {
+    line: ({ node, request }, { actor }) => {
+      const sentence = byType(REQUESTS, request, actor, nodeName(node));
+      return mending('start', [node], [{ text: sentence, tone: 'strong' }]);
+    },
+    mark: ({ request }) => asks(byType(MARKS, request)),
+    back: movedOn,
   },
   'set-timer': {
-    line: ({ timers }) => {
+    line: ({ timers }, { actor }) => {
       const nodes = timers.map(([node]) => node);
-      const what = nodes.length === 1 ? 'timer' : 'timers';
-      return mending('start', nodes, strong(`You set the election ${what} of ${nodeNames(nodes)}`));
+      const parts = rich(
+        '<strong>{actor} set the election {count, plural, one {timer} other {timers}} of {stores}</strong>',
+        { actor, count: nodes.length, stores: nodeNames(nodes) },
+      );
+      return mending('start', nodes, parts);
     },
-    mark: () => asks('timers'),
-    back: history,
+    mark: () => asks(t('timers')),
+    back: movedOn,
   },
 };
 
 const storeName = (store: number): string => nodeName(storeNode(store));
 
-/** After `You asked S1`, and in a word or two: `+S4`, `lead to S2`. */
-const REQUESTS: ByType<AdminRequest, readonly [words: string, mark: string]> = {
-  'compact-log': ({ index }) => [
-    `to compact its log${index === null ? '' : ` up to entry ${index}`}`,
-    'compact',
-  ],
-  'transfer-leader': ({ to }) => [
-    `to transfer its leadership to ${storeName(to)}`,
-    `lead to S${to}`,
-  ],
-  'consistency-check': () => ['to check that all replicas are the same', 'check'],
-  'request-snapshot': () => ['to request a snapshot from its leader', 'snapshot'],
-  split: ({ keys, policy }) => {
-    const at = listed(keys.map((bound) => `"${keyOfBound(bound)?.key ?? ''}"`));
-    return [`to split its Region ${policy === 'usekey' ? `at ${at}` : 'in the middle'}`, 'split'];
+const REQUESTS: ByType<AdminRequest, string, [actor: string, store: string]> = {
+  'compact-log': ({ index }, actor, store) =>
+    index === null
+      ? t('{actor} asked {store} to compact its log', { actor, store })
+      : t('{actor} asked {store} to compact its log up to entry {index}', { actor, store, index }),
+  'transfer-leader': ({ to }, actor, store) =>
+    t('{actor} asked {store} to transfer its leadership to {heir}', {
+      actor,
+      store,
+      heir: storeName(to),
+    }),
+  'consistency-check': (_, actor, store) =>
+    t('{actor} asked {store} to check that all replicas are the same', { actor, store }),
+  'request-snapshot': (_, actor, store) =>
+    t('{actor} asked {store} to request a snapshot from its leader', { actor, store }),
+  split: ({ keys: bounds, policy }, actor, store) => {
+    if (policy !== 'usekey')
+      return t('{actor} asked {store} to split its Region in the middle', { actor, store });
+    const keys = listed(bounds.map((bound) => `"${keyOfBound(bound)?.key ?? ''}"`));
+    return t('{actor} asked {store} to split its Region at {keys}', { actor, store, keys });
   },
+  'change-peer': ({ changes }, actor, store) => {
+    if (changes.length === 0)
+      return t('{actor} asked {store} to leave the joint configuration', { actor, store });
+    const operations = listed(changes.map((each) => CHANGES[each.do](storeName(each.store))));
+    return t('{actor} asked {store} to {operations}', { actor, store, operations });
+  },
+};
+
+const MARKS: ByType<AdminRequest, string> = {
+  'compact-log': () => t('compact'),
+  'transfer-leader': ({ to }) => t('lead to {store}', { store: storeName(to) }),
+  'consistency-check': () => t('check'),
+  'request-snapshot': () => t('snapshot'),
+  split: () => t('split'),
   'change-peer': ({ changes }) =>
     changes.length === 0
-      ? ['to leave the joint configuration', 'leave joint']
-      : [
-          `to ${listed(changes.map((change) => CHANGES[change.do](storeName(change.store))))}`,
-          changes.map((change) => `${MEMBER_SIGNS[change.do]}S${change.store}`).join(' '),
-        ],
+      ? t('leave joint')
+      : changes.map((each) => CHANGE_MARKS[each.do](storeName(each.store))).join(' '),
 };
 
-const join = (store: string): string => `add ${store} as a voter`;
+type ChangeTable = Readonly<Record<WantedChange['do'], (store: string) => string>>;
 
-const CHANGES: Readonly<Record<WantedChange['do'], (store: string) => string>> = {
-  join,
-  'add-peer': join,
-  'add-learner': (store) => `add ${store} as a learner`,
-  promote: (store) => `promote ${store} to a voter`,
-  demote: (store) => `demote ${store} to a learner`,
-  'remove-peer': (store) => `remove the replica on ${store}`,
+const addVoter = (store: string): string => t('add {store} as a voter', { store });
+
+/** Each is an operation in its dictionary form, because one request can list several. */
+const CHANGES: ChangeTable = {
+  join: addVoter,
+  'add-peer': addVoter,
+  'add-learner': (store) => t('add {store} as a learner', { store }),
+  promote: (store) => t('promote {store} to a voter', { store }),
+  demote: (store) => t('demote {store} to a learner', { store }),
+  'remove-peer': (store) => t('remove the replica on {store}', { store }),
 };
 
-const MEMBER_SIGNS: Readonly<Record<WantedChange['do'], string>> = {
-  join: '+',
-  'add-peer': '+',
-  'add-learner': '+ learner ',
-  promote: 'promote ',
-  demote: 'demote ',
-  'remove-peer': '−',
+const CHANGE_MARKS: ChangeTable = {
+  join: (store) => `+${store}`,
+  'add-peer': (store) => `+${store}`,
+  'add-learner': (store) => t('+ learner {store}', { store }),
+  promote: (store) => t('promote {store}', { store }),
+  demote: (store) => t('demote {store}', { store }),
+  'remove-peer': (store) => `−${store}`,
 };

@@ -1,34 +1,60 @@
 // Settings, and rules that are broken on purpose.
 
+import { rich, t, type Part } from '../../language/translate.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { fault, mending } from '../words/event-line.ts';
-import { strong } from '../words/line.ts';
+import { withoutStop } from '../words/line.ts';
 import { brokenWords } from '../words/mutation-words.ts';
-import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
-
-/** What the nodes do now. A line has no final period. */
-const consequence = (rule: string): string => `. ${brokenWords(rule)}`.replace(/\. ?$/, '');
+import { secretRuleWords } from '../words/voice.ts';
+import { asks, breaks, mends, notTakenBack, type Telling, type WordsTable } from './table.ts';
 
 export const settings: WordsTable<SettingsCommand['type']> = {
   mutate: {
-    line: ({ rule, on }) =>
+    line: ({ rule, on }, told) =>
       on
-        ? fault([], strong('You broke a rule'), ` on every node${consequence(rule)}`)
-        : mending('start', [], strong('You restored a rule'), ' on every node'),
-    mark: ({ on }) => (on ? breaks('break a rule') : mends('restore a rule')),
+        ? fault([], brokenParts(rule, told))
+        : mending(
+            'start',
+            [],
+            rich('<strong>{actor} restored a rule</strong> on every node', { actor: told.actor }),
+          ),
+    mark: ({ on }) => (on ? breaks(t('break a rule')) : mends(t('restore a rule'))),
     back: ({ type, rule, on }) => [{ type, rule, on: !on }],
   },
   'write-rule': {
-    line: ({ rule, text }) =>
+    line: ({ rule, text }, { actor }) =>
       text === null
-        ? mending('start', [], strong(`You restored TiKV’s rule for ${rule}`), ' on every node')
-        : fault([], strong(`You wrote the rule for ${rule}`), `: ${text}`),
-    mark: ({ text }) => (text === null ? mends('restore a rule') : breaks('write a rule')),
+        ? mending(
+            'start',
+            [],
+            rich('<strong>{actor} restored TiKV’s rule for {rule}</strong> on every node', {
+              actor,
+              rule,
+            }),
+          )
+        : fault(
+            [],
+            rich('<strong>{actor} wrote the rule for {rule}</strong>: {expression}', {
+              actor,
+              rule,
+              expression: text,
+            }),
+          ),
+    mark: ({ text }) => (text === null ? mends(t('restore a rule')) : breaks(t('write a rule'))),
     back: ({ type, rule }, world) => [{ type, rule, text: world.written[rule] ?? null }],
   },
   'config-set': {
-    line: ({ name, value }) => mending('start', [], strong(`You set ${name} to ${value}`)),
-    mark: () => asks('setting'),
+    line: ({ name, value }, { actor }) =>
+      mending(
+        'start',
+        [],
+        rich('<strong>{actor} set {name} to {value}</strong>', {
+          actor,
+          name,
+          value: String(value),
+        }),
+      ),
+    mark: () => asks(t('setting')),
     back: ({ type, name }, world) => [{ type, name, value: world.settings[name] }],
   },
   upgrade: {
@@ -36,10 +62,23 @@ export const settings: WordsTable<SettingsCommand['type']> = {
       mending(
         'start',
         [],
-        strong(`Loom upgraded every node to edition ${edition}`),
-        ': an earlier version recorded the history up to here',
+        rich(
+          '<strong>Loom upgraded every node to edition {edition}</strong>: an earlier version recorded the history up to here',
+          { edition },
+        ),
       ),
-    mark: () => asks('upgrade'),
+    mark: () => asks(t('upgrade')),
     back: notTakenBack,
   },
 };
+
+function brokenParts(rule: string, { actor, isRuleSecret }: Telling): Part[] {
+  if (isRuleSecret) return [{ text: withoutStop(secretRuleWords()), tone: 'strong' }];
+  const consequence = withoutStop(brokenWords(rule));
+  return consequence === ''
+    ? rich('<strong>{actor} broke a rule</strong> on every node', { actor })
+    : rich('<strong>{actor} broke a rule</strong> on every node. {consequence}', {
+        actor,
+        consequence,
+      });
+}

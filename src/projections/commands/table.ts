@@ -2,6 +2,8 @@
 
 import type { Command } from '../../sim/command.ts';
 import type { EventLine } from '../words/event-line.ts';
+import type { Circumstances } from '../state/acts.ts';
+import type { Irreversible } from '../state/timeline.ts';
 import type { WithPds } from '../state/format.ts';
 import type { World } from '../state/world.ts';
 
@@ -16,13 +18,20 @@ export const mends = (text: string): CommandMark => ({ text, kind: 'mend' });
 export const asks = (text: string): CommandMark => ({ text, kind: 'asked' });
 
 /** The commands that lead back, in order; or why there are none. Null: nobody would want to take it back. */
-export type Back = readonly Command[] | string | null;
+export type Back = readonly Command[] | Irreversible | null;
+
+/** What a line says besides the command itself. */
+export interface Telling extends Circumstances {
+  /** Who gave the command, as a sentence begins: `You`, `The lesson`. */
+  readonly actor: string;
+  readonly isRuleSecret: boolean;
+}
 
 export interface CommandWords<C> {
-  /** Its line in the list of events; null: something else tells it. `world` is as it was before the command. */
-  readonly line: (command: C, world: World) => EventLine | null;
+  /** Its line in the event list, or null if an event tells it. */
+  readonly line: ((command: C, told: Telling) => EventLine) | null;
   readonly mark: (command: C, world: WithPds) => CommandMark;
-  /** `world` is as it was before the command. */
+  /** The fold calls this with the world before the command, so it returns facts and never a sentence. */
   readonly back: (command: C, world: World) => Back;
 }
 

@@ -2,19 +2,24 @@
 
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { isPdNode, PD_NODE } from '../../tikv/ids.ts';
-import { commandWords } from '../commands/all.ts';
+import { commandLine } from '../commands/all.ts';
+import { givenIn } from '../commands/given.ts';
+import { nodeName } from '../state/format.ts';
+import type { Line } from '../words/line.ts';
+import type { Voice } from '../words/voice.ts';
 import type { EventLine } from '../words/event-line.ts';
 import type { World } from '../state/world.ts';
+import { admin } from './admin.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { nodes } from './nodes.ts';
-import { pd } from './pd.ts';
+import { pd, planParts } from './pd.ts';
 import { raft } from './raft.ts';
 import { raftstore } from './raftstore.ts';
 import { recovery } from './recovery.ts';
 import type { SilentEvent } from './silent.ts';
 import { snapshots } from './snapshots.ts';
-import type { Scene } from './table.ts';
+import type { Site } from './table.ts';
 import { transactions } from './transactions.ts';
 
 const EVENTS = new Map<string, unknown>(
@@ -23,6 +28,7 @@ const EVENTS = new Map<string, unknown>(
     ...network,
     ...raft,
     ...raftstore,
+    ...admin,
     ...recovery,
     ...snapshots,
     ...pd,
@@ -33,18 +39,26 @@ const EVENTS = new Map<string, unknown>(
 
 /** The line of a record; null where it has none. `world` is as it was before the record was folded. */
 export function explain(world: World, { event, id, at }: JournalRecord): EventLine | null {
-  if (event.type === 'command/given') return commandWords(event.command).line(event.command, world);
+  if (event.type === 'command/given') return commandLine(givenIn(world, event.command));
   // An entry fits its own event, which the compiler cannot see in a look-up.
   const line = EVENTS.get(event.type) as
-    | ((event: JournalRecord['event'], scene: Scene) => EventLine | null)
+    | ((event: JournalRecord['event'], site: Site) => EventLine | null)
     | undefined;
   if (line === undefined) return null;
   const region = 'region' in event ? event.region : null;
   const number = typeof region === 'object' ? region?.id : region;
   const replica = number === undefined ? undefined : world.replicas[id.node]?.[number];
-  const told = line(event, { world, at, node: id.node, replica });
+  const told = line(event, { world, at, node: id.node, name: nodeName(id.node), replica });
   // What PD does is said of PD as a whole, but it belongs to the member that did it.
   return told?.family === 'pd' && told.nodes[0] === PD_NODE && isPdNode(id.node)
     ? { ...told, nodes: told.nodes.with(0, id.node) }
     : told;
+}
+
+/** Writes a line again from its facts, if it says who acted. */
+export function lineInVoice(line: Line, voice: Voice): Line {
+  const { act } = line;
+  if (act === null) return line;
+  if (act.type === 'operator') return { ...line, parts: planParts(act.plan, voice.actor) };
+  return { ...line, parts: commandLine(act.given, voice)?.parts ?? line.parts };
 }

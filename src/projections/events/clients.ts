@@ -1,70 +1,80 @@
 // Clients and their operations.
 
-import type { NodeId } from '../../tikv/ids.ts';
+import { rich } from '../../language/translate.ts';
 import { writesUnlocked } from '../fold/fold-clients.ts';
 import { operation } from '../facts/questions.ts';
 import { commitMoment } from '../words/commit-step-words.ts';
 import { fault, type EventLine } from '../words/event-line.ts';
-import { duration, nodeName, plural } from '../state/format.ts';
-import { strong, type Glyph, type Part } from '../words/line.ts';
+import { duration, nodeName } from '../state/format.ts';
 import { setbackOf } from '../facts/setback.ts';
 import { callErrorWords } from '../words/failure-words.ts';
 import { endedLine } from '../words/outcome-words.ts';
 import { requestWords } from '../words/request-words.ts';
 import { answerWords, subjectOf } from '../words/wire-words.ts';
 import { endedBy, fateOf, type Ending } from '../facts/wire.ts';
-import { serves, type LinesTable, type Scene } from './table.ts';
-
-const line = (
-  client: NodeId,
-  op: number,
-  glyph: Glyph,
-  ...pieces: (string | Part)[]
-): EventLine => ({ glyph, family: 'clients', nodes: [client], op, pieces });
+import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
 
 const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;
 
 /** An outside request is not an operation, so its lines name none. */
-function outsideEnd(event: Ending, { world, node, at }: Scene): EventLine | null {
+function outsideEnd(event: Ending, { world, node, at }: Site): EventLine | null {
   const asked = world.program?.open.find(({ op }) => op === event.op);
   if (asked === undefined) return null;
   const ended = endedBy(asked, event, at);
+  const { rpc } = asked;
   const to = nodeName(asked.to);
-  const words = answerWords(world, ended);
-  const text =
+  const answer = answerWords(world, ended);
+  const parts =
     ended.answer === null
-      ? `Your program’s ${asked.rpc} to ${to} failed: ${words}`
-      : `${to} answered your program’s ${asked.rpc}: ${words}`;
+      ? rich('Your program’s {rpc} to {to} failed: {answer}', { rpc, to, answer })
+      : rich('{to} answered your program’s {rpc}: {answer}', { to, rpc, answer });
   const isUnknown = ended.silence === 'timed-out';
   const glyph = fateOf(ended) === 'ok' ? 'answer' : isUnknown ? 'undetermined' : 'refused';
-  return { glyph, family: 'clients', nodes: [node, asked.to], pieces: [text] };
+  return { glyph, family: 'clients', nodes: [node, asked.to], parts };
 }
 
 export const clients = {
   'client/outside-sent': ({ to, rpc, message }, { node }) => {
-    const what = `${rpc} ${subjectOf([message])}`.trim();
-    const pieces = [`Your program sent ${what} to ${nodeName(to)}`];
-    return { glyph: 'client', family: 'clients', nodes: [node, to], pieces };
+    const request = `${rpc} ${subjectOf([message])}`.trim();
+    const parts = rich('Your program sent {request} to {to}', { request, to: nodeName(to) });
+    return { glyph: 'client', family: 'clients', nodes: [node, to], parts };
   },
   'client/outside-answered': outsideEnd,
   'client/outside-unanswered': outsideEnd,
-  'client/op-started': ({ op, request }, { node }) =>
+  'client/op-started': ({ op, request }, site) =>
     // A write that is buffered ends at once, and says so.
     request.type === 'txn-put' || request.type === 'txn-delete'
       ? null
-      : line(node, op, 'client', `${nodeName(node)} asked to ${requestWords(request)}`),
-  'client/routed': ({ op, to, attempt }, { node }) =>
-    attempt === 1
-      ? null
-      : {
-          ...line(node, op, 'client', `${nodeName(node)} sent another request to ${nodeName(to)}`),
-          nodes: [node, to],
-        },
-  'client/backed-off': ({ op, waitMs, error }, { node }) => {
-    const words = `${nodeName(node)} will retry in ${duration(waitMs * 1000)}`;
-    return line(node, op, 'refused', `${words}: ${callErrorWords(error)}`);
+      : ofOperation(
+          site,
+          op,
+          'client',
+          rich('{client} asked to {operation}', {
+            client: site.name,
+            operation: requestWords(request),
+          }),
+        ),
+  'client/routed': ({ op, to, attempt }, site) => {
+    if (attempt === 1) return null;
+    const parts = rich('{client} sent another request to {store}', {
+      client: site.name,
+      store: nodeName(to),
+    });
+    return { ...ofOperation(site, op, 'client', parts), nodes: [site.node, to] };
   },
-  'client/op-ended': ({ op, request, outcome }, { world, node }) => {
+  'client/backed-off': ({ op, waitMs, error }, site) =>
+    ofOperation(
+      site,
+      op,
+      'refused',
+      rich('{client} will retry in {wait}: {reason}', {
+        client: site.name,
+        wait: duration(waitMs * 1000),
+        reason: callErrorWords(error),
+      }),
+    ),
+  'client/op-ended': ({ op, request, outcome }, site) => {
+    const { world, node } = site;
     const result = outcome.status === 'ok' ? outcome.result : null;
     // The transaction's own event has told it, with its timestamp.
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
@@ -73,12 +83,25 @@ export const clients = {
     const open = operation(world, op);
     const setback = open && setbackOf(world, open, outcome);
     const ended = { unseen: [], ...open, request, outcome, isUnlocked, setback };
-    return line(node, op, GLYPHS[outcome.status], ...endedLine(nodeName(node), ended));
+    return ofOperation(site, op, GLYPHS[outcome.status], endedLine(site.name, ended));
   },
-  'client/trap-met': ({ op, step }, { node }) => ({
+  'client/trap-met': ({ op, step }, { node, name: client }) => ({
     op,
-    ...fault([node], strong(`${nodeName(node)} lost its power`), ` ${commitMoment(step)}`),
+    ...fault(
+      [node],
+      rich('<strong>{client} lost its power</strong> {moment}', {
+        client,
+        moment: commitMoment(step),
+      }),
+    ),
   }),
-  'client/load-ended': ({ operations }, scene) =>
-    serves(scene, 'client', `ended its load after ${plural(operations, 'operation')}`),
+  'client/load-ended': ({ operations }, site) =>
+    serves(
+      site,
+      'client',
+      rich(
+        '{client} ended its load after {operations, plural, one {# operation} other {# operations}}',
+        { client: site.name, operations },
+      ),
+    ),
 } satisfies LinesTable<'client'>;

@@ -1,32 +1,40 @@
 // The event list: lines in journal order. Heartbeats are counted in one line, and a missing one has its own line. Messages
 // that one step sent to several stores are one line.
 
+import { rich, t, type Part } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { heartbeatDue, storesOf } from '../facts/questions.ts';
 import { linkKey, type World } from '../state/world.ts';
-import type { EventLine } from '../words/event-line.ts';
+import type { EventLine, Sending } from '../words/event-line.ts';
 import { explain } from './all.ts';
-import { nodeNames, plural } from '../state/format.ts';
-import { said, wordsOf, type Line } from '../words/line.ts';
+import { sendingParts } from './network.ts';
+import { nodeNames } from '../state/format.ts';
+import type { Line } from '../words/line.ts';
 
 /** Lines kept: the oldest go first. */
 const LINES_KEPT = 20_000;
 /** A replica that has begun to expect something is looked at after this at the latest. */
 const LOOK_AGAIN: Micros = 100_000;
 
+interface Beats {
+  count: number;
+  lost: number;
+  late: number;
+}
+
 export interface EventList {
   lines: Line[];
   /** Lines that have gone, so that a line's place can be told from its number. */
   dropped: number;
-  /** What made the newest line of sent messages. */
+  /** The key of the newest line, if that line tells of sent messages. */
   sending: string | null;
   /** The running count of heartbeats; null after any other line. */
-  beats: { count: number; lost: number; late: number } | null;
-  /** By store and Region: when a follower last heard, where its overdue heartbeat has its line already. */
+  beats: Beats | null;
+  /** For each follower whose overdue heartbeat already has a line, when it last heard from its leader. */
   overdue: Record<string, number>;
-  /** No heartbeat can be overdue before this instant that is not listed. */
+  /** Until this instant, no further heartbeat can become overdue. */
   lookAgain: Micros;
 }
 
@@ -88,32 +96,34 @@ function lineOf(record: JournalRecord, told: EventLine): Line {
     at: record.at,
     glyph: told.glyph,
     family: told.family,
-    parts: said([...told.pieces, ...(told.to === undefined ? [] : [nodeNames([told.to])])]),
-    nodes: told.to === undefined ? told.nodes : [...told.nodes, told.to],
+    parts: told.parts,
+    nodes: told.nodes,
     region: told.region ?? null,
+    namesRegion: told.namesRegion ?? false,
     index: told.index ?? null,
     op: told.op ?? null,
+    act: told.act ?? null,
   };
 }
 
 function add(list: EventList, record: JournalRecord, told: EventLine): void {
   list.beats = null;
-  const { to } = told;
-  const sending = to === undefined ? null : sendingOf(record, told);
+  const { sending } = told;
+  const key = sending === undefined ? null : sendingKey(record, sending);
   const last = list.lines.at(-1);
-  if (to === undefined || last === undefined || sending !== list.sending)
+  if (sending === undefined || last === undefined || key !== list.sending)
     push(list, lineOf(record, told));
   else {
-    const nodes = [...last.nodes, to];
-    const parts = said([...told.pieces, nodeNames(nodes.slice(1))]);
+    const nodes = [...last.nodes, ...told.nodes.slice(1)];
+    const parts = sendingParts(sending, nodes.slice(1));
     list.lines[list.lines.length - 1] = { ...last, nodes, lastN: record.n, parts };
   }
-  list.sending = sending;
+  list.sending = key;
 }
 
-/** Messages that one step of one node sent, and that differ only in their receivers, have the same. */
-const sendingOf = ({ at, cause }: JournalRecord, { nodes, pieces }: EventLine): string =>
-  [at, nodes[0], cause?.node, cause?.n, wordsOf(pieces)].join(' ');
+/** Messages that one step of one node sent have the same key if they differ only in their receivers. */
+const sendingKey = ({ at, cause }: JournalRecord, { from, entries }: Sending): string =>
+  [at, from, cause?.node, cause?.n, entries].join(' ');
 
 function isBeat({ event }: JournalRecord): boolean {
   return (
@@ -137,14 +147,11 @@ function listBeat(list: EventList, world: World, record: JournalRecord): void {
   beats.count += 1;
   if (event.arrivesAt === null && event.lostAt !== null) beats.lost += 1;
   if (isSlow(world, linkKey(event.from, event.to))) beats.late += 1;
-  const lost = beats.lost === 0 ? '' : `, ${beats.lost} lost`;
-  const slow = beats.late === 0 ? '' : `, ${beats.late} on a slow link`;
-  const fine = lost === '' && slow === '' ? ', all on time' : '';
   const line = lineOf(record, {
     glyph: 'heartbeats',
     family: 'replication',
     nodes: [],
-    pieces: [`${plural(beats.count, 'heartbeat')}${lost}${slow}${fine}`],
+    parts: beatsParts(beats),
   });
   const last = list.lines.at(-1);
   if (list.beats !== null && last !== undefined)
@@ -153,9 +160,20 @@ function listBeat(list: EventList, world: World, record: JournalRecord): void {
   list.beats = beats;
 }
 
+function beatsParts({ count, lost, late }: Beats): Part[] {
+  const heartbeats = t('{count, plural, one {# heartbeat} other {# heartbeats}}', { count });
+  if (lost === 0)
+    return late === 0
+      ? rich('{heartbeats}, all on time', { heartbeats })
+      : rich('{heartbeats}, {late} on a slow link', { heartbeats, late });
+  return late === 0
+    ? rich('{heartbeats}, {lost} lost', { heartbeats, lost })
+    : rich('{heartbeats}, {lost} lost, {late} on a slow link', { heartbeats, lost, late });
+}
+
 /**
  * Heartbeats that were due before this record and have not come. All replicas are looked at again no sooner than the
- * first of them can be due: a word that has come since only puts that off.
+ * first of them can be due, because a message that has arrived since only postpones that.
  */
 function listOverdue(list: EventList, world: World, record: JournalRecord): void {
   if (record.at <= list.lookAgain) return;
@@ -187,7 +205,7 @@ function listOverdue(list: EventList, world: World, record: JournalRecord): void
       glyph: 'overdue',
       family: 'replication',
       nodes: stores,
-      pieces: [`${nodeNames(stores)} missed a heartbeat`],
+      parts: rich('{stores} missed a heartbeat', { stores: nodeNames(stores) }),
     }),
     at: due,
   });

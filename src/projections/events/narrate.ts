@@ -17,7 +17,7 @@ import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
 import { brokenWords } from '../words/broken-words.ts';
 import { electionWords, type Vacancy } from '../words/election-words.ts';
-import { explanationOf, itemText, type BrokenRule } from '../words/history-words.ts';
+import { explanationOf, itemText, type BrokenRule } from './history-words.ts';
 import { planWords, reasonWords } from '../words/operator-words.ts';
 import {
   forcedSentence,

@@ -1,11 +1,12 @@
 // Messages that are sent, and messages that are lost.
 
+import { rich, type Part } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import { flightSentBy, raftFlightsOf } from '../state/flights.ts';
 import { isHeartbeat, traitsOf } from '../facts/message-kind.ts';
-import type { EventLine } from '../words/event-line.ts';
-import { entriesWord, nameIn, nodeName } from '../state/format.ts';
+import type { EventLine, Sending } from '../words/event-line.ts';
+import { entriesWord, nameIn, nodeName, nodeNames } from '../state/format.ts';
 import { lossWords } from '../words/loss-words.ts';
 import type { World } from '../state/world.ts';
 import { messageLabel } from '../words/message-label.ts';
@@ -20,13 +21,18 @@ export const network = {
     const { from, to, region, message } = flight;
     // Callers ask every member of a PD group who leads, several times a second.
     if (message.type === 'pd-request' && message.call.type === 'get-members') return null;
-    const whose = `${nameIn(world, from)}'s message to ${nameIn(world, to)}`;
+    const parts = rich("{from}'s message to {to} was lost: {reason} ({label})", {
+      from: nameIn(world, from),
+      to: nameIn(world, to),
+      reason: lossWords(flight, reason, world),
+      label: messageLabel(message),
+    });
     return {
       glyph: 'lost',
       family: 'messages',
       nodes: [from, to],
       ...(region === null ? {} : { region }),
-      pieces: [`${whose} was lost: ${lossWords(flight, reason, world)} (${messageLabel(message)})`],
+      parts,
     };
   },
 } satisfies LinesTable<'network'>;
@@ -41,27 +47,34 @@ interface Sent {
 function sentLine(world: World, { from, to, message }: Sent): EventLine | null {
   const { kind, beads, sign } = traitsOf(message);
   const { message: core, regionId: region } = message;
-  const me = nodeName(from);
-  if (kind === 'vote')
-    return {
-      glyph: 'vote-asked',
-      family: 'elections',
-      nodes: [from],
-      to,
-      region,
-      pieces: [`${me} sent a vote request to `],
-    };
-  const entries = { family: 'replication', nodes: [from], region } as const;
+  if (kind === 'vote') {
+    const sending = { from, entries: null };
+    const parts = sendingParts(sending, [to]);
+    return { glyph: 'vote-asked', family: 'elections', nodes: [from, to], region, sending, parts };
+  }
+  const line = { family: 'replication', nodes: [from, to], region } as const;
   if (kind === 'append' && beads > 0) {
     const index = core.entries.at(-1)?.index ?? 0;
-    const what = entriesWord(core.entries[0]?.index ?? index, index);
-    return { ...entries, glyph: 'append', to, index, pieces: [`${me} sent ${what} to `] };
+    const sending: Sending = { from, entries: [core.entries[0]?.index ?? index, index] };
+    return { ...line, glyph: 'append', index, sending, parts: sendingParts(sending, [to]) };
   }
   if (kind !== 'append-answer' || sign !== '+') return null;
   const { index } = core;
   if (isKnown(world, { from, to, message })) return null;
-  const pieces = [`${me} acknowledged entry ${index}`];
-  return { ...entries, glyph: 'append-answer', nodes: [from, to], index, pieces };
+  const parts = rich('{store} acknowledged entry {index}', { store: nodeName(from), index });
+  return { ...line, glyph: 'append-answer', index, parts };
+}
+
+export function sendingParts({ from, entries }: Sending, to: readonly NodeId[]): Part[] {
+  const store = nodeName(from);
+  const receivers = nodeNames(to);
+  return entries === null
+    ? rich('{store} sent a vote request to {receivers}', { store, receivers })
+    : rich('{store} sent {entries} to {receivers}', {
+        store,
+        entries: entriesWord(...entries),
+        receivers,
+      });
 }
 
 /** The leader knows already that the follower has the entry, or is about to hear it. */

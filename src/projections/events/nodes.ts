@@ -1,8 +1,8 @@
 // Nodes, beside what was done to them.
 
+import { rich } from '../../language/translate.ts';
 import { fault, mending } from '../words/event-line.ts';
-import { nameIn, nodeName } from '../state/format.ts';
-import { strong } from '../words/line.ts';
+import { nameIn } from '../state/format.ts';
 import { answerWords, culpritOf, yesOrNo } from '../words/written-words.ts';
 import type { LinesTable } from './table.ts';
 
@@ -11,23 +11,27 @@ export const nodes = {
     glyph: 'bug',
     family: 'faults',
     nodes: [node],
-    pieces: [
-      strong(`${nameIn(world, node)} stopped because of ${culpritOf(world)}`),
-      `: ${message}`,
-    ],
+    parts: rich('<strong>{node} stopped because of {culprit}</strong>: {error}', {
+      node: nameIn(world, node),
+      culprit: culpritOf(world),
+      error: message,
+    }),
   }),
   // It is asked on every append, so only the answers that change something get a line.
-  'node/rule-asked': (answer, { node }) =>
+  'node/rule-asked': (answer, { node, name }) =>
     answer.said === answer.tikvSays
       ? null
       : fault(
           [node],
-          strong(`Your rule said ${yesOrNo(answer.said)} on ${nodeName(node)}`),
-          `: ${answerWords(answer)}`,
+          rich('<strong>Your rule said {answer} on {store}</strong>: {consequence}', {
+            answer: yesOrNo(answer.said),
+            store: name,
+            consequence: answerWords(answer),
+          }),
         ),
   // A store says it itself, with what its disk had.
   'node/booted': ({ node, incarnation }, { world }) =>
     incarnation === 1 || world.nodes[node]?.kind === 'store'
       ? null
-      : mending('start', [node], `${nameIn(world, node)} restarted`),
+      : mending('start', [node], rich('{node} restarted', { node: nameIn(world, node) })),
 } satisfies LinesTable<'node'>;

@@ -1,41 +1,67 @@
 // Snapshots, from the leader that generates one to the store that installs it.
 
-import { plural } from '../state/format.ts';
+import { rich } from '../../language/translate.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import { replicates, type LinesTable } from './table.ts';
 
 export const snapshots = {
-  'raftstore/snapshot-generated': ({ index }, scene) =>
-    replicates(scene, 'append', `generated a snapshot up to entry ${index}`),
-  'raftstore/snapshot-sending': ({ chunks }, scene) =>
-    replicates(scene, 'append', `started to send the snapshot in ${plural(chunks, 'chunk')}`),
-  'raftstore/snapshot-receiving': ({ index, chunk, chunks }, scene) => {
-    if (chunk === 0)
-      return replicates(scene, 'append', `started to receive a snapshot up to entry ${index}`);
+  'raftstore/snapshot-generated': ({ index }, site) =>
+    replicates(
+      site,
+      'append',
+      rich('{store} generated a snapshot up to entry {index}', { store: site.name, index }),
+    ),
+  'raftstore/snapshot-sending': ({ chunks }, site) =>
+    replicates(
+      site,
+      'append',
+      rich(
+        '{store} started to send the snapshot in {chunks, plural, one {# chunk} other {# chunks}}',
+        { store: site.name, chunks },
+      ),
+    ),
+  'raftstore/snapshot-receiving': ({ index, chunk, chunks }, site) => {
     // The chunks between the first and the last are seen as messages.
-    return chunk < chunks ? null : replicates(scene, 'append', 'received the whole snapshot');
+    if (chunk > 0 && chunk < chunks) return null;
+    const { name: store } = site;
+    const parts =
+      chunk === 0
+        ? rich('{store} started to receive a snapshot up to entry {index}', { store, index })
+        : rich('{store} received the whole snapshot', { store });
+    return replicates(site, 'append', parts);
   },
-  'raftstore/snapshot-broken': ({ side, why }, scene) =>
-    replicates(
-      scene,
-      'refused',
+  'raftstore/snapshot-broken': ({ side, why }, site) => {
+    const { name: store } = site;
+    const reason = why;
+    const parts =
       side === 'sender'
-        ? `could not send its snapshot: ${why}`
-        : `discarded an incomplete snapshot: ${why}`,
-    ),
-  'raftstore/snapshot-refused': ({ index, verdict }, scene) =>
+        ? rich('{store} could not send its snapshot: {reason}', { store, reason })
+        : rich('{store} discarded an incomplete snapshot: {reason}', { store, reason });
+    return replicates(site, 'refused', parts);
+  },
+  'raftstore/snapshot-refused': ({ index, verdict }, site) =>
     replicates(
-      scene,
+      site,
       'refused',
-      `rejected the snapshot up to entry ${index}: ${verdictWords(verdict)}`,
+      rich('{store} rejected the snapshot up to entry {index}: {reason}', {
+        store: site.name,
+        index,
+        reason: verdictWords(verdict),
+      }),
     ),
-  'raftstore/snapshot-installing': ({ stage }, scene) => replicates(scene, 'append', STAGES[stage]),
-  'raftstore/snapshot-installed': ({ index }, scene) =>
-    replicates(scene, 'commit', `installed the snapshot up to entry ${index}`),
+  'raftstore/snapshot-installing': ({ stage }, site) =>
+    replicates(site, 'append', STAGES[stage](site.name)),
+  'raftstore/snapshot-installed': ({ index }, site) =>
+    replicates(
+      site,
+      'commit',
+      rich('{store} installed the snapshot up to entry {index}', { store: site.name, index }),
+    ),
 } satisfies LinesTable<'raftstore'>;
 
 const STAGES = {
-  kv: 'marked its replica as installing a snapshot',
-  raft: 'deleted its old log to make way for the snapshot',
-  data: 'started to replace its data with the snapshot',
-} as const;
+  kv: (store: string) => rich('{store} marked its replica as installing a snapshot', { store }),
+  raft: (store: string) =>
+    rich('{store} deleted its old log to make way for the snapshot', { store }),
+  data: (store: string) => rich('{store} started to replace its data with the snapshot', { store }),
+};

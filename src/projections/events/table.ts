@@ -1,63 +1,70 @@
 // What people read of each event, a table per family. An event needs an entry, or a place in silent.ts, to compile.
 
-import type { JournalRecord } from '../../sim/record.ts';
+import type { Part } from '../../language/translate.ts';
+import type { LoomEvent } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Replica } from '../state/raft.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { nodeName } from '../state/format.ts';
-import type { Family, Glyph, Part } from '../words/line.ts';
+import type { Family, Glyph } from '../words/line.ts';
 import type { World } from '../state/world.ts';
 
 /** Where and when an event happened. */
-export interface Scene {
+export interface Site {
   /** As it was before the event. */
   readonly world: World;
   readonly at: Micros;
-  /** The node that tells it. */
+  /** The node that reported the event. */
   readonly node: NodeId;
+  /** That node's name in a sentence: `S1`. */
+  readonly name: string;
   /** The node's replica of the event's Region. */
   readonly replica: Replica | undefined;
 }
 
-type LoomEvent = JournalRecord['event'];
 type Of<Type extends LoomEvent['type']> = Extract<LoomEvent, { readonly type: Type }>;
 
 export type LinesTable<Prefix extends string> = {
   readonly [Type in Extract<LoomEvent['type'], `${Prefix}/${string}`>]?: (
     event: Of<Type>,
-    scene: Scene,
+    site: Site,
   ) => EventLine | null;
 };
 
-/** A line of the node that tells it, whose name comes first, and of the Region that it is about. */
+/** A line that belongs to the node that reported the event, and to the event's Region. */
 export function lineOf(
-  { node, replica }: Scene,
+  { node, replica }: Site,
   glyph: Glyph,
   family: Family,
-  ...[does = '', ...more]: readonly (string | Part)[]
+  parts: readonly Part[],
 ): EventLine {
-  const me = nodeName(node);
-  const first =
-    typeof does === 'string' ? `${me} ${does}` : { ...does, text: `${me} ${does.text}` };
   const region = replica === undefined ? {} : { region: replica.region };
-  return { glyph, family, nodes: [node], pieces: [first, ...more], ...region };
+  return { glyph, family, nodes: [node], parts, ...region };
 }
 
-type Does = readonly (string | Part)[];
+export const elects = (site: Site, glyph: Glyph, parts: readonly Part[]): EventLine =>
+  lineOf(site, glyph, 'elections', parts);
 
-export const elects = (scene: Scene, glyph: Glyph, ...does: Does): EventLine =>
-  lineOf(scene, glyph, 'elections', ...does);
-
-/** `index`: the entry that it is about. */
+/** `index` is the log entry that the line is about. */
 export const replicates = (
-  scene: Scene,
+  site: Site,
   glyph: Glyph,
-  does: string,
+  parts: readonly Part[],
   index?: number,
 ): EventLine => ({
-  ...lineOf(scene, glyph, 'replication', does),
+  ...lineOf(site, glyph, 'replication', parts),
   ...(index !== undefined && { index }),
 });
 
-export const serves = (scene: Scene, glyph: Glyph, ...does: Does): EventLine =>
-  lineOf(scene, glyph, 'clients', ...does);
+export const serves = (site: Site, glyph: Glyph, parts: readonly Part[]): EventLine =>
+  lineOf(site, glyph, 'clients', parts);
+
+/** A client's line about one of its operations. */
+export const ofOperation = (
+  { node }: Site,
+  op: number,
+  glyph: Glyph,
+  parts: readonly Part[],
+): EventLine => ({ glyph, family: 'clients', nodes: [node], op, parts });
+
+/** Marks a line whose sentence names its Region, so that a list does not name the Region again. */
+export const namingRegion = (line: EventLine): EventLine => ({ ...line, namesRegion: true });

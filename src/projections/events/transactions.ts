@@ -1,174 +1,240 @@
 // Transactions: what clients do for them, and what stores do with their locks. Lines of stores come from leaders: a
 // rejection at once, all else once it is applied.
 
+import { rich, t, type Part } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
-import type { NodeId } from '../../tikv/ids.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import { asksPrimary } from '../facts/read-at.ts';
 import { txnOf } from '../facts/transaction.ts';
 import type { World } from '../state/world.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { nodeName, shown } from '../state/format.ts';
-import { strong, type Glyph, type Part } from '../words/line.ts';
+import { shown } from '../state/format.ts';
 import { keysWord, tsWord, txnErrorWords, txnName } from '../words/txn-words.ts';
-import { serves, type LinesTable, type Scene } from './table.ts';
-
-const asked = (
-  client: NodeId,
-  op: number,
-  glyph: Glyph,
-  ...pieces: (string | Part)[]
-): EventLine => ({ glyph, family: 'clients', nodes: [client], op, pieces });
-
-const answered = (scene: Scene, glyph: Glyph, words: string): EventLine =>
-  serves(scene, glyph, words);
+import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
 
 export const transactions = {
-  'client/txn-begun': ({ op, name, startTs }, { world, node }) =>
-    asked(
-      node,
+  'client/txn-begun': ({ op, name: txn, startTs }, site) =>
+    ofOperation(
+      site,
       op,
       'answer',
-      `${nodeName(node)} began ${name} at timestamp ${tsWord(world, startTs)}`,
+      rich('{client} began {txn} at timestamp {ts}', {
+        client: site.name,
+        txn,
+        ts: tsWord(site.world, startTs),
+      }),
     ),
-  'client/txn-prewriting': ({ op, startTs, keys, primary, path }, { world, node }) => {
-    const words = `${txnName(world, startTs)} sent prewrites for ${keysWord(keys)}`;
-    if (path === '1pc') return asked(node, op, 'client', `${words}, to commit in one phase`);
-    return asked(node, op, 'client', `${words}; the primary is ${shown(primary)}`);
+  'client/txn-prewriting': (event, site) => {
+    const txn = txnName(site.world, event.startTs);
+    const keys = keysWord(event.keys);
+    const parts =
+      event.path === '1pc'
+        ? rich('{txn} sent prewrites for {keys}, to commit in one phase', { txn, keys })
+        : rich('{txn} sent prewrites for {keys}; the primary is {primary}', {
+            txn,
+            keys,
+            primary: shown(event.primary),
+          });
+    return ofOperation(site, event.op, 'client', parts);
   },
-  'client/txn-fell-back': ({ op, startTs, to, why }, { world, node }) => {
-    const how = to === 'async' ? 'with an async commit' : 'in two phases';
+  'client/txn-fell-back': ({ op, startTs, to, why }, site) => {
+    const txn = txnName(site.world, startTs);
     const reason =
-      why === 'store' ? 'a store could not date the commit' : 'one request is not enough';
-    return asked(node, op, 'client', `${txnName(world, startTs)} will commit ${how}: ${reason}`);
+      why === 'store' ? t('a store could not date the commit') : t('one request is not enough');
+    const parts =
+      to === 'async'
+        ? rich('{txn} will commit with an async commit: {reason}', { txn, reason })
+        : rich('{txn} will commit in two phases: {reason}', { txn, reason });
+    return ofOperation(site, op, 'client', parts);
   },
-  'client/txn-locking': ({ op, startTs, keys }, { world, node }) =>
-    asked(node, op, 'client', `${txnName(world, startTs)} asked for the lock on ${keysWord(keys)}`),
-  'client/txn-committing': ({ op, startTs, commitTs, primary }, { world, node }) => {
-    const words = `${txnName(world, startTs)} sent the commit of its primary ${shown(primary)}`;
-    return asked(node, op, 'commit', `${words} at timestamp ${tsWord(world, commitTs)}`);
-  },
-  'client/txn-cleaning': ({ op, startTs, commitTs, keys }, { world, node }) =>
-    commitTs === null
-      ? asked(
-          node,
+  'client/txn-locking': ({ op, startTs, keys }, site) =>
+    ofOperation(
+      site,
+      op,
+      'client',
+      rich('{txn} asked for the lock on {keys}', {
+        txn: txnName(site.world, startTs),
+        keys: keysWord(keys),
+      }),
+    ),
+  'client/txn-committing': ({ op, startTs, commitTs, primary }, site) =>
+    ofOperation(
+      site,
+      op,
+      'commit',
+      rich('{txn} sent the commit of its primary {primary} at timestamp {ts}', {
+        txn: txnName(site.world, startTs),
+        primary: shown(primary),
+        ts: tsWord(site.world, commitTs),
+      }),
+    ),
+  'client/txn-cleaning': ({ op, startTs, commitTs, keys: all }, site) => {
+    const txn = txnName(site.world, startTs);
+    const keys = keysWord(all);
+    return commitTs === null
+      ? ofOperation(
+          site,
           op,
           'client',
-          `${txnName(world, startTs)} started to remove its locks: ${keysWord(keys)}`,
+          rich('{txn} started to remove its locks: {keys}', { txn, keys }),
         )
-      : asked(
-          node,
+      : ofOperation(
+          site,
           op,
           'commit',
-          `${txnName(world, startTs)} started to commit ${keysWord(keys)} in the background`,
-        ),
-  'client/txn-ended': ({ op, name, status, commitTs }, { world, node }) =>
-    status === 'committed' && commitTs !== null
-      ? asked(
-          node,
-          op,
-          'answer',
-          strong(`${name} committed at timestamp ${tsWord(world, commitTs)}`),
-        )
-      : null,
-  'client/lock-met': ({ op, startTs, key, lockTs, primary }, { world, node }) => {
-    const other = txnName(world, lockTs);
-    const words = `${whoMet({ world, node }, startTs)} found ${shown(key)} locked by ${other}`;
-    if (!asksPrimary(world)) return asked(node, op, 'refused', words);
-    return asked(node, op, 'refused', `${words}, and asked ${other}'s primary, ${shown(primary)}`);
-  },
-  'client/lock-settled': (event, { world, node }) =>
-    asked(node, event.op, 'client', settledWords({ world, node }, event)),
-
-  'txn/prewritten': ({ startTs, keys, onePcCommitTs }, scene) => {
-    const name = txnName(scene.world, startTs);
-    return onePcCommitTs === 0
-      ? answered(scene, 'commit', `locked ${keysWord(keys)} for ${name}`)
-      : answered(
-          scene,
-          'commit',
-          `committed ${keysWord(keys)} of ${name} in one phase, without locks`,
+          rich('{txn} started to commit {keys} in the background', { txn, keys }),
         );
   },
-  'txn/committed': ({ startTs, keys, commitTs }, { world, ...scene }) => {
-    const words = `committed ${keysWord(keys)} of ${txnName(world, startTs)}`;
-    return answered(
-      { world, ...scene },
+  'client/txn-ended': ({ op, name: txn, status, commitTs }, site) => {
+    if (status !== 'committed' || commitTs === null) return null;
+    const ts = tsWord(site.world, commitTs);
+    return ofOperation(
+      site,
+      op,
+      'answer',
+      rich('<strong>{txn} committed at timestamp {ts}</strong>', { txn, ts }),
+    );
+  },
+  'client/lock-met': (event, site) => {
+    const finder = finderName(site, event.startTs);
+    const holder = txnName(site.world, event.lockTs);
+    const key = shown(event.key);
+    const parts = asksPrimary(site.world)
+      ? rich("{finder} found {key} locked by {holder}, and asked {holder}'s primary, {primary}", {
+          finder,
+          key,
+          holder,
+          primary: shown(event.primary),
+        })
+      : rich('{finder} found {key} locked by {holder}', { finder, key, holder });
+    return ofOperation(site, event.op, 'refused', parts);
+  },
+  'client/lock-settled': (event, site) =>
+    ofOperation(site, event.op, 'client', settledParts(site, event)),
+
+  'txn/prewritten': (event, site) => {
+    const { name: store } = site;
+    const txn = txnName(site.world, event.startTs);
+    const keys = keysWord(event.keys);
+    const parts =
+      event.onePcCommitTs === 0
+        ? rich('{store} locked {keys} for {txn}', { store, keys, txn })
+        : rich('{store} committed {keys} of {txn} in one phase, without locks', {
+            store,
+            keys,
+            txn,
+          });
+    return serves(site, 'commit', parts);
+  },
+  'txn/committed': ({ startTs, keys, commitTs }, site) =>
+    serves(
+      site,
       'commit',
-      `${words} at timestamp ${tsWord(world, commitTs)}`,
-    );
-  },
-  'txn/rolled-back': ({ startTs, keys }, scene) =>
-    answered(
-      scene,
-      'conflict',
-      `rolled back ${keysWord(keys)} of ${txnName(scene.world, startTs)}`,
+      rich('{store} committed {keys} of {txn} at timestamp {ts}', {
+        store: site.name,
+        keys: keysWord(keys),
+        txn: txnName(site.world, startTs),
+        ts: tsWord(site.world, commitTs),
+      }),
     ),
-  'txn/prewrite-rejected': rejected('prewrite'),
-  'txn/commit-rejected': rejected('commit'),
-  'txn/rollback-rejected': rejected('rollback'),
-  'txn/resolve-rejected': rejected('lock resolution'),
-  'txn/status-check-rejected': rejected('status check'),
-  'txn/status-checked': ({ startTs, action, primary }, scene) => {
+  'txn/rolled-back': ({ startTs, keys }, site) =>
+    serves(
+      site,
+      'conflict',
+      rich('{store} rolled back {keys} of {txn}', {
+        store: site.name,
+        keys: keysWord(keys),
+        txn: txnName(site.world, startTs),
+      }),
+    ),
+  'txn/prewrite-rejected': rejected((txn) => t('the prewrite of {txn}', { txn })),
+  'txn/commit-rejected': rejected((txn) => t('the commit of {txn}', { txn })),
+  'txn/rollback-rejected': rejected((txn) => t('the rollback of {txn}', { txn })),
+  'txn/resolve-rejected': rejected((txn) => t('the lock resolution of {txn}', { txn })),
+  'txn/status-check-rejected': rejected((txn) => t('the status check of {txn}', { txn })),
+  'txn/status-checked': ({ startTs, action, primary }, site) => {
     if (action !== 'TTLExpireRollback' && action !== 'LockNotExistRollback') return null;
-    const why = action === 'TTLExpireRollback' ? 'its lock has expired' : 'it holds no lock';
-    const what = `rolled back ${txnName(scene.world, startTs)} at its primary ${shown(primary)}`;
-    return answered(scene, 'conflict', `${what}: ${why}`);
+    const reason =
+      action === 'TTLExpireRollback' ? t('its lock has expired') : t('it holds no lock');
+    const parts = rich('{store} rolled back {txn} at its primary {primary}: {reason}', {
+      store: site.name,
+      txn: txnName(site.world, startTs),
+      primary: shown(primary),
+      reason,
+    });
+    return serves(site, 'conflict', parts);
   },
-  'txn/locks-resolved': ({ startTs, keys, commitTs }, scene) => {
-    if (keys.length === 0) return null;
-    const did = Number(commitTs) > 0 ? 'committed' : 'rolled back';
-    const why = whyResolved(scene.world, startTs, did);
-    return answered(scene, 'commit', `${did} ${keysWord(keys)}: ${why}`);
+  'txn/locks-resolved': (event, site) => {
+    if (event.keys.length === 0) return null;
+    const { name: store } = site;
+    const keys = keysWord(event.keys);
+    const commits = Number(event.commitTs) > 0;
+    const reason = whyResolved(site.world, event.startTs, commits);
+    const parts = commits
+      ? rich('{store} committed {keys}: {reason}', { store, keys, reason })
+      : rich('{store} rolled back {keys}: {reason}', { store, keys, reason });
+    return serves(site, 'commit', parts);
   },
-  'txn/secondaries-checked': ({ startTs, keys, status }, scene) => {
-    const name = txnName(scene.world, startTs);
-    const found =
-      status === 'Locked' ? 'still locked' : status === 'Committed' ? 'committed' : 'not locked';
-    return answered(
-      scene,
+  'txn/secondaries-checked': ({ startTs, keys, status }, site) =>
+    serves(
+      site,
       'client',
-      `checked ${keysWord(keys)} for ${name}’s async commit: ${found}`,
-    );
-  },
-  'txn/lock-wait-started': ({ startTs, key, lockTs }, scene) => {
-    const who = txnName(scene.world, startTs);
-    const holder = txnName(scene.world, lockTs);
-    return answered(
-      scene,
+      rich(
+        '{store} checked {keys} for {txn}’s async commit: {status, select, Locked {still locked} Committed {committed} other {not locked}}',
+        { store: site.name, keys: keysWord(keys), txn: txnName(site.world, startTs), status },
+      ),
+    ),
+  'txn/lock-wait-started': ({ startTs, key, lockTs }, site) =>
+    serves(
+      site,
       'refused',
-      `keeps ${who} waiting: ${holder} holds the lock on ${shown(key)}`,
-    );
-  },
-  'txn/deadlock-found': ({ startTs, lockTs, key }, scene) => {
-    const who = txnName(scene.world, startTs);
-    const holder = txnName(scene.world, lockTs);
-    const why = `${holder} holds ${shown(key)} and waits for ${who}`;
-    return answered(scene, 'conflict', `found a deadlock and refused the lock to ${who}: ${why}`);
-  },
-  'mvcc/read-blocked': ({ readTs, lockTs, key }, scene) => {
-    const { world } = scene;
-    const why = `${shown(key)} is locked by ${txnName(world, lockTs)}`;
-    return answered(
-      scene,
+      rich('{store} keeps {txn} waiting: {holder} holds the lock on {key}', {
+        store: site.name,
+        txn: txnName(site.world, startTs),
+        holder: txnName(site.world, lockTs),
+        key: shown(key),
+      }),
+    ),
+  'txn/deadlock-found': ({ startTs, lockTs, key }, site) =>
+    serves(
+      site,
+      'conflict',
+      rich(
+        '{store} found a deadlock and refused the lock to {txn}: {holder} holds {key} and waits for {txn}',
+        {
+          store: site.name,
+          txn: txnName(site.world, startTs),
+          holder: txnName(site.world, lockTs),
+          key: shown(key),
+        },
+      ),
+    ),
+  'mvcc/read-blocked': ({ readTs, lockTs, key }, site) =>
+    serves(
+      site,
       'refused',
-      `blocked a read at timestamp ${tsWord(world, readTs)}: ${why}`,
-    );
-  },
+      rich('{store} blocked a read at timestamp {ts}: {key} is locked by {holder}', {
+        store: site.name,
+        ts: tsWord(site.world, readTs),
+        key: shown(key),
+        holder: txnName(site.world, lockTs),
+      }),
+    ),
 } satisfies LinesTable<'client' | 'txn' | 'mvcc'>;
 
-/** What the client that resolves a lock went by. */
-function whyResolved(world: World, startTs: PlainTs, did: 'committed' | 'rolled back'): string {
-  const txn = txnOf(world, startTs);
-  const name = txnName(world, startTs);
-  if (txn?.checked === 'locked' && did === 'committed') return `every key of ${name} was locked`;
-  if (txn?.checked === 'committed') return `another key of ${name} is committed`;
-  if (txn?.checked === 'missing') return `a key of ${name} was not locked`;
-  const primary = txn?.keys.find(({ key }) => key === txn.primary);
-  const isUnasked = did === 'rolled back' && primary !== undefined && primary.end !== 'rolled-back';
+/** The evidence on which a client resolved a lock. */
+function whyResolved(world: World, startTs: PlainTs, commits: boolean): string {
+  const known = txnOf(world, startTs);
+  const txn = txnName(world, startTs);
+  if (known?.checked === 'locked' && commits) return t('every key of {txn} was locked', { txn });
+  if (known?.checked === 'committed') return t('another key of {txn} is committed', { txn });
+  if (known?.checked === 'missing') return t('a key of {txn} was not locked', { txn });
+  if (commits) return t('the primary of {txn} is committed', { txn });
+  const primary = known?.keys.find(({ key }) => key === known.primary);
+  const isUnasked = primary !== undefined && primary.end !== 'rolled-back';
   return isUnasked && !asksPrimary(world)
-    ? `${name}’s lock had expired, and nobody asked its primary`
-    : `the primary of ${name} is ${did}`;
+    ? t('{txn}’s lock had expired, and nobody asked its primary', { txn })
+    : t('the primary of {txn} is rolled back', { txn });
 }
 
 type Rejected = Extract<
@@ -176,35 +242,54 @@ type Rejected = Extract<
   { type: `txn/${'prewrite' | 'commit' | 'rollback' | 'resolve' | 'status-check'}-rejected` }
 >;
 
-function rejected(what: string) {
-  return ({ startTs, errors }: Rejected, scene: Scene): EventLine => {
-    const why = errors.map((error) => txnErrorWords(scene.world, error)).join('; ');
-    const whose = txnName(scene.world, startTs);
-    return answered(scene, 'refused', `rejected the ${what} of ${whose}: ${why}`);
+function rejected(requestOf: (txn: string) => string) {
+  return ({ startTs, errors }: Rejected, site: Site): EventLine => {
+    const [first = '', ...more] = errors.map((error) => txnErrorWords(site.world, error));
+    const reasons = more.reduce((before, next) => t('{before}; {next}', { before, next }), first);
+    const request = requestOf(txnName(site.world, startTs));
+    return serves(
+      site,
+      'refused',
+      rich('{store} rejected {request}: {reasons}', { store: site.name, request, reasons }),
+    );
   };
 }
 
-/** A read of the newest value and a collection of garbage have no transaction. */
-const whoMet = ({ world, node }: Pick<Scene, 'world' | 'node'>, startTs: number): string =>
-  startTs === 0 ? nodeName(node) : txnName(world, startTs);
+/** A read of the newest value and a garbage collection have no transaction, so the client is named. */
+const finderName = ({ world, name }: Site, startTs: number): string =>
+  startTs === 0 ? name : txnName(world, startTs);
 
-function settledWords(
-  { world, node }: Pick<Scene, 'world' | 'node'>,
+function settledParts(
+  site: Site,
   event: Extract<LoomEvent, { type: 'client/lock-settled' }>,
-): string {
-  const me = whoMet({ world, node }, event.startTs);
-  const other = txnName(world, event.lockTs);
-  const lock = `${other}'s lock on ${shown(event.key)}`;
+): Part[] {
+  const { world } = site;
+  const finder = finderName(site, event.startTs);
+  const holder = txnName(world, event.lockTs);
+  const key = shown(event.key);
   switch (event.status) {
     case 'committed':
-      return `${me} resolved ${lock}: ${other} committed at timestamp ${tsWord(world, event.commitTs ?? 0)}`;
+      return rich(
+        "{finder} resolved {holder}'s lock on {key}: {holder} committed at timestamp {ts}",
+        { finder, holder, key, ts: tsWord(world, event.commitTs ?? 0) },
+      );
     case 'rolled-back':
-      return `${me} resolved ${lock}: ${other} is rolled back`;
+      return rich("{finder} resolved {holder}'s lock on {key}: {holder} is rolled back", {
+        finder,
+        holder,
+        key,
+      });
     case 'pushed':
-      return `${other} is undecided, and can now only commit after timestamp ${tsWord(world, event.startTs)}`;
+      return rich('{holder} is undecided, and can now only commit after timestamp {ts}', {
+        holder,
+        ts: tsWord(world, event.startTs),
+      });
     case 'unlocked':
-      return `${me} removed ${lock}: it expired`;
+      return rich("{finder} removed {holder}'s lock on {key}: it expired", { finder, holder, key });
     case 'alive':
-      return `${other} is still running, so ${me} has to wait for ${lock}`;
+      return rich(
+        "{holder} is still running, so {finder} has to wait for {holder}'s lock on {key}",
+        { holder, finder, key },
+      );
   }
 }

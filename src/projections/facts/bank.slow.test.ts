@@ -6,7 +6,7 @@ import { labOf, runAll } from '../../storm/lab-of.ts';
 import { accountRole, accountSays, tellerWords, transferInFocus } from '../words/account-words.ts';
 import { bankHeadline } from '../words/bank-headline.ts';
 import { bankReason, meetingWords } from '../words/bank-reason.ts';
-import { wordsOf } from '../words/line.ts';
+import { textOfParts } from '../words/line.ts';
 import { stepUnder, stepWords, transferWords } from '../words/transfer-words.ts';
 import { explain } from '../events/all.ts';
 import { foldRecord } from '../fold/fold.ts';
@@ -188,7 +188,7 @@ function linesOf(records: readonly JournalRecord[]): string {
   return records
     .map((record) => {
       foldRecord(world, record);
-      return wordsOf(explain(world, record)?.pieces ?? []);
+      return textOfParts(explain(world, record)?.parts ?? []);
     })
     .join('\n');
 }

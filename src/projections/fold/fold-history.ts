@@ -1,6 +1,7 @@
 // The guide's history. What the cluster does by itself is merged by kind, but never across something that the user did, so
 // that causes stay before their effects.
 
+import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
@@ -9,17 +10,20 @@ import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { commandWords } from '../commands/all.ts';
+import { givenIn } from '../commands/given.ts';
 import { hasManyRegions, leaderOf, termSpans } from '../facts/questions.ts';
 import { mapped } from '../facts/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
-import { nameIn, nodeName, withStop } from '../state/format.ts';
-import { HISTORY_KEPT, type HistoryFacts, type HistoryItem, type Topic } from '../state/history.ts';
+import {
+  HISTORY_KEPT,
+  type HistoryFacts,
+  type HistoryItem,
+  type Single,
+  type Topic,
+} from '../state/history.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
-import { commitMoment } from '../words/commit-step-words.ts';
-import { wordsOf } from '../words/line.ts';
-import { endedWords } from '../words/outcome-words.ts';
 import { isNewer } from './fold-region.ts';
 
 type Item<Type> = HistoryItem & { readonly type: Type };
@@ -44,42 +48,33 @@ function openItem<Type extends HistoryItem['type']>(
   return found?.type === type ? (found as Item<Type>) : undefined;
 }
 
-function putSingle(world: World, at: Micros, topic: Topic, words: string): void {
-  const text = withStop(words);
+function putSingle(world: World, at: Micros, topic: Topic, single: Single): void {
   const newest = world.history.at(-1);
-  const isRepeat = newest?.type === 'single' && newest.text === text;
-  put(world, at, { type: 'single', topic, text }, isRepeat ? newest : undefined);
+  const isRepeat = newest?.type === 'single' && equalPlain(newest.single, single);
+  put(world, at, { type: 'single', topic, single }, isRepeat ? newest : undefined);
 }
 
 /** Call before the command has changed the world. */
 export function noteCommand(world: World, at: Micros, command: Command): void {
-  const told = commandSentence(world, command);
-  if (told !== null) putSingle(world, at, ...told);
+  if (commandWords(command).line === null) return;
+  const given = givenIn(world, command);
+  const hitsLeader =
+    (command.type === 'kill' || command.type === 'pause') && isTheLeader(world, command.node);
+  putSingle(world, at, commandTopic(world, command), { type: 'command', given, hitsLeader });
 }
 
-function commandSentence(world: World, command: Command): [Topic, string] | null {
-  if (command.type === 'kill' || command.type === 'pause') {
-    const { node, type } = command;
-    const [only] = hasManyRegions(world) ? [] : Object.values(world.regions);
-    const led =
-      world.pd.group.leader === node ||
-      (only !== undefined && leaderOf(world, only.region.id)?.store === node);
-    const isClient = type === 'kill' && world.nodes[node]?.kind === 'client';
-    return [
-      isClient ? 'kill-client' : type,
-      `You ${type === 'kill' ? 'killed' : 'paused'} ${nameIn(world, node)}${led ? ', the leader' : ''}`,
-    ];
-  }
-  if (command.type === 'restart')
-    return ['restart', `You restarted ${nameIn(world, command.node)}`];
-  if (command.type === 'join') {
-    const topic = command.node.startsWith('s') ? 'join' : 'command';
-    return [topic, `You added ${nodeName(command.node)}`];
-  }
-  if (command.type === 'pd' && command.request.type === 'delete-store')
-    return ['retire', `You asked PD to retire ${nodeName(storeNode(command.request.store))}`];
-  const line = commandWords(command).line(command, world);
-  return line === null ? null : ['command', wordsOf(line.pieces)];
+function isTheLeader(world: World, node: NodeId): boolean {
+  if (world.pd.group.leader === node) return true;
+  const [only] = hasManyRegions(world) ? [] : Object.values(world.regions);
+  return only !== undefined && leaderOf(world, only.region.id)?.store === node;
+}
+
+function commandTopic(world: World, command: Command): Topic {
+  if (command.type === 'kill')
+    return world.nodes[command.node]?.kind === 'client' ? 'kill-client' : 'kill';
+  if (command.type === 'pause' || command.type === 'restart') return command.type;
+  if (command.type === 'join' && command.node.startsWith('s')) return 'join';
+  return command.type === 'pd' && command.request.type === 'delete-store' ? 'retire' : 'command';
 }
 
 /** Call before the new leader is folded. A split and a transfer each end in an election, which is no separate news. */
@@ -135,10 +130,8 @@ export function noteMerge(
   const { region: target, to } = event;
   const known = world.regions[target]?.region;
   if (known === undefined || !isNewer(to, known)) return;
-  if (event.type === 'raftstore/merge-rolled-back') {
-    const words = `The merge was rolled back. Region ${to.id} is serving again`;
-    return putSingle(world, at, 'merge-rolled-back', words);
-  }
+  if (event.type === 'raftstore/merge-rolled-back')
+    return putSingle(world, at, 'merge-rolled-back', { type: 'merge-rolled-back', region: to.id });
   const after = Object.keys(world.regions).length - 1;
   put(
     world,
@@ -151,15 +144,15 @@ export function noteMerge(
 /** Call before the event is folded. */
 export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent): void {
   if (event.type === 'pd/became-leader' && world.pd.group.last !== null)
-    putSingle(world, at, 'pd-leader', `${nameIn(world, member)} became PD’s leader`);
+    putSingle(world, at, 'pd-leader', { type: 'pd-leader', member });
   if (event.type === 'pd/command-refused')
-    putSingle(world, at, 'refusal', `PD refused. ${event.reason}`);
+    putSingle(world, at, 'refusal', { type: 'pd-refused', reason: event.reason });
   if (event.type === 'pd/store-changed') {
     const { id, node, state } = event.store;
     if (state === world.pd.stores[id]?.state) return;
-    if (state === 'Down') putSingle(world, at, 'store-down', `PD marked ${nodeName(node)} as down`);
+    if (state === 'Down') putSingle(world, at, 'store-down', { type: 'store-down', store: node });
     if (state === 'Tombstone')
-      putSingle(world, at, 'store-empty', `${nodeName(node)} is empty and has left the cluster`);
+      putSingle(world, at, 'store-empty', { type: 'store-empty', store: node });
   }
   if (event.type !== 'pd/operator-ended' || event.status !== 'SUCCESS') return;
   const plan = world.pd.operators[event.operator]?.plan;
@@ -189,7 +182,7 @@ function replicasOnEach({ pd, regions }: World): number | null {
 /** Call after the event is folded, when an operation has all its facts. */
 export function noteClient(world: World, at: Micros, client: NodeId, event: ClientEvent): void {
   if (event.type === 'client/trap-met')
-    putSingle(world, at, 'kill-client', `${client} died ${commitMoment(event.step)}`);
+    putSingle(world, at, 'kill-client', { type: 'client-died', client, step: event.step });
   if (event.type !== 'client/op-ended') return;
   const { op, outcome } = event;
   if (isLoadOp(op)) {
@@ -198,8 +191,13 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
     return put(world, at, { type: 'load', client, failed }, earlier);
   }
   const operation = world.clients[client]?.ended.at(-1);
-  if (operation?.op === op)
-    putSingle(world, at, topicOf(operation), endedWords(client, { ...operation, outcome }));
+  if (operation?.op !== op) return;
+  const { request, unseen, isUnlocked = false, fallback, setback = null } = operation;
+  const ended = { client, request, outcome, unseen, isUnlocked, setback };
+  putSingle(world, at, topicOf(operation), {
+    type: 'operation',
+    operation: fallback === undefined ? ended : { ...ended, fallback },
+  });
 }
 
 function topicOf({ outcome }: Operation): Topic {

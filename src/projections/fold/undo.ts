@@ -27,8 +27,8 @@ export function foldUndo(world: World, command: Command): void {
   }
   const inverse = commandWords(command).back(command, world);
   if (inverse === null) return;
-  const why = typeof inverse === 'string' ? inverse : null;
-  const back = typeof inverse === 'string' ? [] : inverse;
+  const why = 'type' in inverse ? inverse : null;
+  const back = 'type' in inverse ? [] : inverse;
   if (why === null && back.length === 0) return;
   const steps = own(world, world, 'undo');
   steps.push({ n, at: world.at, command, back, done: 0, why });

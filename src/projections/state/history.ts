@@ -1,7 +1,11 @@
 // What happened, for the guide: each event once and at its own time, with repeats merged into one item.
 
+import type { CommitStep } from '../../tikv/client/commit-step.ts';
+import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
+import type { GivenCommand } from './acts.ts';
+import type { Operation } from './clients.ts';
 
 /** Events that are complete in one sentence. Those of one topic have the same explanation. */
 export type Topic =
@@ -23,8 +27,31 @@ export type Topic =
   | 'store-down'
   | 'store-empty';
 
+/** An operation without its number and its times, so that a repeat has the same facts. */
+export type EndedOperation = Pick<
+  Operation,
+  'client' | 'request' | 'unseen' | 'isUnlocked' | 'fallback' | 'setback'
+> & { readonly outcome: ClientOutcome };
+
+/** The facts of an event that is complete in one sentence. */
+export type Single =
+  | {
+      readonly type: 'command';
+      readonly given: GivenCommand;
+      /** The command stopped PD's leader, or the leader of the only Region. */
+      readonly hitsLeader: boolean;
+    }
+  | { readonly type: 'operation'; readonly operation: EndedOperation }
+  | { readonly type: 'client-died'; readonly client: NodeId; readonly step: CommitStep }
+  | { readonly type: 'merge-rolled-back'; readonly region: RegionId }
+  | { readonly type: 'pd-leader'; readonly member: NodeId }
+  /** `reason` is the engine's own text, as the journal has it. */
+  | { readonly type: 'pd-refused'; readonly reason: string }
+  | { readonly type: 'store-down'; readonly store: NodeId }
+  | { readonly type: 'store-empty'; readonly store: NodeId };
+
 export type HistoryFacts =
-  | { readonly type: 'single'; readonly topic: Topic; readonly text: string }
+  | { readonly type: 'single'; readonly topic: Topic; readonly single: Single }
   | {
       readonly type: 'elections';
       readonly regions: readonly RegionId[];

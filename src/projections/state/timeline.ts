@@ -85,6 +85,11 @@ export interface FaultMark {
   readonly command: Command;
 }
 
+/** Why nothing leads back from a command. */
+export type Irreversible =
+  | { readonly type: 'disk-gone'; readonly node: NodeId }
+  | { readonly type: 'message-lost' | 'messages-lost' | 'on-its-way' | 'moved-on' };
+
 /** A command that can be taken back, or says why it cannot (undo.ts). */
 export interface UndoStep {
   /** The number of the command's record. */
@@ -95,7 +100,7 @@ export interface UndoStep {
   readonly back: readonly Command[];
   readonly done: number;
   /** Why nothing leads back; null where something does. */
-  readonly why: string | null;
+  readonly why: Irreversible | null;
 }
 
 /** Marks kept of each list. */

@@ -4,6 +4,8 @@
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import type { Act } from '../state/acts.ts';
+import { actWords } from './acts.ts';
 
 /** What a reason that needs no further reason is. */
 export type Origin = 'action' | 'chance';
@@ -12,6 +14,7 @@ export interface Cause {
   readonly sentence: string;
   readonly record: JournalRecord;
   readonly origin: Origin | null;
+  readonly act?: Act;
   /** Lazy, because two branches often meet and a long history has more reasons than anyone reads. */
   readonly because: () => readonly Cause[];
 }
@@ -21,6 +24,8 @@ export interface Step {
   readonly depth: number;
   readonly sentence: string;
   readonly origin: Origin | null;
+  /** The facts of a step that says who acted, from which `stepInVoice` writes it again. */
+  readonly act?: Act;
   readonly record: RecordId;
   /** The record's place in the journal. */
   readonly n: number;
@@ -44,8 +49,9 @@ export const chance = (
   because: Cause['because'] = NONE,
 ): Cause => ({ sentence, record, origin: 'chance', because });
 
-export const action = (record: JournalRecord, sentence: string): Cause => ({
-  sentence,
+export const action = (record: JournalRecord, act: Act): Cause => ({
+  sentence: actWords(act),
+  act,
   record,
   origin: 'action',
   because: NONE,
@@ -76,7 +82,15 @@ export function chainOf(causes: readonly Cause[]): Step[] {
 }
 
 const stepsOf = (branches: readonly Branch[], depth: number): Step[] =>
-  branches.flatMap(({ cause: { sentence, origin, record }, branches: inner }) => [
-    { depth, sentence: `${sentence}.`, origin, record: record.id, n: record.n, at: record.at },
+  branches.flatMap(({ cause: { sentence, origin, record, act }, branches: inner }) => [
+    {
+      depth,
+      sentence: `${sentence}.`,
+      origin,
+      record: record.id,
+      n: record.n,
+      at: record.at,
+      ...(act && { act }),
+    },
     ...stepsOf(inner, depth + 1),
   ]);

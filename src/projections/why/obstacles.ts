@@ -6,9 +6,8 @@ import { kindOf } from '../../sim/network.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { commandMark, commandText } from '../commands/all.ts';
+import { givenAlone } from '../commands/given.ts';
 import { LONE_PD, nodeName, plural, type WithPds } from '../state/format.ts';
-import { requestWords } from '../words/request-words.ts';
 import { action, chance, fact, type Cause } from './cause.ts';
 import type { Asked, RecordOf } from './reason.ts';
 import { during, last, lastCommand, latest, withId, type Span } from './search.ts';
@@ -21,13 +20,7 @@ export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =
 /** The same for a command that may name a member of a PD group. */
 function namedCause(world: WithPds, given: RecordOf<'command/given'> | null): Cause[] {
   if (given === null) return [];
-  const { command } = given.event;
-  if (command.type === 'request')
-    return [
-      action(given, `You asked ${nodeName(command.client)} to ${requestWords(command.request)}`),
-    ];
-  const words = commandText(command, world) ?? `You gave the command ${commandMark(command).text}`;
-  return [action(given, words)];
+  return [action(given, { type: 'command', given: givenAlone(given.event.command, world) })];
 }
 
 /** The command that a record directly follows from, if there is one. */

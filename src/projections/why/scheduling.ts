@@ -5,7 +5,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { OperatorReason } from '../../tikv/pd/operator-types.ts';
 import { commas, nodeName, plural } from '../state/format.ts';
-import { planWords, reasonWords } from '../words/operator-words.ts';
+import { actWords } from './acts.ts';
 import { fact, type Cause } from './cause.ts';
 import { commandCause, linkTroubles, outages } from './obstacles.ts';
 import type { Asked, RecordOf } from './reason.ts';
@@ -34,12 +34,13 @@ export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord
 }
 
 export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause {
-  const { regionId, steps, reason } = created.event.operator;
-  const sentence = `PD planned to ${planWords(regionId, steps)}, because ${reasonWords(reason)}`;
-  return fact(created, sentence, () => [
-    ...behindReason(asked, reason, created),
+  const plan = created.event.operator;
+  const act = { type: 'operator', plan } as const;
+  const because = () => [
+    ...behindReason(asked, plan.reason, created),
     ...afterRecovery(asked, created),
-  ]);
+  ];
+  return { ...fact(created, actWords(act), because), act };
 }
 
 /** A recovery leaves a Region short of voters, and with learners on the stores that it gave up. */

@@ -1,7 +1,8 @@
 // One line of the event list: a picture, a sentence in parts, and what it is about.
 
-import type { Part } from '../../language/translate.ts';
+import { t, type Part } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Act } from '../state/acts.ts';
 
 /** The small mark before a line. */
 export type Glyph =
@@ -34,26 +35,28 @@ export type Glyph =
 /** What a filter of the list chooses from. */
 export type Family = 'faults' | 'elections' | 'replication' | 'clients' | 'pd' | 'messages';
 
-export type { Part };
-
 export interface Line {
-  /** The record that it tells of; of a line that stands for several, the first. */
+  /** The line's record, or the first one if the line stands for several. */
   readonly n: number;
-  /** The record that it was last brought up to date by. */
+  /** The last record that changed the line. */
   readonly lastN: number;
   readonly at: Micros;
   readonly glyph: Glyph;
   readonly family: Family;
   readonly parts: readonly Part[];
-  /** Whom it is about; the first is the one who acts. */
+  /** The nodes that it is about. The first one acts. */
   readonly nodes: readonly NodeId[];
   readonly region: RegionId | null;
+  /** The sentence itself names that Region. */
+  readonly namesRegion: boolean;
   /** The log entry that it is about. */
   readonly index: number | null;
   readonly op: number | null;
+  /** What somebody did, so that the page can say the line again in a lesson's voice. */
+  readonly act: Act | null;
 }
 
-/** One name a line: a record can have its own line and one that says what was due before it. */
+/** The key includes the glyph, because a record can have both its own line and one about an overdue heartbeat. */
 export const lineKey = (line: Line): string => `${line.n} ${line.glyph}`;
 
 export const textOfParts = (parts: readonly Part[]): string =>
@@ -62,12 +65,8 @@ export const textOfParts = (parts: readonly Part[]): string =>
 /** The sentence of a line. */
 export const lineText = (line: Line): string => textOfParts(line.parts);
 
-export const strong = (text: string): Part => ({ text, tone: 'strong' });
-export const muted = (text: string): Part => ({ text, tone: 'muted' });
+/** A line or a clause as a sentence of its own. */
+export const asSentence = (clause: string): string => t('{clause}.', { clause });
 
-/** A sentence from pieces; plain where nothing else is said. */
-export const said = (pieces: readonly (string | Part)[]): Part[] =>
-  pieces.map((piece) => (typeof piece === 'string' ? { text: piece, tone: 'plain' } : piece));
-
-/** The words of pieces, without their tones. */
-export const wordsOf = (pieces: readonly (string | Part)[]): string => textOfParts(said(pieces));
+/** A line has no final period, even if it ends with a whole sentence. This is typography: nothing is decided by it. */
+export const withoutStop = (sentence: string): string => sentence.replace(/[.。]$/u, '');

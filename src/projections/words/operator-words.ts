@@ -14,6 +14,7 @@ import type { KeyRange, RuleGroup } from '../../tikv/pd/placement-rules.ts';
 import type { OperatorState, withoutRoom } from '../state/pd.ts';
 import { keyText } from '../facts/region-map.ts';
 import { duration, listed, nodeName } from '../state/format.ts';
+import { actorName, type Actor } from './voice.ts';
 
 const store = (id: StoreId): string => nodeName(storeNode(id));
 
@@ -136,8 +137,8 @@ const DONE: ByType<OperatorStep, string, [region: RegionId]> = {
 export const stepDoneWords = (region: RegionId, step: OperatorStep): string =>
   byType(DONE, step, region);
 
-const REASONS: ByType<OperatorReason, string> = {
-  asked: () => t('you asked'),
+const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
+  asked: (_, actor) => t('{actor} asked', { actor: actorName(actor) }),
   leaders: ({ from, fromCount, to, toCount }) =>
     t('{from} has {fromCount, plural, one {# leader} other {# leaders}} and {to} has {toCount}', {
       from: store(from),
@@ -198,7 +199,8 @@ const REASONS: ByType<OperatorReason, string> = {
 };
 
 /** Why PD made an operator, as a complete clause with the facts that PD went by. */
-export const reasonWords = (reason: OperatorReason): string => byType(REASONS, reason);
+export const reasonWords = (reason: OperatorReason, actor: Actor = 'you'): string =>
+  byType(REASONS, reason, actor);
 
 /** `2 of 4: promote the learner of Region 5 on S4`: the step that an operator is at. */
 export function progressWords({ plan, step }: OperatorState): string {

@@ -10,7 +10,7 @@ import { listRecord, newEventList, type EventList } from '../events/event-list.t
 import { doomWords } from './loss-words.ts';
 import { clock, commas, duration, listed, percent, shown } from '../state/format.ts';
 import { lineKey, lineText } from './line.ts';
-import { historyLines } from './history-words.ts';
+import { historyLines } from '../events/history-words.ts';
 import { momentOf } from './moment.ts';
 import { narrate } from '../events/narrate.ts';
 import { ruleWords } from './rule-words.ts';

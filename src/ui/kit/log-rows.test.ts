@@ -13,6 +13,8 @@ const line = (n: number, rest: Partial<Line> = {}): Line => ({
   region: 1,
   index: n,
   op: null,
+  namesRegion: false,
+  act: null,
   ...rest,
 });
 
@@ -29,11 +31,8 @@ describe('the event log', () => {
   });
 
   test('a Region is named once: before the words, or in them', () => {
-    const says = (text: string) => line(4, { region: 12, parts: [{ text, tone: 'plain' }] });
-    expect(regionBefore(says('S1 commits 7'))).toBe(12);
-    expect(regionBefore(says('PD wants of Region 12: a replica on S4'))).toBeNull();
-    expect(regionBefore(says('PD gives the ids to split off Region 1: 12'))).toBe(12);
-    expect(regionBefore(says('PD learns that S1 leads Region 120'))).toBe(12);
+    expect(regionBefore(line(4, { region: 12 }))).toBe(12);
+    expect(regionBefore(line(4, { region: 12, namesRegion: true }))).toBeNull();
     expect(regionBefore(line(5, { region: null }))).toBeNull();
   });
 

@@ -32,13 +32,8 @@ export function filtered(lines: readonly Line[], filter: LogFilter): readonly Li
 }
 
 /** The Region to be named before a line's words; null: there is none, or the words name it themselves. */
-export function regionBefore(line: Line): RegionId | null {
-  const { region } = line;
-  const text = lineText(line);
-  // Compiling a pattern costs more than the rest of a row, and most lines name no Region.
-  const named = text.includes('Region ') && new RegExp(`\\bRegion ${region}\\b`).test(text);
-  return named ? null : region;
-}
+export const regionBefore = ({ region, namesRegion }: Line): RegionId | null =>
+  namesRegion ? null : region;
 
 /** One for each node, in the order of the picture: stores, PD, clients. */
 export const columnsOf = (nodes: readonly NodeId[]): NodeId[] => {

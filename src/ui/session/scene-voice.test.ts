@@ -1,22 +1,22 @@
-// A true story's tools neither name its guard too early nor blame the reader for its script.
+// A true story's tools neither name its rule too early nor blame the reader for its script.
 
-import { expect, test } from 'vitest';
-import { changeWords } from '../../lab/what-if/change.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { changeWords } from '../../lab/what-if/change-words.ts';
 import { STORIES } from '../../lessons/stories/all.ts';
 import { forgottenPromise } from '../../lessons/stories/forgotten-promise.ts';
+import { commandLine } from '../../projections/commands/all.ts';
+import { givenAlone } from '../../projections/commands/given.ts';
 import { listRecord, newEventList } from '../../projections/events/event-list.ts';
-import { historyLines } from '../../projections/words/history-words.ts';
-import { lineText } from '../../projections/words/line.ts';
+import { historyLines } from '../../projections/events/history-words.ts';
+import { stepInVoice } from '../../projections/why/acts.ts';
+import { lineText, withoutStop } from '../../projections/words/line.ts';
+import { brokenName, brokenWords } from '../../projections/words/mutation-words.ts';
+import { secretRuleWords } from '../../projections/words/voice.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
-import { isCaseOpen, NO_SCENE } from './scene-store.ts';
-import {
-  changeInSceneVoice,
-  inSceneVoice,
-  linesInSceneVoice,
-  runInSceneVoice,
-  SECRET_RULE,
-} from './scene-voice.ts';
+import { inScrambled } from '../../testing/scrambled-language.ts';
+import { isCaseOpen, NO_SCENE, type SceneState } from './scene-store.ts';
+import { linesInSceneVoice, voiceAt, voiceOfRun } from './scene-voice.ts';
 
 function sceneOf(source: typeof forgottenPromise.scene) {
   const read = readScene(source);
@@ -24,48 +24,94 @@ function sceneOf(source: typeof forgottenPromise.scene) {
   return read.scene;
 }
 
-test('every true story begins as an open case', () => {
-  for (const { scene } of STORIES)
-    expect(isCaseOpen({ scene: sceneOf(scene), steps: [] }), scene.id).toBe(true);
-});
+const scene = sceneOf(forgottenPromise.scene);
+const list = newEventList();
+let played: Awaited<ReturnType<typeof playScene>>;
+let open: SceneState;
+let answered: SceneState;
 
-test('the guard is named only after the answer, and “You” is only the visitor', async () => {
-  const scene = sceneOf(forgottenPromise.scene);
-  const list = newEventList();
-  const played = await playScene(scene, {
+beforeAll(async () => {
+  played = await playScene(scene, {
     onRecord: ({ world }, record) => {
       if (record.event.type === 'command/given') listRecord(list, world, record);
     },
   });
-  const all = played.steps.flatMap((step) => (step.ok ? [step] : []));
-  const open = { ...NO_SCENE, scene, steps: all.slice(0, -2) };
-  const told = (state: typeof open): string[] =>
-    historyLines(played.lab.world).map(({ at, text }) => inSceneVoice(state, at, text));
-  expect(told(open)).toEqual(expect.arrayContaining([SECRET_RULE, 'The lesson killed S3.']));
-  expect(told(open).join(' ')).not.toMatch(/You |vote right after|not found/);
-  expect(told({ ...open, steps: all }).join(' ')).toContain('vote right after a start');
-  const own = 'You killed S1.';
-  expect(inSceneVoice({ ...open, touched: true }, played.lab.world.at, own)).toBe(own);
+  const steps = played.steps.flatMap((step) => (step.ok ? [step] : []));
+  answered = { ...NO_SCENE, scene, steps };
+  open = { ...answered, steps: steps.slice(0, -2) };
+});
 
-  const logged = (state: typeof open) =>
-    linesInSceneVoice(state, list.lines).map(lineText).join('. ');
-  expect(logged(open)).toContain(SECRET_RULE);
-  expect(logged(open)).not.toMatch(/You |vote right after/);
-  expect(logged({ ...open, steps: all })).toContain('vote right after a start');
-
+/** What each tool says about the story's commands. */
+function toldIn(state: SceneState) {
+  const voice = (at: number) => voiceAt(state, at);
   const recording = played.lab.conductor.recording();
-  const asked = recording.commands.flatMap(({ at }, index) => {
-    const { question, firstDifference } = changeWords(recording, { type: 'remove', index });
-    return [question, firstDifference].map((words) => changeInSceneVoice(open, at, words));
-  });
-  expect(asked).toEqual(
+  return {
+    history: historyLines(played.lab.world, [], voice).map(({ text }) => text),
+    events: linesInSceneVoice(state, list.lines).map(lineText),
+    why: recording.commands.map(({ at, command }) =>
+      stepInVoice(
+        { sentence: '', act: { type: 'command', given: givenAlone(command) } },
+        voice(at),
+      ),
+    ),
+    whatIf: recording.commands.flatMap(({ at }, index) =>
+      Object.values(changeWords(recording, { type: 'remove', index }, voice(at))),
+    ),
+  };
+}
+
+/** The tools that name the rule or say what breaking it does. */
+function toolsThatTell(state: SceneState): string[] {
+  const clues = played.lab.conductor
+    .recording()
+    .commands.flatMap(({ command }) => (command.type === 'mutate' ? [command.rule] : []))
+    .flatMap((rule) => [brokenName(rule), withoutStop(brokenWords(rule))]);
+  return Object.entries(toldIn(state))
+    .filter(([, texts]) => clues.some((clue) => texts.join(' ').includes(clue)))
+    .map(([tool]) => tool);
+}
+
+test('every true story begins as an open case', () => {
+  for (const story of STORIES)
+    expect(isCaseOpen({ scene: sceneOf(story.scene), steps: [] }), story.scene.id).toBe(true);
+});
+
+test('the rule is named only after the answer, in any language', async () => {
+  const check = () => {
+    expect(toolsThatTell(open)).toEqual([]);
+    expect(toolsThatTell({ ...open, touched: true, steps: [] })).toEqual([]);
+    expect(toolsThatTell(answered)).toEqual(['history', 'events', 'why', 'whatIf']);
+  };
+  check();
+  await inScrambled(check);
+  expect(toldIn(open).history).toContain(secretRuleWords());
+});
+
+test('restoring the rule does not name it either', () => {
+  const command = { type: 'mutate', rule: 'raftstore/vote-after-start', on: false } as const;
+  const recording = played.lab.conductor.recording();
+  const restored = {
+    ...recording,
+    commands: recording.commands.map((timed) => ({ ...timed, command })),
+  };
+  const voice = voiceOfRun({ ...open, touched: true });
+  expect(changeWords(restored, { type: 'remove', index: 0 }, voice).question).toBe(
+    'What if you had not restored a rule?',
+  );
+  expect(commandLine(givenAlone(command), voice)?.parts[0]?.text).toBe('You restored a rule');
+});
+
+test('“you” is only the visitor', () => {
+  const told = toldIn(open);
+  expect(told.history).toContain('The lesson killed S3.');
+  expect(told.whatIf).toEqual(
     expect.arrayContaining([
       'What if the lesson had not killed S3?',
       'the lesson kills S3',
       'What if the lesson had not broken a rule?',
     ]),
   );
-  expect(asked.join(' ')).not.toMatch(/\byou\b|vote-after-start/);
-  expect(runInSceneVoice(open, 'Your run')).toBe('The lesson’s run');
-  expect(runInSceneVoice({ ...open, touched: true }, 'Your run')).toBe('Your run');
+  expect(Object.values(told).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
+  expect(voiceOfRun(open).actor).toBe('lesson');
+  expect(voiceAt({ ...open, touched: true }, played.lab.world.at).actor).toBe('you');
 });

@@ -6,7 +6,11 @@ import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
 import type { Command } from '../../sim/command.ts';
 import { commandText } from '../../projections/commands/all.ts';
+import { givenAlone } from '../../projections/commands/given.ts';
+import { asSentence } from '../../projections/words/line.ts';
+import type { Voice } from '../../projections/words/voice.ts';
 import { clock, type WithPds } from '../../projections/state/format.ts';
+import { isCaseOpen, useScene } from './scene-store.ts';
 import { speedWords } from './speed.ts';
 import { showSnapshot } from './chronicle-store.ts';
 import { showComparison } from './compare-store.ts';
@@ -53,8 +57,9 @@ export async function actAll(session: Session, commands: readonly Command[]): Pr
 
 /** `You killed S1.`, as the list of events begins; empty where only its consequences are told. */
 export function doneWords(command: Command, cluster?: WithPds): string {
-  const text = commandText(command, cluster);
-  return text === null ? '' : `${text}.`;
+  const voice: Voice = { actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) };
+  const text = commandText(givenAlone(command, cluster), voice);
+  return text === null ? '' : asSentence(text);
 }
 
 /** Runs a console line as it was typed, and says what came of it. */

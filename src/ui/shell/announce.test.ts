@@ -14,6 +14,8 @@ const line = (glyph: Glyph, text: string, node: string, rest: Partial<Line> = {}
   region: 1,
   index: null,
   op: null,
+  namesRegion: false,
+  act: null,
   ...rest,
 });
 

@@ -8,7 +8,7 @@ import { narrate } from '../../projections/events/narrate.ts';
 import { pdMembers } from '../../projections/facts/pd-group.ts';
 import { withPds } from '../../sim/cluster-config.ts';
 import { storesOf } from '../../projections/facts/questions.ts';
-import { historyLines } from '../../projections/words/history-words.ts';
+import { historyLines } from '../../projections/events/history-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';

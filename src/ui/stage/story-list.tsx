@@ -1,19 +1,22 @@
 // What happened, newest first. A click on a line leads to its moment.
 
 import { clock } from '../../projections/state/format.ts';
-import { historyLines } from '../../projections/words/history-words.ts';
+import { historyLines } from '../../projections/events/history-words.ts';
 import { useLive, useLiveModel, useLooking } from '../session/live.ts';
 import { leadTo } from '../session/lead-to.ts';
 import { useScene } from '../session/scene-store.ts';
-import { inSceneVoice } from '../session/scene-voice.ts';
+import { voiceAt } from '../session/scene-voice.ts';
 import { useBrokenRules } from './story.ts';
 
 /** `brief`: without the explanations, for where "Now" gives them. */
 export function StoryList({ brief = false }: { readonly brief?: boolean }) {
   const live = useLive();
   const broken = useBrokenRules();
-  const lines = useLiveModel((world) => historyLines(world, broken), [broken]);
   const scene = useScene();
+  const lines = useLiveModel(
+    (world) => historyLines(world, broken, (at) => voiceAt(scene, at)),
+    [broken, scene],
+  );
   const looking = useLooking();
   const shown = looking === null ? undefined : lines.find(({ at }) => at <= looking.at);
   return (
@@ -30,7 +33,7 @@ export function StoryList({ brief = false }: { readonly brief?: boolean }) {
             >
               <time>{clock(line.at)}</time>
               <span>
-                {inSceneVoice(scene, line.at, line.text)}
+                {line.text}
                 {!brief && line.why !== null && <small> {line.why}</small>}
               </span>
             </button>

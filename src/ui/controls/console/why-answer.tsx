@@ -2,12 +2,13 @@
 
 import type { CSSProperties } from 'react';
 import { clock } from '../../../projections/state/format.ts';
+import { stepInVoice } from '../../../projections/why/acts.ts';
 import type { Step } from '../../../projections/why/cause.ts';
 import type { WhyAnswer } from '../../../projections/why/why.ts';
 import { reasonedRule } from '../../../projections/words/rule-words.ts';
 import { useLive, useLooking } from '../../session/live.ts';
 import { useScene } from '../../session/scene-store.ts';
-import { inSceneVoice } from '../../session/scene-voice.ts';
+import { voiceAt } from '../../session/scene-voice.ts';
 
 /** A narrow panel has no room to indent a long chain further. */
 const DEEPEST = 5;
@@ -42,7 +43,7 @@ export function WhyAnswerView({ answer: { reasons, chain } }: { answer: WhyAnswe
                 onClick={() => visit(step)}
               >
                 <time>{clock(step.at)}</time>
-                <span>{inSceneVoice(scene, step.at, step.sentence)}</span>
+                <span>{stepInVoice(step, voiceAt(scene, step.at))}</span>
               </button>
             </li>
           ))}

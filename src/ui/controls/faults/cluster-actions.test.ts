@@ -7,7 +7,7 @@ import { membersIn, storesOf } from '../../../projections/facts/questions.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
 import { isJoint } from '../../../projections/state/membership.ts';
 import { costWords } from '../../../projections/words/cost-words.ts';
-import { historyLines } from '../../../projections/words/history-words.ts';
+import { historyLines } from '../../../projections/events/history-words.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { clusterActions } from './cluster-actions.ts';
 import { commandsOf, lossOf } from './tool-work.ts';

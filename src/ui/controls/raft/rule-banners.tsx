@@ -6,11 +6,11 @@ import type { Objection } from '../../../browser/protocol/session-types.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { capital, clock } from '../../../projections/state/format.ts';
 import { brokenWords } from '../../../projections/words/mutation-words.ts';
+import { actorSubject, secretRuleWords } from '../../../projections/words/voice.ts';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useModel, useSession, useSessionState } from '../../session/live.ts';
 import { isCaseOpen, useScene, useVisitorActs } from '../../session/scene-store.ts';
-import { SECRET_RULE } from '../../session/scene-voice.ts';
 import { act } from '../../session/tools.ts';
 import { Witnesses } from './witnesses.tsx';
 
@@ -36,13 +36,13 @@ export function RuleBanners() {
 function BrokenOnPurpose({ rule }: { rule: string }) {
   const session = useSession();
   const isSecret = useScene(isCaseOpen);
-  const who = useVisitorActs() ? 'You' : 'The lesson';
+  const who = actorSubject(useVisitorActs() ? 'you' : 'lesson');
   return (
     <div className="rule-banner rule-banner-purpose" data-mutation={rule}>
       <Icon name="close" />
       <p>
         {isSecret ? (
-          SECRET_RULE
+          secretRuleWords()
         ) : (
           <>
             <strong>{who} broke a rule on every node.</strong> {brokenWords(rule)}

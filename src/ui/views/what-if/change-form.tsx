@@ -7,6 +7,7 @@ import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { Recording, TimedCommand } from '../../../sim/recording.ts';
 import { Button } from '../../kit/button.tsx';
+import { givesAway } from '../../../projections/words/voice.ts';
 import { isCaseOpen, useScene } from '../../session/scene-store.ts';
 import { nudged } from './choose-change.ts';
 
@@ -22,9 +23,9 @@ const NEIGHBORS = 150;
 export const ChangeForm = memo(function ChangeForm({ recording, change, onChange }: Props) {
   const { index } = change;
   const { at: given, command } = changedCommand(recording, change);
-  const isSecret = useScene(isCaseOpen);
+  const isRuleSecret = useScene(isCaseOpen);
   const options = useMemo(() => {
-    const hides = (timed: TimedCommand): boolean => isSecret && timed.command.type === 'mutate';
+    const hides = (timed: TimedCommand): boolean => givesAway(timed.command, { isRuleSecret });
     const first = Math.max(0, index - NEIGHBORS);
     return recording.commands.slice(first, index + NEIGHBORS).map((timed, i) => (
       <option key={first + i} value={first + i} disabled={hides(timed)}>
@@ -32,7 +33,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
         {clock(timed.at)} s)
       </option>
     ));
-  }, [recording, index, isSecret]);
+  }, [recording, index, isRuleSecret]);
   const nudge = (by: 1 | -1, word: string) => {
     const next = nudged(recording, change, by);
     // A disabled button would lose the focus in the middle of repeated presses.

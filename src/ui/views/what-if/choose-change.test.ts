@@ -40,11 +40,7 @@ test('a moment is 50 ms or one commit step, and never leaves the run or the comm
 });
 
 test('the pictures of both histories part exactly at the first difference', async () => {
-  const { yours, other } = await playableWhatIf(
-    recording,
-    { type: 'remove', index: 1 },
-    () => undefined,
-  );
+  const { yours, other } = await playableWhatIf(recording, { type: 'remove', index: 1 });
   const statuses = (at: number) =>
     [yours, other].map((side) => worldAt(side, at).nodes['s1']?.status);
   expect(statuses(1_999_999)).toEqual(['up', 'up']);

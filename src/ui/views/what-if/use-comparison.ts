@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import type { Playable } from '../../../lab/what-if/frames.ts';
+import type { Voice } from '../../../projections/words/voice.ts';
 import type { Recording } from '../../../sim/recording.ts';
 
 export interface Comparing {
@@ -16,7 +17,11 @@ export interface Comparing {
 
 const POLL_MS = 200;
 
-export function useComparison(recording: Recording, change: Change): Comparing {
+export function useComparison(
+  recording: Recording,
+  change: Change,
+  { actor, isRuleSecret }: Voice,
+): Comparing {
   const [state, setState] = useState<Comparing>({ result: null, progress: 0, failure: null });
   const thread = useRef<ReturnType<typeof startReplays> | null>(null);
   useEffect(() => {
@@ -40,13 +45,13 @@ export function useComparison(recording: Recording, change: Change): Comparing {
     };
     update({ progress: 0, failure: null });
     void thread.current
-      ?.then(({ call }) => call.whatIf(recording, change))
+      ?.then(({ call }) => call.whatIf(recording, change, { actor, isRuleSecret }))
       .then(
         (result) => update({ result, progress: null }),
         (error: Error) => update({ result: null, progress: null, failure: error.message }),
       )
       .finally(stop);
     return stop;
-  }, [recording, change]);
+  }, [recording, change, actor, isRuleSecret]);
   return state;
 }

@@ -2,6 +2,8 @@
 
 import { countWhile } from '../../../base/sorted.ts';
 import { must } from '../../../base/assert.ts';
+import type { Change } from '../../../lab/verbs/verb.ts';
+import { changeWords, type ChangeWords } from '../../../lab/what-if/change-words.ts';
 import { changedCommand } from '../../../lab/what-if/change.ts';
 import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
@@ -17,26 +19,26 @@ import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { regionShown } from '../../session/readings.ts';
 import type { SceneState } from '../../session/scene-store.ts';
-import { changeInSceneVoice, runInSceneVoice } from '../../session/scene-voice.ts';
+import { voiceAt, voiceOfRun } from '../../session/scene-voice.ts';
 
 export const SIDES: readonly Side[] = ['yours', 'other'];
 
 export const opposite = (side: Side): Side => (side === 'yours' ? 'other' : 'yours');
 
-export const nameOf = (scene: SceneState, { name }: Playable, side: Side): string =>
-  side === 'yours' ? runInSceneVoice(scene, 'Your run') : name;
+export const isOwnRun = (scene: SceneState): boolean => voiceOfRun(scene).actor === 'you';
 
-/** The comparison as it reads in the lesson that is open. */
-export const inVoiceOf = (scene: SceneState, recording: Recording, result: Playable): Playable => ({
-  ...result,
-  firstDifference: changeInSceneVoice(
-    scene,
-    changedCommand(recording, result.change).at,
-    result.firstDifference,
-  ),
-  sentence: runInSceneVoice(scene, result.sentence),
-  more: result.more.map((line) => runInSceneVoice(scene, line)),
-});
+export function nameOf(scene: SceneState, { name }: Playable, side: Side): string {
+  if (side === 'other') return name;
+  return isOwnRun(scene) ? 'Your run' : 'The lesson’s run';
+}
+
+/** The lesson may have given the changed command, even if the run as a whole is the visitor's. */
+export const changeInScene = (
+  scene: SceneState,
+  recording: Recording,
+  change: Change,
+): ChangeWords =>
+  changeWords(recording, change, voiceAt(scene, changedCommand(recording, change).at));
 
 export const worldAt = ({ frames }: Filmed, at: Micros): World =>
   must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;

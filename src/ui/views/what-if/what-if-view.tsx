@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
-import { changedCommand, changeWords, forkOf } from '../../../lab/what-if/change.ts';
+import { forkOf } from '../../../lab/what-if/change.ts';
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
@@ -22,14 +22,22 @@ import { useAskedWhatIf } from '../../session/open-what-if.ts';
 import { noteDone, showHistoryNote } from '../../session/history-note.ts';
 import { useSession } from '../../session/live.ts';
 import { useScene } from '../../session/scene-store.ts';
-import { changeInSceneVoice, runInSceneVoice } from '../../session/scene-voice.ts';
+import { voiceOfRun } from '../../session/scene-voice.ts';
 import { BoardPicture } from './board-picture.tsx';
 import { CardPicture } from './card-picture.tsx';
 import { ChangeForm } from './change-form.tsx';
 import { HistoryBands } from './history-bands.tsx';
 import { useComparison } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
-import { fitsCards, inVoiceOf, nameOf, opposite, SIDES, worldAt } from './what-if-model.ts';
+import {
+  fitsCards,
+  changeInScene,
+  isOwnRun,
+  nameOf,
+  opposite,
+  SIDES,
+  worldAt,
+} from './what-if-model.ts';
 
 const close = (): void => closeLayer('whatIf');
 
@@ -84,18 +92,22 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
   const [shown, setShown] = useState<Side | 'both'>('other');
   const [isZoomed, setZoomed] = useState(true);
   const [chosen, setChosen] = useState<NodeId | null>(null);
-  const { result: compared, progress, failure } = useComparison(recording, change);
   const scene = useScene();
+  const {
+    result: compared,
+    progress,
+    failure,
+  } = useComparison(recording, change, voiceOfRun(scene));
   const result = useMemo(
-    () => compared && inVoiceOf(scene, recording, compared),
+    () => compared && { ...compared, ...changeInScene(scene, recording, compared.change) },
     [scene, recording, compared],
   );
   const { fork, end } = result ?? { fork: forkOf(recording, change), end: recording.end?.at ?? 0 };
   const zoomedEnd = Math.max(fork, result?.change.type === 'move' ? result.change.at : 0) + ZOOMED;
   const until = isZoomed ? Math.min(end, zoomedEnd) : end;
   const { at, playing, go } = usePlayhead(fork, until);
-  const { question: asked, noun } = changeWords(recording, change);
-  const question = changeInSceneVoice(scene, changedCommand(recording, change).at, asked);
+  const { question, noun } = changeInScene(scene, recording, change);
+  const back = isOwnRun(scene) ? 'Back to your run' : 'Back to the lesson’s run';
   const isAsOpened = change.type === 'remove' && change.index === pointed;
   const title = isAsOpened ? (ownTitle ?? question) : question;
   useEffect(
@@ -130,11 +142,7 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
           <strong>{playing ? 'Pause' : `Play both from ${noun}`}</strong>
         </button>
         <button type="button" className="big-button" onClick={close}>
-          <strong>
-            {result === null && failure === null
-              ? 'Cancel'
-              : runInSceneVoice(scene, 'Back to your run')}
-          </strong>
+          <strong>{result === null && failure === null ? 'Cancel' : back}</strong>
         </button>
         {result !== null && <Details result={result} />}
       </div>
@@ -260,6 +268,7 @@ interface PicturesProps extends Omit<KeepProps, 'isStale'> {
 
 function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
   const scene = useScene();
+  const runName = isOwnRun(scene) ? 'your run' : 'the lesson’s run';
   const isCards = fitsCards(result);
   return (
     <div className="what-if-pictures" data-shown={shown} data-cards={isCards || undefined}>
@@ -267,12 +276,7 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
         const props = {
           world: worldAt(result[side], at),
           beside: worldAt(result[opposite(side)], at),
-          besideName:
-            shown === 'both'
-              ? null
-              : side === 'other'
-                ? runInSceneVoice(scene, 'your run')
-                : 'what if',
+          besideName: shown === 'both' ? null : side === 'other' ? runName : 'what if',
           chosen: side === 'other' ? chosen : null,
           onChoose,
         };
