@@ -17,6 +17,7 @@ import {
   type Vocabulary,
   isPredicate,
 } from './expression.ts';
+import type { Mistake, ValueKind, WantedArgument } from './expression-mistake.ts';
 
 /** Steps of one evaluation: each node visited is one. */
 export const BUDGET = 10_000;
@@ -27,6 +28,14 @@ const COST_ALONE = 1 / 1000;
 const PER_STEP = 100;
 /** A text that it may build: doubling it again and again must end somewhere. */
 const LONGEST_TEXT = 100_000;
+
+/** What `join` writes for an item that is neither text nor a number. It is a value of the language, not a sentence. */
+const JOINED: Readonly<Partial<Record<ValueKind, string>>> = {
+  nothing: 'nothing',
+  list: 'a list',
+  boolean: 'true or false',
+  record: 'a record',
+};
 
 export type Evaluated =
   | { readonly ok: true; readonly value: Value }
@@ -49,13 +58,13 @@ export function evaluate(
 /** As JavaScript has it: null, false, 0 and the empty text are not true. */
 export const isTrue = (value: Value): boolean => Boolean(value);
 
-/** Leaves the walk; it never leaves this file. */
+/** This unwinds the walk, and never leaves this file. */
 class Stopped extends Error {
   readonly problem: ExpressionProblem;
 
-  constructor(at: Expression | Arrow, message: string) {
-    super(message);
-    this.problem = { from: at.from, to: at.to, message };
+  constructor(at: Expression | Arrow, mistake: Mistake) {
+    super(mistake.type);
+    this.problem = { from: at.from, to: at.to, mistake };
   }
 }
 
@@ -72,11 +81,7 @@ class Walk {
   /** Every step is paid for before the next. */
   #pay(at: Expression | Arrow, steps: number): void {
     this.#left -= steps;
-    if (this.#left < 0)
-      throw new Stopped(
-        at,
-        'This expression checks too many things. Narrow it down, for example to one kind of event.',
-      );
+    if (this.#left < 0) throw new Stopped(at, { type: 'too-many-steps' });
   }
 
   #payFor(at: Expression, value: Value): Value {
@@ -119,7 +124,7 @@ class Walk {
     if (node.operator === '!') return !isTrue(operand);
     if (operand === null) return null;
     if (typeof operand !== 'number')
-      throw new Stopped(node, `\`-\` needs a number, not ${kindOf(operand)}.`);
+      throw new Stopped(node, { type: 'cannot-negate', operand: kindOf(operand) });
     return -operand;
   }
 
@@ -138,21 +143,23 @@ class Walk {
       return compute(node.operator, left < right ? -1 : left > right ? 1 : 0, 0);
     if (node.operator === '+' && isText(left) && isText(right))
       return this.#text(node, `${left}${right}`);
-    const list = [left, right].some(Array.isArray) ? ' For how many there are, add `.length`.' : '';
-    throw new Stopped(
-      node,
-      `\`${node.operator}\` does not work with ${kindOf(left)} and ${kindOf(right)}.${list}`,
-    );
+    throw new Stopped(node, {
+      type: 'bad-operands',
+      operator: node.operator,
+      left: kindOf(left),
+      right: kindOf(right),
+    });
   }
 
   #call(node: Expression & { type: 'call' }): Value {
     const known = this.#vocabulary.functions[node.name];
-    if (known === undefined) throw new Stopped(node, `There is no \`${node.name}\`.`);
+    if (known === undefined) throw new Stopped(node, { type: 'unknown-function', name: node.name });
     const args = node.args.map((argument) => this.#argument(argument));
     try {
       return this.#payFor(node, known.call(args));
     } catch (thrown) {
-      if (thrown instanceof BadArgument) throw new Stopped(node, thrown.message);
+      if (thrown instanceof BadArgument)
+        throw new Stopped(node, { type: 'refused-arguments', sentence: thrown.message });
       throw thrown;
     }
   }
@@ -188,14 +195,14 @@ class Walk {
     const [first] = args;
     if (typeof of === 'string') return this.#textMethod(node, of, first);
     if (!isList(of))
-      throw new Stopped(node, `\`${node.name}\` works on a list, not on ${kindOf(of)}.`);
+      throw new Stopped(node, { type: 'not-a-list', method: node.name, found: kindOf(of) });
     if (isPredicate(first)) return this.#listWithPredicate(node, of, first);
     const plain: Value = first ?? null;
     switch (node.name) {
       case 'includes':
         return of.includes(plain);
       case 'at':
-        return typeof plain === 'number' ? (of.at(plain) ?? null) : this.#wants(node, 'a number');
+        return typeof plain === 'number' ? (of.at(plain) ?? null) : this.#wants(node, 'number');
       case 'slice':
         return this.#slice(node, of, args);
       case 'join':
@@ -203,12 +210,12 @@ class Walk {
       case 'sort':
         return sorted(of, (item) => item);
       default:
-        return this.#wants(node, 'a predicate, such as `e => e.term > 5`');
+        return this.#wants(node, 'predicate');
     }
   }
 
   #join(node: Expression, of: readonly Value[], between: string): string {
-    const parts = of.map((item) => (isText(item) ? `${item}` : kindOf(item)));
+    const parts = of.map((item) => JOINED[kindOf(item)] ?? `${item as string | number}`);
     // A text beyond what the host can hold throws, so its length is known before it is made.
     this.#checkLength(
       node,
@@ -224,7 +231,7 @@ class Walk {
   }
 
   #checkLength(node: Expression, length: number): void {
-    if (length > LONGEST_TEXT) throw new Stopped(node, 'This text gets too long.');
+    if (length > LONGEST_TEXT) throw new Stopped(node, { type: 'text-too-long' });
   }
 
   #slice(node: Expression, of: readonly Value[], args: readonly CallArgument[]): Value {
@@ -254,7 +261,7 @@ class Walk {
       case 'sort':
         return sorted(of, (item) => predicate.test(item));
       default:
-        return this.#wants(node, 'a value');
+        return this.#wants(node, 'value');
     }
   }
 
@@ -265,11 +272,11 @@ class Walk {
   ): Value {
     if (node.name === 'includes' && typeof first === 'string') return of.includes(first);
     if (node.name === 'at' && typeof first === 'number') return of.at(first) ?? null;
-    throw new Stopped(node, `\`${node.name}\` works on a list, not on text.`);
+    throw new Stopped(node, { type: 'not-a-list', method: node.name, found: 'text' });
   }
 
-  #wants(node: Expression, what: string): never {
-    throw new Stopped(node, `This needs ${what}.`);
+  #wants(node: Expression, wanted: WantedArgument): never {
+    throw new Stopped(node, { type: 'wrong-argument', wanted });
   }
 }
 
@@ -328,17 +335,17 @@ function sorted(list: readonly Value[], key: (item: Value) => Value): Value[] {
   return keyed.map(({ item }) => item);
 }
 
-function kindOf(value: Value): string {
+function kindOf(value: Value): ValueKind {
   if (value === null) return 'nothing';
-  if (Array.isArray(value)) return 'a list';
+  if (Array.isArray(value)) return 'list';
   switch (typeof value) {
     case 'string':
       return 'text';
     case 'number':
-      return 'a number';
+      return 'number';
     case 'boolean':
-      return 'true or false';
+      return 'boolean';
     default:
-      return 'a record';
+      return 'record';
   }
 }

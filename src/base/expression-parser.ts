@@ -1,5 +1,5 @@
-// Parses an expression. Every error that can be found without running it is reported here, with its position and a
-// remedy: an unknown name, a wrong number of arguments, an assignment, or a function in a place that takes none.
+// Parses an expression. Every error that can be found without running it is reported here, with its position:
+// an unknown name, a wrong number of arguments, an assignment, or a function in a place that takes none.
 
 import { closestWord } from './closest-word.ts';
 import {
@@ -13,6 +13,7 @@ import {
   type Place,
   type Vocabulary,
 } from './expression.ts';
+import type { MissingSign, Mistake } from './expression-mistake.ts';
 import { readTokens, type Token } from './expression-tokens.ts';
 
 export type Parsed =
@@ -24,11 +25,10 @@ const DEEPEST = 100;
 
 /** Parses `text` over the names of `vocabulary`. */
 export function parseExpression(text: string, vocabulary: Vocabulary): Parsed {
-  if (text.length > LONGEST)
-    return problem(
-      { from: LONGEST, to: text.length },
-      `An expression has at most ${LONGEST} characters.`,
-    );
+  if (text.length > LONGEST) {
+    const mistake: Mistake = { type: 'too-long', limit: LONGEST };
+    return { ok: false, problem: { from: LONGEST, to: text.length, mistake } };
+  }
   const tokens = readTokens(text);
   if (!tokens.ok) return tokens;
   try {
@@ -39,18 +39,13 @@ export function parseExpression(text: string, vocabulary: Vocabulary): Parsed {
   }
 }
 
-const problem = (place: Place, message: string): Parsed => ({
-  ok: false,
-  problem: { from: place.from, to: place.to, message },
-});
-
-/** Leaves the descent; it never leaves this file. */
+/** This unwinds the descent, and never leaves this file. */
 class Refused extends Error {
   readonly problem: ExpressionProblem;
 
-  constructor(place: Place, message: string) {
-    super(message);
-    this.problem = { from: place.from, to: place.to, message };
+  constructor({ from, to }: Place, mistake: Mistake) {
+    super(mistake.type);
+    this.problem = { from, to, mistake };
   }
 }
 
@@ -68,8 +63,10 @@ const LEVELS: readonly (readonly BinaryOperator[])[] = [
 /** Words that other languages have for our signs. */
 const SIGN_OF: Readonly<Record<string, string>> = { not: '!', and: '&&', or: '||', is: '==' };
 
-const signWords = (name: string): string | null =>
-  Object.hasOwn(SIGN_OF, name) ? `Write \`${SIGN_OF[name]}\` instead of \`${name}\`.` : null;
+function wrongSign(written: string): Mistake | null {
+  const meant = Object.hasOwn(SIGN_OF, written) ? SIGN_OF[written] : undefined;
+  return meant === undefined ? null : { type: 'wrong-sign', written, meant };
+}
 
 const LITERALS: Readonly<Record<string, null | boolean>> = { null: null, true: true, false: false };
 
@@ -87,10 +84,10 @@ class Parser {
   }
 
   whole(): Expression {
-    if (this.#peek().type === 'end') throw new Refused(this.#peek(), 'The expression is empty.');
+    if (this.#peek().type === 'end') throw new Refused(this.#peek(), { type: 'empty' });
     const expression = this.#expression();
     const rest = this.#peek();
-    if (rest.type !== 'end') throw new Refused(rest, strayMessage(rest));
+    if (rest.type !== 'end') throw new Refused(rest, strayMistake(rest));
     return expression;
   }
 
@@ -109,15 +106,14 @@ class Parser {
     return token.type === 'sign' && token.text === text;
   }
 
-  #expect(text: string, after: string): Token {
-    if (!this.#isSign(text)) throw new Refused(this.#peek(), `Missing \`${text}\` ${after}.`);
+  #expect(text: string, sign: MissingSign): Token {
+    if (!this.#isSign(text)) throw new Refused(this.#peek(), { type: 'missing-sign', sign });
     return this.#take();
   }
 
   /** expression = binary [ "?" expression ":" expression ] */
   #expression(): Expression {
-    if (++this.#depth > DEEPEST)
-      throw new Refused(this.#peek(), 'This expression is nested too deeply.');
+    if (++this.#depth > DEEPEST) throw new Refused(this.#peek(), { type: 'too-deep' });
     const condition = this.#binary(0);
     if (!this.#isSign('?')) {
       this.#depth--;
@@ -125,7 +121,7 @@ class Parser {
     }
     this.#take();
     const then = this.#expression();
-    this.#expect(':', 'between the two values of `? :`');
+    this.#expect(':', 'choice-colon');
     const otherwise = this.#expression();
     this.#depth--;
     return { type: 'choice', condition, then, otherwise, from: condition.from, to: otherwise.to };
@@ -149,7 +145,7 @@ class Parser {
   #unary(): Expression {
     const token = this.#peek();
     if (token.type !== 'sign' || (token.text !== '!' && token.text !== '-')) return this.#postfix();
-    if (++this.#depth > DEEPEST) throw new Refused(token, 'This expression is nested too deeply.');
+    if (++this.#depth > DEEPEST) throw new Refused(token, { type: 'too-deep' });
     this.#take();
     const operand = this.#unary();
     this.#depth--;
@@ -161,8 +157,7 @@ class Parser {
     for (;;) {
       if (this.#isSign('.')) of = this.#member(of);
       else if (this.#isSign('[')) of = this.#bracket(of);
-      else if (this.#isSign('('))
-        throw new Refused(this.#peek(), 'Only known functions and list methods can be called.');
+      else if (this.#isSign('(')) throw new Refused(this.#peek(), { type: 'not-callable' });
       else return of;
     }
   }
@@ -170,16 +165,16 @@ class Parser {
   #member(of: Expression): Expression {
     this.#take();
     const field = this.#take();
-    if (field.type !== 'word') throw new Refused(field, 'A field name must follow the dot.');
+    if (field.type !== 'word') throw new Refused(field, { type: 'missing-field' });
     if (!this.#isSign('('))
       return { type: 'member', of, field: field.text, from: of.from, to: field.to };
     const { args, to } = this.#args();
     if (!Object.hasOwn(METHODS, field.text)) throw new Refused(field, unknownMethod(field.text));
     const name = field.text as MethodName;
-    const least = METHODS[name];
-    const most = name === 'slice' ? 2 : 1;
-    if (args.length < least || args.length > most)
-      throw new Refused(field, `\`${name}\` needs ${countWords(least, most)}.`);
+    const min = METHODS[name];
+    const max = name === 'slice' ? 2 : 1;
+    if (args.length < min || args.length > max)
+      throw new Refused(field, { type: 'argument-count', name, min, max, usage: null });
     return { type: 'method', of, name, args, from: of.from, to };
   }
 
@@ -187,8 +182,8 @@ class Parser {
     this.#take();
     const index = this.#take();
     if (index.type !== 'number' && index.type !== 'text')
-      throw new Refused(index, 'Put a number or a quoted name inside `[ ]`.');
-    const end = this.#expect(']', 'after the index');
+      throw new Refused(index, { type: 'bad-index' });
+    const end = this.#expect(']', 'index-bracket');
     return { type: 'member', of, field: String(index.value), from: of.from, to: end.to };
   }
 
@@ -202,23 +197,23 @@ class Parser {
       case 'word':
         return this.#word(token);
       case 'end':
-        throw new Refused(token, 'The expression is incomplete.');
+        throw new Refused(token, { type: 'incomplete' });
       case 'sign':
         break;
     }
     if (token.text === '(') {
       const inner = this.#expression();
-      this.#expect(')', 'at the end of the parentheses');
+      this.#expect(')', 'parenthesis');
       return inner;
     }
     if (token.text === '[') return this.#list(token);
-    throw new Refused(token, strayMessage(token));
+    throw new Refused(token, strayMistake(token));
   }
 
   #list(open: Token): Expression {
     const items: Expression[] = [];
     while (!this.#isSign(']')) {
-      if (items.length > 0) this.#expect(',', 'between the items of a list');
+      if (items.length > 0) this.#expect(',', 'item-comma');
       items.push(this.#expression());
     }
     return { type: 'list', items, from: open.from, to: this.#take().to };
@@ -228,11 +223,7 @@ class Parser {
     const { text, from, to } = token;
     if (Object.hasOwn(LITERALS, text))
       return { type: 'literal', value: LITERALS[text] as null | boolean, from, to };
-    if (this.#isSign('=>'))
-      throw new Refused(
-        token,
-        'A predicate works only inside a call, such as filter(e => e.term > 5).',
-      );
+    if (this.#isSign('=>')) throw new Refused(token, { type: 'loose-predicate' });
     if (this.#isSign('(')) return this.#call(token);
     const depth = this.#arrows.findLastIndex((arrow) => arrow.parameter === text);
     if (depth >= 0) {
@@ -250,13 +241,10 @@ class Parser {
     const functions = this.#vocabulary.functions;
     if (!Object.hasOwn(functions, token.text))
       throw new Refused(token, this.#unknownName(token.text));
-    const known = functions[token.text] as (typeof functions)[string];
+    const { min, max, usage } = functions[token.text] as (typeof functions)[string];
     const { args, to } = this.#args();
-    if (args.length < known.min || args.length > known.max)
-      throw new Refused(
-        token,
-        `\`${token.text}\` needs ${countWords(known.min, known.max)}: ${known.usage}.`,
-      );
+    if (args.length < min || args.length > max)
+      throw new Refused(token, { type: 'argument-count', name: token.text, min, max, usage });
     return { type: 'call', name: token.text, args, from: token.from, to };
   }
 
@@ -264,7 +252,7 @@ class Parser {
     this.#take();
     const args: Argument[] = [];
     while (!this.#isSign(')')) {
-      if (args.length > 0) this.#expect(',', 'between the arguments');
+      if (args.length > 0) this.#expect(',', 'argument-comma');
       args.push(this.#argument());
     }
     return { args, to: this.#take().to };
@@ -307,43 +295,30 @@ class Parser {
     return called?.type === 'word' && opens?.type === 'sign' && opens.text === '(';
   }
 
-  #unknownName(name: string): string {
+  #unknownName(name: string): Mistake {
     const { names, functions } = this.#vocabulary;
-    if (Object.hasOwn(names, name))
-      return `\`${name}\` is a value, not a function. Remove the parentheses.`;
-    const known = functions[name];
-    if (Object.hasOwn(functions, name) && known !== undefined)
-      return `\`${name}\` is a function: ${known.usage}.`;
-    const sign = signWords(name);
+    if (Object.hasOwn(names, name)) return { type: 'value-called', name };
+    const named = functions[name];
+    if (Object.hasOwn(functions, name) && named !== undefined)
+      return { type: 'function-not-called', name, usage: named.usage };
+    const sign = wrongSign(name);
     if (sign !== null) return sign;
-    const all = [...Object.keys(names), ...Object.keys(functions)];
-    const near = closestWord(name, all);
+    const known = [...Object.keys(names), ...Object.keys(functions)];
+    const near = closestWord(name, known);
     if (/^[a-z]+\d+$/.test(name) || (this.#isArgument() && near === null))
-      return `There is no \`${name}\`. Put names of nodes, Regions and keys in quotes: '${name}'.`;
-    const meant = near === null ? `Use one of: ${all.join(', ')}.` : `Did you mean \`${near}\`?`;
-    return `There is no \`${name}\`. ${meant}`;
+      return { type: 'unquoted-name', name };
+    return { type: 'unknown-name', name, known, near };
   }
 }
 
-function unknownMethod(name: string): string {
-  const near = closestWord(name, Object.keys(METHODS));
-  const meant =
-    near === null ? `Use one of: ${Object.keys(METHODS).join(', ')}.` : `Did you mean \`${near}\`?`;
-  return `A list has no method \`${name}\`. ${meant}`;
+function unknownMethod(name: string): Mistake {
+  const known = Object.keys(METHODS);
+  return { type: 'unknown-method', name, known, near: closestWord(name, known) };
 }
 
-function strayMessage(token: Token): string {
-  if (token.type === 'sign' && token.text === '=')
-    return 'An expression cannot assign a value. Compare with `==`.';
-  const sign = token.type === 'word' ? signWords(token.text) : null;
-  if (sign !== null) return sign;
-  return token.type === 'end'
-    ? 'The expression is incomplete.'
-    : `\`${token.type === 'text' ? `'${token.value}'` : token.text}\` does not belong here.`;
-}
-
-function countWords(least: number, most: number): string {
-  const words = (count: number) =>
-    count === 0 ? 'no argument' : count === 1 ? 'one argument' : `${count} arguments`;
-  return least === most ? words(least) : `${least} to ${most} arguments`;
+function strayMistake(token: Token): Mistake {
+  if (token.type === 'end') return { type: 'incomplete' };
+  if (token.type === 'text') return { type: 'misplaced', text: `'${token.value}'` };
+  if (token.text === '=') return { type: 'assignment' };
+  return wrongSign(token.text) ?? { type: 'misplaced', text: token.text };
 }

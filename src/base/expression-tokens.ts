@@ -72,7 +72,7 @@ export function readTokens(text: string): Tokens {
       continue;
     }
     const token = nextToken(text, at, match);
-    if ('message' in token) return { ok: false, problem: token };
+    if ('mistake' in token) return { ok: false, problem: token };
     tokens.push(token);
     at = token.to;
   }
@@ -99,12 +99,8 @@ function nextToken(
   const rest = /^[^\s'"()[\],]+/.exec(text.slice(from))?.[0] ?? text.slice(from, from + 1);
   const to = from + rest.length;
   if (/^\d/.test(rest))
-    return {
-      from,
-      to,
-      message: `\`${rest}\` is not a number. Write durations in milliseconds: 1500, not 1.5s.`,
-    };
-  return { from, to, message: `\`${rest}\` does not belong in an expression.` };
+    return { from, to, mistake: { type: 'not-a-number', text: rest, mayBeDuration: true } };
+  return { from, to, mistake: { type: 'foreign-text', text: rest } };
 }
 
 /** A text as a word processor quotes it. Around the whole expression, the quotes were meant for YAML or a shell. */
@@ -114,7 +110,7 @@ function curly(text: string, from: number): Token | ExpressionProblem {
   const value = single ?? double;
   if (value !== undefined && all !== text.trim())
     return { type: 'text', text: value, value, from, to: from + all.length };
-  return { from, to: from + 1, message: `These are curly quotes. Write straight ones: ' or ".` };
+  return { from, to: from + 1, mistake: { type: 'curly-quotes' } };
 }
 
 function quoted(text: string, from: number, quote: string): Token | ExpressionProblem {
@@ -127,11 +123,7 @@ function quoted(text: string, from: number, quote: string): Token | ExpressionPr
       const escaped = text[at + 1] ?? '';
       const meant = ESCAPES[escaped];
       if (meant === undefined)
-        return {
-          from: at,
-          to: at + 2,
-          message: `\`\\${escaped}\` is not an escape. Use \\n \\t \\\\ \\' \\".`,
-        };
+        return { from: at, to: at + 2, mistake: { type: 'bad-escape', escape: `\\${escaped}` } };
       value += meant;
       at += 2;
     } else {
@@ -139,5 +131,5 @@ function quoted(text: string, from: number, quote: string): Token | ExpressionPr
       at += 1;
     }
   }
-  return { from, to: text.length, message: `The closing ${quote} is missing.` };
+  return { from, to: text.length, mistake: { type: 'unclosed-quote', quote } };
 }

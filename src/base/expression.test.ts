@@ -39,18 +39,18 @@ const vocabulary: Vocabulary = {
 
 function valueOf(text: string): Value {
   const parsed = parseExpression(text, vocabulary);
-  if (!parsed.ok) throw new Error(parsed.problem.message);
+  if (!parsed.ok) throw new Error(parsed.problem.mistake.type);
   const evaluated = evaluate(parsed.expression, vocabulary);
-  if (!evaluated.ok) throw new Error(evaluated.problem.message);
+  if (!evaluated.ok) throw new Error(evaluated.problem.mistake.type);
   return evaluated.value;
 }
 
-function problemOf(text: string): { at: string; message: string } {
+function problemOf(text: string): { at: string; type: string } {
   const parsed = parseExpression(text, vocabulary);
   const evaluated = parsed.ok ? evaluate(parsed.expression, vocabulary) : parsed;
   if (evaluated.ok) throw new Error(`${text} is fine`);
-  const { from, to, message } = evaluated.problem;
-  return { at: text.slice(from, to), message };
+  const { from, to, mistake } = evaluated.problem;
+  return { at: text.slice(from, to), type: mistake.type };
 }
 
 describe('values', () => {
@@ -99,56 +99,54 @@ describe('values', () => {
   });
 });
 
-describe('problems say where and what to do', () => {
+describe('a mistake has a place and a type', () => {
   test.each([
     ['', '', 'empty'],
-    ['nwo > 3', 'nwo', 'There is no `nwo`. Did you mean `now`?'],
-    ['now()', 'now', '`now` is a value'],
-    ["person.name == 'a'", 'person', '`person` is a function: person(name).'],
-    ['person()', 'person', '`person` needs one argument: person(name).'],
-    ['person(7)', 'person(7)', 'A person has a name.'],
-    ['now = 3', '=', 'Compare with `==`.'],
-    ['now > 1.5s', '1.5s', '`1.5s` is not a number.'],
-    ["now > 'a", "'a", "closing '"],
-    ['people.push(1)', 'push', 'A list has no method `push`. Use one of: '],
-    ['people.filtre(p => 1)', 'filtre', 'A list has no method `filtre`. Did you mean `filter`?'],
-    ['people.filter(1)', 'people.filter(1)', 'a predicate, such as'],
-    ['now.map(e => 1)', 'now.map(e => 1)', 'a list, not on a number'],
-    ["now < 'a'", "now < 'a'", 'a number and text'],
-    ['(now', '', 'Missing `)`'],
-    ['now ? 1', '', 'Missing `:`'],
-    ['e => 1', 'e', 'only inside a call'],
-    ['people[now]', 'now', 'a number or a quoted name'],
-    ["person('a')()", '(', 'Only known functions'],
-    ['now # 3', '#', '`#`'],
-    ['1 2', '2', '`2`'],
-    ['eval("1")', 'eval', 'There is no `eval`.'],
-  ])('%s', (text, at, message) => {
-    const found = problemOf(text);
-    expect(found.at).toBe(at);
-    expect(found.message).toContain(message);
+    ['nwo > 3', 'nwo', 'unknown-name'],
+    ['now()', 'now', 'value-called'],
+    ["person.name == 'a'", 'person', 'function-not-called'],
+    ['person()', 'person', 'argument-count'],
+    ['person(7)', 'person(7)', 'refused-arguments'],
+    ['now = 3', '=', 'assignment'],
+    ['now > 1.5s', '1.5s', 'not-a-number'],
+    ["now > 'a", "'a", 'unclosed-quote'],
+    ['people.push(1)', 'push', 'unknown-method'],
+    ['people.filtre(p => 1)', 'filtre', 'unknown-method'],
+    ['people.filter(1)', 'people.filter(1)', 'wrong-argument'],
+    ['now.map(e => 1)', 'now.map(e => 1)', 'not-a-list'],
+    ["now < 'a'", "now < 'a'", 'bad-operands'],
+    ['(now', '', 'missing-sign'],
+    ['now ? 1', '', 'missing-sign'],
+    ['e => 1', 'e', 'loose-predicate'],
+    ['people[now]', 'now', 'bad-index'],
+    ["person('a')()", '(', 'not-callable'],
+    ['now # 3', '#', 'foreign-text'],
+    ['1 2', '2', 'misplaced'],
+    ['eval("1")', 'eval', 'unknown-name'],
+  ])('%s', (text, at, type) => {
+    expect(problemOf(text)).toEqual({ at, type });
   });
 
   test('the budget ends a walk that looks at too much', () => {
     const all = 'people.map(a => people.map(b => people.map(c => people.map(d => people.map(e => ';
     const text = `${all}people.map(f => people.map(g => people.map(h => 1))))))))`;
-    expect(problemOf(text).message).toContain('too many things');
+    expect(problemOf(text).type).toBe('too-many-steps');
   });
 
   test('going through a long list or a long text again and again ends, too', () => {
     const often = (what: string) => `${'people.map(p => '.repeat(6)}${what}${')'.repeat(6)}`;
-    expect(problemOf(often('many.includes(8)')).message).toContain('too many things');
-    expect(problemOf(often("long.includes('y')")).message).toContain('too many things');
+    expect(problemOf(often('many.includes(8)')).type).toBe('too-many-steps');
+    expect(problemOf(often("long.includes('y')")).type).toBe('too-many-steps');
   });
 
   test('a text that grows ends somewhere, also one that no host could hold', () => {
-    expect(problemOf(`['ab']${'.map(x => x + x)'.repeat(40)}`).message).toContain('too long');
-    expect(problemOf("many.map(m => long).join('')").message).toContain('too long');
+    expect(problemOf(`['ab']${'.map(x => x + x)'.repeat(40)}`).type).toBe('text-too-long');
+    expect(problemOf("many.map(m => long).join('')").type).toBe('text-too-long');
   });
 
   test('depth ends somewhere', () => {
-    expect(problemOf(`${'('.repeat(500)}1${')'.repeat(500)}`).message).toContain('too deeply');
-    expect(problemOf(`${'!'.repeat(500)}1`).message).toContain('too deeply');
+    expect(problemOf(`${'('.repeat(500)}1${')'.repeat(500)}`).type).toBe('too-deep');
+    expect(problemOf(`${'!'.repeat(500)}1`).type).toBe('too-deep');
   });
 
   test('nothing that people type throws', () => {

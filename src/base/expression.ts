@@ -2,6 +2,8 @@
 // interpreter. An expression cannot loop forever, call anything outside the vocabulary, or change anything, so it is
 // safe to take from untrusted sources.
 
+import type { Mistake } from './expression-mistake.ts';
+
 /** What expressions compute with. Missing values are null. A record's own fields are its members. */
 export type Value =
   | null
@@ -11,11 +13,11 @@ export type Value =
   | readonly Value[]
   | { readonly [field: string]: Value };
 
-/** Where something is wrong: characters `from` to `to` (exclusive) of the text, and what to do. */
+/** A mistake in the characters `from` to `to` (exclusive) of the text. */
 export interface ExpressionProblem {
   readonly from: number;
   readonly to: number;
-  readonly message: string;
+  readonly mistake: Mistake;
 }
 
 export interface Place {
@@ -126,7 +128,7 @@ export interface Vocabulary {
   readonly functions: Readonly<Record<string, VocabularyFunction>>;
 }
 
-/** A vocabulary's function refuses its arguments; the text says what exists. */
+/** A vocabulary's function refuses its arguments. Its floor writes the message, in the reader's language. */
 export class BadArgument extends Error {
   override readonly name = 'BadArgument';
 }

@@ -3,13 +3,14 @@
 
 import { closestWord } from './closest-word.ts';
 import { evaluate, isTrue } from './expression-interpreter.ts';
+import type { AnswerPlace, Mistake, RuleType } from './expression-mistake.ts';
 import { parseExpression } from './expression-parser.ts';
 import { readTokens } from './expression-tokens.ts';
 import type { Expression, ExpressionProblem, Place, Value, Vocabulary } from './expression.ts';
 
 export type FactValue = number | boolean | string | null;
 export type Facts = Readonly<Record<string, FactValue>>;
-export type FactType = 'number' | 'number or null' | 'boolean' | 'text';
+export type FactType = Exclude<RuleType, 'null'>;
 export const NUMBER_OR_NULL = 'number or null';
 export type FactTypes = Readonly<Record<string, FactType>>;
 
@@ -27,8 +28,8 @@ export const LONGEST_RULE = 500;
 /** The rule, or its first mistake with the place in `text`. */
 export function compileRule(text: string, types: FactTypes): Compiled {
   if (text.length > LONGEST_RULE) {
-    const message = `A rule has at most ${LONGEST_RULE} characters, and this one has ${text.length}. One or two lines are enough.`;
-    return { ok: false, problem: { from: LONGEST_RULE, to: text.length, message } };
+    const mistake: Mistake = { type: 'rule-too-long', limit: LONGEST_RULE, length: text.length };
+    return { ok: false, problem: { from: LONGEST_RULE, to: text.length, mistake } };
   }
   const stray = strayToken(text, Object.keys(types));
   if (stray !== null) return { ok: false, problem: stray };
@@ -37,7 +38,8 @@ export function compileRule(text: string, types: FactTypes): Compiled {
   try {
     const { expression } = parsed;
     const type = typeOf(expression, types);
-    if (type !== 'boolean') throw new Mistyped(expression, notAnAnswer('A rule', type));
+    if (type !== 'boolean')
+      throw new Mistyped(expression, { type: 'not-an-answer', place: 'rule', found: type });
     return { ok: true, rule: { text, expression } };
   } catch (thrown) {
     if (thrown instanceof Mistyped) return { ok: false, problem: thrown.problem };
@@ -75,7 +77,7 @@ function vocabularyOf(facts: Facts): Vocabulary {
 
 /** Words that the parser has an answer for. */
 const KNOWN_WORDS = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is', 'includes']);
-const NO_LISTS = 'A rule only compares its facts. It has no functions or loops.';
+const NOT_FLAT: Mistake = { type: 'not-flat' };
 
 function strayToken(text: string, names: readonly string[]): ExpressionProblem | null {
   const read = readTokens(text);
@@ -83,53 +85,47 @@ function strayToken(text: string, names: readonly string[]): ExpressionProblem |
     const { from, to } = read.problem;
     const sign = text.charAt(from);
     if (sign === '&' || sign === '|')
-      return { from, to: from + 1, message: `Write \`${sign}${sign}\` instead of \`${sign}\`.` };
+      return {
+        from,
+        to: from + 1,
+        mistake: { type: 'wrong-sign', written: sign, meant: `${sign}${sign}` },
+      };
     return /\d/.test(sign)
-      ? { from, to, message: `\`${text.slice(from, to)}\` is not a number.` }
+      ? {
+          from,
+          to,
+          mistake: { type: 'not-a-number', text: text.slice(from, to), mayBeDuration: false },
+        }
       : read.problem;
   }
   for (const [i, { type, text: word, from, to }] of read.tokens.entries()) {
     if (type === 'sign' && word === '=>')
-      return { from, to, message: 'Write `>=` instead of `=>`.' };
+      return { from, to, mistake: { type: 'wrong-sign', written: '=>', meant: '>=' } };
     const next = read.tokens[i + 1];
     if (type === 'sign' && word === '.' && next?.text !== 'includes')
-      return { from, to: next?.to ?? to, message: NO_LISTS };
+      return { from, to: next?.to ?? to, mistake: NOT_FLAT };
     if (type !== 'word' || names.includes(word) || KNOWN_WORDS.has(word)) continue;
     const near = closestWord(word, [...names, 'true', 'false', 'null']);
     if (near === null && next?.type === 'sign' && ['(', '.'].includes(next.text))
-      return { from, to, message: NO_LISTS };
-    const meant = near === null ? `Use one of: ${names.join(', ')}.` : `Did you mean \`${near}\`?`;
-    return { from, to, message: `Unknown fact \`${word}\`. ${meant}` };
+      return { from, to, mistake: NOT_FLAT };
+    return { from, to, mistake: { type: 'unknown-fact', name: word, known: names, near } };
   }
   return null;
 }
 
-type Type = FactType | 'null';
-
-const TYPE_WORDS: Readonly<Record<Type, string>> = {
-  number: 'a number',
-  'number or null': 'a number',
-  boolean: 'true or false',
-  text: 'text',
-  null: 'null',
-};
-
-/** Leaves the check; it never leaves this file. */
+/** This unwinds the check, and never leaves this file. */
 class Mistyped extends Error {
   readonly problem: ExpressionProblem;
 
-  constructor({ from, to }: Place, message: string) {
-    super(message);
-    this.problem = { from, to, message };
+  constructor({ from, to }: Place, mistake: Mistake) {
+    super(mistake.type);
+    this.problem = { from, to, mistake };
   }
 }
 
-const notAnAnswer = (what: string, type: Type): string =>
-  `${what} must be true or false, but this is ${TYPE_WORDS[type]}. Compare it with something, using \`==\`, \`<\` or \`>\`.`;
+const isNumeric = (type: RuleType): boolean => type === 'number' || type === 'number or null';
 
-const isNumeric = (type: Type): boolean => type === 'number' || type === 'number or null';
-
-function typeOf(node: Expression, types: FactTypes): Type {
+function typeOf(node: Expression, types: FactTypes): RuleType {
   switch (node.type) {
     case 'literal':
       if (node.value === null) return 'null';
@@ -139,27 +135,27 @@ function typeOf(node: Expression, types: FactTypes): Type {
       return types[node.name] ?? 'null';
     case 'unary':
       return node.operator === '!'
-        ? asCondition(node.operand, types, 'What follows `!`')
+        ? asCondition(node.operand, types, '!')
         : asNumber(node.operand, types, '-');
     case 'choice':
-      asCondition(node.condition, types, 'What comes before `?`');
+      asCondition(node.condition, types, '?');
       return commonType(node, typeOf(node.then, types), typeOf(node.otherwise, types));
     case 'binary':
       return typeOfBinary(node, types);
     case 'method': {
       const [wanted] = node.args;
       if (node.of.type !== 'list' || wanted === undefined || wanted.type === 'arrow')
-        throw new Mistyped(node, NO_LISTS);
+        throw new Mistyped(node, NOT_FLAT);
       const type = typeOf(wanted, types);
       for (const item of node.of.items) commonType(node, typeOf(item, types), type);
       return 'boolean';
     }
     default:
-      throw new Mistyped(node, NO_LISTS);
+      throw new Mistyped(node, NOT_FLAT);
   }
 }
 
-function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): Type {
+function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): RuleType {
   const { operator, left, right } = node;
   switch (operator) {
     case '&&':
@@ -186,34 +182,27 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
 }
 
 /** A fact that may be null can stand for "is not null", as in `lockStart && lockStart == myStart`. */
-function checkSide(node: Expression, type: Type, operator: string): 'boolean' {
+function checkSide(node: Expression, type: RuleType, place: AnswerPlace): 'boolean' {
   if (type === 'boolean' || (type === 'number or null' && node.type === 'name')) return 'boolean';
-  throw new Mistyped(node, notAnAnswer(`Each side of \`${operator}\``, type));
+  throw new Mistyped(node, { type: 'not-an-answer', place, found: type });
 }
 
 /** Here a number counts as true unless it is 0 or null, as in `!votedFor`. */
-function asCondition(node: Expression, types: FactTypes, what: string): 'boolean' {
+function asCondition(node: Expression, types: FactTypes, place: AnswerPlace): 'boolean' {
   const type = typeOf(node, types);
   if (type === 'boolean' || isNumeric(type)) return 'boolean';
-  throw new Mistyped(node, notAnAnswer(what, type));
+  throw new Mistyped(node, { type: 'not-an-answer', place, found: type });
 }
 
-function asNumber(node: Expression, types: FactTypes, operator: string): Type {
+function asNumber(node: Expression, types: FactTypes, operator: string): RuleType {
   const type = typeOf(node, types);
   if (isNumeric(type)) return type;
   const isChain = node.type === 'binary' && /[<>]/.test(node.operator);
-  const remedy = isChain ? ' Join two comparisons with `&&`.' : '';
-  throw new Mistyped(
-    node,
-    `\`${operator}\` needs numbers, but this is ${TYPE_WORDS[type]}.${remedy}`,
-  );
+  throw new Mistyped(node, { type: 'not-numeric', operator, found: type, isChain });
 }
 
-function commonType(node: Expression, a: Type, b: Type): Type {
+function commonType(node: Expression, a: RuleType, b: RuleType): RuleType {
   if (a === b) return a;
   if ([a, b].every((type) => type === 'null' || isNumeric(type))) return 'number or null';
-  throw new Mistyped(
-    node,
-    `One side is ${TYPE_WORDS[a]} and the other is ${TYPE_WORDS[b]}. Use the same kind of value on both.`,
-  );
+  throw new Mistyped(node, { type: 'mixed-types', left: a, right: b });
 }

@@ -14,6 +14,7 @@ import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verd
 import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';
 import { ExitError } from './exit-error.ts';
 import { say } from './program.ts';
@@ -96,11 +97,11 @@ function describe({ title, intro, prompt, facts, hints }: Exercise): void {
 }
 
 /** The text around a mistake, with the mistake underlined. */
-function underlined(text: string, { from, to, message }: ExpressionProblem): string {
+function underlined(text: string, { from, to, mistake }: ExpressionProblem): string {
   const start = Math.max(0, from - 40);
   const shown = text.slice(start, start + 100).replaceAll(/[\s\p{C}]/gu, ' ');
   const marks = '^'.repeat(Math.max(1, Math.min(to, start + 100) - from));
-  return `  ${shown}\n  ${' '.repeat(from - start)}${marks}\nCharacter ${from + 1}: ${message}`;
+  return `  ${shown}\n  ${' '.repeat(from - start)}${marks}\nCharacter ${from + 1}: ${mistakeWords(mistake)}`;
 }
 
 function progressWords({ stage, scenes, storms }: RefereeProgress): string {

@@ -2,6 +2,7 @@
 
 import type { Expression } from '../base/expression.ts';
 import { filledIn, ruleSays, type Facts, type FlatRule } from '../base/flat-rule.ts';
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import { checkAnswer, type Exercise, type Fact, type Mistake } from './exercise.ts';
 import { everyCase, mistakeIn, placeOf } from './outcomes.ts';
 import type { WrongCase } from './verdict.ts';
@@ -9,7 +10,8 @@ import type { WrongCase } from './verdict.ts';
 /** One of the exercise's own expressions, which were checked when it was read. */
 export function ownRule(exercise: Exercise, text: string): FlatRule {
   const compiled = checkAnswer(exercise, text);
-  if (!compiled.ok) throw new Error(`${exercise.name}: ${text}: ${compiled.problem.message}`);
+  if (!compiled.ok)
+    throw new Error(`${exercise.name}: ${text}: ${mistakeWords(compiled.problem.mistake)}`);
   return compiled.rule;
 }
 

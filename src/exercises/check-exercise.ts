@@ -1,6 +1,7 @@
 // What a teacher wants to know about an exercise before a class gets it.
 
 import { t } from '../language/translate.ts';
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import { yesOrNo } from '../projections/words/written-words.ts';
 import { studentsCopyWords } from '../scenes/for-students.ts';
 import type { ExerciseFile } from './exercise-file.ts';
@@ -40,7 +41,9 @@ export async function checkExercise(
   for (const { text, isRight } of tries) {
     const judged = await judgeRule(given, text);
     const ok = judged.ok && (judged.verdict.kind === 'right') === isRight;
-    const verdict = judged.ok ? VERDICTS[judged.verdict.kind]() : judged.problem.message;
+    const verdict = judged.ok
+      ? VERDICTS[judged.verdict.kind]()
+      : mistakeWords(judged.problem.mistake);
     const says = isRight
       ? t('The right answer {text}: {verdict}', { text, verdict })
       : t('The wrong answer {text}: {verdict}', { text, verdict });

@@ -8,6 +8,7 @@ import { suggestion } from '../lab/syntax/line-args.ts';
 import { readShape } from '../lab/syntax/schema-problem.ts';
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { rightAnswers, smallCases } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
@@ -282,7 +283,7 @@ function checkExpressions(file: File, facts: readonly Fact[]): void {
     if (text === undefined && file.outcomes !== undefined) return;
     if (text === undefined) throw new Refused(path, t('is missing.'));
     const checked = checkAnswer({ facts }, text);
-    if (!checked.ok) throw new Refused(path, checked.problem.message);
+    if (!checked.ok) throw new Refused(path, mistakeWords(checked.problem.mistake));
   };
   check(file.answer, 'answer');
   check(file.possible ?? 'true', 'possible');

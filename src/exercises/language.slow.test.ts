@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
@@ -10,7 +11,7 @@ import type { RuleVerdict } from './verdict.ts';
 
 async function verdictOn(name: string, text: string): Promise<RuleVerdict> {
   const judged = await judgeRule(must(findExercise(name), name), text);
-  if (!judged.ok) throw new Error(judged.problem.message);
+  if (!judged.ok) throw new Error(mistakeWords(judged.problem.mistake));
   return judged.verdict;
 }
 

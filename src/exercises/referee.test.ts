@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { ruleSays } from '../base/flat-rule.ts';
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import { replayProblem } from '../storm/replays.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
@@ -63,7 +64,7 @@ test.each([
 ])('%.30s is refused in place', (text, place, message) => {
   const checked = checkAnswer(vote, text);
   if (checked.ok) throw new Error('It was accepted.');
-  expect(checked.problem.message).toContain(message);
+  expect(mistakeWords(checked.problem.mistake)).toContain(message);
   expect(text.slice(checked.problem.from, checked.problem.to)).toBe(place);
 });
 

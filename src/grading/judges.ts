@@ -1,5 +1,6 @@
 // The judges of an assignment's tasks and their check, in the calling thread.
 
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import type { Assignment, Task } from './assignment.ts';
 import { checkSceneTask } from './check-assignment.ts';
 import { gradeRun, questionsOf, type Judges } from './marks.ts';
@@ -20,7 +21,8 @@ export const judgesOf = (build: string): Judges => ({
   questions: questionsOf,
   async rule(task, text) {
     const judged = await judgeRule(exerciseOfTask(task), text);
-    if (!judged.ok) return { isRight: false, words: 'a mistake', note: judged.problem.message };
+    if (!judged.ok)
+      return { isRight: false, words: 'a mistake', note: mistakeWords(judged.problem.mistake) };
     const { kind, label, text: note } = judged.verdict;
     return { isRight: kind === 'right', words: WORDS[kind], note: `${label}. ${note}` };
   },

@@ -14,6 +14,7 @@ import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
 import { journalWords, readJournalSentence } from '../projections/journal/journal-sentences.ts';
+import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from '../sim/command.ts';
@@ -346,9 +347,9 @@ export class Lab {
   async #runUntil({ expression, from, within }: Action & { type: 'until' }): Promise<RunAnswer> {
     const parsed = parseExpression(expression, this.#vocabulary);
     if (!parsed.ok) {
-      const { message, ...place } = parsed.problem;
+      const { mistake, ...place } = parsed.problem;
       return {
-        ...this.#refuse('bad-expression', message),
+        ...this.#refuse('bad-expression', mistakeWords(mistake)),
         from: from + place.from,
         to: from + place.to,
       };
@@ -540,7 +541,7 @@ export class Lab {
   #nameMeant(expression: string): { text: string } | { problem: string } {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
-    if (!result.ok) return { problem: result.problem.message };
+    if (!result.ok) return { problem: mistakeWords(result.problem.mistake) };
     const { value } = result;
     if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
     return { problem: t('`{expression}` has no name as its value right now.', { expression }) };

@@ -1,6 +1,7 @@
 // Checks a scene before it is played: its cluster, its console lines, its expressions, its bound names, and what it
 // highlights.
 
+import { placedMistakeWords } from '../lab/conditions/evaluation.ts';
 import { withPds } from '../sim/cluster-config.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
@@ -254,7 +255,7 @@ class Check {
   expression(text: string, more: Vocabulary['functions'] = {}): string | null {
     const { names, functions } = this.#vocabulary;
     const parsed = parseExpression(text, { names, functions: { ...functions, ...more } });
-    return parsed.ok ? null : atCharacter(parsed.problem.message, parsed.problem.from);
+    return parsed.ok ? null : placedMistakeWords(parsed.problem);
   }
 
   /** A duration, or an expression. */

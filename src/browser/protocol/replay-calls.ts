@@ -8,6 +8,7 @@ import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import { gradeAny, Grader, type Grade } from '../../grading/grade.ts';
 import type { Judges } from '../../grading/marks.ts';
 import type { FoundHandIn } from '../../grading/hand-in.ts';
+import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
 import { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
@@ -86,7 +87,7 @@ export function replayTable(): Answering<ReplayCalls> {
         await breathe();
         if (isStopped) throw new Error('The test was stopped.');
       });
-      if (!judged.ok) throw new Error(judged.problem.message);
+      if (!judged.ok) throw new Error(mistakeWords(judged.problem.mistake));
       const { verdict } = judged;
       return { verdict, pictures: verdict.story && (await storyPictures(exercise, verdict.story)) };
     },

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { LONGEST_RULE, oneLine } from '../../base/flat-rule.ts';
 import { t } from '../../language/translate.ts';
+import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import type { Command } from '../../sim/command.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
@@ -111,8 +112,11 @@ function writeRule(args: Args): Action {
   }
   const compiled = compileWritten(rule, token.text);
   if (compiled.ok) return does({ type: 'write-rule', rule, text: oneLine(token.text) });
-  const { from, to, message } = compiled.problem;
-  throw new LineProblem(message, { from: token.from + 1 + from, to: token.from + 1 + to });
+  const { from, to, mistake } = compiled.problem;
+  throw new LineProblem(mistakeWords(mistake), {
+    from: token.from + 1 + from,
+    to: token.from + 1 + to,
+  });
 }
 
 function config(args: Args): Action {

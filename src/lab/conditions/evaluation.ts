@@ -3,7 +3,11 @@
 
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
-import type { Expression, Value, Vocabulary } from '../../base/expression.ts';
+import type { Expression, ExpressionProblem, Value, Vocabulary } from '../../base/expression.ts';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
+import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
+import { atCharacter } from '../syntax/field-path.ts';
 import type { Refused } from '../verbs/refusals.ts';
 
 export interface PartValue {
@@ -17,30 +21,38 @@ export type Evaluation =
   /** `parts` are those that decide; none where the expression is true. */
   { readonly ok: true; readonly value: Value; readonly parts: readonly PartValue[] } | Refused;
 
-/** Parts that are listed at most. */
+/** An answer lists at most this many parts. */
 const PARTS_MAX = 6;
 const LONGEST_VALUE = 80;
 /** Characters and parts of a value. Lists can share their parts: one made in forty steps may be endless when written out. */
 const LARGEST_VALUE = 20_000;
-const TOO_LARGE = `This value has more than ${LARGEST_VALUE} characters. Ask for one of its parts, or for its \`length\`.`;
+
+const tooLargeWords = (): string =>
+  t('This value has more than {limit} characters. Ask for one of its parts, or for its `length`.', {
+    limit: LARGEST_VALUE,
+  });
+
+/** A mistake with its position, for a place that cannot underline it. */
+export const placedMistakeWords = ({ mistake, from }: ExpressionProblem): string =>
+  atCharacter(mistakeWords(mistake), from);
 
 /** Evaluates a text over a vocabulary. Never throws for bad input. */
 export function evaluateText(text: string, vocabulary: Vocabulary): Evaluation {
   const parsed = parseExpression(text, vocabulary);
   const result = parsed.ok ? evaluate(parsed.expression, vocabulary) : parsed;
   if (!result.ok || !parsed.ok) {
-    const { message, from } = (result as Exclude<typeof result, { ok: true }>).problem;
-    return { ok: false, kind: 'bad-expression', reason: `${message} (at character ${from + 1})` };
+    const { problem } = result as Exclude<typeof result, { ok: true }>;
+    return { ok: false, kind: 'bad-expression', reason: placedMistakeWords(problem) };
   }
   if (isTrue(result.value))
     return isTooLarge(result.value)
-      ? { ok: false, kind: 'value-too-large', reason: TOO_LARGE }
+      ? { ok: false, kind: 'value-too-large', reason: tooLargeWords() }
       : { ok: true, value: result.value, parts: [] };
   const parts = deciding(parsed.expression, vocabulary)
     .slice(0, PARTS_MAX)
     .flatMap((part) => {
       const found = evaluate(part, vocabulary);
-      const value = found.ok ? valueWords(found.value) : found.problem.message;
+      const value = found.ok ? valueWords(found.value) : mistakeWords(found.problem.mistake);
       return [
         { text: text.slice(part.from, part.to), value },
         ...reasonOf(part, { text, vocabulary }),
@@ -88,10 +100,12 @@ function reasonOf(
   const found = evaluate(part.of, vocabulary);
   const of = found.ok ? found.value : null;
   const name = text.slice(part.of.from, part.of.to);
-  if (of === null) return [{ text: name, value: 'nothing' }];
+  if (of === null) return [{ text: name, value: valueWords(null) }];
   if (typeof of !== 'object' || Array.isArray(of)) return [];
   if (!Object.hasOwn(of, part.field))
-    return [{ text: name, value: `a record with ${Object.keys(of).join(', ')}` }];
+    return [
+      { text: name, value: t('a record with {fields}', { fields: series(Object.keys(of)) }) },
+    ];
   const { reason } = of as { readonly [field: string]: Value };
   return typeof reason === 'string' ? [{ text: `${name}.reason`, value: `'${reason}'` }] : [];
 }
@@ -112,8 +126,10 @@ const isConstant = ({ type }: Expression): boolean => type === 'literal';
 /** `'s2'`, `6`, `nothing`, `[s1, s2]`. */
 export function valueWords(value: Value): string {
   if (typeof value === 'object' && isTooLarge(value))
-    return Array.isArray(value) ? `a list of ${value.length}` : 'a large record';
+    return Array.isArray(value)
+      ? t('a list of {length}', { length: value.length })
+      : t('a large record');
   const words = JSON.stringify(value) ?? 'null';
-  const shown = value === null ? 'nothing' : words.replace(/"/g, "'");
+  const shown = value === null ? t('nothing') : words.replace(/"/g, "'");
   return shown.length <= LONGEST_VALUE ? shown : `${shown.slice(0, LONGEST_VALUE - 1)}…`;
 }

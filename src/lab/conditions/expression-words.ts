@@ -1,82 +1,88 @@
 // Completions for conditions: functions, their fields, and event names.
 
+import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
 import { evaluateText, valueWords } from './evaluation.ts';
 import { JournalTail } from './journal-tail.ts';
 import { vocabularyOf } from './vocabulary.ts';
 
 /** What each function returns. */
-const SAYS: Readonly<Record<string, string>> = {
-  region: 'a Region, or null',
-  regions: 'every Region',
-  store: 'a store',
-  stores: 'every store',
-  node: 'a store, a client or PD',
-  peer: 'a store’s replica of a Region, or null',
-  entry: 'an entry of a replica’s log, or null',
-  client: 'a client',
-  ops: 'the operations of one client or of all, the newest last',
-  position: 'a timestamp’s number on the screen and in console lines',
-  link: 'one direction of a link',
-  schedulers: 'PD’s schedulers',
-  leader:
-    'the leader’s store, or null; a paused or cut-off leader counts until it steps down or is replaced',
-  leaders: 'every store that thinks it is the leader',
-  pdLeader: 'the member that leads PD, or null',
-  quiet: 'nothing happens except heartbeats',
-  seen: 'whether it has happened',
-  count: 'how often it has happened',
-  first: 'the oldest such event',
-  last: 'the newest such event',
-  ev: 'all such events that Loom still has',
-  key: 'the value of a key: applied, or committed by a transaction',
-  txn: 'a transaction. Its phase is open, locking, locked, waiting, deadlocked, committing, committed, done, failed, rolled-back, undetermined or abandoned',
-  txns: 'every transaction, the newest last',
-  lock: 'the lock on a key, or null',
-  locks: 'every lock',
-  versions: 'what transactions committed to a key, the newest first',
-  op: 'an operation by its number',
-  messages: 'the messages in flight',
-  operators: 'PD’s current operators',
+const RESULTS: Readonly<Record<string, () => string>> = {
+  region: () => t('a Region, or null'),
+  regions: () => t('every Region'),
+  store: () => t('a store'),
+  stores: () => t('every store'),
+  node: () => t('a store, a client or PD'),
+  peer: () => t('a store’s replica of a Region, or null'),
+  entry: () => t('an entry of a replica’s log, or null'),
+  client: () => t('a client'),
+  ops: () => t('the operations of one client or of all, the newest last'),
+  position: () => t('a timestamp’s number on the screen and in console lines'),
+  link: () => t('one direction of a link'),
+  schedulers: () => t('PD’s schedulers'),
+  leader: () =>
+    t(
+      'the leader’s store, or null; a paused or cut-off leader counts until it steps down or is replaced',
+    ),
+  leaders: () => t('every store that thinks it is the leader'),
+  pdLeader: () => t('the member that leads PD, or null'),
+  quiet: () => t('nothing happens except heartbeats'),
+  seen: () => t('whether it has happened'),
+  count: () => t('how often it has happened'),
+  first: () => t('the oldest such event'),
+  last: () => t('the newest such event'),
+  ev: () => t('all such events that Loom still has'),
+  key: () => t('the value of a key: applied, or committed by a transaction'),
+  txn: () =>
+    t(
+      'a transaction. Its phase is open, locking, locked, waiting, deadlocked, committing, committed, done, failed, rolled-back, undetermined or abandoned',
+    ),
+  txns: () => t('every transaction, the newest last'),
+  lock: () => t('the lock on a key, or null'),
+  locks: () => t('every lock'),
+  versions: () => t('what transactions committed to a key, the newest first'),
+  op: () => t('an operation by its number'),
+  messages: () => t('the messages in flight'),
+  operators: () => t('PD’s current operators'),
 };
 
 /** Events worth waiting for, by name. */
-const EVENTS: Readonly<Record<string, string>> = {
-  'raft/became-leader': 'a store becomes leader',
-  'raft/became-candidate': 'a store asks for votes',
-  'raft/became-pre-candidate': 'a store asks whether it could win',
-  'raft/became-follower': 'a store becomes follower',
-  'raft/voted': 'a store answers a vote request',
-  'raft/vote-ignored': 'a store ignores a vote request',
-  'raft/appended': 'a store appends entries to its log',
-  'raft/append-rejected': 'a follower rejects entries',
-  'raft/truncated': 'a follower deletes conflicting entries',
-  'raft/committed': 'the commit index grows',
-  'raft/commit-held': 'a majority has an entry that may not be committed yet',
-  'raft/conf-changed': 'the members of a Region change',
-  'raft/snapshot-sent': 'a leader sends a snapshot',
-  'raft/transfer-started': 'a leader starts a leadership transfer',
-  'raftstore/applied': 'a store applies an entry',
-  'raftstore/read-served': 'a store answers a read',
-  'raftstore/request-refused': 'a store rejects a request',
-  'pd/operator-created': 'PD creates an operator for a Region',
-  'pd/operator-ended': 'an operator finishes or is canceled',
-  'pd/store-changed': 'PD changes a store’s state',
-  'client/op-started': 'a client starts an operation',
-  'client/op-ended': 'a client gets its answer',
-  'client/backed-off': 'a client waits before it tries again',
-  'client/lock-met': 'a client runs into a lock',
-  'client/txn-ended': 'a transaction ends',
-  'client/trap-met': 'a client dies at a step of its commit',
-  'mvcc/lock-written': 'a key is locked',
-  'mvcc/write-written': 'a version of a key is committed',
-  'mvcc/read-blocked': 'a lock blocks a read',
-  'txn/prewrite-rejected': 'a store rejects a prewrite',
-  'node/killed': 'a node loses power',
-  'node/booted': 'a node starts',
-  'network/lost': 'a message is lost',
-  'network/delivered': 'a message arrives',
-  'disk/durable': 'a write is on disk',
+const EVENTS: Readonly<Record<string, () => string>> = {
+  'raft/became-leader': () => t('a store becomes leader'),
+  'raft/became-candidate': () => t('a store asks for votes'),
+  'raft/became-pre-candidate': () => t('a store asks whether it could win'),
+  'raft/became-follower': () => t('a store becomes follower'),
+  'raft/voted': () => t('a store answers a vote request'),
+  'raft/vote-ignored': () => t('a store ignores a vote request'),
+  'raft/appended': () => t('a store appends entries to its log'),
+  'raft/append-rejected': () => t('a follower rejects entries'),
+  'raft/truncated': () => t('a follower deletes conflicting entries'),
+  'raft/committed': () => t('the commit index grows'),
+  'raft/commit-held': () => t('a majority has an entry that may not be committed yet'),
+  'raft/conf-changed': () => t('the members of a Region change'),
+  'raft/snapshot-sent': () => t('a leader sends a snapshot'),
+  'raft/transfer-started': () => t('a leader starts a leadership transfer'),
+  'raftstore/applied': () => t('a store applies an entry'),
+  'raftstore/read-served': () => t('a store answers a read'),
+  'raftstore/request-refused': () => t('a store rejects a request'),
+  'pd/operator-created': () => t('PD creates an operator for a Region'),
+  'pd/operator-ended': () => t('an operator finishes or is canceled'),
+  'pd/store-changed': () => t('PD changes a store’s state'),
+  'client/op-started': () => t('a client starts an operation'),
+  'client/op-ended': () => t('a client gets its answer'),
+  'client/backed-off': () => t('a client waits before it tries again'),
+  'client/lock-met': () => t('a client runs into a lock'),
+  'client/txn-ended': () => t('a transaction ends'),
+  'client/trap-met': () => t('a client dies at a step of its commit'),
+  'mvcc/lock-written': () => t('a key is locked'),
+  'mvcc/write-written': () => t('a version of a key is committed'),
+  'mvcc/read-blocked': () => t('a lock blocks a read'),
+  'txn/prewrite-rejected': () => t('a store rejects a prewrite'),
+  'node/killed': () => t('a node loses power'),
+  'node/booted': () => t('a node starts'),
+  'network/lost': () => t('a message is lost'),
+  'network/delivered': () => t('a message arrives'),
+  'disk/durable': () => t('a write is on disk'),
 };
 
 interface Word {
@@ -86,19 +92,19 @@ interface Word {
 
 /** The names of events. */
 export const eventWords = (): Word[] =>
-  Object.entries(EVENTS).map(([text, means]) => ({ text, means }));
+  Object.entries(EVENTS).map(([text, means]) => ({ text, means: means() }));
 
 const now = (world: World) =>
   vocabularyOf({ world, journal: new JournalTail(), now: () => world.at });
 
-/** What can be asked of the value of an expression, with what it is at this moment. */
+/** The fields of an expression's value, each with its own value at this moment. */
 export function fieldWords(expression: string, world: World): Word[] {
   const found = evaluateText(expression, now(world));
   const value = found.ok ? found.value : null;
   if (value === null || typeof value !== 'object' || Array.isArray(value)) return [];
   return Object.entries(value).map(([text, field]) => ({
     text,
-    means: `now ${valueWords(field)}`,
+    means: t('now {value}', { value: valueWords(field) }),
   }));
 }
 
@@ -107,7 +113,10 @@ export function expressionWords(world: World): Word[] {
   const { functions } = now(world);
   const calls = Object.entries(functions).map(([name, { usage, max }]) => ({
     text: max === 0 ? `${name}()` : `${name}(`,
-    means: SAYS[name] === undefined ? usage : `${usage}: ${SAYS[name]}`,
+    means:
+      RESULTS[name] === undefined
+        ? usage
+        : t('{usage}: {result}', { usage, result: RESULTS[name]() }),
   }));
-  return [{ text: 'now', means: 'milliseconds of virtual time' }, ...calls];
+  return [{ text: 'now', means: t('milliseconds of virtual time') }, ...calls];
 }

@@ -4,10 +4,12 @@
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
 import type { Expression, Vocabulary } from '../../base/expression.ts';
+import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { duration } from '../../projections/state/format.ts';
 import { durationOf, WITHIN_MAX } from '../syntax/line-args.ts';
 import type { UnmetKind, UntilAnswer } from '../verbs/answers.ts';
+import { placedMistakeWords } from './evaluation.ts';
 
 /** The default time limit of a condition. */
 export const WITHIN: Micros = 30_000_000;
@@ -24,9 +26,11 @@ export function readGoal(text: string, options: GoalOptions): Goal | string {
   const { vocabulary, now } = options;
   const within = withinOf(options.within);
   if (within === null)
-    return '`within` must be a number of milliseconds or a duration such as 5s, at most one day.';
+    return t(
+      '`within` must be a number of milliseconds or a duration such as 5s, at most one day.',
+    );
   const parsed = parseExpression(text, vocabulary);
-  if (!parsed.ok) return placed(parsed.problem);
+  if (!parsed.ok) return placedMistakeWords(parsed.problem);
   return new Goal(parsed.expression, vocabulary, { now, within });
 }
 
@@ -55,7 +59,7 @@ export class Goal {
   look(): boolean {
     if (this.#settled) return true;
     const result = evaluate(this.#expression, this.#vocabulary);
-    if (!result.ok) this.end('bad-expression', placed(result.problem));
+    if (!result.ok) this.end('bad-expression', placedMistakeWords(result.problem));
     else if (isTrue(result.value)) this.#settled = true;
     return this.#settled;
   }
@@ -63,7 +67,10 @@ export class Goal {
   /** After a stretch of time that ended at `now`: the same, and it is given up where its time is over. */
   lookAt(now: Micros): boolean {
     if (!this.look() && now >= this.limit) {
-      this.end('timed-out', `This did not happen within ${duration(this.#within)}.`);
+      this.end(
+        'timed-out',
+        t('This did not happen within {time}.', { time: duration(this.#within) }),
+      );
     }
     return this.#settled;
   }
@@ -86,9 +93,6 @@ export class Goal {
     };
   }
 }
-
-const placed = ({ message, from }: { readonly message: string; readonly from: number }): string =>
-  `${message} (at character ${from + 1})`;
 
 /** In microseconds. Null if it is not a valid time limit. */
 function withinOf(within: number | string | undefined): Micros | null {

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseExpression } from '../../base/expression-parser.ts';
 import { evaluate } from '../../base/expression-interpreter.ts';
+import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { JournalTail } from './journal-tail.ts';
@@ -26,7 +27,7 @@ function tailOf(count: number): JournalTail {
 function asks(tail: JournalTail, text: string) {
   const vocabulary = vocabularyOf({ world: newWorld(), journal: tail, now: () => 0 });
   const parsed = parseExpression(text, vocabulary);
-  if (!parsed.ok) throw new Error(parsed.problem.message);
+  if (!parsed.ok) throw new Error(mistakeWords(parsed.problem.mistake));
   return () => evaluate(parsed.expression, vocabulary);
 }
 

@@ -2,6 +2,7 @@
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { BadArgument, type CallArgument, type Value } from '../../base/expression.ts';
+import { t } from '../../language/translate.ts';
 import {
   heldLocks,
   lockedKeys,
@@ -20,7 +21,7 @@ import type { World } from '../../projections/state/world.ts';
 /** The newest transaction of that name; null if there is none. */
 export function txnView(world: World, name: CallArgument | undefined): Value {
   if (typeof name !== 'string')
-    throw new BadArgument("A transaction's name must be in quotes: txn('A').");
+    throw new BadArgument(t("A transaction's name must be in quotes: txn('A')."));
   const txn = world.transactions.list.findLast((each) => each.name === name);
   return txn === undefined ? null : viewOf(world, txn);
 }
@@ -51,7 +52,7 @@ function viewOf(world: World, txn: Transaction): Value {
 
 /** Null if the key is not locked. */
 export function lockView(world: World, key: CallArgument | undefined): Value {
-  const wanted = keyOf(key, 'lock');
+  const wanted = bytesOf(keyArgument(key, 'lock'));
   const held = heldLocks(world).find((each) => each.key === wanted);
   return held === undefined ? null : heldView(world, held);
 }
@@ -74,12 +75,12 @@ const heldView = (
 
 /** Committed versions, the newest first. */
 export const versionViews = (world: World, key: CallArgument | undefined): Value =>
-  committedOf(rowsOf(world, keyOf(key, 'versions')));
+  committedOf(rowsOf(world, bytesOf(keyArgument(key, 'versions'))));
 
 /** A timestamp as the screen and the console number it: its position among those that PD has issued. */
 export function positionView(world: World, ts: CallArgument | undefined): Value {
   if (typeof ts !== 'number')
-    throw new BadArgument("Give a timestamp, such as position(txn('A').commitTs).");
+    throw new BadArgument(t("Give a timestamp, such as position(txn('A').commitTs)."));
   const place = placeOf(world.transactions, ts);
   return place === null ? null : Math.floor(place);
 }
@@ -112,7 +113,9 @@ const committedOf = (rows: KeyVersions | null): Version[] =>
       return { value: writeType === 'Delete' ? null : textOf(value ?? ''), startTs, commitTs };
     });
 
-function keyOf(key: CallArgument | undefined, name: string): Bytes {
-  if (typeof key !== 'string') throw new BadArgument(`A key must be in quotes: ${name}('ann').`);
-  return bytesOf(key);
+/** `name` is the function that takes the key. */
+export function keyArgument(key: CallArgument | undefined, name: string): string {
+  if (typeof key !== 'string')
+    throw new BadArgument(t("A key must be in quotes: {name}('ann').", { name }));
+  return key;
 }

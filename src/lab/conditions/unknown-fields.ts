@@ -4,6 +4,8 @@
 import { assertNever } from '../../base/assert.ts';
 import { closestWord } from '../../base/closest-word.ts';
 import type { Argument, Expression } from '../../base/expression.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import type { Shape } from './shape.ts';
 import { EVENT_SHAPES, FUNCTION_SHAPES } from './shapes.ts';
 
@@ -44,6 +46,8 @@ const WITHOUT_FIELDS: ReadonlySet<string> = new Set([
   'broken',
   'ruleOff',
 ]);
+
+const didYouMean = (word: string): string => t('Did you mean `{word}`?', { word });
 
 class Walk {
   readonly problems = new Set<string>();
@@ -105,8 +109,10 @@ class Walk {
     if (Object.hasOwn(EVENT_SHAPES, type.value))
       return either({ node: 0, n: 0, t: 0 }, EVENT_SHAPES[type.value] ?? null);
     const near = closestWord(type.value, Object.keys(EVENT_SHAPES));
-    const remedy = near === null ? 'The manual lists all events.' : `Did you mean \`${near}\`?`;
-    this.problems.add(`There is no event \`${type.value}\`. ${remedy}`);
+    const remedy = near === null ? t('The manual lists all events.') : didYouMean(near);
+    this.problems.add(
+      paragraph([t('There is no event `{event}`.', { event: type.value }), remedy]),
+    );
     return null;
   }
 
@@ -120,21 +126,24 @@ class Walk {
 
   #member({ of, field }: Expression & { type: 'member' }, shape: Shape): Shape {
     if (shape === null) return null;
-    const missing = `\`${this.#text.slice(of.from, of.to).slice(0, 80)}\` has no field \`${field}\`.`;
+    const missing = t('`{expression}` has no field `{field}`.', {
+      expression: this.#text.slice(of.from, of.to).slice(0, 80),
+      field,
+    });
     if (shape === 0 || isList(shape)) {
       if (field === 'length') return 0;
       if (/^\d+$/.test(field)) return itemOf(shape);
       const remedy =
         shape === 0
-          ? 'It is not a record.'
-          : 'It is a list: use `.length`, `.at(0)` or `.some(…)`.';
-      this.problems.add(`${missing} ${remedy}`);
+          ? t('It is not a record.')
+          : t('It is a list: use `.length`, `.at(0)` or `.some(…)`.');
+      this.problems.add(paragraph([missing, remedy]));
       return null;
     }
     if (Object.hasOwn(shape, field)) return shape[field] ?? null;
     const near = closestWord(field, Object.keys(shape));
-    const meant = near === null ? '' : ` Did you mean \`${near}\`?`;
-    this.problems.add(`${missing}${meant} Its fields are ${Object.keys(shape).join(', ')}.`);
+    const fields = t('Its fields are {fields}.', { fields: series(Object.keys(shape)) });
+    this.problems.add(paragraph([missing, near && didYouMean(near), fields]));
     return null;
   }
 }

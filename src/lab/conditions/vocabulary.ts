@@ -13,7 +13,8 @@ import {
   type Vocabulary,
   type VocabularyFunction,
 } from '../../base/expression.ts';
-import { inEnglish } from '../../language/translate.ts';
+import { inEnglish, paragraph, t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { votersFor } from '../../projections/facts/vote.ts';
@@ -38,6 +39,7 @@ import type { OperatorState } from '../../projections/state/pd.ts';
 import { messageLabel } from '../../projections/words/message-label.ts';
 import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
 import {
+  keyArgument,
   lockView,
   lockViews,
   newestVersion,
@@ -93,6 +95,7 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     peer: fn('peer(store, [region])', ([at, id]) =>
       peerView(world, store(at), regionId(id, oldestRegion(world))),
     ),
+    // Untranslated: a usage is an expression.
     entry: fn('entry(store, region, index)', ([at, id, index]) =>
       entryView(world, store(at), regionId(id), index),
     ),
@@ -106,6 +109,7 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     locks: fn('locks()', () => lockViews(world)),
     versions: fn('versions(k)', ([key]) => versionViews(world, key)),
     position: fn('position(timestamp)', ([ts]) => positionView(world, ts)),
+    // Untranslated: a usage is an expression.
     link: fn('link(from, to)', ([from, to]) =>
       linkView(world, nodeId(world, from, null), nodeId(world, to, null)),
     ),
@@ -135,7 +139,10 @@ function historyFunctions({ journal }: Seen): Record<string, VocabularyFunction>
     call: ([type, predicate]) => {
       if (predicate !== undefined && !isPredicate(predicate))
         throw new BadArgument(
-          `The second argument must be a predicate, such as ${name}('raft/became-leader', e => e.term > 5).`,
+          t(
+            "The second argument must be a predicate, such as {name}('raft/became-leader', e => e.term > 5).",
+            { name },
+          ),
         );
       return call(eventType(journal, type), predicate ?? null);
     },
@@ -160,14 +167,14 @@ function othersOf(journal: JournalTail, type: Value): { text: string; value: str
   const others = journal.types().filter((each) => each.startsWith(chapter));
   return others.length === 0
     ? null
-    : { text: `All that happened of ${chapter}`, value: others.toSorted().join(', ') };
+    : { text: t('All that happened of {chapter}', { chapter }), value: series(others.toSorted()) };
 }
 
 function regionId(value: CallArgument | undefined, otherwise?: number): number {
   if (value === undefined && otherwise !== undefined) return otherwise;
   const text = typeof value === 'number' ? `${value}` : typeof value === 'string' ? value : '';
   const id = Number(/^r?(\d+)$/i.exec(text)?.[1] ?? NaN);
-  if (Number.isNaN(id)) throw new BadArgument("Name a Region as 'r1' or 1.");
+  if (Number.isNaN(id)) throw new BadArgument(t("Name a Region as 'r1' or 1."));
   return id;
 }
 
@@ -183,11 +190,24 @@ function nodeId(
   if (node !== undefined && (kind === null || node.kind === kind)) return node.id;
   const known = Object.values(world.nodes).filter((each) => kind === null || each.kind === kind);
   throw new BadArgument(
-    `There is no ${kind ?? 'node'} ${text === '' ? 'of that name' : text}. Use one of: ${known.map((each) => each.id).join(', ')}.`,
+    paragraph([
+      noSuchNode(kind ?? 'node', text),
+      t('Use one of: {words}.', { words: series(known.map((each) => each.id)) }),
+    ]),
   );
 }
 
-/** Events by their prefixes: an unknown word after a known one may come with a later event. */
+const noSuchNode = (kind: string, name: string): string =>
+  name === ''
+    ? t('There is no {kind, select, store {store} client {client} other {node}} of that name.', {
+        kind,
+      })
+    : t('There is no {kind, select, store {store} client {client} other {node}} {name}.', {
+        kind,
+        name,
+      });
+
+/** Only the chapter is checked, because an event that has not happened yet may still come. */
 const EVENT = /^(?:raft|raftstore|pd|client|network|disk|node|command|world|mvcc|txn)\/./;
 
 function eventType(journal: JournalTail, value: CallArgument | undefined): string {
@@ -196,9 +216,9 @@ function eventType(journal: JournalTail, value: CallArgument | undefined): strin
   const near = closestWord(text, journal.types());
   const meant =
     near === null
-      ? 'An event has a chapter and a name, such as raft/became-leader.'
-      : `Did you mean '${near}'?`;
-  throw new BadArgument(`'${text}' is not an event. ${meant}`);
+      ? t('An event has a chapter and a name, such as raft/became-leader.')
+      : t("Did you mean ''{event}''?", { event: near });
+  throw new BadArgument(paragraph([t("''{text}'' is not an event.", { text }), meant]));
 }
 
 const peerStore = (replica: Replica) => replica.store;
@@ -298,7 +318,7 @@ function entryView(
 ): Value {
   const replica = world.replicas[store]?.[region];
   if (typeof index !== 'number')
-    throw new BadArgument("The index of an entry must be a number: entry('s1', 'r1', 7).");
+    throw new BadArgument(t("The index of an entry must be a number: entry('s1', 'r1', 7)."));
   const entry = replica && entryAt(replica.log, index);
   if (!entry) return null;
   const content = 'key' in entry.content ? { key: textOf(entry.content.key) } : {};
@@ -331,7 +351,8 @@ function clientView(world: World, id: NodeId): Value {
 }
 
 function opOf(world: World, number: CallArgument | undefined): Operation | null {
-  if (typeof number !== 'number') throw new BadArgument('Name an operation by its number: op(1).');
+  if (typeof number !== 'number')
+    throw new BadArgument(t('Name an operation by its number: op(1).'));
   return operation(world, number);
 }
 
@@ -370,8 +391,11 @@ function operationView(operation: Operation | null): Value {
         : null,
     sum: result !== null && 'pairs' in result ? sumOf(result.pairs) : null,
     succeeded: result?.type === 'cas' ? result.succeeded : null,
+    // A condition may compare the reason, so it must not depend on the reader's language.
     reason:
-      outcome !== null && outcome.status !== 'ok' ? whyWords(outcome, operation.setback) : null,
+      outcome !== null && outcome.status !== 'ok'
+        ? inEnglish(() => whyWords(outcome, operation.setback))
+        : null,
   };
 }
 
@@ -382,14 +406,15 @@ const sumOf = (pairs: readonly (readonly [Bytes, Bytes])[]): number | null =>
     : null;
 
 /** What a key holds once everything applied anywhere has reached everybody; of a transactional key, what is committed. */
-function keyView(world: World, key: CallArgument | undefined): Value {
-  if (typeof key !== 'string') throw new BadArgument("A key must be in quotes: key('ann').");
+function keyView(world: World, given: CallArgument | undefined): Value {
+  const key = keyArgument(given, 'key');
+  const bytes = bytesOf(key);
   for (const region of Object.values(world.regions)) {
-    const value = dataAt(region, bytesOf(key));
+    const value = dataAt(region, bytes);
     if (value !== null)
       return { key, exists: true, value: textOf(value), region: region.region.id };
   }
-  const version = newestVersion(world, bytesOf(key));
+  const version = newestVersion(world, bytes);
   return { key, exists: version !== null, value: null, region: null, ...version };
 }
 

@@ -1,5 +1,6 @@
 // PD's members, as the console lists them and as pd-ctl prints them. (PD: server/api/member.go)
 
+import { paragraph, t } from '../../language/translate.ts';
 import { isPdGroup, pdLeader, pdMembers } from '../../projections/facts/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import { groupWords, memberWords } from '../../projections/words/pd-group-words.ts';
@@ -50,16 +51,21 @@ export function healthJson(world: World): string {
 }
 
 export function leaderText(world: World): string {
-  if (isPdGroup(world)) return groupWords(world).join(' ');
+  if (isPdGroup(world)) return paragraph(groupWords(world));
   const status = world.nodes[PD_NODE]?.status ?? 'down';
-  return `PD1 is PD’s only member, and ${status === 'up' ? 'its leader' : `it is ${status}`}.`;
+  return t(
+    'PD1 is PD’s only member, and {status, select, up {its leader} paused {it is paused} destroyed {it is destroyed} other {it is down}}.',
+    { status },
+  );
 }
 
 export function membersText(world: World): string {
   if (!isPdGroup(world)) return leaderText(world);
   const rows = pdMembers(world).map((member) => {
     const term = world.pd.group.roles[member]?.term;
-    return `${member.toUpperCase()}  ${memberWords(world, member)}${term === undefined ? '' : `, term ${term}`}`;
+    const state = memberWords(world, member);
+    const details = term === undefined ? state : t('{state}, term {term}', { state, term });
+    return `${member.toUpperCase()}  ${details}`;
   });
   return [...rows, leaderText(world)].join('\n');
 }

@@ -1,5 +1,6 @@
 // Operators as pd-ctl prints them: one string each, with PD's own words for the steps. Times are the cluster's.
 // (PD: pkg/schedule/operator/{operator,step,builder}.go String)
+// Untranslated file: it imitates pd-ctl's own output.
 
 import { byType, type ByType } from '../../base/by-type.ts';
 import type { Micros, RegionId, StoreId } from '../../tikv/ids.ts';

@@ -1,6 +1,7 @@
 // What PD knows and plans, as text: the answers to `store`, `region`, `operator show`, `scheduler show` and `tso`.
 
-import { settingDescription } from '../../projections/words/setting-words.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { journalWords } from '../../projections/journal/journal-sentences.ts';
 import { SETTINGS, type Setting, type SettingName, type Settings } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
@@ -23,42 +24,59 @@ import {
   roomWords,
   ruleGroupWords,
 } from '../../projections/words/operator-words.ts';
-import { duration, plural } from '../../projections/state/format.ts';
+import { duration, series } from '../../projections/state/format.ts';
+import { settingDescription } from '../../projections/words/setting-words.ts';
 import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
 
-const NOTHING = 'No store has registered with PD yet.';
+/** A row is a list of items that are each complete. This joins them, and skips the missing ones. */
+const row = (first: string, ...rest: readonly (string | null)[]): string =>
+  rest
+    .filter((next) => next !== null)
+    .reduce((before, next) => t('{before}; {next}', { before, next }), first);
 
-export const storesText = (world: World, ids: readonly StoreId[]): string =>
-  Object.keys(world.pd.stores).length === 0
-    ? NOTHING
-    : ids.length === 0
-      ? 'No store.'
-      : ids.map((id) => storeLine(world, id)).join('\n');
+const details = (...items: readonly (string | null)[]): string =>
+  series(items.filter((item) => item !== null));
+
+const byteCount = (count: number): string =>
+  t('{count, plural, one {# byte} other {# bytes}}', { count });
+
+export function storesText(world: World, ids: readonly StoreId[]): string {
+  if (Object.keys(world.pd.stores).length === 0) return t('No store has registered with PD yet.');
+  return ids.length === 0 ? t('No store.') : ids.map((id) => storeLine(world, id)).join('\n');
+}
 
 export const storeText = (world: World, id: StoreId): string =>
-  world.pd.stores[id] === undefined ? `PD does not know store s${id}.` : storeLine(world, id);
+  world.pd.stores[id] === undefined
+    ? t('PD does not know store {store}.', { store: storeNode(id) })
+    : storeLine(world, id);
 
 function storeLine({ pd }: World, id: StoreId): string {
   const store = pd.stores[id];
   if (store === undefined) return '';
   const stats = pd.stats[id];
   const waits = withoutRoom(pd).find(({ store: each }) => each.id === id);
-  const why = waits === undefined ? '' : `; ${roomWords(waits)}`;
-  const labels = store.labels.map(({ key, value }) => ` ${key}=${value}`).join('');
   const { regions, leaders } = storeCounts(pd, id);
-  const load =
+  const summary = details(
+    `${storeNode(id)} ${store.state}`,
     stats === undefined
-      ? ''
-      : `, ${plural(regions, 'Region')}, ${plural(leaders, 'leader')}, ${plural(stats.usedBytes, 'byte')}`;
-  const slow = stats?.slowScore === undefined ? '' : `, slow score ${stats.slowScore}`;
-  return `s${id} ${store.state}${load}${slow}${labels}${why}`;
+      ? null
+      : t(
+          '{regions, plural, one {# Region} other {# Regions}}, {leaders, plural, one {# leader} other {# leaders}}, {size}',
+          { regions, leaders, size: byteCount(stats.usedBytes) },
+        ),
+    stats?.slowScore === undefined ? null : t('slow score {score}', { score: stats.slowScore }),
+  );
+  const labels = store.labels.map(({ key, value }) => `${key}=${value}`);
+  return row([summary, ...labels].join(' '), waits === undefined ? null : roomWords(waits));
 }
 
 export const regionText = (world: World, id: RegionId): string =>
-  world.pd.regions[id] === undefined ? `PD does not know Region r${id}.` : regionLine(world, id);
+  world.pd.regions[id] === undefined
+    ? t('PD does not know Region r{region}.', { region: id })
+    : regionLine(world, id);
 
 export const regionLines = (world: World, ids: readonly RegionId[]): string =>
-  ids.length === 0 ? 'No Region.' : ids.map((id) => regionLine(world, id)).join('\n');
+  ids.length === 0 ? t('No Region.') : ids.map((id) => regionLine(world, id)).join('\n');
 
 export function hotText(
   world: World,
@@ -68,12 +86,16 @@ export function hotText(
   const hot = hotRegions(world, kind).filter(
     ({ region }) => stores.length === 0 || stores.includes(leaderOf(region)),
   );
-  const verb = kind === 'write' ? 'writes' : 'reads';
-  if (hot.length === 0) return `No Region is hot with ${verb}.`;
+  if (hot.length === 0)
+    return kind === 'write'
+      ? t('No Region is hot with writes.')
+      : t('No Region is hot with reads.');
   return hot
-    .map(
-      ({ region, bytes, keys }) =>
-        `r${region} ${verb} ${plural(bytes, 'byte')} and ${plural(keys, 'key')} a second; ${storeNode(leaderOf(region))} is the leader`,
+    .map(({ region, bytes, keys }) =>
+      t(
+        'r{region} {kind, select, write {writes} other {reads}} {size} and {keys, plural, one {# key} other {# keys}} a second; {leader} is the leader',
+        { region, kind, size: byteCount(bytes), keys, leader: storeNode(leaderOf(region)) },
+      ),
     )
     .join('\n');
 }
@@ -82,15 +104,19 @@ export const hotStoresText = (world: World): string =>
   Object.values(world.pd.stores)
     .map(({ id }) => {
       const flow = storeFlow(world, id);
-      return `s${id} writes ${plural(flow.writtenBytesRate, 'byte')} and reads ${plural(flow.readBytesRate, 'byte')} a second`;
+      return t('{store} writes {written} and reads {read} a second', {
+        store: storeNode(id),
+        written: byteCount(flow.writtenBytesRate),
+        read: byteCount(flow.readBytesRate),
+      });
     })
     .join('\n');
 
-const ROLES: Readonly<Record<Peer['role'], string>> = {
-  Voter: '',
-  Learner: ' (learner)',
-  IncomingVoter: ' (becoming a voter)',
-  DemotingVoter: ' (becoming a learner)',
+const REPLICAS: Readonly<Record<Peer['role'], (store: string) => string>> = {
+  Voter: (store) => store,
+  Learner: (store) => t('{store} (learner)', { store }),
+  IncomingVoter: (store) => t('{store} (becoming a voter)', { store }),
+  DemotingVoter: (store) => t('{store} (becoming a learner)', { store }),
 };
 
 function regionLine({ pd }: World, id: RegionId): string {
@@ -99,96 +125,152 @@ function regionLine({ pd }: World, id: RegionId): string {
   const { region, leader, term } = known;
   const { epoch, peers } = region;
   const { from, to } = mapped(region);
-  const range = `[${from ?? '−∞'}, ${to ?? '+∞'})`;
-  const on = peers.map(({ storeId, role }) => `${storeNode(storeId)}${ROLES[role]}`).join(', ');
   const flow = pd.flow[id];
-  const size = flow === undefined ? '' : `, ${plural(flow.approximateSize, 'byte')}`;
   const operator = operatorOn(pd, id);
-  const wanted = operator === null ? '' : `; PD will ${planWords(id, operator.plan.steps)}`;
-  return `r${id} ${range} on ${on}; s${leader.storeId} is the leader in term ${term}; epoch ${epoch.confVer}/${epoch.version}${size}${wanted}`;
+  return row(
+    t('r{region} {range} on {stores}', {
+      region: id,
+      range: `[${from ?? '−∞'}, ${to ?? '+∞'})`,
+      stores: series(peers.map(({ storeId, role }) => REPLICAS[role](storeNode(storeId)))),
+    }),
+    t('{store} is the leader in term {term}', { store: storeNode(leader.storeId), term }),
+    details(
+      t('epoch {confVer}/{version}', { confVer: epoch.confVer, version: epoch.version }),
+      flow === undefined ? null : byteCount(flow.approximateSize),
+    ),
+    operator && t('PD will {operation}', { operation: planWords(id, operator.plan.steps) }),
+  );
 }
 
 export const operatorsText = (operators: readonly OperatorState[]): string =>
-  operators.length === 0 ? 'PD has nothing to move.' : operators.map(underWay).join('\n');
+  operators.length === 0 ? t('PD has nothing to move.') : operators.map(runningLine).join('\n');
 
 /** What a Region's operator does, and how its last one ended. */
 export function operatorText({ pd }: World, region: RegionId): string {
   const fits = ({ plan }: OperatorState) => plan.regionId === region;
-  const lines = Object.values(pd.operators).filter(fits).map(underWay);
+  const lines = Object.values(pd.operators).filter(fits).map(runningLine);
   const last = pd.ended.findLast(fits);
   if (lines.length === 0 && last === undefined)
-    return `Region ${region} has never had an operator.`;
-  return [...lines, ...(last === undefined ? [] : [over(last)])].join('\n');
+    return t('Region {region} has never had an operator.', { region });
+  return [...lines, ...(last === undefined ? [] : [endedLine(last)])].join('\n');
 }
 
 export const historyText = ({ pd }: World): string =>
-  pd.ended.length === 0 ? 'No operator has ended yet.' : pd.ended.map(over).join('\n');
+  pd.ended.length === 0 ? t('No operator has ended yet.') : pd.ended.map(endedLine).join('\n');
 
-const over = (state: OperatorState): string =>
-  `${head(state)}; ended: ${state.status}${after(state.why)}${after(rejectionWords(state))}`;
+function endedLine(state: OperatorState): string {
+  const { regionId: region, desc: name, steps } = state.plan;
+  return row(
+    t('r{region} {name}: {operation}', { region, name, operation: planWords(region, steps) }),
+    details(
+      t('ended: {status}', { status: state.status }),
+      state.why && journalWords(state.why),
+      rejectionWords(state),
+    ),
+  );
+}
 
-const after = (words: string | null): string => (words === null ? '' : `, ${words}`);
-
-const underWay = (state: OperatorState): string =>
-  `${head(state)}, because ${reasonWords(state.plan.reason)}; step ${progressWords(state)}${after(rejectionWords(state))}`;
-
-const head = ({ plan }: OperatorState): string =>
-  `r${plan.regionId} ${plan.desc}: ${planWords(plan.regionId, plan.steps)}`;
+function runningLine(state: OperatorState): string {
+  const { regionId: region, desc: name, steps, reason } = state.plan;
+  return row(
+    t('r{region} {name}: {operation}, because {reason}', {
+      region,
+      name,
+      operation: planWords(region, steps),
+      reason: reasonWords(reason),
+    }),
+    details(t('step {progress}', { progress: progressWords(state) }), rejectionWords(state)),
+  );
+}
 
 export function schedulersText(world: World, onlyPaused: boolean): string {
   const schedulers = world.pd.schedulers.filter((each) => !onlyPaused || isPaused(each, world.at));
   if (schedulers.length === 0)
-    return onlyPaused ? 'No scheduler is paused.' : 'None of PD’s schedulers is running.';
+    return onlyPaused ? t('No scheduler is paused.') : t('None of PD’s schedulers is running.');
   return schedulers
     .map(({ name, pausedUntil, stores }) => {
-      const of = stores.length === 0 ? '' : ` ${stores.map(storeNode).join(', ')}`;
+      const scheduler = stores.length === 0 ? name : `${name} ${series(stores.map(storeNode))}`;
       const rest = pausedUntil === null ? 0 : pausedUntil - world.at;
-      return `${name}${of}${rest > 0 ? `, paused for ${duration(rest)}` : ''}`;
+      return rest > 0
+        ? t('{scheduler}, paused for {time}', { scheduler, time: duration(rest) })
+        : scheduler;
     })
     .join('\n');
 }
 
 export const locationLabelsText = ({ pd: { locationLabels } }: World): string =>
   locationLabels.length === 0
-    ? 'replication.location-labels is empty, so PD ignores where a store is when it places replicas.'
-    : `replication.location-labels = ${locationLabels.join(',')} (TiKV: none). PD spreads the replicas of a Region over stores with different labels. The first label matters most.`;
+    ? t(
+        'replication.location-labels is empty, so PD ignores where a store is when it places replicas.',
+      )
+    : t(
+        'replication.location-labels = {labels} (TiKV: none). PD spreads the replicas of a Region over stores with different labels. The first label matters most.',
+        { labels: locationLabels.join(',') },
+      );
 
 export const isolationLevelText = ({ pd: { isolationLevel } }: World): string =>
   isolationLevel === ''
-    ? 'replication.isolation-level is empty (TiKV: empty), so two replicas of a Region may have the same labels.'
-    : `replication.isolation-level = ${isolationLevel} (TiKV: empty). PD never puts two replicas of a Region on stores with the same ${isolationLevel}.`;
+    ? t(
+        'replication.isolation-level is empty (TiKV: empty), so two replicas of a Region may have the same labels.',
+      )
+    : t(
+        'replication.isolation-level = {label} (TiKV: empty). PD never puts two replicas of a Region on stores with the same {label}.',
+        { label: isolationLevel },
+      );
 
-/** As they can be set again. */
+/** The rules are spelled as the line that sets them spells them. */
 export function placementRulesText({ pd, settings }: World): string {
   const replicas = pd.maxReplicas ?? settings['replication.max-replicas'];
   const rules = pd.rules.map(
-    (group) => `${group.id}: ${ruleGroupWords(group)}, ${rangeWords(group)}`,
+    (group) => `${group.id}: ${details(ruleGroupWords(group), rangeWords(group))}`,
   );
-  const others =
-    rules.length === 0 ? 'every Region' : 'Regions for which no rule above says who votes';
-  return [...rules, `default: voter=${replicas}, ${others}`].join('\n');
+  const fallback =
+    rules.length === 0
+      ? t('default: voter={replicas}, every Region', { replicas })
+      : t('default: voter={replicas}, Regions for which no rule above says who votes', {
+          replicas,
+        });
+  return [...rules, fallback].join('\n');
 }
 
 export const regionLabelsText = ({ pd: { pinned } }: World): string =>
   pinned.length === 0
-    ? 'No Region has a label. To keep some where they are: config region-label set archive schedule=deny --from a --to m'
-    : pinned.map((range) => `${range.id}: schedule=deny, ${rangeWords(range)}`).join('\n');
+    ? t(
+        'No Region has a label. To keep some where they are: config region-label set archive schedule=deny --from a --to m',
+      )
+    : pinned
+        .map((range) => `${range.id}: ${details('schedule=deny', rangeWords(range))}`)
+        .join('\n');
 
 export function storeLimitsText({ pd: { limits } }: World): string {
   if (limits.length === 0)
-    return 'No store has a limit (TiKV: 15 replicas a minute). Set one: store limit all 15';
+    return t('No store has a limit (TiKV: 15 replicas a minute). Set one: store limit all 15');
   return limits
-    .map(
-      ({ store, type, rate }) => `${storeNode(store)} ${type}: ${plural(rate, 'replica')} a minute`,
+    .map(({ store, type, rate }) =>
+      t('{store} {limit}: {rate, plural, one {# replica} other {# replicas}} a minute', {
+        store: storeNode(store),
+        limit: type,
+        rate,
+      }),
     )
     .join('\n');
 }
 
 export function timestampText(world: World, given: number | null): string {
   const timestamp = given ?? world.pd.timestamp;
-  if (timestamp === 0) return 'PD has not issued a timestamp yet.';
-  const text = `${timestamp}: ${physicalOf(timestamp)} ms, number ${logicalOf(timestamp)} of that millisecond`;
-  return given === null ? `PD’s newest timestamp is ${text}.` : `${text}.`;
+  if (timestamp === 0) return t('PD has not issued a timestamp yet.');
+  const physical = physicalOf(timestamp);
+  const logical = logicalOf(timestamp);
+  return given === null
+    ? t(
+        'PD’s newest timestamp is {timestamp}: {physical} ms, number {logical} of that millisecond.',
+        { timestamp, physical, logical },
+      )
+    : t('{timestamp}: {physical} ms, number {logical} of that millisecond.', {
+        timestamp,
+        physical,
+        logical,
+      });
 }
 
 /** One setting, those of a part, or all of them: what holds now, and what a default TiKV has. */
@@ -207,6 +289,16 @@ export function settingsText(
 
 function settingLine(name: SettingName, value: number | boolean): string {
   const { unit, tikv }: Setting = SETTINGS[name];
-  const word = unit === 'ms' ? ' ms' : unit === 'bytes' ? ' bytes' : '';
-  return `${name} = ${value}${word} (TiKV: ${tikv}${word}). ${settingDescription(name)}`;
+  const withUnit = (amount: number | boolean): string => {
+    if (unit === 'ms') return t('{amount} ms', { amount: `${amount}` });
+    return unit === 'bytes' ? t('{amount} bytes', { amount: `${amount}` }) : `${amount}`;
+  };
+  return paragraph([
+    t('{setting} = {value} (TiKV: {tikv}).', {
+      setting: name,
+      value: withUnit(value),
+      tikv: withUnit(tikv),
+    }),
+    settingDescription(name),
+  ]);
 }

@@ -1,5 +1,6 @@
 // The two results of a PD verb: a command for PD, or an answer from what PD knows.
 
+import { t } from '../../language/translate.ts';
 import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { isPdGroup, pdLeader } from '../../projections/facts/pd-group.ts';
@@ -9,14 +10,19 @@ import { does, looks, type Action, type CommandAction } from './verb.ts';
 
 export const asks = (request: PdCommand): CommandAction => does({ type: 'pd', request });
 
+function caveatOf(world: World): string | null {
+  if (isPdGroup(world))
+    return pdLeader(world) === null ? t('PD has no leader. Its last one knew:') : null;
+  const isDown = world.nodes['pd1']?.status === 'down';
+  return isDown ? t('PD1 is down. When it stopped, it knew:') : null;
+}
+
 /** A PD that is down answers no one, so this is the last thing that it knew. */
 export const knows = <T>(tell: (world: World, of: T) => string, of: T): Action =>
   looks((world) => {
     const text = tell(world, of);
-    if (isPdGroup(world))
-      return pdLeader(world) === null ? `PD has no leader. Its last one knew:\n${text}` : text;
-    const down = world.nodes['pd1']?.status === 'down';
-    return down ? `PD1 is down. When it stopped, it knew:\n${text}` : text;
+    const caveat = caveatOf(world);
+    return caveat === null ? text : [caveat, text].join('\n');
   }, null);
 
 export const numberOf = (node: NodeId): StoreId => parseNodeId(node)?.number ?? 0;

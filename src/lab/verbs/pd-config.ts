@@ -19,7 +19,7 @@ import { does, looks, type Action } from './verb.ts';
 
 const LABEL_NAME = /^[a-z][a-z0-9_-]{0,30}$/i;
 
-/** A setting of PD that is no number; null: the line is about another one. */
+/** The settings of PD that are not numbers. Null means that the line is about another setting. */
 export function pdConfig(args: Args, word: 'show' | 'set'): Action | null {
   const isNamed = (name: string) => args.has(name) || args.has(`replication.${name}`);
   if (isNamed('location-labels'))
@@ -29,14 +29,16 @@ export function pdConfig(args: Args, word: 'show' | 'set'): Action | null {
   return null;
 }
 
-/** `zone,rack,host`; nothing in quotes: labels do not matter. */
+/** Reads `zone,rack,host`. Empty quotes mean that labels do not matter. */
 function locationLabels(args: Args): Action {
   const token = args.take('labels');
   const found = token.text === '' ? [] : token.text.split(',');
   const bad = found.find((key, i) => !LABEL_NAME.test(key) || found.indexOf(key) !== i);
   if (bad !== undefined)
     throw new LineProblem(
-      `\`${bad}\` is not a label name, or you wrote it twice. Write it like zone,host`,
+      t('`{word}` is not a label name, or you wrote it twice. Write it like zone,host', {
+        word: bad,
+      }),
       token,
     );
   return does({ type: 'pd', request: { type: 'location-labels', labels: found } });
@@ -63,7 +65,7 @@ export function placementRules(args: Args): Action {
   const rules = readRules(args);
   if (rules.length === 0)
     throw new LineProblem(
-      'Say how many replicas of which role: config placement-rules set europe voter=3 zone=z1',
+      t('Say how many replicas of which role: config placement-rules set europe voter=3 zone=z1'),
       place,
     );
   return does({ type: 'pd', request: { type: 'set-rules', group, rules, ...range } });
@@ -96,10 +98,12 @@ function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
   const from = key('from');
   const to = key('to');
   if (from !== null && to !== null && from >= to)
-    throw new LineProblem('--from must name a key before the one of --to.', place);
+    throw new LineProblem(t('--from must name a key before the one of --to.'), place);
   if (space === 'txn' && from === null && to === null)
     args.refuseMisleading(
-      '--txn applies to the keys of --from and --to. Add one of them, or leave out --txn to cover all keys.',
+      t(
+        '--txn applies to the keys of --from and --to. Add one of them, or leave out --txn to cover all keys.',
+      ),
       place,
     );
   return { from, to, space };
@@ -123,7 +127,10 @@ function readRules(args: Args): PlacementRule[] {
       last.constraints.push({ key, value, op: not === '' ? 'in' : 'notIn' });
     else
       throw new LineProblem(
-        `\`${token.text}\` is neither a role nor a label. Write voter=3 zone=z1: first a role (voter, leader, follower, learner) and a number, then labels of stores.`,
+        t(
+          '`{word}` is neither a role nor a label. Write voter=3 zone=z1: first a role (voter, leader, follower, learner) and a number, then labels of stores.',
+          { word: token.text },
+        ),
         token,
       );
   }

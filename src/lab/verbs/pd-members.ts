@@ -33,7 +33,7 @@ function member(args: Args): Action {
   if (args.done) return looks(args.isPdCtl ? membersJson : membersText, null);
   if (args.peek() === 'delete' || args.peek() === 'leader_priority')
     throw new LineProblem(
-      'In Loom, PD keeps the members that it began with, and all have the same priority.',
+      t('In Loom, PD keeps the members that it began with, and all have the same priority.'),
       args.place(),
     );
   args.oneOf(['leader'], 'subcommand');

@@ -2,6 +2,8 @@
 // (PD: tools/pd-ctl/pdctl/command/{operator_command,scheduler_command}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { RegionTarget } from '../../tikv/pd/command.ts';
 import {
@@ -87,19 +89,21 @@ function splitRegion(args: Args, region: RegionId): Action {
   const policy = token?.text.toLowerCase() ?? (keys.length > 0 ? 'usekey' : 'approximate');
   if (policy !== 'approximate' && policy !== 'scan' && policy !== 'usekey')
     throw new LineProblem(
-      `\`${policy}\` is not a policy. Use one of: approximate, scan, usekey.`,
+      t('`{word}` is not a policy. Use one of: approximate, scan, usekey.', { word: policy }),
       token,
     );
   if (policy === 'usekey' && keys.length === 0)
-    throw new LineProblem('The policy usekey needs a key: --keys m', token);
+    throw new LineProblem(t('The policy usekey needs a key: --keys m'), token);
   if (policy !== 'usekey' && keys.length > 0)
     args.refuseMisleading(
-      `The policy ${policy} finds its own key. Leave out --keys, or use --policy usekey.`,
+      t('The policy {policy} finds its own key. Leave out --keys, or use --policy usekey.', {
+        policy,
+      }),
       token,
     );
   if (space === 'txn' && keys.length === 0)
     args.refuseMisleading(
-      '--txn applies to keys. Leave it out, or add one: --keys m',
+      t('--txn applies to keys. Leave it out, or add one: --keys m'),
       args.place(),
     );
   return asks({
@@ -125,7 +129,10 @@ export function scheduler(args: Args): Action {
   const name = schedulerNamed(base);
   if (name === null)
     throw new LineProblem(
-      `There is no scheduler \`${token.text}\`. Use one of: ${SHORT_NAMES.join(', ')}.`,
+      t('There is no scheduler `{word}`. Use one of: {words}.', {
+        word: token.text,
+        words: series(SHORT_NAMES),
+      }),
       token,
     );
   if (word === 'config') return schedulerConfig(args, name, token);
@@ -135,7 +142,10 @@ export function scheduler(args: Args): Action {
         ? { type: 'pause-scheduler', name, duration: pauseTime(args) }
         : { type: 'resume-scheduler', name },
     );
-    const note = `This ${word}s ${name} for all of its stores. To change one store, use scheduler add or scheduler remove.`;
+    const note = t(
+      'This {action, select, pause {pauses} other {resumes}} {scheduler} for all of its stores. To change one store, use scheduler add or scheduler remove.',
+      { action: word, scheduler: name },
+    );
     return number === undefined ? action : { ...action, note };
   }
   const named =
@@ -148,7 +158,10 @@ export function scheduler(args: Args): Action {
 function schedulers(args: Args): Action {
   const status = args.option('status', { type: 'words', words: ['paused'] });
   if (status !== null && status.text !== 'paused')
-    throw new LineProblem(`\`${status.text}\` is not a status. Use paused.`, status);
+    throw new LineProblem(
+      t('`{word}` is not a status. Use paused.', { word: status.text }),
+      status,
+    );
   return knows(args.isPdCtl ? schedulersJson : schedulersText, status !== null);
 }
 
@@ -158,7 +171,10 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action 
     return knows(schedulerConfigJson, name);
   if (!isForStores(name))
     throw new LineProblem(
-      `${name} has no settings of its own. Its limits are settings of PD: config show schedule`,
+      t(
+        '{scheduler} has no settings of its own. Its limits are settings of PD: config show schedule',
+        { scheduler: name },
+      ),
       token,
     );
   if (args.done || args.has('show')) return knows(schedulerConfigJson, name);

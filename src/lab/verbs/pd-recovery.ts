@@ -38,7 +38,7 @@ function timeoutOf(args: Args): Micros {
   if (token === null) return RECOVERY_TIMEOUT;
   const timeout = durationOf(/^\d+$/.test(token.text) ? `${token.text}s` : token.text);
   if (timeout !== null && timeout > 0) return timeout;
-  throw new LineProblem(`\`${token.text}\` is not a timeout. Try 60s.`, token);
+  throw new LineProblem(t('`{word}` is not a timeout. Try 60s.', { word: token.text }), token);
 }
 
 /** `s2,s3`, `2,3` or `s2 s3`. */
@@ -49,7 +49,7 @@ function storesOf(args: Args): StoreId[] {
       stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);
   if (stores.size > 0) return [...stores];
   throw new LineProblem(
-    'Name the stores that are gone: unsafe remove-failed-stores s2,s3',
+    t('Name the stores that are gone: unsafe remove-failed-stores s2,s3'),
     args.place(),
   );
 }

@@ -164,7 +164,8 @@ function regionOf(args: Args): Action {
   const key = encoded(token.bytes, isTxn);
   return knows((world) => {
     const [id] = regionsBetween(key, `${key}\0`, 1)(world);
-    if (id === undefined) return `PD does not know which Region holds ${token.text}.`;
+    if (id === undefined)
+      return t('PD does not know which Region holds {key}.', { key: token.text });
     return (args.isPdCtl ? oneRegionJson : regionText)(world, id);
   }, null);
 }
@@ -194,15 +195,15 @@ function store(args: Args): Action {
     const id = storeOf(args);
     const place = args.place();
     const found = /^[a-z][\w-]*$/.test(args.peek() ?? '') ? labelPairs(args) : labels(args);
-    if (found.length === 0) throw new LineProblem('Name a label: store label s1 zone=z1', place);
+    if (found.length === 0) throw new LineProblem(t('Name a label: store label s1 zone=z1'), place);
     return asks({ type: 'label-store', store: id, labels: found });
   }
   if (args.has('limit'))
     return args.done
       ? knows(args.isPdCtl ? storeLimitsJson : storeLimitsText, null)
       : storeLimit(args, () => storeOf(args));
-  const absent = NOT_HERE[args.peek() ?? ''];
-  if (absent !== undefined) throw new LineProblem(absent, args.place());
+  const absence = absenceOf(args.peek() ?? '');
+  if (absence !== null) throw new LineProblem(absence, args.place());
   const state = args.has('check') ? args.oneOf(STATES, 'state') : null;
   if (state === null && !args.done) {
     const id = storeOf(args);
@@ -214,12 +215,16 @@ function store(args: Args): Action {
   );
 }
 
-/** What pd-ctl has besides. */
-const NOT_HERE: Readonly<Record<string, string>> = {
-  weight:
-    'All stores have the same weight in Loom. In TiKV, PD gives more to a store that weighs more.',
-  'remove-tombstone': 'PD keeps the numbers of removed stores, and `store` leaves them out.',
-};
+/** Explains a subcommand that pd-ctl has and Loom does not. */
+function absenceOf(word: string): string | null {
+  if (word === 'weight')
+    return t(
+      'All stores have the same weight in Loom. In TiKV, PD gives more to a store that weighs more.',
+    );
+  return word === 'remove-tombstone'
+    ? t('PD keeps the numbers of removed stores, and `store` leaves them out.')
+    : null;
+}
 
 const LABEL = /^([a-z][a-z0-9_-]{0,30})=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})$/i;
 
@@ -271,12 +276,15 @@ function split(args: Args): Action {
   const number = token.type === 'word' ? /^r?([1-9]\d*)$/i.exec(token.text)?.[1] : undefined;
   const region: RegionId | null = number === undefined ? null : Number(number);
   if (region === null) {
-    if (token.bytes === '') throw new LineProblem('A key has at least one byte.', token);
+    if (token.bytes === '') throw new LineProblem(t('A key has at least one byte.'), token);
     return asks({ type: 'split-region', region, policy: 'usekey', keys: [token.bytes], space });
   }
   if (isTxn)
     args.refuseMisleading(
-      `--txn applies to a key, and \`${token.text}\` names a Region. Leave out --txn, or put the key in quotes.`,
+      t(
+        '--txn applies to a key, and `{word}` names a Region. Leave out --txn, or put the key in quotes.',
+        { word: token.text },
+      ),
       token,
     );
   if (args.names.regions.includes(region))

@@ -86,7 +86,7 @@ function speed(args: Args): Action {
   const micros = args.duration();
   if (micros < SPEED_MIN || micros > SPEED_MAX)
     throw new LineProblem(
-      'The speed must be 1ms to 30s of virtual time per real second, or max.',
+      t('The speed must be 1ms to 30s of virtual time per real second, or max.'),
       place,
     );
   return { type: 'pace', pace: { type: 'speed', speed: micros } };
@@ -97,14 +97,17 @@ function passing(args: Args): Micros {
   const place = args.place();
   const micros = args.duration();
   if (micros <= WITHIN_MAX) return micros;
-  throw new LineProblem('You can wait at most one day at a time: 1440m.', place);
+  throw new LineProblem(t('You can wait at most one day at a time: 1440m.'), place);
 }
+
+// Untranslated: this is a console line.
+const UNTIL = "wait until {leader('r1')}";
 
 function wait(args: Args): Action {
   if (!args.has('until')) return { type: 'wait', for: passing(args) };
   const token = args.take('expression', { type: 'expression' });
   if (token.type !== 'braces')
-    throw new LineProblem("Put the expression in braces: wait until {leader('r1')}", token);
+    throw new LineProblem(t('Put the expression in braces: {example}', { example: UNTIL }), token);
   const within = args.has('within') ? passing(args) : null;
   return { type: 'until', expression: token.text, from: token.from + 1, within };
 }

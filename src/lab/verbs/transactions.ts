@@ -46,7 +46,7 @@ export const LOOK_VERBS: readonly Verb[] = [
       const from = key(args, 'payer');
       const place = args.place();
       const to = key(args, 'payee');
-      if (from === to) throw new LineProblem('A transfer needs two accounts.', place);
+      if (from === to) throw new LineProblem(t('A transfer needs two accounts.'), place);
       return { type: 'compare', transfer: { amount, from, to, kill } };
     },
   },

@@ -1,6 +1,7 @@
 // The type of a console verb: its usage, its description, and how its arguments become an action.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Asked } from '../../projections/why/reason.ts';
@@ -72,8 +73,7 @@ export type Action =
   | { readonly type: 'compare'; readonly transfer: TransferToCompare }
   /** For the page, which runs time itself. */
   | { readonly type: 'pace'; readonly pace: Pace }
-  /** The recording up to here, as a link. */
-  /** `at`: a past moment; null: this one. */
+  /** A link to the recording up to a past moment, or up to now if `at` is null. */
   | { readonly type: 'link'; readonly at: Micros | null }
   | { readonly type: 'nothing' };
 
@@ -96,7 +96,7 @@ export interface Verb {
 /** An action that is a command. */
 export const does = (command: Command): CommandAction => ({ type: 'command', command });
 
-/** An action that looks: what the world says of a thing. */
+/** An action that only looks something up in the world. */
 export const looks = <T>(
   tell: (world: World, of: T, asked: Asked) => string,
   of: T,
@@ -111,9 +111,9 @@ const ANY_NODE = ['store', 'pd', 'client'] as const;
 
 export const anyNode = (args: Args): NodeId => args.node(ANY_NODE);
 
-/** Keys are not empty, in TiKV neither. */
+/** TiKV does not allow an empty key either. */
 export function key(args: Args, what: Argument = 'key'): Bytes {
   const token = args.key(what);
-  if (token.bytes === '') throw new LineProblem('A key must have at least one byte.', token);
+  if (token.bytes === '') throw new LineProblem(t('A key must have at least one byte.'), token);
   return token.bytes;
 }

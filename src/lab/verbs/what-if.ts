@@ -8,7 +8,8 @@ import type { Change, Verb } from './verb.ts';
 const indexOf = (args: Args): number => args.count('command-number', 999_999) - 1;
 
 function readChange(args: Args): Change {
-  if (args.has('without', 'leave a command out')) return { type: 'remove', index: indexOf(args) };
+  if (args.has('without', t('leave a command out')))
+    return { type: 'remove', index: indexOf(args) };
   const index = indexOf(args);
   args.oneOf(['at'], 'at-and-time');
   return /^[a-z]/i.test(args.peek() ?? '')

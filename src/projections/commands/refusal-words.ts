@@ -6,6 +6,7 @@ import type { RecordId } from '../../sim/record-id.ts';
 import type { Misfit } from '../../sim/replay.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { series } from '../state/format.ts';
+import { mistakeWords } from '../words/expression-mistake-words.ts';
 
 /** One sentence says what is wrong. The advice is for someone who typed the command. */
 type Words = readonly [problem: string, advice?: string];
@@ -209,7 +210,7 @@ const WORDS: Table = {
   'already-upgraded': ({ edition }) => [
     t('The cluster already runs edition {edition}.', { edition }),
   ],
-  'bad-expression': ({ problem }) => [problem],
+  'bad-expression': ({ mistake }) => [mistakeWords(mistake)],
   'bad-setting': ({ problem }) => [problem],
 };
 

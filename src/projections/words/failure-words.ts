@@ -6,6 +6,7 @@ import type { BackoffKind } from '../../tikv/client/backoff.ts';
 import type { CallError, Doubt, Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import type { Setback } from '../state/clients.ts';
 import { duration, nodeName, nodeNames, shown } from '../state/format.ts';
 import { writeDoubtWords } from './region-error-words.ts';
@@ -172,7 +173,7 @@ export function callErrorWords(error: CallError): string {
     case 'refused':
       return REFUSALS[error.error]?.() ?? t('a store refused with {error}', { error: error.error });
     case 'pd-refused':
-      return t('PD refused: {reason}', { reason: error.reason });
+      return t('PD refused: {reason}', { reason: journalWords(error.reason) });
   }
   return assertNever(error);
 }

@@ -4,6 +4,7 @@ import { byType, type ByType } from '../../base/by-type.ts';
 import { t } from '../../language/translate.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { RegionError, WriteDoubt } from '../../tikv/raftstore/message.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { nodeName, nodeNames } from '../state/format.ts';
 
 const ERRORS: ByType<RegionError, string> = {
@@ -22,7 +23,7 @@ const ERRORS: ByType<RegionError, string> = {
     t('it is store {actual}, not {requested}', { actual, requested }),
   MismatchPeerId: ({ actual, requested }) =>
     t('its peer has the id {actual}, not {requested}', { actual, requested }),
-  ServerIsBusy: ({ reason }) => t('it is busy: {reason}', { reason }),
+  ServerIsBusy: ({ reason }) => t('it is busy: {reason}', { reason: journalWords(reason) }),
   DiskFull: ({ storeIds }) =>
     t('the disk of {stores} is full', { stores: nodeNames(storeIds.map(storeNode)) }),
   RaftEntryTooLarge: ({ size, limit }) =>
@@ -33,7 +34,8 @@ const ERRORS: ByType<RegionError, string> = {
     t('Region {region} is frozen for a merge', { region: regionId }),
   RecoveryInProgress: ({ regionId }) =>
     t('an unsafe recovery of Region {region} is under way', { region: regionId }),
-  ReadIndexNotReady: ({ reason }) => t('it cannot read yet: {reason}', { reason }),
+  ReadIndexNotReady: ({ reason }) =>
+    t('it cannot read yet: {reason}', { reason: journalWords(reason) }),
   UndeterminedResult: ({ why }) =>
     t('outcome unknown, because {reason}', { reason: writeDoubtWords(why) }),
 };

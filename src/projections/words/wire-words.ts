@@ -10,6 +10,7 @@ import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import type { TxnStatus } from '../../tikv/txn/response.ts';
 import { keyErrorsIn, keysAsked, writesAsked } from '../facts/wire.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { nodeName, shown } from '../state/format.ts';
 import type { Exchange } from '../state/program.ts';
 import type { World } from '../state/world.ts';
@@ -80,7 +81,7 @@ function pdWords(world: World, answer: PdAnswer): string {
         count: answer.regions.length,
       });
     case 'refused':
-      return t('refused: {reason}', { reason: answer.reason });
+      return t('refused: {reason}', { reason: journalWords(answer.reason) });
     default:
       return t('done');
   }

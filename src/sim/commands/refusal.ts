@@ -1,6 +1,7 @@
 // Why the simulation refuses a command, as facts. A refused command is not recorded, so none of this enters the journal.
 // projections/commands/refusal-words.ts writes the sentences.
 
+import type { Mistake } from '../../base/expression-mistake.ts';
 import type { NodeId, NodeKind } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 
@@ -109,6 +110,7 @@ export type Refusal =
     }
   | { readonly kind: 'already-upgraded'; readonly edition: number }
   /** The expression's parser and the engine's settings describe their own problems, in English. */
-  | { readonly kind: 'bad-expression' | 'bad-setting'; readonly problem: string }
+  | { readonly kind: 'bad-expression'; readonly mistake: Mistake }
+  | { readonly kind: 'bad-setting'; readonly problem: string }
   /** The node's host died while it took the command. */
   | { readonly kind: 'host-died'; readonly node: NodeId; readonly error: string };

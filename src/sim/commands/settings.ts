@@ -64,7 +64,7 @@ export const settings: CommandTable<SettingsCommand> = {
       if (!WRITABLE_RULES.has(rule)) return { kind: 'not-writable', rule };
       if (text === null) return rule in written ? null : { kind: 'not-written', rule };
       const compiled = compileWritten(rule, text);
-      return compiled.ok ? null : { kind: 'bad-expression', problem: compiled.problem.message };
+      return compiled.ok ? null : { kind: 'bad-expression', mistake: compiled.problem.mistake };
     },
     carryOut(sim, command) {
       sim.written = withWrittenRule(sim.written, command);

@@ -6,6 +6,7 @@ import { useEffect, useRef, type RefObject } from 'react';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleVerdict } from '../../../exercises/verdict.ts';
+import { mistakeWords } from '../../../projections/words/expression-mistake-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
@@ -121,7 +122,8 @@ function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
       made.destroy();
     };
   }, [exercise, viewRef]);
-  const mistake = compiled.ok || work.text.trim() === '' ? '' : compiled.problem.message;
+  const mistake =
+    compiled.ok || work.text.trim() === '' ? '' : mistakeWords(compiled.problem.mistake);
   return (
     <div>
       <h2 id={PROMPT_ID}>{exercise.prompt}</h2>

@@ -2,6 +2,7 @@
 
 import { DropdownMenu, Popover } from 'radix-ui';
 import { useId, useState, type FormEvent } from 'react';
+import { mistakeWords } from '../../../projections/words/expression-mistake-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { parseExpression } from '../../../base/expression-parser.ts';
 import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
@@ -102,7 +103,9 @@ const vocabulary = vocabularyOf({ world: newWorld(), journal: new JournalTail(),
 export function problemOf(text: string): string | null {
   if (text.trim() === '') return null;
   const parsed = parseExpression(text, vocabulary);
-  return parsed.ok ? null : `${parsed.problem.message} (character ${parsed.problem.from + 1})`;
+  return parsed.ok
+    ? null
+    : `${mistakeWords(parsed.problem.mistake)} (character ${parsed.problem.from + 1})`;
 }
 
 function Until() {

@@ -1,0 +1,93 @@
+// What can be wrong with an expression or a written rule, as facts. `projections/words` has the sentences.
+
+export type ValueKind = 'nothing' | 'list' | 'text' | 'number' | 'boolean' | 'record';
+
+/** An unknown word, the known ones, and the closest one if any is close. */
+export interface UnknownWord {
+  readonly name: string;
+  readonly known: readonly string[];
+  readonly near: string | null;
+}
+
+/** A sign that the parser expected. */
+export type MissingSign =
+  | 'choice-colon'
+  | 'index-bracket'
+  | 'parenthesis'
+  | 'item-comma'
+  | 'argument-comma';
+
+type TokenMistake =
+  /** A condition is often about time, so `mayBeDuration` asks for a hint about units. */
+  | { readonly type: 'not-a-number'; readonly text: string; readonly mayBeDuration: boolean }
+  | { readonly type: 'foreign-text'; readonly text: string }
+  | { readonly type: 'curly-quotes' }
+  | { readonly type: 'bad-escape'; readonly escape: string }
+  | { readonly type: 'unclosed-quote'; readonly quote: string };
+
+type SyntaxMistake =
+  | { readonly type: 'too-long'; readonly limit: number }
+  | { readonly type: 'too-deep' }
+  | { readonly type: 'empty' }
+  | { readonly type: 'incomplete' }
+  | { readonly type: 'missing-sign'; readonly sign: MissingSign }
+  | { readonly type: 'wrong-sign'; readonly written: string; readonly meant: string }
+  | { readonly type: 'misplaced'; readonly text: string }
+  | { readonly type: 'assignment' }
+  | { readonly type: 'not-callable' }
+  | { readonly type: 'missing-field' }
+  | { readonly type: 'bad-index' }
+  | { readonly type: 'loose-predicate' }
+  | {
+      readonly type: 'argument-count';
+      readonly name: string;
+      readonly min: number;
+      readonly max: number;
+      /** A method has no usage. */
+      readonly usage: string | null;
+    }
+  | { readonly type: 'value-called'; readonly name: string }
+  | { readonly type: 'function-not-called'; readonly name: string; readonly usage: string }
+  | { readonly type: 'unquoted-name'; readonly name: string }
+  | ({ readonly type: 'unknown-name' } & UnknownWord)
+  | ({ readonly type: 'unknown-method' } & UnknownWord);
+
+export type WantedArgument = 'number' | 'numbers' | 'predicate' | 'value';
+
+type EvaluationMistake =
+  | { readonly type: 'too-many-steps' }
+  | { readonly type: 'text-too-long' }
+  | { readonly type: 'cannot-negate'; readonly operand: ValueKind }
+  | {
+      readonly type: 'bad-operands';
+      readonly operator: string;
+      readonly left: ValueKind;
+      readonly right: ValueKind;
+    }
+  | { readonly type: 'unknown-function'; readonly name: string }
+  | { readonly type: 'not-a-list'; readonly method: string; readonly found: ValueKind }
+  | { readonly type: 'wrong-argument'; readonly wanted: WantedArgument }
+  /** A function of the vocabulary refused its arguments, in its own words. */
+  | { readonly type: 'refused-arguments'; readonly sentence: string };
+
+/** The type of a part of a written rule. */
+export type RuleType = 'number' | 'number or null' | 'boolean' | 'text' | 'null';
+
+/** A place in a written rule that must hold true or false. */
+export type AnswerPlace = 'rule' | '!' | '?' | '&&' | '||';
+
+type RuleMistake =
+  | { readonly type: 'rule-too-long'; readonly limit: number; readonly length: number }
+  | { readonly type: 'not-flat' }
+  | ({ readonly type: 'unknown-fact' } & UnknownWord)
+  | { readonly type: 'not-an-answer'; readonly place: AnswerPlace; readonly found: RuleType }
+  | {
+      readonly type: 'not-numeric';
+      readonly operator: string;
+      readonly found: RuleType;
+      /** The operand is a comparison itself, as in `a < b < c`. */
+      readonly isChain: boolean;
+    }
+  | { readonly type: 'mixed-types'; readonly left: RuleType; readonly right: RuleType };
+
+export type Mistake = TokenMistake | SyntaxMistake | EvaluationMistake | RuleMistake;
