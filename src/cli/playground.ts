@@ -3,10 +3,10 @@
 import { closeSync, openSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
-import { clusterProblem } from '../lab/recording/recording-format.ts';
+import { clusterProblem, pdsProblem } from '../lab/recording/recording-format.ts';
 import { readScript, setSetting, stopWords, type Script } from '../lab/recording/script.ts';
 import { durationOf } from '../lab/syntax/line-args.ts';
-import { pdsProblem, withPds, type ClusterConfig } from '../sim/cluster-config.ts';
+import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { ExitError } from './exit-error.ts';
 import { PlaygroundConsole } from './playground-console.ts';
 import { PlaygroundHistories } from './playground-histories.ts';

@@ -51,10 +51,10 @@ import type {
 } from './verbs/answers.ts';
 import { writeLink, type LinkMade } from './recording/moment-link.ts';
 import { printCommand } from './commands/print-command.ts';
-import { writeRecording, type Read } from './recording/recording-format.ts';
+import { refuse, writeRecording, type Read } from './recording/recording-format.ts';
 import { withProgress } from './replay-progress.ts';
 import { helpText } from './console/all.ts';
-import { lineRefused, type LineRefused, type RefusalKind } from './verbs/refusals.ts';
+import { lineRefused, type LineRefused, type RefusalKind, type Refused } from './verbs/refusals.ts';
 import type { Action, Change, HistoryRequest } from './verbs/verb.ts';
 import { vocabularyOf } from './conditions/vocabulary.ts';
 import { answerWhatIf } from './what-if/what-if.ts';
@@ -365,20 +365,20 @@ export class Lab {
   /**
    * Gives any command: from a button, a line, a script, a scene or `undo`. Only replays, whose commands were
    * read from a recording, and what hosts report go past this gate. A command that depends on what is true when its turn
-   * comes is a function.
+   * comes is a function. The client for programs passes `inEnglish` as `inLanguage`.
    */
-  async give(wanted: Command | (() => Command)): Promise<RunAnswer> {
+  async give(
+    wanted: Command | (() => Command),
+    inLanguage = <T>(write: () => T): T => write(),
+  ): Promise<RunAnswer> {
     const made = (): Command => (typeof wanted === 'function' ? wanted() : wanted);
     if (this.upstream !== null) return this.upstream.give(made());
     return this.serve(async () => {
       const command = made();
-      const supervisor = this.#supervisor?.hasBegun === true ? this.#supervisor : null;
-      const forbidden = supervisor?.refusal(command) ?? null;
-      if (forbidden !== null) return this.#refuse('challenge-forbids', forbidden);
-      const unfit = this.#gate.problem(command, this.conductor.commands);
+      const unfit = inLanguage(() => this.#unfit(command));
       if (unfit !== null) return lineRefused(unfit, this.now());
-      const beyond = limitProblem(command, Object.keys(this.world.regions).length);
-      if (beyond !== null && this.edition !== FIRST_EDITION) return lineRefused(beyond, this.now());
+      // Only edition 1 gets here with a command that exceeds a limit.
+      const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
       const { refused } = this.world.pd;
       const before = this.journal.total;
       const given = await this.conductor.give(command);
@@ -387,7 +387,11 @@ export class Lab {
       // PD received the command and refused it. That is its answer, so the command stays in the recording.
       if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
         return this.#pdRefused(pd.refused.reason);
-      if (!given.ok) return this.#refuse(given.refusal.kind, refusalWords(given.refusal));
+      if (!given.ok)
+        return this.#refuse(
+          given.refusal.kind,
+          inLanguage(() => refusalWords(given.refusal)),
+        );
       // An upgrade may have come first.
       const told = this.journal
         .since(before)
@@ -402,6 +406,19 @@ export class Lab {
       };
       return { ok: true, kind: 'command', line, command, record, op: given.op, at, ...warned };
     });
+  }
+
+  /** Why the command must not reach the cluster at all; null if it may. */
+  #unfit(command: Command): Refused | null {
+    const forbidden =
+      this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
+    if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
+    const problem = this.#gate.problem(command, this.conductor.commands);
+    return problem ?? (this.edition === FIRST_EDITION ? null : this.#beyondLimit(command));
+  }
+
+  #beyondLimit(command: Command): Refused | null {
+    return limitProblem(command, Object.keys(this.world.regions).length);
   }
 
   /** Lets so much virtual time pass. */

@@ -8,11 +8,12 @@ import { Lab as WholeLab } from '../lab/lab.ts';
 import {
   clusterShapeProblem,
   editionProblem,
+  pdsProblem,
   seedProblem,
 } from '../lab/recording/recording-format.ts';
 import type { EventsAnswer, IdleAnswer, RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import type { World } from '../projections/state/world.ts';
-import { pdsProblem, type ClusterConfig } from '../sim/cluster-config.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 

@@ -11,6 +11,8 @@ import { parseAst } from 'vite';
 const TAGS = ['strong', 'muted'];
 /** The text of these calls reports a bug in Loom, and is meant for its developers. */
 const FOR_DEVELOPERS = ['assert', 'must'];
+/** In `lab`, these properties of a verb hold console lines. */
+const CONSOLE_LINES = ['usage', 'example', 'before'];
 const FUNCTIONS = ['ArrowFunctionExpression', 'FunctionExpression', 'FunctionDeclaration'];
 const WORD_BESIDE_A_SPACE = /\p{L}{2} | \p{L}{2}/u;
 
@@ -31,6 +33,7 @@ export function checkMessages(path, source, isConverted) {
   const problems = [];
   if (!usesMessages && !checksProse) return { messages, problems };
   const exempt = untranslatedOffsets(source);
+  const isInLab = /(^|[/\\])lab[/\\]/.test(path);
 
   /** @param {Node} node @param {string} problem */
   const report = (node, problem) =>
@@ -42,7 +45,10 @@ export function checkMessages(path, source, isConverted) {
   function visit(node, outer) {
     const inFunction = outer.inFunction || FUNCTIONS.includes(node.type);
     const isExempt =
-      outer.isExempt || exempt.has(node.start) || FOR_DEVELOPERS.includes(calleeName(node));
+      outer.isExempt ||
+      exempt.has(node.start) ||
+      (isInLab && isConsoleLine(node)) ||
+      FOR_DEVELOPERS.includes(calleeName(node));
     let inner = childrenOf(node);
     if (isMessage(node)) {
       if (!inFunction) report(node, 'A message at load time keeps its language. Use a function.');
@@ -55,13 +61,21 @@ export function checkMessages(path, source, isConverted) {
     } else if (checksProse && !isExempt && WORD_BESIDE_A_SPACE.test(textIn(node))) {
       report(node, `This is not a message: ${textIn(node).slice(0, 60)}`);
     }
-    for (const child of inner) visit(child, { inFunction, isExempt });
+    // The second argument of `entry` prints a command's console line.
+    const line = isInLab && calleeName(node) === 'entry' ? node.arguments[1] : null;
+    for (const child of inner) visit(child, { inFunction, isExempt: isExempt || child === line });
   }
 
   const program = parseAst(source, { lang: path.endsWith('x') ? 'tsx' : 'ts' });
   for (const node of program.body) visit(node, { inFunction: false, isExempt: false });
   return { messages, problems };
 }
+
+/** A verb's usage and examples, and functions such as `printSplit`, write console lines. @param {Node} node */
+const isConsoleLine = (node) =>
+  node.type === 'Property'
+    ? CONSOLE_LINES.includes(node.key.name)
+    : /^print[A-Z]/.test(node.id?.name ?? '');
 
 /** Where the code starts that follows an `// Untranslated:` comment. @param {string} source */
 function untranslatedOffsets(source) {

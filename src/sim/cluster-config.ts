@@ -18,12 +18,6 @@ export const withPds = <Settings extends SettingChanges>(
   pds: number | undefined,
 ): Settings => (pds === undefined || pds === 1 ? settings : { ...settings, 'pd.members': pds });
 
-/** Why PD cannot have this many members; null if it can. */
-export const pdsProblem = (pds: unknown): string | null =>
-  pds === 1 || pds === 3 || pds === 5
-    ? null
-    : `PD has 1, 3 or 5 members, not ${JSON.stringify(pds)}.`;
-
 export interface ClusterConfig {
   /** 1 to `STORES_AT_START`. */
   readonly stores: number;

@@ -5,7 +5,9 @@ import { GROUPS, type NamedVerb } from '../../lab/console/all.ts';
 import { blocks, codes, fenced, type Parts } from './markup.ts';
 
 export const consoleParts = (): Parts => ({
-  commands: blocks(...GROUPS.flatMap(({ title, verbs }) => [`## ${title}`, ...verbs.map(section)])),
+  commands: blocks(
+    ...GROUPS.flatMap(({ title, verbs }) => [`## ${title()}`, ...verbs.map(section)]),
+  ),
   'message kinds': `${codes(KINDS)}.`,
 });
 

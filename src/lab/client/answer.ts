@@ -1,6 +1,9 @@
 // What a program gets: a value, or an error that says what happened, what to do, and whether trying again can help.
+// Untranslated file: Programs get their errors in English, whatever language the page shows.
 
+import { inEnglish } from '../../language/translate.ts';
 import type { Setback } from '../../projections/state/clients.ts';
+import { capital } from '../../projections/state/format.ts';
 import { whyWords } from '../../projections/words/failure-words.ts';
 import type { Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome, ClientResult } from '../../tikv/client/request.ts';
@@ -74,7 +77,10 @@ export function answerOf<Type extends ClientResult['type'], T>(
   const { client, outcome, setback } = asked;
   if (outcome === null) return refused('client-died', `${client} lost its power.`);
   if (outcome.status !== 'ok')
-    return refused(errorOf(outcome), sentence(whyWords(outcome, setback)));
+    return refused(
+      errorOf(outcome),
+      inEnglish(() => `${capital(whyWords(outcome, setback))}.`),
+    );
   const { result } = outcome;
   return result.type === type
     ? { ok: true, value: valueOf(result as Extract<ClientResult, { type: Type }>) }
@@ -87,5 +93,3 @@ function errorOf(outcome: Exclude<ClientOutcome, { status: 'ok' }>): ErrorType {
   if (why.type !== 'txn-refused') return FAILURES[why.type] ?? 'misuse';
   return why.error.kind === 'AlreadyExist' ? 'exists' : 'conflict';
 }
-
-const sentence = (words: string): string => `${words.slice(0, 1).toUpperCase()}${words.slice(1)}.`;

@@ -1,5 +1,6 @@
 // Sends a program's request to a client and waits for the outcome. Each request is one command in the recording.
 
+import { inEnglish } from '../../language/translate.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { nextTransaction, operation } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -18,7 +19,7 @@ const WITHIN = '10m';
 /** If `client` is null, uses any client without an open transaction, and adds one if there is none. */
 export async function ask(lab: Lab, request: ClientRequest, client: NodeId | null): Promise<Asked> {
   for (;;) {
-    const given = await lab.give(() => commandFor(lab.world, request, client));
+    const given = await lab.give(() => commandFor(lab.world, request, client), inEnglish);
     if (!given.ok) return { ok: false, reason: given.reason };
     const command = given.kind === 'command' ? given.command : null;
     if (command?.type !== 'request' || given.kind !== 'command' || given.op === null) continue;
@@ -55,6 +56,7 @@ const beginsTxn = ({ request }: Operation): boolean =>
 
 async function outcomeOf(lab: Lab, op: number): Promise<ClientOutcome | null> {
   // With very many operations, the oldest are forgotten.
+  // Untranslated: This is an expression.
   await lab.until(`op(${op}) == null || op(${op}).ended`, { within: WITHIN });
   const known = operation(lab.world, op);
   if (known !== null) return known.outcome;

@@ -1,4 +1,5 @@
 // A client for programs, in the shape of TiKV's own: raw keys, transactions, snapshots. In the page it is `lab.client`.
+// Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { bytesOf } from '../../base/bytes.ts';
 import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';

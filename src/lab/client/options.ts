@@ -1,4 +1,5 @@
 // A JavaScript program can pass anything. Arguments and options that a method cannot obey are refused before anything is sent.
+// Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { refused, type Answer } from './answer.ts';
 

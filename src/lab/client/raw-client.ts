@@ -1,4 +1,5 @@
 // The client for raw keys. Each request is independent of the others. (client-go: rawkv/rawkv.go)
+// Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { RawClientRequest } from '../../tikv/client/request.ts';

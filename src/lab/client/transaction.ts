@@ -1,4 +1,5 @@
 // Transactions and snapshots, as a program sees them. (client-go: txnkv/transaction/txn.go, txnkv/txnsnapshot)
+// Untranslated file: Programs get their errors in English, whatever language the page shows.
 
 import { bytesOf, textOf } from '../../base/bytes.ts';
 import type { ClientRequest, CommitPath } from '../../tikv/client/request.ts';

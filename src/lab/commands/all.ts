@@ -1,5 +1,6 @@
 // All commands: the families joined.
 
+import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
@@ -12,5 +13,5 @@ import { describe } from './table.ts';
 
 export const COMMANDS = describe<Command>(
   { ...nodes, ...network, ...raft, ...pd, ...clients, ...outside, ...settings },
-  'is not a command that this version of Loom knows',
+  () => t('is not a command that this version of Loom knows'),
 );

@@ -48,7 +48,7 @@ export const BATCH_VERBS: readonly Verb[] = [
       const place = args.place();
       const to = args.key('end-key').bytes;
       if (to !== '' && to <= from)
-        throw new LineProblem('The range is empty. Name the smaller key first.', place);
+        throw new LineProblem(t('The range is empty. Name the smaller key first.'), place);
       return { type: 'delete-range', from, to, ...space };
     }),
   },
@@ -59,7 +59,9 @@ function pairsOf(args: Args): [Bytes, Bytes][] {
   do {
     if (pairs.length === KEYS_MAX)
       throw new LineProblem(
-        `A line can have at most ${KEYS_MAX} keys. Send the rest in another batch.`,
+        t('A line can have at most {most} keys. Send the rest in another batch.', {
+          most: KEYS_MAX,
+        }),
         args.place(),
       );
     pairs.push([key(args), args.bytes('value')]);

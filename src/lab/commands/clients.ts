@@ -26,8 +26,8 @@ import { asks, BATCH_VERBS } from './batch-verbs.ts';
 import { describe, entry, type Table } from './table.ts';
 
 const txnName = v.pipe(
-  v.string('must be a name'),
-  v.regex(TXN_NAME, 'must be a name of letters, digits and hyphens'),
+  v.string(() => t('must be a name')),
+  v.regex(TXN_NAME, () => t('must be a name of letters, digits and hyphens')),
 );
 /** A transaction's name. Null lets the client choose one, or means the open transaction. */
 const name = v.nullable(txnName);
@@ -38,7 +38,7 @@ const path = describe<ReadPath>(
     'read-index': entry({}, () => ' --path read-index'),
     replica: entry({ store }, (read) => ` --path replica --store s${read.store}`),
   },
-  'is not a read path',
+  () => t('is not a read path'),
 );
 const read = v.exactOptional(path.schema);
 const printPath = (by: ReadPath | undefined): string =>
@@ -61,7 +61,10 @@ const printModes = (asked: Pick<TxnMode, keyof typeof modes>): string[] => [
 ];
 /** PD's own number. */
 const timestamp = count;
-const keys = v.pipe(listOf(bytes, KEYS_MAX), v.minLength(1, 'must name a key'));
+const keys = v.pipe(
+  listOf(bytes, KEYS_MAX),
+  v.minLength(1, () => t('must name a key')),
+);
 const ofKeys = entry({ keys }, (asked) => `${asked.type} ${asked.keys.map(wordOf).join(' ')}`);
 const range = { from: bytes, to: bytes, limit: whole(1, 1_000_000) };
 const printRange = ({ from, to, limit }: { from: string; to: string; limit: number }): string =>
@@ -80,7 +83,7 @@ const request = describe<ClientRequest>(
       {
         pairs: v.pipe(
           listOf(v.strictTuple([bytes, bytes]), KEYS_MAX),
-          v.minLength(1, 'must name a key'),
+          v.minLength(1, () => t('must name a key')),
         ),
       },
       (asked) => `batch-put ${asked.pairs.flat().map(wordOf).join(' ')}`,
@@ -142,7 +145,7 @@ const request = describe<ClientRequest>(
       asked.safePoint === null ? 'gc' : `gc to ${asked.safePoint}`,
     ),
   },
-  'is not a request that a client knows',
+  () => t('is not a request that a client knows'),
 );
 
 /** What a client is asked, without the client: `get a`. */
@@ -189,19 +192,19 @@ function readPath(args: Args): ReadPath | null {
   if (word === 'replica') {
     if (store === null)
       throw new LineProblem(
-        'A replica read needs a store: --path replica --store s2',
+        t('A replica read needs a store: --path replica --store s2'),
         path ?? args.place(),
       );
     const node = nodeOf(store, ['store'], args.names);
     return { type: 'replica', store: parseNodeId(node)?.number ?? 0 };
   }
   if (store !== null)
-    throw new LineProblem('Only a replica read has a store: --path replica --store s2', store);
+    throw new LineProblem(t('Only a replica read has a store: --path replica --store s2'), store);
   if (word === null) return null;
   if (word === 'lease' || word === 'local') return { type: 'lease' };
   if (word === 'read-index') return { type: 'read-index' };
   throw new LineProblem(
-    `\`${word}\` is not a read path. Use one of: lease, read-index, replica.`,
+    t('`{word}` is not a read path. Use one of: lease, read-index, replica.', { word }),
     path ?? args.place(),
   );
 }
@@ -212,6 +215,7 @@ function pathOf(args: Args): { readonly read?: ReadPath } {
   return read === null ? {} : { read };
 }
 
+// Untranslated: This is a part of a console line.
 const PATH_USAGE = '[--path lease|read-index|replica] [--store STORE]';
 
 export const DATA_VERBS: readonly Verb[] = [
@@ -300,12 +304,15 @@ function named(args: Args): { readonly name?: string } {
 
 const nameOf = (args: Args): string | null => (args.done ? null : args.transaction());
 
-/** A word of raw keys, for an open transaction alone. */
-const inTxn = (usage: string, example: string, request: (args: Args) => ClientRequest): Verb => ({
-  usage: `txn-${usage}`,
+/** Turns a verb for raw keys into one that works only in an open transaction. */
+const inTxn = (
+  raw: Pick<Verb, 'usage' | 'example'>,
+  request: (args: Args) => ClientRequest,
+): Verb => ({
+  usage: `txn-${raw.usage}`,
   what: () =>
-    t('Like {word}, but fails if no transaction is open.', { word: usage.split(' ')[0] ?? '' }),
-  example: `txn-${example}`,
+    t('Like {word}, but fails if no transaction is open.', { word: raw.usage.split(' ')[0] ?? '' }),
+  example: `txn-${raw.example}`,
   before: ['begin as t1'],
   read: asks(request),
 });
@@ -354,8 +361,8 @@ export const TXN_VERBS: readonly Verb[] = [
       const limit = args.option('wait', { type: 'duration' });
       const only = args.flag('if-exists') && { onlyIfExists: true as const };
       if (nowait && limit !== null)
-        args.refuseMisleading('Use either --nowait or --wait, not both.', limit);
-      args.refuseOptions(['path', 'store'], 'Only a leader can lock keys.');
+        args.refuseMisleading(t('Use either --nowait or --wait, not both.'), limit);
+      args.refuseOptions(['path', 'store'], t('Only a leader can lock keys.'));
       const wait = nowait ? 0 : limit === null ? null : waitOf(limit);
       return { type: 'lock', keys: args.keys(), wait, ...only };
     }),
@@ -380,7 +387,7 @@ export const TXN_VERBS: readonly Verb[] = [
     read: (args, client) => {
       args.refuseOptions(
         ['path', 'store'],
-        'To choose a read path, use get or scan in a transaction.',
+        t('To choose a read path, use get or scan in a transaction.'),
       );
       if (args.has('at')) {
         const timestamp = args.timestamp();
@@ -417,22 +424,28 @@ export const TXN_VERBS: readonly Verb[] = [
     before: ['begin as t1'],
     read: asks((args) => ({ type: 'rollback', name: nameOf(args) })),
   },
-  inTxn('put KEY VALUE', 'put ann 43', (args) => ({
+  inTxn({ usage: 'put KEY VALUE', example: 'put ann 43' }, (args) => ({
     type: 'txn-put',
     key: key(args),
     value: args.bytes('value'),
   })),
-  inTxn(`get KEY ${PATH_USAGE}`, 'get ann', (args) => ({
+  inTxn({ usage: `get KEY ${PATH_USAGE}`, example: 'get ann' }, (args) => ({
     ...pathOf(args),
     type: 'txn-get',
     key: key(args),
   })),
-  inTxn('delete KEY', 'delete ann', (args) => ({ type: 'txn-delete', key: key(args) })),
-  inTxn(`scan FROM [TO] [limit N] ${PATH_USAGE}`, 'scan a z limit 10', (args) => ({
-    ...pathOf(args),
-    ...scanOf(args),
-    type: 'txn-scan',
+  inTxn({ usage: 'delete KEY', example: 'delete ann' }, (args) => ({
+    type: 'txn-delete',
+    key: key(args),
   })),
+  inTxn(
+    { usage: `scan FROM [TO] [limit N] ${PATH_USAGE}`, example: 'scan a z limit 10' },
+    (args) => ({
+      ...pathOf(args),
+      ...scanOf(args),
+      type: 'txn-scan',
+    }),
+  ),
 ];
 
 /** Milliseconds. */
@@ -441,7 +454,9 @@ function waitOf(token: Token): number {
   if (micros !== null && micros >= 1000 && micros <= 3_600_000_000)
     return Math.round(micros / 1000);
   throw new LineProblem(
-    `\`${token.text}\` is not a time to wait. Use 1ms to 60m, such as 200ms, or --nowait.`,
+    t('`{word}` is not a time to wait. Use 1ms to 60m, such as 200ms, or --nowait.', {
+      word: token.text,
+    }),
     token,
   );
 }

@@ -28,7 +28,7 @@ function readLoad(args: Args, client: NodeId): Action {
   const kind = args.oneOf(KINDS, 'load');
   if (kind === 'stop') return does({ type: 'load-stop', client });
   if (kind === 'bank')
-    throw new LineProblem('There is no load bank yet. Use one of: uniform, hot, append.', place);
+    throw new LineProblem(t('There is no load bank yet. Use one of: uniform, hot, append.'), place);
   const rate = args.isWord('for') || args.done ? RATE : rateOf(args);
   const duration = args.has('for') ? args.duration() : null;
   return does({ type: 'load', client, load: { kind, rate, duration } });

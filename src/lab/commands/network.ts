@@ -1,13 +1,14 @@
 // Commands for links and for messages in flight.
 
 import * as v from 'valibot';
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { refusalWords } from '../../projections/commands/refusal-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { Hold } from '../../sim/network.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { nodeOf, regionOf, type Args } from '../syntax/line-args.ts';
+import { nodeOf, regionOf, suggestion, type Args } from '../syntax/line-args.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { decimal, printDuration } from '../syntax/print-duration.ts';
 import { anyNode, does, type Action, type Verb } from '../verbs/verb.ts';
@@ -17,7 +18,12 @@ import { entry, type Table } from './table.ts';
 const perMillion = whole(0, 1_000_000);
 const message = v.strictObject({ node, n: count });
 const someNode = v.nullable(node);
-const kind = v.nullable(v.pipe(v.string(), v.maxLength(60, 'can have at most 60 characters')));
+const kind = v.nullable(
+  v.pipe(
+    v.string(),
+    v.maxLength(60, () => t('can have at most 60 characters')),
+  ),
+);
 
 const printShare = (share: number): string => `${decimal(share, 10_000)}%`;
 const printId = (id: RecordId): string => `${id.node}#${id.n}`;
@@ -195,10 +201,7 @@ function partition(args: Args): Action {
     }
   }
   if (groups.length < 2 || groups.some((group) => group.length === 0))
-    throw new LineProblem(
-      'A partition needs at least two sides with a node in each: partition s1,s2|s3',
-      first ?? null,
-    );
+    throw new LineProblem(refusalWords({ kind: 'too-few-sides' }), first ?? null);
   return does({ type: 'partition', groups, oneWay });
 }
 
@@ -298,8 +301,8 @@ function messageKind(token: Token): string {
   const plain = (text: string): string => text.toLowerCase().replaceAll('-', '');
   const known = KINDS.find((kind) => plain(kind) === plain(token.text));
   if (known !== undefined) return known;
-  const kinds = `Use one of: ${KINDS.join(', ')}.`;
-  throw new LineProblem(`Unknown message kind \`${token.text}\`. ${kinds}`, token);
+  const unknown = t('Unknown message kind `{word}`.', { word: token.text });
+  throw new LineProblem(paragraph([unknown, suggestion(null, KINDS)]), token);
 }
 
 /** raft-rs's names, the calls of clients and of PD, and their answers. */

@@ -26,7 +26,7 @@ const fault = describe<DiskFault>(
     'almost-full': entry({}, () => 'almost-full'),
     full: entry({}, () => 'full'),
   },
-  'is not a disk fault',
+  () => t('is not a disk fault'),
 );
 
 export const printLabels = (list: readonly StoreLabel[]): string =>
@@ -71,6 +71,7 @@ export const nodes: Table<Command, NodesCommand['type']> = {
 type Simple = 'restart' | 'pause' | 'resume' | 'destroy';
 
 /** What has to have happened to s1 before it can be brought back. */
+// Untranslated: These are console lines.
 const BEFORE: Partial<Readonly<Record<Simple, readonly string[]>>> = {
   restart: ['kill s1'],
   resume: ['pause s1'],
@@ -98,7 +99,7 @@ export const NODE_VERBS: readonly Verb[] = [
     example: 'kill s1',
     read: (args) => {
       const node = anyNode(args);
-      if (!args.has('at', 'a client, at a step of its next commit'))
+      if (!args.has('at', t('a client, at a step of its next commit')))
         return does({ type: 'kill', node });
       const step = args.oneOf(COMMIT_STEPS, 'commit-step', commitStepMeaning);
       return does({ type: 'kill-at', node, step });

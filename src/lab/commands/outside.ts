@@ -24,12 +24,15 @@ const part = <Fields extends v.ObjectEntries>(fields: Fields) => entry(fields, (
 
 const ts = whole(0, OUTSIDE_TS_MAX);
 const startTs = whole(1, OUTSIDE_TS_MAX);
-const plainTs = v.union([ts, v.literal('max')], 'must be a timestamp or "max"');
+const plainTs = v.union([ts, v.literal('max')], () => t('must be a timestamp or "max"'));
 const amount = whole(0, OUTSIDE_COUNT_MAX);
-const flag = v.boolean('must be true or false');
-const list = <Item extends v.GenericSchema>(item: Item) => v.array(item, 'must be a list');
+const flag = v.boolean(() => t('must be true or false'));
+const list = <Item extends v.GenericSchema>(item: Item) => v.array(item, () => t('must be a list'));
 const some = <Item extends v.GenericSchema>(item: Item) =>
-  v.pipe(list(item), v.minLength(1, 'must not be empty'));
+  v.pipe(
+    list(item),
+    v.minLength(1, () => t('must not be empty')),
+  );
 const yes = v.exactOptional(v.literal(true));
 const key = bytes;
 const keys = some(key);
@@ -50,7 +53,7 @@ const raw = describe<RawRequest>(
     }),
     'raw-cas': part({ key, previous: v.nullable(bytes), value: bytes }),
   },
-  'is not a raw request',
+  () => t('is not a raw request'),
 );
 
 const mutation = v.strictObject({
@@ -72,7 +75,11 @@ const readAt = {
 const range = { startKey: key, endKey: v.nullable(key), limit: amount };
 
 /** A store fills these fields in as it walks through a Region. A request arrives without them. */
-const unset = <T>() => v.custom<T | null>((given) => given === null, 'must be null');
+const unset = <T>() =>
+  v.custom<T | null>(
+    (given) => given === null,
+    () => t('must be null'),
+  );
 type Found = Extract<TxnRequest, { type: 'resolve-lock' }>['keys'];
 
 const txn = describe<TxnRequest>(
@@ -135,7 +142,7 @@ const txn = describe<TxnRequest>(
     'mvcc-get-by-key': part({ key }),
     'mvcc-get-by-start-ts': part({ startTs }),
   },
-  'is not a transactional request',
+  () => t('is not a transactional request'),
 );
 
 const call = describe<OutsidePdCall>(
@@ -147,7 +154,7 @@ const call = describe<OutsidePdCall>(
     'advance-txn-safe-point': part({ target: ts, behindReaders: flag }),
     'advance-gc-safe-point': part({ target: ts }),
   },
-  'is not a call that a program can make to PD',
+  () => t('is not a call that a program can make to PD'),
 );
 
 const context = v.strictObject({
@@ -168,11 +175,11 @@ const message = describe<OutsideMessage>(
     'txn-request': part({ context, request: txn.schema }),
     'pd-request': part({ call: call.schema }),
   },
-  'must be kv-request, txn-request or pd-request',
+  () => t('must be kv-request, txn-request or pd-request'),
 );
 
-const NO_RPC = 'must be the name of a gRPC method, such as KvGet';
-const rpc = v.pipe(v.string(NO_RPC), v.regex(/^[A-Za-z]{1,40}$/, NO_RPC));
+const notAMethod = (): string => t('must be the name of a gRPC method, such as KvGet');
+const rpc = v.pipe(v.string(notAMethod), v.regex(/^[A-Za-z]{1,40}$/, notAMethod));
 
 export const outside: Table<Command, 'outside'> = {
   outside: entry(
@@ -198,7 +205,7 @@ export const OUTSIDE: Verb = {
       const parsed = JSON.parse(json.bytes) as OutsideMessage;
       return does({ type: 'outside', client, to, rpc: method, message: parsed });
     } catch {
-      throw new LineProblem('The message must be JSON, in single quotes.', json);
+      throw new LineProblem(t('The message must be JSON, in single quotes.'), json);
     }
   },
 };

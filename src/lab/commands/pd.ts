@@ -1,6 +1,7 @@
 // Commands for PD, in pd-ctl's spelling.
 
 import * as v from 'valibot';
+import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
 import { ruleGroupWords } from '../../projections/words/operator-words.ts';
 import type { Command } from '../../sim/command.ts';
@@ -28,12 +29,15 @@ import { printLabels } from './nodes.ts';
 import { describe, entry, type Table } from './table.ts';
 
 const scheduler = v.pipe(
-  v.string('must name a scheduler'),
-  v.check((name) => schedulerNamed(name) === name, 'is not a PD scheduler'),
+  v.string(() => t('must name a scheduler')),
+  v.check(
+    (name) => schedulerNamed(name) === name,
+    () => t('is not a PD scheduler'),
+  ),
 );
 const locationLabel = v.pipe(
-  v.string('must name a label'),
-  v.regex(/^[a-z][a-z0-9_-]{0,30}$/i, 'is not a label name'),
+  v.string(() => t('must name a label')),
+  v.regex(/^[a-z][a-z0-9_-]{0,30}$/i, () => t('is not a label name')),
 );
 
 const ROLES = ['voter', 'leader', 'follower', 'learner'] as const;
@@ -41,7 +45,7 @@ const constraint = v.pipe(
   v.strictObject({ ...label.entries, op: oneOf(['in', 'notIn']) }),
   v.check(
     ({ key }) => !ROLES.some((role) => role === key.toLowerCase()),
-    'must not be named like a role',
+    () => t('must not be named like a role'),
   ),
 );
 const rule = v.strictObject({
@@ -82,7 +86,13 @@ const request = describe<PdCommand>(
       (asked) => `operator add transfer-peer r${asked.region} s${asked.from} s${asked.to}`,
     ),
     'transfer-region': entry(
-      { region, peers: v.pipe(listOf(target, 9), v.minLength(1, 'must have an entry')) },
+      {
+        region,
+        peers: v.pipe(
+          listOf(target, 9),
+          v.minLength(1, () => t('must have an entry')),
+        ),
+      },
       (asked) =>
         `operator add transfer-region r${asked.region}${asked.peers.map(({ store: id, role }) => ` s${id} ${role}`).join('')}`,
     ),
@@ -110,7 +120,10 @@ const request = describe<PdCommand>(
     'resume-scheduler': entry({ name: scheduler }, (asked) => `scheduler resume ${asked.name}`),
     'remove-failed-stores': entry(
       {
-        stores: v.pipe(listOf(store, STORE_NUMBER_MAX), v.minLength(1, 'must name a store')),
+        stores: v.pipe(
+          listOf(store, STORE_NUMBER_MAX),
+          v.minLength(1, () => t('must name a store')),
+        ),
         timeout: time,
       },
       (asked) =>
@@ -131,7 +144,10 @@ const request = describe<PdCommand>(
     'set-rules': entry(
       {
         group: locationLabel,
-        rules: v.pipe(listOf(rule, 8), v.minLength(1, 'must have an entry')),
+        rules: v.pipe(
+          listOf(rule, 8),
+          v.minLength(1, () => t('must have an entry')),
+        ),
         ...range,
       },
       printRules,
@@ -166,7 +182,7 @@ const request = describe<PdCommand>(
         : `config set location-labels ${asked.labels.join(',')}`,
     ),
   },
-  'is not a request that PD knows',
+  () => t('is not a request that PD knows'),
 );
 
 function printRules({ group, rules, ...of }: Omit<SetRules, 'type'>): string {

@@ -65,7 +65,7 @@ const admin = describe<AdminRequest, Asked>(
     ),
     'request-snapshot': entry({}, (_, at: Asked) => `snapshot ${at.node} r${at.region}`),
   },
-  'is not a request that a replica knows',
+  () => t('is not a request that a replica knows'),
 );
 
 export const raft: Table<Command, RaftCommand['type']> = {
@@ -101,7 +101,7 @@ function asked(args: Args, region: number, request: AdminRequest): Action {
   const leader = args.names.value?.(`leader(${region})`);
   if (leader === undefined || 'problem' in leader || parseNodeId(leader.text) === null)
     throw new LineProblem(
-      `Region ${region} has no leader right now. Name a store to ask: at s1`,
+      t('Region {region} has no leader right now. Name a store to ask: at s1', { region }),
       args.place(),
     );
   return does({ type: 'admin', node: leader.text, region, request });
@@ -257,13 +257,18 @@ function joint(args: Args): Action {
           ? nodeOf({ ...token, text: named }, ['store'], args.names, region)
           : named;
       if (node === undefined || !args.names.nodes.includes(node))
-        throw new LineProblem(`\`${text}\` is not a change. Write it like +s4 or -s1.`, token);
+        throw new LineProblem(
+          t('`{word}` is not a change. Write it like +s4 or -s1.', { word: text }),
+          token,
+        );
       changes.push({ do: parts?.[1] === '+' ? 'join' : 'demote', store: numberOf(node) });
     }
   }
   if (changes.length < 2)
     throw new LineProblem(
-      'A joint change needs at least two changes. For a single one use add-peer, promote, demote or remove-peer.',
+      t(
+        'A joint change needs at least two changes. For a single one use add-peer, promote, demote or remove-peer.',
+      ),
       args.place(),
     );
   return asked(args, region, { type: 'change-peer', changes });
@@ -274,11 +279,14 @@ function split(args: Args): Action {
   const space = args.option('space', { type: 'words', words: ['raw', 'txn'] });
   const named = space?.text ?? 'raw';
   if (named !== 'raw' && named !== 'txn')
-    throw new LineProblem(`The key space must be raw or txn, not ${named}.`, space ?? args.place());
+    throw new LineProblem(
+      t('The key space must be raw or txn, not {word}.', { word: named }),
+      space ?? args.place(),
+    );
   const keys: Bytes[] = [];
   while (!args.done && !args.isWord('at')) keys.push(boundOf(named, args.optionalKey().bytes));
   if (named === 'txn' && keys.length === 0)
-    args.refuseMisleading('--space applies to keys. Leave it out, or name a key.', space);
+    args.refuseMisleading(t('--space applies to keys. Leave it out, or name a key.'), space);
   const policy = keys.length === 0 ? 'approximate' : 'usekey';
   return asked(args, region, { type: 'split', policy, keys });
 }

@@ -3,8 +3,9 @@
 import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { LONGEST_RULE, oneLine } from '../../base/flat-rule.ts';
-import { t } from '../../language/translate.ts';
 import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import type { Command } from '../../sim/command.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
@@ -13,7 +14,7 @@ import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
 import { compileWritten } from '../../tikv/written-rules.ts';
-import { durationOf, type Args } from '../syntax/line-args.ts';
+import { durationOf, suggestion, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { configJson } from '../pd-ctl/pd-config-json.ts';
 import { settingsText } from '../pd-ctl/pd-text.ts';
@@ -25,8 +26,11 @@ import { missed, whole } from './atoms.ts';
 import { entry, type Table } from './table.ts';
 
 export const rule = v.pipe(
-  v.string('must name a rule'),
-  v.check((name) => ruleIdOf(name) === name, 'is not a rule that this version of Loom knows'),
+  v.string(() => t('must name a rule')),
+  v.check(
+    (name) => ruleIdOf(name) === name,
+    () => t('is not a rule that this version of Loom knows'),
+  ),
 );
 
 export const edition = whole(FIRST_EDITION, NEWEST_EDITION);
@@ -38,9 +42,12 @@ export const settings: Table<Command, SettingsCommand['type']> = {
   ),
   'write-rule': entry(
     {
-      rule: v.picklist([...WRITABLE_RULES.keys()], 'is not a rule that can be written'),
+      rule: v.picklist([...WRITABLE_RULES.keys()], () => t('is not a rule that can be written')),
       text: v.nullable(
-        v.pipe(v.string('must be an expression'), v.maxLength(LONGEST_RULE, 'is too long')),
+        v.pipe(
+          v.string(() => t('must be an expression')),
+          v.maxLength(LONGEST_RULE, () => t('is too long')),
+        ),
       ),
       missed,
     },
@@ -48,9 +55,11 @@ export const settings: Table<Command, SettingsCommand['type']> = {
   ),
   'config-set': entry(
     {
-      name: v.picklist(changeableSettings, 'is not a setting that can change while a cluster runs'),
+      name: v.picklist(changeableSettings, () =>
+        t('is not a setting that can change while a cluster runs'),
+      ),
       // Which number it may be is for the setting to say. (tikv/config.ts)
-      value: v.union([v.number(), v.boolean()], 'must be a number, true or false'),
+      value: v.union([v.number(), v.boolean()], () => t('must be a number, true or false')),
       missed,
     },
     ({ name, value }) => `config set ${name} ${value}`,
@@ -100,15 +109,18 @@ function writeRule(args: Args): Action {
   const facts = WRITABLE_RULES.get(rule);
   if (facts === undefined) {
     const near = closestWord(rule, names);
-    const short = names.filter((name) => !name.includes('/')).join(', ');
-    const meant = near === null ? `Use one of: ${short}.` : `Did you mean \`${near}\`?`;
-    throw new LineProblem(`There is no rule \`${named.text}\` that you can write. ${meant}`, named);
+    const short = names.filter((name) => !name.includes('/'));
+    const unknown = t('There is no rule `{word}` that you can write.', { word: named.text });
+    throw new LineProblem(paragraph([unknown, suggestion(near, short)]), named);
   }
   if (args.has('off')) return does({ type: 'write-rule', rule, text: null });
   const token = args.take('expression');
   if (token.type !== 'braces') {
-    const known = Object.keys(facts).join(', ');
-    throw new LineProblem(`Put the expression in braces. Its facts are ${known}.`, token);
+    const known = series(Object.keys(facts));
+    throw new LineProblem(
+      t('Put the expression in braces. Its facts are {facts}.', { facts: known }),
+      token,
+    );
   }
   const compiled = compileWritten(rule, token.text);
   if (compiled.ok) return does({ type: 'write-rule', rule, text: oneLine(token.text) });
@@ -130,7 +142,10 @@ function config(args: Args): Action {
   const name = settingName(args);
   if (!changeableSettings.includes(name))
     throw new LineProblem(
-      `${name} cannot change while the cluster runs. These settings can: ${changeableSettings.join(', ')}.`,
+      t('{name} cannot change while the cluster runs. These settings can: {settings}.', {
+        name,
+        settings: series(changeableSettings),
+      }),
       place,
     );
   const words =
@@ -139,7 +154,10 @@ function config(args: Args): Action {
   const value = valueOf(token.text, SETTINGS[name]);
   if (value === null)
     throw new LineProblem(
-      `\`${token.text}\` is not a value of ${name}. Use ${VALUES[SETTINGS[name].unit]}.`,
+      paragraph([
+        t('`{word}` is not a value of {name}.', { word: token.text, name }),
+        VALUE_ADVICE[SETTINGS[name].unit](),
+      ]),
       token,
     );
   return does({ type: 'config-set', name, value });
@@ -153,12 +171,12 @@ function shown(args: Args): Action {
   return looks(settingsText, part ?? (isAll ? null : settingName(args)));
 }
 
-const VALUES = {
-  ms: 'a duration such as 40ms, 1.5s or 2m, or a number of milliseconds',
-  bytes: 'a number of bytes',
-  count: 'a whole number',
-  switch: 'true or false',
-} as const;
+const VALUE_ADVICE = {
+  ms: () => t('Use a duration such as 40ms, 1.5s or 2m, or a number of milliseconds.'),
+  bytes: () => t('Use a number of bytes.'),
+  count: () => t('Use a whole number.'),
+  switch: () => t('Use true or false.'),
+};
 
 /** Milliseconds, as settings hold them, of `15000` and of `15s`. */
 function valueOf(text: string, { unit }: Setting): number | boolean | null {
@@ -174,6 +192,7 @@ function settingName(args: Args): SettingName {
   const found = names.find((name) => name === wholeName(token.text));
   if (found !== undefined) return found;
   const near = closestWord(token.text, names);
-  const meant = near === null ? 'Type `config show` to see them all.' : `Did you mean \`${near}\`?`;
-  throw new LineProblem(`There is no setting \`${token.text}\`. ${meant}`, token);
+  const unknown = t('There is no setting `{word}`.', { word: token.text });
+  const advice = near === null ? t('Type `config show` to see them all.') : suggestion(near, names);
+  throw new LineProblem(paragraph([unknown, advice]), token);
 }

@@ -3,6 +3,7 @@
 // compile.
 
 import * as v from 'valibot';
+import { t } from '../../language/translate.ts';
 
 interface Typed {
   readonly type: string;
@@ -50,10 +51,10 @@ export interface Described<Union, Around = unknown> {
   readonly line: (command: Union, around: Around) => string;
 }
 
-/** Joins a table. `stranger` says what a type is that is not in it. */
+/** Joins a table. `stranger` is the message for a type that is not in it. */
 export function describe<Union extends Typed, Around = unknown>(
   table: Table<Union, Union['type'], Around>,
-  stranger: string,
+  stranger: () => string,
 ): Described<Union, Around> {
   type Any = Entry<never, Around, unknown>;
   const entries = new Map(Object.entries(table as Readonly<Record<string, Any>>));
@@ -63,7 +64,9 @@ export function describe<Union extends Typed, Around = unknown>(
       v.strictObject({ type: v.literal(type), ...fields }),
     ]),
   );
-  const none = v.looseObject({ type: v.never(stranger) }, 'must be a record with a `type`');
+  const none = v.looseObject({ type: v.never(stranger) }, () =>
+    t('must be a record with a `type`'),
+  );
   const schemaOf = (given: unknown) => schemas.get((given as Partial<Typed> | null)?.type ?? '');
   return {
     schema: v.lazy((given) => schemaOf(given) ?? none) as v.GenericSchema<unknown, Union>,

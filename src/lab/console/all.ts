@@ -3,6 +3,7 @@
 import { closestWord } from '../../base/closest-word.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { leaderOf } from '../../projections/facts/questions.ts';
+import { series } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
 import { LOAD_VERBS } from '../commands/load-verbs.ts';
@@ -23,24 +24,24 @@ import type { Verb } from '../verbs/verb.ts';
 import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 
-const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
-  Data: [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, HISTORY],
-  Transactions: [...TXN_VERBS, ...LOOK_VERBS],
-  Nodes: NODE_VERBS,
-  PD: [...PD_VERBS, ...MEMBER_VERBS, UNSAFE],
-  'Regions and Raft': [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_LOOK_VERBS],
-  Network: NETWORK_VERBS,
-  'Messages in flight': MESSAGE_VERBS,
-  Time: TIME_VERBS,
-  Histories: [...HISTORY_VERBS, WHAT_IF],
-  Help: [HELP, ...WHY_VERBS],
-};
+const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
+  [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, HISTORY]],
+  [() => t('Transactions'), [...TXN_VERBS, ...LOOK_VERBS]],
+  [() => t('Nodes'), NODE_VERBS],
+  [() => t('PD'), [...PD_VERBS, ...MEMBER_VERBS, UNSAFE]],
+  [() => t('Regions and Raft'), [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_LOOK_VERBS]],
+  [() => t('Network'), NETWORK_VERBS],
+  [() => t('Messages in flight'), MESSAGE_VERBS],
+  [() => t('Time'), TIME_VERBS],
+  [() => t('Histories'), [...HISTORY_VERBS, WHAT_IF]],
+  [() => t('Help'), [HELP, ...WHY_VERBS]],
+];
 
 /** A verb with its word, which its usage begins with. */
 const named = (verb: Verb) => ({ aliases: [], ...verb, word: verb.usage.split(' ')[0] ?? '' });
 export type NamedVerb = ReturnType<typeof named>;
 
-export const GROUPS = Object.entries(FAMILIES).map(([title, verbs]) => ({
+export const GROUPS = FAMILIES.map(([title, verbs]) => ({
   title,
   verbs: verbs.map(named),
 }));
@@ -66,11 +67,16 @@ const MEANT: ReadonlyMap<string, string> = new Map([
 /** `` `kil` is not a command. Did you mean `kill`? `` */
 export function unknownWord(word: string): string {
   if (word.toLowerCase() === 'edition')
-    return 'A running cluster cannot change its edition. Put this line into the header of a script, before its first command.';
+    return t(
+      'A running cluster cannot change its edition. Put this line into the header of a script, before its first command.',
+    );
   const near = MEANT.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
-  const meant = near === null ? 'Type `help` to see all commands.' : `Did you mean \`${near}\`?`;
+  const meant =
+    near === null
+      ? t('Type `help` to see all commands.')
+      : t('Did you mean `{word}`?', { word: near });
   const shown = word.length <= LONGEST ? word : `${word.slice(0, LONGEST - 1)}…`;
-  return `\`${shown}\` is not a command. ${meant}`;
+  return paragraph([t('`{word}` is not a command.', { word: shown }), meant]);
 }
 
 /** What a word does, and how its stores may be named. */
@@ -84,9 +90,11 @@ export function helpText(word: string | null, world: World | null = null): strin
   if (word === null) return overview();
   const verb = verbOf(word.toLowerCase());
   if (verb === null) return unknownWord(word);
-  const also = verb.aliases.length === 0 ? '' : `\nAlso: ${verb.aliases.join(', ')}`;
-  const first = (verb.before ?? []).map((line) => `First: ${line}\n`).join('');
-  return `${verb.usage}\n${whatOf(verb)}${also}\n${first}Try: ${exampleNow(verb, world)}`;
+  const also =
+    verb.aliases.length === 0 ? [] : [t('Also: {aliases}', { aliases: series(verb.aliases) })];
+  const first = (verb.before ?? []).map((line) => t('First: {line}', { line }));
+  const example = t('Try: {line}', { line: exampleNow(verb, world) });
+  return [verb.usage, whatOf(verb), ...also, ...first, example].join('\n');
 }
 
 /** The example, with a real message and the real leader instead of made-up ones. */
@@ -96,6 +104,7 @@ export function exampleNow({ example }: Verb, world: World | null): string {
     ({ twinOf, message: { type } }) => twinOf === null && type === 'raft',
   );
   const leader = leaderOf(world, 1)?.store;
+  // Untranslated: The example is a console line.
   return example
     .replace('s1#42', message?.id ?? 's1#42')
     .replace(/\bat s1$/, `at ${leader ?? 's1'}`);
@@ -103,11 +112,15 @@ export function exampleNow({ example }: Verb, world: World | null): string {
 
 function overview(): string {
   const groups = GROUPS.map(
-    ({ title, verbs }) => `${title}\n${verbs.map((verb) => `  ${verb.usage}`).join('\n')}`,
+    ({ title, verbs }) => `${title()}\n${verbs.map((verb) => `  ${verb.usage}`).join('\n')}`,
   );
   const rest = [
-    'Start a line with c2: to send it through client c2. End it with & to go on without waiting for the answer.',
-    'You can write leader, or leader of r2, instead of a store. Text after # is a comment. Type help WORD for more.',
+    t(
+      'Start a line with c2: to send it through client c2. End it with & to go on without waiting for the answer.',
+    ),
+    t(
+      'You can write leader, or leader of r2, instead of a store. Text after # is a comment. Type help WORD for more.',
+    ),
   ];
   return [...groups, ...rest].join('\n');
 }

@@ -1,6 +1,7 @@
 // What may come next in a console line: words, nodes in their present state, keys that exist, Regions, messages, rules,
 // settings, durations, each with its meaning in a few words. A pure function of the line and the world.
 
+import { t } from '../../language/translate.ts';
 import { settingDescription } from '../../projections/words/setting-words.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId, NodeKind, RegionId } from '../../tikv/ids.ts';
@@ -8,7 +9,7 @@ import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { leaderOf, openOperations } from '../../projections/facts/questions.ts';
 import { requestWords } from '../../projections/words/request-words.ts';
-import { nodeName, shown } from '../../projections/state/format.ts';
+import { nodeName, series, shown } from '../../projections/state/format.ts';
 import { brokenWords } from '../../projections/words/mutation-words.ts';
 import { ruleWords } from '../../projections/words/rule-words.ts';
 import type { Transaction } from '../../projections/state/mvcc.ts';
@@ -22,6 +23,7 @@ import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import { EndOfLine, type Want } from '../syntax/line-wants.ts';
 import { VERBS, verbOf } from './all.ts';
 import { KINDS } from '../commands/network.ts';
+import { WORD_MEANINGS } from './word-meanings.ts';
 
 export interface Completion {
   /** The text at the cursor once the completion is accepted. */
@@ -124,16 +126,18 @@ export function completionsOf(want: Want, world: World, before: string): readonl
     case 'words':
       return want.words.map((text) => ({
         text,
-        means: want.means?.(text) ?? WORD_MEANS[text] ?? '',
+        means: want.means?.(text) ?? WORD_MEANINGS[text]?.() ?? '',
       }));
     case 'option':
-      return [{ text: `--${want.name}`, means: WORD_MEANS[`--${want.name}`] ?? 'an option' }];
+      return [
+        { text: `--${want.name}`, means: WORD_MEANINGS[`--${want.name}`]?.() ?? t('an option') },
+      ];
     case 'node':
       return nodesFor(want, world, before);
     case 'change':
       return storeNodes(world).flatMap(({ id }) => [
-        { text: `+${id}`, means: `${nodeName(id)} becomes a voter` },
-        { text: `-${id}`, means: `${nodeName(id)} becomes a learner` },
+        { text: `+${id}`, means: t('{store} becomes a voter', { store: nodeName(id) }) },
+        { text: `-${id}`, means: t('{store} becomes a learner', { store: nodeName(id) }) },
       ]);
     case 'free':
       return [];
@@ -151,29 +155,32 @@ const OPTIONS: Readonly<
       means: regionMeans(world, region.id),
     })),
   key: keyOptions,
-  duration: () => DURATIONS,
+  duration: durationOptions,
   share: () =>
-    ['1%', '10%', '50%', '100%'].map((text) => ({ text, means: 'of the messages on a link' })),
+    ['1%', '10%', '50%', '100%'].map((text) => ({ text, means: t('of the messages on a link') })),
   message: messageOptions,
   'message-kind': (world) => [
-    { text: 'all', means: 'every message sent from now on' },
+    { text: 'all', means: t('every message sent from now on') },
     ...KINDS.map((text) => ({ text, means: kindMeans(text) })),
     ...messageOptions(world),
   ],
   transaction: (world) =>
     world.transactions.list
       .filter(({ phase }) => phase === 'open')
-      .map(({ name, client }) => ({ text: name, means: `opened by ${client}` })),
+      .map(({ name, client }) => ({ text: name, means: t('opened by {client}', { client }) })),
   rule: () => RULE_NAMES.map((text) => ({ text: text.replace(/^mut:/, ''), means: means(text) })),
   setting: (world) =>
     (Object.keys(SETTINGS) as SettingName[]).map((text) => ({
       text,
-      means: `${world.settings[text]}. ${settingDescription(text)}`,
+      means: t('{value}. {description}', {
+        value: world.settings[text],
+        description: settingDescription(text),
+      }),
     })),
   operation: (world) =>
     openOperations(world).map(({ op, client, request }) => ({
       text: `${op}`,
-      means: `${client} asked to ${requestWords(request)}`,
+      means: t('{client} asked to {operation}', { client, operation: requestWords(request) }),
     })),
   subject: (world) => [
     ...Object.values(world.nodes)
@@ -181,7 +188,9 @@ const OPTIONS: Readonly<
       .map((node) => ({ text: node.id, means: nodeMeans(world, node) })),
     ...keyOptions(world),
   ],
-  expression: () => [{ text: '{', means: "a condition, such as {leader('r1')}" }],
+  expression: () => [
+    { text: '{', means: t('a condition, such as {example}', { example: "{leader('r1')}" }) },
+  ],
   verb: () => VERBS.map(({ word, what }) => ({ text: word, means: what() })),
 };
 
@@ -221,34 +230,47 @@ function nodesFor(
     .filter((node) => can(node, world));
   const leader = found.find(({ id }) => id === leaderOf(world, 1)?.store);
   // Leadership is never transferred to the leader itself.
-  const byOffice = leader !== undefined && !before.includes('leader');
+  const offersLeader = leader !== undefined && !before.includes('leader');
   return [
     ...found.map((node) => ({ text: node.id, means: nodeMeans(world, node) })),
-    ...(byOffice ? [{ text: 'leader', means: `${nodeName(leader.id)}, the leader of r1` }] : []),
+    ...(offersLeader
+      ? [{ text: 'leader', means: t('{store}, the leader of r1', { store: nodeName(leader.id) }) }]
+      : []),
   ];
 }
 
 const asNode = (text: string): NodeId => (text === 'pd' ? 'pd1' : text);
 
-const KIND_WORDS: Readonly<Record<NodeKind, string>> = {
-  store: 'store',
-  pd: 'placement driver',
-  client: 'client',
+const KIND_WORDS: Readonly<Record<NodeKind, () => string>> = {
+  store: () => t('store'),
+  pd: () => t('placement driver'),
+  client: () => t('client'),
+};
+
+const STATUS_WORDS: Readonly<Record<NodeState['status'], () => string>> = {
+  up: () => t('up'),
+  paused: () => t('paused'),
+  down: () => t('down'),
+  destroyed: () => t('destroyed'),
 };
 
 function nodeMeans(world: World, { id, kind, status }: NodeState): string {
   const leads = Object.keys(world.regions)
-    .filter((region) => leaderOf(world, Number(region))?.store === id)
+    .filter((region) => status === 'up' && leaderOf(world, Number(region))?.store === id)
     .map((region) => `r${region}`);
-  const office = leads.length === 0 ? '' : `, leader of ${leads.slice(0, 4).join(', ')}`;
-  return `${KIND_WORDS[kind]}, ${status}${status === 'up' ? office : ''}`;
+  const role =
+    leads.length === 0 ? [] : [t('leader of {regions}', { regions: series(leads.slice(0, 4)) })];
+  return series([KIND_WORDS[kind](), STATUS_WORDS[status](), ...role]);
 }
 
 function regionMeans(world: World, id: RegionId): string {
   const leader = leaderOf(world, id);
   return leader === null
-    ? 'Region without a leader'
-    : `Region; ${nodeName(leader.store)} is the leader in term ${leader.term}`;
+    ? t('Region without a leader')
+    : t('Region; {store} is the leader in term {term}', {
+        store: nodeName(leader.store),
+        term: leader.term,
+      });
 }
 
 function keyOptions(world: World): Completion[] {
@@ -258,10 +280,13 @@ function keyOptions(world: World): Completion[] {
   const stored = Object.values(world.transactions.versions)[0] ?? [];
   const versions = stored.map(({ key, lock, writes }) => ({
     text: wordOf(key),
-    means: lock === null ? `${writes.length} versions` : 'locked',
+    means:
+      lock === null
+        ? t('{count, plural, one {# version} other {# versions}}', { count: writes.length })
+        : t('locked'),
   }));
   const written = world.transactions.list.flatMap(({ buffer, name }) =>
-    buffer.map(([key]) => ({ text: wordOf(key), means: `in ${name}` })),
+    buffer.map(([key]) => ({ text: wordOf(key), means: t('in {txn}', { txn: name }) })),
   );
   return [...raw, ...versions, ...written];
 }
@@ -271,68 +296,36 @@ function messageOptions(world: World): Completion[] {
     .filter(({ twinOf }) => twinOf === null)
     .map(({ id, message, from, to }) => ({
       text: id,
-      means: `${messageLabel(message)}, ${nodeName(from)} to ${nodeName(to)}`,
+      means: t('{label}, {from} to {to}', {
+        label: messageLabel(message),
+        from: nodeName(from),
+        to: nodeName(to),
+      }),
     }));
 }
 
 const kindMeans = (kind: string): string =>
   kind.startsWith('Msg')
-    ? 'a Raft message'
+    ? t('a Raft message')
     : kind.startsWith('raw-')
-      ? 'a client request'
-      : 'a request or a response';
+      ? t('a client request')
+      : t('a request or a response');
 
 const txnOption = (txn: Transaction): Completion => ({
   text: txn.name,
-  means: `of ${txn.client}`,
+  means: t('of {client}', { client: txn.client }),
 });
 
-const DURATIONS: readonly Completion[] = [
-  { text: '10ms', means: 'a short distance' },
-  { text: '50ms', means: 'a long distance' },
-  { text: '200ms', means: 'a fifth of a second' },
-  { text: '1s', means: 'one second' },
-  { text: '1500ms', means: 'about one election timeout' },
-  { text: '10s', means: 'ten seconds' },
-];
-
-const WORD_MEANS: Readonly<Record<string, string>> = {
-  jitter: 'how much the latency varies',
-  limit: 'the most pairs to return',
-  to: 'the receiver, or the end of a range',
-  from: 'only messages from this node',
-  of: 'of another Region',
-  leader: 'the leader’s store',
-  at: 'ask this store, even if it is not the leader',
-  as: 'a name for the transaction',
-  within: 'the longest time to wait',
-  until: 'wait until an expression is true',
-  drift: 'how much the clock gains, in millionths',
-  entry: 'a log entry, by its index',
-  op: 'an operation, by its number',
-  read: 'a read, by its number',
-  vote: 'a store’s newest answer to a vote request',
-  key: 'a key and its lock',
-  txn: 'a transaction, by its name',
-  leave: 'leave the joint configuration',
-  slow: 'each write takes this much longer',
-  stuck: 'writes never finish',
-  full: 'no space left: the store rejects writes',
-  lying: 'reports writes as durable before they are',
-  ok: 'works normally',
-  on: 'break the rule',
-  off: 'follow the rule again',
-  set: 'change a setting',
-  show: 'show the current values',
-  all: 'all of them',
-  lease: 'the leader answers alone while its lease is valid',
-  'read-index': 'the leader asks a majority first',
-  replica: 'a follower answers, after asking its leader',
-  '--path': 'how the read is answered',
-  '--store': 'the replica on this store',
-  '--absent': 'only if the key does not exist',
-  '--oneway': 'cut only what the first side sends',
-};
+function durationOptions(): Completion[] {
+  return [
+    { text: '10ms', means: t('a short distance') },
+    { text: '50ms', means: t('a long distance') },
+    { text: '200ms', means: t('a fifth of a second') },
+    { text: '1s', means: t('one second') },
+    { text: '1500ms', means: t('about one election timeout') },
+    { text: '10s', means: t('ten seconds') },
+  ];
+}
 
 /** Keys that need no quotes of their own. */
 const plainKeys: Of = (world) => keyOptions(world).filter(({ text }) => !text.startsWith("'"));

@@ -1,5 +1,7 @@
 // Limits on what people give to Loom. They apply to new commands and files, never to a replay, so old recordings still open.
 
+import { t } from '../../language/translate.ts';
+
 const MIB = 1024 * 1024;
 
 /** The default of TiKV's `storage.max-key-size`. */
@@ -13,7 +15,10 @@ export const OWN_LESSONS_MAX = 60;
 /** Why a file of this size is not read; null if it fits. */
 export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null =>
   bytes > max
-    ? `This file is larger than ${max / MIB} MiB, the most that Loom reads. Check that it is the right file.`
+    ? t(
+        'This file is larger than {size} MiB, the most that Loom reads. Check that it is the right file.',
+        { size: max / MIB },
+      )
     : null;
 
 /** Histories of one cluster, including the live one and those that were undone. */

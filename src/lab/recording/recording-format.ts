@@ -3,6 +3,7 @@
 
 import * as v from 'valibot';
 import { isPlain, type Plain } from '../../base/plain.ts';
+import { t } from '../../language/translate.ts';
 import {
   CLIENTS_MAX,
   STORE_NUMBER_MAX,
@@ -48,10 +49,13 @@ export interface RecordingFile {
 export function readRecording(given: unknown): Read<RecordingFile> {
   if (typeof given === 'string' && given.length > LONGEST)
     return refuse(
-      `The recording has ${given.length} characters, and Loom reads at most ${LONGEST}.`,
+      t('The recording has {length} characters, and Loom reads at most {most}.', {
+        length: given.length,
+        most: LONGEST,
+      }),
     );
   const text = typeof given === 'string' ? given : textOfData(given);
-  if (text === null) return refuse('This is not a recording: it is not plain data.');
+  if (text === null) return refuse(t('This is not a recording: it is not plain data.'));
   const parsed = parseJson(text);
   if (!parsed.ok) return parsed;
   const { value } = parsed;
@@ -103,21 +107,31 @@ function parseJson(text: string): Read<{ value: unknown }> {
   try {
     return { ok: true, value: parseSaved(text) };
   } catch (error) {
-    const detail = error instanceof Error ? error.message : 'it is not JSON';
+    const detail = error instanceof Error ? error.message : t('it is not JSON');
     return refuse(
-      `This is not a recording: ${detail}. A recording is the JSON text that Loom saves.`,
+      t('This is not a recording: {reason}. A recording is the JSON text that Loom saves.', {
+        reason: detail,
+      }),
     );
   }
 }
 
 function formatProblem(format: unknown): string {
   if (format === undefined || typeof format !== 'string')
-    return `This is not a recording: its \`format\` is missing. A recording begins with {"format":"${RECORDING_FORMAT}"}.`;
+    return t('This is not a recording: its `format` is missing. A recording begins with {start}.', {
+      start: JSON.stringify({ format: RECORDING_FORMAT }),
+    });
   const version = Number(/^loom-recording\/(\d+)$/.exec(format)?.[1] ?? NaN);
   const ours = Number(RECORDING_FORMAT.split('/')[1]);
   if (version > ours)
-    return `This recording has format ${format}, and this version of Loom reads only ${RECORDING_FORMAT}. Open it with a newer version.`;
-  return `format: ${JSON.stringify(format).slice(0, 60)} is not ${RECORDING_FORMAT}, the only format that this version of Loom reads.`;
+    return t(
+      'This recording has format {format}, and this version of Loom reads only {ours}. Open it with a newer version.',
+      { format, ours: RECORDING_FORMAT },
+    );
+  return t('format: {format} is not {ours}, the only format that this version of Loom reads.', {
+    format: JSON.stringify(format).slice(0, 60),
+    ours: RECORDING_FORMAT,
+  });
 }
 
 /** Why this version is too old for a recording that is not checked yet; null if its editions are all known. */
@@ -129,7 +143,10 @@ export function newerEditionProblem(recording: unknown): string | null {
     (each) => typeof each === 'number' && each > NEWEST_EDITION,
   );
   return typeof newer === 'number'
-    ? `This recording needs edition ${newer} of the engine, and this version of Loom has editions up to ${NEWEST_EDITION}. Open it with a newer version.`
+    ? t(
+        'This recording needs edition {edition} of the engine, and this version of Loom has editions up to {newest}. Open it with a newer version.',
+        { edition: newer, newest: NEWEST_EDITION },
+      )
     : null;
 }
 
@@ -143,7 +160,7 @@ const settings = v.custom<SettingChanges>(
 /** What is wrong, without the full stop. */
 function settingsWords(given: unknown): string | null {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
-    return 'must be a record';
+    return t('must be a record');
   return settingsProblem(given as Record<string, unknown>)?.replace(/\.$/, '') ?? null;
 }
 
@@ -161,8 +178,10 @@ const cluster = v.strictObject({
   program: v.exactOptional(v.strictObject({ client: node, origin: count })),
 } satisfies FieldsOf<ClusterConfig>);
 
-const diskKey = v.union([bytes, count, v.strictTuple([count, count])], 'must be a disk key');
-const diskValue = v.custom<Plain>(isPlain, 'must be plain data with whole numbers');
+const diskKey = v.union([bytes, count, v.strictTuple([count, count])], () =>
+  t('must be a disk key'),
+);
+const diskValue = v.custom<Plain>(isPlain, () => t('must be plain data with whole numbers'));
 const entries = v.exactOptional(v.array(v.strictTuple([diskKey, diskValue])));
 /** The content of a column family. */
 const data = v.exactOptional(v.array(v.strictTuple([bytes, bytes])));
@@ -181,14 +200,14 @@ const image = v.strictObject({
 const place = { at: time, after: v.nullable(inputKey) };
 
 export const HASH = /^[0-9a-f]{16}$/;
-const NO_HASH = 'must be 16 hexadecimal digits';
+const notAHash = (): string => t('must be 16 hexadecimal digits');
 
 type WithHash = Recording & { readonly hash?: string };
 
 const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
   format: v.literal(RECORDING_FORMAT),
   edition: v.optional(edition, FIRST_EDITION),
-  hash: v.exactOptional(v.pipe(v.string(NO_HASH), v.regex(HASH, NO_HASH))),
+  hash: v.exactOptional(v.pipe(v.string(notAHash), v.regex(HASH, notAHash))),
   seed: whole(0, SEED_MAX),
   cluster,
   base: v.exactOptional(v.array(v.strictTuple([node, image]))),
@@ -204,9 +223,12 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
 export function clusterProblem(config: ClusterConfig): string | null {
   const { stores, clients, settings } = config;
   if (!isWhole(stores, 1, STORES_AT_START))
-    return `A cluster starts with 1 to ${STORES_AT_START} stores, not ${stores}.`;
+    return t('A cluster starts with 1 to {most} stores, not {stores}.', {
+      most: STORES_AT_START,
+      stores,
+    });
   if (!isWhole(clients, 1, CLIENTS_MAX))
-    return `A cluster has 1 to ${CLIENTS_MAX} clients, not ${clients}.`;
+    return t('A cluster has 1 to {most} clients, not {clients}.', { most: CLIENTS_MAX, clients });
   return settingsProblem(settings);
 }
 
@@ -217,19 +239,33 @@ export function clusterShapeProblem(given: unknown): string | null {
   return checked.ok ? null : problemWords(checked.problem, data);
 }
 
+/** Why PD cannot have so many members; null if it can. */
+export const pdsProblem = (pds: unknown): string | null =>
+  pds === 1 || pds === 3 || pds === 5
+    ? null
+    : t('PD has 1, 3 or 5 members, not {pds}.', { pds: String(JSON.stringify(pds)) });
+
 /** Why a seed cannot be; null if it can. */
 export const seedProblem = (seed: number): string | null =>
   isWhole(seed, 0, SEED_MAX)
     ? null
-    : `A seed must be a whole number from 0 to ${SEED_MAX}, not ${seed}.`;
+    : t('A seed must be a whole number from 0 to {most}, not {seed}.', { most: SEED_MAX, seed });
 
 /** Why this version of Loom cannot run an edition; null if it can. */
 export function editionProblem(given: unknown): string | null {
   if (typeof given === 'number' && isWhole(given, FIRST_EDITION, NEWEST_EDITION)) return null;
-  const known = `Use a whole number from ${FIRST_EDITION} to ${NEWEST_EDITION}`;
+  const first = FIRST_EDITION;
+  const newest = NEWEST_EDITION;
   return typeof given === 'number' && given > NEWEST_EDITION
-    ? `This version of Loom has no edition ${given}. ${known}, or a newer version.`
-    : `\`${String(given).slice(0, 40)}\` is not an edition. ${known}.`;
+    ? t(
+        'This version of Loom has no edition {given}. Use a whole number from {first} to {newest}, or a newer version.',
+        { given, first, newest },
+      )
+    : t('`{word}` is not an edition. Use a whole number from {first} to {newest}.', {
+        word: String(given).slice(0, 40),
+        first,
+        newest,
+      });
 }
 
 const isWhole = (value: number, min: number, max: number): boolean =>
@@ -239,7 +275,8 @@ function meaningProblem(recording: Recording): string | null {
   const { cluster: config, base, commands, end } = recording;
   const known = nodesOfCluster(config);
   for (const [i, [id]] of (base ?? []).entries())
-    if (!known.includes(id)) return `base[${i}]: there is no node ${id} in this cluster.`;
+    if (!known.includes(id))
+      return t('base[{index}]: there is no node {node} in this cluster.', { index: i, node: id });
   return commandsProblem(commands, [...known]) ?? endProblem(commands, end);
 }
 
@@ -249,10 +286,14 @@ function commandsProblem(commands: Recording['commands'], known: NodeId[]): stri
     if (timed.command.type === 'join') known.push(timed.command.node);
     const stranger = nodesOf(timed.command).find((id) => !known.includes(id));
     if (stranger !== undefined)
-      return `commands[${i}]: there is no node ${stranger} in this cluster.`;
-    if (isBefore(timed, before)) return `commands[${i}]: its time is before the previous command.`;
+      return t('commands[{index}]: there is no node {node} in this cluster.', {
+        index: i,
+        node: stranger,
+      });
+    if (isBefore(timed, before))
+      return t('commands[{index}]: its time is before the previous command.', { index: i });
     if (isBeforeInput(timed))
-      return `commands[${i}]: its time is before the input that it follows.`;
+      return t('commands[{index}]: its time is before the input that it follows.', { index: i });
     before = timed;
   }
   return null;
@@ -261,9 +302,10 @@ function commandsProblem(commands: Recording['commands'], known: NodeId[]): stri
 function endProblem(commands: Recording['commands'], end: Recording['end']): string | null {
   const last = commands.at(-1);
   if (end === null)
-    return last === undefined ? null : 'end: is missing. A recording with commands needs it.';
-  if (last !== undefined && isBefore(end, last)) return 'end: must not be before the last command.';
-  return isBeforeInput(end) ? 'end: its time is before the input that it follows.' : null;
+    return last === undefined ? null : t('end: is missing. A recording with commands needs it.');
+  if (last !== undefined && isBefore(end, last))
+    return t('end: must not be before the last command.');
+  return isBeforeInput(end) ? t('end: its time is before the input that it follows.') : null;
 }
 
 type Place = { readonly at: number; readonly after: InputKey | null };

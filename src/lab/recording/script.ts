@@ -8,7 +8,9 @@
 //   wait until {leader('r1')}
 //   put ann 43
 
-import { pdsProblem, withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
+import { t } from '../../language/translate.ts';
+import { listed } from '../../projections/state/format.ts';
+import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
@@ -17,6 +19,7 @@ import type { RunAnswer } from '../verbs/answers.ts';
 import {
   clusterProblem,
   editionProblem,
+  pdsProblem,
   refuse,
   seedProblem,
   type Read,
@@ -47,6 +50,9 @@ interface Head {
 
 export const LINES_MAX = 100_000;
 
+/** The line does not belong to the head. */
+const IS_COMMAND = Symbol('command');
+
 /** Reads a script. Its lines are checked only when they run. `given` is an edition that overrides the script's own. */
 export function readScript(
   text: string,
@@ -58,14 +64,19 @@ export function readScript(
   let named: number | null = null;
   const all = text.split(/\r\n?|\n/);
   if (all.length > LINES_MAX)
-    return refuse(`The script has ${all.length} lines, and Loom reads at most ${LINES_MAX}.`);
+    return refuse(
+      t('The script has {count} lines, and Loom reads at most {most}.', {
+        count: all.length,
+        most: LINES_MAX,
+      }),
+    );
   for (const [i, line] of all.entries()) {
     const number = i + 1;
     if (line.trim() === '' || line.trim().startsWith('#')) continue;
     const words = wordsOf(line);
     if (/^edition:?$/i.test(words[0] ?? '')) {
       const read = readEditionLine(words, { isInHead: lines.length === 0, named });
-      if (!read.ok) return refuse(`Line ${number}: ${read.reason}`);
+      if (!read.ok) return refuse(inLine(number, read.reason));
       named = read.edition;
       continue;
     }
@@ -73,38 +84,53 @@ export function readScript(
       lines.length === 0 && (given ?? named) === FIRST_EDITION && wasCommand(words, head);
     if (isOldCommand)
       warnings.push(
-        `Line ${number}: Edition 1 reads this line as a command, because its header is in lowercase. Later editions read it as part of the header.`,
+        inLine(
+          number,
+          t(
+            'Edition 1 reads this line as a command, because its header is in lowercase. Later editions read it as part of the header.',
+          ),
+        ),
       );
-    const problem = lines.length === 0 && !isOldCommand ? readHead(head, words) : 'not a head';
+    const problem = lines.length === 0 && !isOldCommand ? readHead(head, words) : IS_COMMAND;
     if (problem === null) continue;
-    if (problem !== 'not a head') return refuse(`Line ${number}: ${problem}`);
+    if (problem !== IS_COMMAND) return refuse(inLine(number, problem));
     lines.push({ number, text: line });
   }
   const { seed, ...cluster } = head;
   const wrong = seedProblem(seed) ?? clusterProblem(cluster);
   if (wrong !== null) return refuse(wrong);
-  if (lines.length === 0) warnings.push(EMPTY);
+  if (lines.length === 0)
+    warnings.push(
+      t(
+        'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s',
+      ),
+    );
   return { ok: true, script: { edition: given ?? named, seed, cluster, lines, warnings } };
 }
 
-const EMPTY =
-  'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s';
+const inLine = (number: number, problem: string): string =>
+  t('Line {number}: {problem}', { number, problem });
 
+// Untranslated: These are lines of a script.
 const EARLIER_EDITIONS = Array.from(
   { length: NEWEST_EDITION - FIRST_EDITION },
   (_, i) => `edition ${FIRST_EDITION + i}`,
-).join(' or ');
+);
 
 /** The reason for which a script stopped at a line, and the remedy that a script without an edition has. */
-export const stopWords = ({ edition }: Script, reason: string): string =>
-  edition === null
-    ? `${reason}\nIf this script worked in an earlier version of Loom, name that version’s edition in its first line: ${EARLIER_EDITIONS}`
-    : reason;
+export function stopWords({ edition }: Script, reason: string): string {
+  if (edition !== null) return reason;
+  const remedy = t(
+    'If this script worked in an earlier version of Loom, name that version’s edition in its first line: {lines}',
+    { lines: listed(EARLIER_EDITIONS, 'or') },
+  );
+  return `${reason}\n${remedy}`;
+}
 
 /** The ways in which a line that ran may not mean what it seems to. */
 export const warningsOf = ({ number, text }: ScriptLine, answer: RunAnswer): string[] =>
   [quotesNote(text), 'warning' in answer ? answer.warning : null].flatMap((warning) =>
-    warning ? [`Line ${number}: ${warning}`] : [],
+    warning ? [inLine(number, warning)] : [],
   );
 
 const wordsOf = (line: string): string[] =>
@@ -124,14 +150,23 @@ function readEditionLine(
   words: readonly string[],
   { isInHead, named }: { readonly isInHead: boolean; readonly named: number | null },
 ): Read<{ readonly edition: number }> {
-  if (!isInHead) return refuse('edition belongs in the header. Move it before the first command.');
+  if (!isInHead)
+    return refuse(t('edition belongs in the header. Move it before the first command.'));
   if (words[0]?.endsWith(':'))
-    return refuse(`Write edition without a colon, such as edition ${FIRST_EDITION}.`);
+    return refuse(
+      t('Write edition without a colon, such as edition {edition}.', { edition: FIRST_EDITION }),
+    );
   if (words.length === 1)
-    return refuse(`edition needs a number, such as edition ${FIRST_EDITION}.`);
+    return refuse(
+      t('edition needs a number, such as edition {edition}.', { edition: FIRST_EDITION }),
+    );
   const read = readEdition(words.slice(1).join(' '));
   return read.ok && named !== null && named !== read.edition
-    ? refuse(`The script already names edition ${named}. Keep only one of the two lines.`)
+    ? refuse(
+        t('The script already names edition {edition}. Keep only one of the two lines.', {
+          edition: named,
+        }),
+      )
     : read;
 }
 
@@ -142,24 +177,27 @@ function wasCommand([typed = '', ...args]: readonly string[], { stores }: Head):
   return word === 'set' || (word === 'stores' && Number(args.join(' ') || NaN) <= stores);
 }
 
-/** Null if the line was taken as part of the head; 'not a head' if it is a command. */
-function readHead(head: Head, [typed = '', ...args]: readonly string[]): string | null {
+/** Takes a line into the head and returns null, or says what is wrong with it. */
+function readHead(
+  head: Head,
+  [typed = '', ...args]: readonly string[],
+): string | null | typeof IS_COMMAND {
   const word = typed.toLowerCase();
   // With a capital, `Stores` and `Stores s1` have always been the console's command.
-  if (word === 'stores' && typed !== word && !/^\d+$/.test(args.join(' '))) return 'not a head';
+  if (word === 'stores' && typed !== word && !/^\d+$/.test(args.join(' '))) return IS_COMMAND;
   switch (word) {
     case 'stores':
     case 'clients':
     case 'seed': {
       const [value = ''] = args;
       if (args.length !== 1 || !/^\d{1,10}$/.test(value))
-        return `${word} needs a whole number, such as ${word} 3.`;
+        return t('{word} needs a whole number, such as {word} 3.', { word });
       head[word] = Number(value);
       return null;
     }
     case 'pds': {
       if (args.length !== 1 || !/^\d{1,10}$/.test(args[0] ?? ''))
-        return 'pds needs a whole number, such as pds 3.';
+        return t('pds needs a whole number, such as pds 3.');
       head.settings = withPds(head.settings, Number(args[0]));
       return pdsProblem(Number(args[0]));
     }
@@ -169,10 +207,10 @@ function readHead(head: Head, [typed = '', ...args]: readonly string[]): string 
       const time = isTime ? durationOf(rest.join(' ')) : null;
       return time !== null || rest.length === 1
         ? setSetting(head.settings, `${name}=${time === null ? rest[0] : time / 1000}`)
-        : 'set needs a name and a value: set network.latency 40';
+        : t('set needs a name and a value: set network.latency 40');
     }
     default:
-      return 'not a head';
+      return IS_COMMAND;
   }
 }
 
@@ -183,7 +221,7 @@ export function setSetting(
 ): string | null {
   const [, name, value] = /^([a-z][a-z.-]*)=(true|false|\d+(?:\.\d+)?)$/.exec(text) ?? [];
   if (name === undefined || value === undefined)
-    return `\`${text}\` is not a setting. Write name=value, such as network.latency=40.`;
+    return t('`{text}` is not a setting. Write name=value, such as network.latency=40.', { text });
   settings[name] = value === 'true' ? true : value === 'false' ? false : Number(value);
   return null;
 }

@@ -2,6 +2,7 @@
 // comment, and `{ … }` holds an expression.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 
 export interface Token {
   readonly type: 'word' | 'quoted' | 'braces';
@@ -93,17 +94,26 @@ function quoted(line: string, from: number, quote: string): Token {
     if (hex !== null) bytes += String.fromCharCode(Number.parseInt(hex[1] as string, 16));
     else if (meant === undefined)
       throw new LineProblem(
-        `\`\\${escape}\` is not an escape. Use \\n \\t \\r \\\\ \\' \\", or \\x41 for a byte.`,
+        t('`{escape}` is not an escape. Use {escapes}, or {byte} for a byte.', {
+          escape: `\\${escape}`,
+          escapes: Object.keys(ESCAPES)
+            .map((each) => `\\${each}`)
+            .join(' '),
+          byte: '\\x41',
+        }),
         { from: at, to: at + 2 },
       );
     else bytes += meant;
     at += hex === null ? 2 : 4;
   }
   if (at >= line.length)
-    throw new LineProblem(`The closing ${quote} is missing.`, { from, to: line.length });
+    throw new LineProblem(t('The closing {quote} is missing.', { quote }), {
+      from,
+      to: line.length,
+    });
   const next = line[at + 1];
   if (next !== undefined && !/\s/.test(next))
-    throw new LineProblem('Put a space after the closing quote.', { from: at + 1, to: at + 2 });
+    throw new LineProblem(t('Put a space after the closing quote.'), { from: at + 1, to: at + 2 });
   return { type: 'quoted', text: textOf(bytes), bytes, from, to: at + 1 };
 }
 
@@ -121,5 +131,8 @@ function braces(line: string, from: number): Token {
       return { type: 'braces', text, bytes: bytesOf(text), from, to: at + 1 };
     }
   }
-  throw new LineProblem('The closing } of this expression is missing.', { from, to: line.length });
+  throw new LineProblem(t("The closing '}' of this expression is missing."), {
+    from,
+    to: line.length,
+  });
 }

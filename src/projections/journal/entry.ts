@@ -1,6 +1,6 @@
 // One entry of the table of the engine's sentences.
 
-import { t } from '../../language/translate.ts';
+import { listed } from '../state/format.ts';
 
 /** What the engine put into the holes of a sentence, in order. No sentence has more than five. */
 export type Values = readonly [string, string, string, string, string];
@@ -13,4 +13,4 @@ export type Entry = readonly [
 
 /** The engine puts “and” between all the names of a list. */
 export const andList = (names: string): string =>
-  names.split(' and ').reduce((others, last) => t('{others} and {last}', { others, last }));
+  names.split(/ and /).reduce((others, last) => listed([others, last]));

@@ -16,7 +16,7 @@ export interface JournalFact {
 }
 
 /** A hole holds a name, a number or a list of them. If it took any text, it could swallow a part of another sentence. */
-const NAMES = String.raw`(\S+(?:(?:,| and) \S+)*)`;
+const NAMES = /(\S+(?:(?:,| and) \S+)*)/.source;
 
 /** These kinds have a hole for a key, an expression or other free text. */
 const FREE_TEXT: ReadonlySet<JournalKind> = new Set([

@@ -198,8 +198,8 @@ function HelpGroups({ words, onFill }: { words: string; onFill: Fill }) {
   return (
     <div className="console-words">
       {GROUPS.map(({ title, verbs }) => (
-        <div key={title} className="console-group">
-          <h4>{title}</h4>
+        <div key={title()} className="console-group">
+          <h4>{title()}</h4>
           <p className="console-examples">
             {verbs.map((verb) => (
               <Example
