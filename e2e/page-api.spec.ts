@@ -99,7 +99,7 @@ test('looking, moving time and refused commands are not recorded', async ({ page
     flightsAreList: Array.isArray((await window.lab.state()).flights),
   }));
   expect(offered).toEqual({
-    freshStart: { ok: false, reason: 'Nothing is damaged.' },
+    freshStart: { ok: false, kind: 'nothing-damaged', reason: 'Nothing is damaged.' },
     mistyped: 'undefined',
     flightsAreList: true,
   });

@@ -3,6 +3,7 @@
 
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
+import { readJournalSentence } from '../projections/journal/journal-sentences.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../tikv/ids.ts';
@@ -35,7 +36,7 @@ export class Merges {
 
   note({ event, id }: JournalRecord): void {
     if (event.type === 'raftstore/admin-proposed' && event.command === 'prepare-merge')
-      this.#begun = { target: Number(event.detail.replace(/\D/g, '')), node: id.node };
+      this.#begun = { target: Number(readJournalSentence(event.detail)?.values[0]), node: id.node };
   }
 
   /** What to give now. */

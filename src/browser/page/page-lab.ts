@@ -54,7 +54,7 @@ export function newPageLab(
       async freshStart(): Promise<Done> {
         const { phase, cluster } = session.state();
         if (phase.name !== 'failed' && phase.name !== 'newer')
-          return { ok: false, kind: 'bad-input', reason: 'Nothing is damaged.' };
+          return { ok: false, kind: 'nothing-damaged', reason: 'Nothing is damaged.' };
         const { name, stores, clients, seed, settings } = cluster ?? FIRST;
         return create({ name: `${name}, afresh`, stores, clients, seed, settings });
       },

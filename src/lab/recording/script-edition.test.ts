@@ -69,7 +69,11 @@ test.each([
   ['edition 1\nedition 2', 'Line 2: The script already names edition 1.'],
   ['wait 1s\nedition 1', 'Line 2: edition belongs in the header.'],
 ])('%j is refused', (text, reason) => {
-  expect(readScript(text)).toEqual({ ok: false, reason: expect.stringContaining(reason) });
+  expect(readScript(text)).toEqual({
+    ok: false,
+    kind: 'bad-input',
+    reason: expect.stringContaining(reason),
+  });
 });
 
 test('the console says where an edition belongs', () => {

@@ -46,6 +46,7 @@ export type RefusalKind =
   | 'open-elsewhere'
   | 'newer-data'
   | 'cannot-start'
+  | 'nothing-damaged'
   | 'watch-only'
   | 'disconnected'
   | 'bug';

@@ -21,6 +21,7 @@ test.each(['', 'two words', 'ftp://example.org', 'javascript:alert(1)', 'localho
   (typed) => {
     expect(readPublicAddress(typed, page)).toEqual({
       ok: false,
+      kind: 'bad-input',
       reason: expect.stringContaining('Try 192.168.1.20'),
     });
   },

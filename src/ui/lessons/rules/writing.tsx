@@ -178,26 +178,36 @@ function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
   );
 }
 
+interface MainAction {
+  readonly label: string;
+  readonly icon?: 'play' | 'right';
+  readonly act: () => void;
+}
+
 /** The black button is one element in all its roles, so that the focus stays on it. */
-function mainAction(attempt: Attempt, homework: boolean): { label: string; act: () => void } {
+function mainAction(attempt: Attempt, homework: boolean): MainAction {
   const { exercise, test } = attempt;
   if (test.type === 'running') return { label: 'Stop the test', act: () => attempt.cancel() };
   if (test.type !== 'done' || test.verdict.kind !== 'right')
-    return { label: 'Test my rule', act: () => attempt.start() };
+    return { label: 'Test my rule', icon: 'play', act: () => attempt.start() };
   const next = builtInExercises().find(({ number }) => number === (exercise.number ?? -1) + 1);
   return next === undefined || homework
     ? {
         label: homework ? 'All tasks' : 'All lessons',
         act: openList,
       }
-    : { label: 'Next rule', act: () => navigate({ screen: 'rule', name: next.name }) };
+    : {
+        label: 'Next rule',
+        icon: 'right',
+        act: () => navigate({ screen: 'rule', name: next.name }),
+      };
 }
 
 function Actions({ attempt }: { attempt: Attempt }) {
   const { exercise, work, compiled, test } = attempt;
   const live = useLive();
   const homework = useRoute(({ screen }) => screen === 'task');
-  const { label, act } = mainAction(attempt, homework);
+  const { label, icon, act } = mainAction(attempt, homework);
   const hints = exercise.hints.slice(0, work.hints);
   const link = (text: string, onClick: () => void) => (
     <button type="button" className="lesson-link" onClick={onClick}>
@@ -215,9 +225,9 @@ function Actions({ attempt }: { attempt: Attempt }) {
           disabled={!compiled.ok}
           onClick={act}
         >
-          {label === 'Test my rule' && <Icon name="play" />}
+          {icon === 'play' && <Icon name="play" />}
           <strong>{label}</strong>
-          {label === 'Next rule' && <Icon name="right" />}
+          {icon === 'right' && <Icon name="right" />}
         </button>
       </div>
       <div className="rule-hints" aria-live="polite">

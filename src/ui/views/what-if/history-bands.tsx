@@ -216,13 +216,11 @@ interface BandProps {
 }
 
 function Band({ stretches, layout, left, right, y }: BandProps) {
-  return stretches.map(({ from, to, words, look }, i) => {
+  return stretches.map(({ from, to, words, shortWords, look }, i) => {
     const x = Math.max(left, layout.x(from));
     const width = Math.min(right, layout.x(to)) - x;
     if (width <= 0) return null;
-    const fitting = [words, words.split(', about')[0] ?? ''].find(
-      (each) => textWidth(each, 14) + 20 < width,
-    );
+    const fitting = [words, shortWords].find((each) => textWidth(each, 14) + 20 < width);
     return (
       <g key={i} transform={`translate(${x} ${y})`}>
         <rect className={`what-if-${look}`} width={width} height={BAND} />

@@ -58,6 +58,8 @@ export interface Stretch {
   readonly from: Micros;
   readonly to: Micros;
   readonly words: string;
+  /** The same without the duration, for a narrow band. */
+  readonly shortWords: string;
   readonly look: 'led' | 'nobody' | 'locked';
 }
 
@@ -106,7 +108,7 @@ export function stretchesOf({ frames }: Filmed, end: Micros): Stretch[] {
     const next = starts[i + 1]?.from;
     const isTimed = start.look === 'nobody' && next !== undefined && i > 0;
     const words = isTimed ? `${start.words}, about ${duration(next - start.from)}` : start.words;
-    return { ...start, words, to: next ?? end };
+    return { ...start, words, shortWords: start.words, to: next ?? end };
   });
 }
 
