@@ -35,7 +35,7 @@ test('a union reads its types and no others', () => {
       a: entry({ n: v.number() }, ({ n }) => `a ${n}`),
       b: entry({}, () => 'b'),
     },
-    'is neither a nor b',
+    () => 'is neither a nor b',
   );
   expect(line({ type: 'a', n: 7 }, null)).toBe('a 7');
   expect(v.parse(schema, { type: 'a', n: 7 })).toEqual({ type: 'a', n: 7 });

@@ -11,6 +11,7 @@ import type {
 } from '../../tikv/pd/operator-types.ts';
 import { mergeStepOf } from '../../tikv/pd/operator.ts';
 import type { KeyRange, RuleGroup } from '../../tikv/pd/placement-rules.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import type { OperatorState, withoutRoom } from '../state/pd.ts';
 import { keyText } from '../facts/region-map.ts';
 import { duration, listed, nodeName } from '../state/format.ts';
@@ -233,7 +234,7 @@ export const rejectionWords = ({ rejected }: OperatorState): string | null =>
     ? null
     : t('{store} rejected the order: {reason}', {
         store: nodeName(rejected.store),
-        reason: rejected.reason,
+        reason: journalWords(rejected.reason),
       });
 
 /** Placement rules as a line sets them: `leader=1 zone=z1 follower=2`. */

@@ -11,6 +11,7 @@ import {
   type RecoveryForecast,
   type RegionForecast,
 } from '../facts/recovery-forecast.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { capital, clock, counted, listed, nodeName, shown } from '../state/format.ts';
 import type { StageMark } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
@@ -129,20 +130,16 @@ function regionLines(forecast: RecoveryForecast, own: RegionForecast): string[] 
   const details = [
     ...lostLines(lost),
     ...(hasMore ? [t('It also lacks writes that Loom can no longer name.')] : []),
-    ...unconfirmed
-      .slice(0, WRITES_LISTED)
-      .map(([key, value]) =>
-        t('{write} will be lost. It took effect, but its client has no confirmation so far.', {
-          write: writeWords(key, value),
-        }),
-      ),
-    ...appearing
-      .slice(0, WRITES_LISTED)
-      .map(([key, value]) =>
-        t('{write} will take effect, though it was never confirmed.', {
-          write: writeWords(key, value),
-        }),
-      ),
+    ...unconfirmed.slice(0, WRITES_LISTED).map(([key, value]) =>
+      t('{write} will be lost. It took effect, but its client has no confirmation so far.', {
+        write: writeWords(key, value),
+      }),
+    ),
+    ...appearing.slice(0, WRITES_LISTED).map(([key, value]) =>
+      t('{write} will take effect, though it was never confirmed.', {
+        write: writeWords(key, value),
+      }),
+    ),
   ];
   return [regionLine(forecast, own), ...details.map(indented)];
 }
@@ -180,7 +177,7 @@ const STAGES: Readonly<Record<RecoveryStage, () => string>> = {
 export const stageWords = ({ stage, error }: Pick<StageMark, 'stage' | 'error'>): string =>
   error === null
     ? STAGES[stage]()
-    : t('{what}, because {reason}', { what: STAGES[stage](), reason: error });
+    : t('{what}, because {reason}', { what: STAGES[stage](), reason: journalWords(error) });
 
 const regionsWords = (ids: readonly RegionId[]): string =>
   t('{count, plural, one {Region} other {Regions}} {ids}', {

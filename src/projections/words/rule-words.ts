@@ -2,6 +2,7 @@
 
 import type { Plain } from '../../base/plain.ts';
 import { paragraph, t } from '../../language/translate.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { CLIENT_RULES } from './client-rules.ts';
 import { RAFT_RULES } from './raft-rules.ts';
 import { REASONS } from './rule-reasons.ts';
@@ -35,7 +36,7 @@ export function verdictWords(verdict: AnyVerdict): string {
   if (typeof written === 'string')
     return t('your rule said {answer}, because {reason}', {
       answer: yesOrNo(verdict.holds),
-      reason: inQuotes(written),
+      reason: inQuotes(journalWords(written)),
     });
   const words = RULES[verdict.rule];
   return words === undefined

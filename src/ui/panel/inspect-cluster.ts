@@ -2,6 +2,7 @@
 
 import { assertNever } from '../../base/assert.ts';
 import { isPdGroup, pdMembers } from '../../projections/facts/pd-group.ts';
+import { journalWords } from '../../projections/journal/journal-sentences.ts';
 import { memberSentence, memberWords } from '../../projections/words/pd-group-words.ts';
 import { printRequest } from '../../lab/commands/clients.ts';
 import { callErrorWords } from '../../projections/words/failure-words.ts';
@@ -225,7 +226,7 @@ const pdOrders = ({ pd }: World): InspectedTable => ({
     .map((state) => {
       const { id, regionId: region, steps, reason } = state.plan;
       const what = `${capital(planWords(region, steps))}, because ${reasonWords(reason)}`;
-      const ending = state.why === null ? null : `It ended because ${state.why}`;
+      const ending = state.why === null ? null : `It ended because ${journalWords(state.why)}`;
       const order = [what, ending, rejectionWords(state)].filter((part) => part !== null);
       return {
         key: String(id),

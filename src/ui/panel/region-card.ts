@@ -4,6 +4,7 @@
 import { alarmsOf } from '../../projections/facts/alarms.ts';
 import { rangeWords } from '../../projections/facts/region.ts';
 import { votersWho, votesOf } from '../../projections/facts/vote.ts';
+import { journalWords } from '../../projections/journal/journal-sentences.ts';
 import { operatorOn } from '../../projections/state/pd.ts';
 import {
   candidatesOf,
@@ -145,6 +146,6 @@ export function pdCard(world: World, now: Micros) {
     refused:
       pd.refused === null || now - pd.refused.at > REFUSAL_SHOWN
         ? null
-        : `PD refused: ${pd.refused.reason}`,
+        : `PD refused: ${journalWords(pd.refused.reason)}`,
   };
 }

@@ -5,6 +5,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { lostWritesOf, type LostWrite } from '../../../projections/facts/recovery-forecast.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
+import { journalWords } from '../../../projections/journal/journal-sentences.ts';
 import {
   capital,
   counted,
@@ -182,7 +183,9 @@ function progressOf(world: World, startedAt: Micros | null) {
   const run = (recovery.run?.stages[0]?.at ?? -1) >= startedAt ? recovery.run : null;
   const last = run?.stages.at(-1);
   const refused =
-    run === null && pd.refused !== null && pd.refused.at >= startedAt ? pd.refused.reason : null;
+    run === null && pd.refused !== null && pd.refused.at >= startedAt
+      ? journalWords(pd.refused.reason)
+      : null;
   const isStopped = last?.stage === 'Failed' || run?.isForgotten === true;
   const serving = Object.values(pd.stores).filter(({ state }) => state === 'Up').length;
   const stores = [...storesOf(world)];
