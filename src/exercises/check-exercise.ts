@@ -61,7 +61,7 @@ async function checkRuns(exercise: Exercise): Promise<Check[]> {
     witnesses.push(witness);
     if (exercise.scenes?.includes(scene) !== true) continue;
     // A scene may wait in vain for what only a wrong rule allows.
-    const ok = brokeOff === null || brokeOff.reason.startsWith('This did not happen');
+    const ok = brokeOff === null || brokeOff.kind === 'timed-out';
     const { title } = scene;
     const says =
       brokeOff === null

@@ -6,6 +6,8 @@ import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
+import { checkExercise } from './check-exercise.ts';
+import { readExerciseText } from './exercise-text.ts';
 import { judgeRule } from './referee.ts';
 import type { RuleVerdict } from './verdict.ts';
 
@@ -48,3 +50,20 @@ test.each(answers)(
   },
   120_000,
 );
+
+test('a teacher’s scene may wait in vain in any language, but may not hold a bad line', async () => {
+  const text = `format: loom-rule/1
+name: mine
+title: Mine
+rule: accept
+answer: senderTerm >= myTerm
+scenes:
+  - { title: In vain, script: "wait until {false} within 100ms" }
+  - { title: A typo, script: "kil s1" }`;
+  const [inVain, typo] = await inScrambled(() => {
+    const read = readExerciseText(text);
+    if (!read.ok) throw new Error(read.reason);
+    return checkExercise(read);
+  });
+  expect([inVain?.ok, typo?.ok]).toEqual([true, false]);
+}, 120_000);

@@ -2,6 +2,7 @@
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { Lab } from '../lab/lab.ts';
+import type { RefusalKind } from '../lab/verbs/refusals.ts';
 import { t } from '../language/translate.ts';
 import { leaderOf, replicasOf, storesOf } from '../projections/facts/questions.ts';
 import type { Recording } from '../sim/recording.ts';
@@ -33,7 +34,11 @@ export interface Played extends Take {
   readonly harms: readonly RuleHarm[];
   readonly stall: Stall | null;
   /** The line at which the scene could not go on, and why. With the right rule, a scene's last wait may end that way. */
-  readonly brokeOff: { readonly line: string; readonly reason: string } | null;
+  readonly brokeOff: {
+    readonly line: string;
+    readonly kind: RefusalKind;
+    readonly reason: string;
+  } | null;
 }
 
 /** How long a healed cluster may take to serve a client. */
@@ -121,7 +126,7 @@ class Play {
       for (const line of lines.filter((each) => each !== '' && !each.startsWith('#'))) {
         const answer = await this.#lab.run(line);
         if (answer.ok) continue;
-        this.brokeOff = { line, reason: answer.reason };
+        this.brokeOff = { line, kind: answer.kind, reason: answer.reason };
         return this.look();
       }
       const caption = lines.find((line) => line.startsWith('#'));
