@@ -29,8 +29,17 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
 
   // The teacher's browser does not know the challenge.
   await page.evaluate(() => localStorage.clear());
+  // A program that waits for the student's name must find that student's run in `window.lab`.
+  await page.addInitScript(() =>
+    new MutationObserver((_, observer) => {
+      if (!document.body?.textContent?.includes('Mia Park')) return;
+      observer.disconnect();
+      Object.assign(window, { firstHash: window.lab.hash() });
+    }).observe(document, { childList: true, subtree: true }),
+  );
   await page.goto(link);
   await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
+  expect(await page.evaluate('window.firstHash')).toBe(await page.evaluate('window.lab.hash()'));
   await expect(page.locator('.challenge')).toContainText('Mia Park');
   await expect(page.locator('.handed-lines')).toHaveText(/pause s1.*campaign s2/);
 

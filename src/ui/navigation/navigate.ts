@@ -17,8 +17,8 @@ export interface Navigation {
 /** What an entry of the browser's history stores. */
 interface Entry {
   readonly visit: string;
-  /** The layer that added this entry. The entry before it is the same screen without that layer. */
-  readonly layer: keyof Layers | null;
+  /** The open layers that added an entry each, lowest first. The entry before this one lacks only the last of them. */
+  readonly layers: readonly (keyof Layers)[];
 }
 
 export const useNavigation = create<Navigation>()(() => ({
@@ -38,7 +38,7 @@ export const isEmbedded = (): boolean => window.parent !== window;
 let hasAddress = false;
 /** The assignment of a SCORM package, which takes the place of the course. */
 let packaged: Route | null = null;
-let topLayer: Entry['layer'] = null;
+let layers: Entry['layers'] = [];
 /** While the browser is still going back from a closed layer, writes would land in the wrong entry, so they wait here. */
 let waiting: (() => void)[] | null = null;
 
@@ -64,13 +64,13 @@ export function startNavigation(assignment: string | undefined): void {
 function readAddress(): void {
   const route = parse(location.search + location.hash);
   const entry = history.state as Partial<Entry> | null;
-  topLayer = entry?.layer ?? null;
+  layers = entry?.layers ?? [];
   if (typeof entry?.visit === 'string')
     return useNavigation.setState({ route, visit: entry.visit, by: 'return' });
   // A fragment that means nothing to Loom must not open the screen again.
   const now = useNavigation.getState();
   const visit = now.visit !== '' && print(route) === print(now.route) ? now.visit : newVisit();
-  store('replaceState', { visit, layer: null }, location.href);
+  store('replaceState', { visit, layers }, location.href);
   useNavigation.setState({ route, visit, by: 'address' });
 }
 
@@ -83,7 +83,7 @@ function store(how: 'pushState' | 'replaceState', entry: Entry, address: string)
 }
 
 function show(next: Navigation, how: 'pushState' | 'replaceState'): void {
-  const entry = { visit: next.visit, layer: topLayer };
+  const entry = { visit: next.visit, layers };
   const write = (): void => {
     const address = location.pathname + print(next.route, location.search);
     // An iframe shares its history with the page around it, whose Back button is not Loom's to take.
@@ -95,7 +95,7 @@ function show(next: Navigation, how: 'pushState' | 'replaceState'): void {
 }
 
 function open(route: Route, how: 'pushState' | 'replaceState'): void {
-  topLayer = null;
+  layers = [];
   const { present } = routeNow();
   show({ route: { present, ...route }, visit: newVisit(), by: 'control' }, how);
 }
@@ -121,18 +121,19 @@ export function openLayer<Name extends keyof Layers>(
 ): void {
   const route = { ...routeNow(), [name]: value };
   if (routeNow()[name] !== undefined) return replaceRoute(route);
-  topLayer = name;
+  layers = [...layers, name];
   show({ ...useNavigation.getState(), route }, 'pushState');
 }
 
 /** Also leaves the layer's entry, so that the next Back leaves the screen. */
 export function closeLayer(name: keyof Layers): void {
   if (routeNow()[name] === undefined) return;
-  if (topLayer === name && hasAddress && !isEmbedded() && waiting === null) {
+  const goesBack = layers.at(-1) === name && hasAddress && !isEmbedded() && waiting === null;
+  if (goesBack) {
     waiting = [];
     history.back();
   }
-  if (topLayer === name) topLayer = null;
+  layers = goesBack ? layers.slice(0, -1) : [];
   replaceRoute({ ...routeNow(), [name]: undefined });
 }
 

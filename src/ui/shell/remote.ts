@@ -8,6 +8,7 @@ import { failureWords } from '../../scenes/scene-run.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replaceRoute, routeNow, setMode } from '../navigation/navigate.ts';
+import { kindOf } from '../navigation/route.ts';
 import { onward } from '../player/talk.ts';
 import type { Live } from '../session/live.ts';
 import { PINS_MAX } from '../session/pins.ts';
@@ -24,6 +25,12 @@ const WITH_TOOLS: Partial<Record<View, Partial<ViewerState>>> = {
   spacetime: { view: 'spacetime' },
 };
 
+const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
+
+/** Also while the scene's thread starts. */
+const isInScene = (): boolean =>
+  kindOf(routeNow()) === 'scene' || useScene.getState().scene !== null;
+
 let stopFollowing: (() => void) | null = null;
 
 export const remoteOf = (live: Live): Remote => ({
@@ -35,16 +42,14 @@ export const remoteOf = (live: Live): Remote => ({
 function show(live: Live, view: View, keys: readonly Bytes[]): string | null {
   const needsKeys = view === 'keys' || view === 'bank';
   if (!needsKeys && keys.length > 0) return `The view ${view} takes no keys.`;
-  if (needsKeys && useScene.getState().scene !== null)
-    return 'A scene chooses its own keys, with `accounts`.';
+  if (needsKeys && isInScene()) return 'A scene chooses its own keys, with `accounts`.';
   if (needsKeys && (keys.length === 0 || keys.length > PINS_MAX))
     return `The view ${view} needs 1 to ${PINS_MAX} keys, such as view('${view}', 'ann', 'bob').`;
   stopFollowing?.();
   const tools = WITH_TOOLS[view];
-  const route = routeNow();
   if (tools === undefined) setMode({ present: true });
-  else if (useScene.getState().scene !== null) setMode({ present: false, tools: true });
-  else if (route.screen === 'first') replaceRoute({ screen: 'bench' });
+  else if (isInScene()) setMode({ present: false, tools: true });
+  else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (view !== 'auto') pin(keys);
   setViewer(tools === undefined ? { view: null } : { ...tools, railOpen: false });
@@ -87,7 +92,7 @@ const turnsAway = ({ event }: JournalRecord): boolean =>
 
 function scenePlace(): ScenePlace | null {
   const { scene, steps, phase, hastens, asking, failure } = useScene.getState();
-  if (scene === null) return null;
+  if (scene === null) return isInScene() ? STARTING : null;
   return {
     done: steps.length,
     steps: scene.script.length,
