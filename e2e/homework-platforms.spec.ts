@@ -175,6 +175,8 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   await button(page, 'Test my rule').click();
   await expect(page.getByText('An old leader still writes.')).toBeVisible(LONG);
   await page.reload();
+  await expect(page.getByRole('textbox').first()).toHaveText('true');
+  await page.goBack();
   await button(page, /^Whom do I follow.*Not solved yet$/).click();
   await page.getByRole('textbox').first().fill('senderTerm + 1 > myTerm');
   await button(page, 'Test my rule').click();

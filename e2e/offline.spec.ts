@@ -21,6 +21,7 @@ async function helpSays(page: Page, words: RegExp): Promise<void> {
   await expect(page.getByText(words)).toBeVisible();
   await expect(page.getByText(/^Loom \d+\.\d+\.\d+, revision [0-9a-f]{16}\./)).toBeVisible();
   await page.keyboard.press('Escape');
+  await expect(page).not.toHaveURL(/help=/);
 }
 
 test('after one visit lessons work without a network, also when the page is loaded again', async ({
