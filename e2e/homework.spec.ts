@@ -1,9 +1,11 @@
 // Homework in the page: a student works on an assignment and hands in, and the teacher's gradebook judges it again.
 
 import { readFileSync } from 'node:fs';
+import { strToU8, zipSync } from 'fflate';
 import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
 import { writeAssignmentText } from '../src/grading/assignment-text.ts';
 import { assignmentWith, generateClass, linkOf, RULES } from '../src/testing/fixtures/class.ts';
+import { savedTable } from './support/files.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
@@ -128,4 +130,33 @@ test('equal runs are marked in both rows, and open from the cell and the button'
   await button('Gradebook').click();
   await button('Open Chloe and Hugo’s run').click();
   await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
+});
+
+test('a classmate’s link in a student’s folder is a copy in Hand-ins and in the gradebook', async ({
+  page,
+}) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name });
+  const add = (name: string, bytes: Uint8Array) =>
+    page
+      .locator('input[type=file]')
+      .setInputFiles({ name, mimeType: 'application/octet-stream', buffer: Buffer.from(bytes) });
+  const link = readFileSync('src/testing/testdata/820c564/hand-in-link.txt', 'utf8');
+  const signed = strToU8(link.replace(/by=[^&#]*/, 'by=Ann+Lee'));
+  await page.goto('/?host=one&storage=memory');
+  await button('Lessons').click();
+  await button(/^Hand-ins/).click();
+  await add('class.zip', zipSync({ 'Bo Kim_2_assignsubmission_onlinetext/text.txt': signed }));
+  await expect(page.getByRole('row', { name: /^Bo Kim .* Copied/ })).toBeVisible();
+  await add('ann.zip', zipSync({ 'Ann Lee_1_assignsubmission_onlinetext/text.txt': signed }));
+  await expect(page.getByText('1 of 2 runs solved')).toBeVisible();
+  expect(await savedTable(page)).toMatch(/\nBo Kim,Copied,[^]*\nAnn Lee,Solved,/);
+  await shootThemes(page, 'hand-ins-copied');
+
+  await button('Lessons').click();
+  await button(/^Gradebook/).click();
+  const week = assignmentWith([{ challenge: 'two-leaders', seed: 'fixed' }]);
+  await add('week.yaml', strToU8(writeAssignmentText(week)));
+  await expect(page.getByRole('row', { name: /^Bo Kim 1 copied from Ann 0%/ })).toBeVisible();
+  expect(await savedTable(page)).toContain('Bo Kim,0,0,0,Copied: from Ann,');
+  await shootThemes(page, 'gradebook-copied');
 });

@@ -21,7 +21,7 @@ const HAND_INS: Readonly<Record<string, readonly RegExp[]>> = {
     /^Bo Kim,Solved/,
   ],
   'bom.json': [ANN],
-  copied: [/^Ann Lee,Solved,.*,Cy Diaz,/, /^Cy Diaz,Solved,.*,Ann Lee,.*Cy Diaz_104/],
+  copied: [/^Ann Lee,Solved,.*,Cy Diaz,/, /^Cy Diaz,Copied,.*,Ann Lee,.*Cy Diaz_104/],
   'form-cut-links.csv': [
     ANN,
     /^Zoë 李,.*link is incomplete/,

@@ -5,21 +5,14 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { collect } from '../grading/files/collect.ts';
 import { writeLink } from '../lab/recording/moment-link.ts';
-import {
-  gradeAny,
-  Grader,
-  gradesAsCsv,
-  gradesAsSpreadsheet,
-  type Grade,
-} from '../grading/grade.ts';
 import { writeHandIn } from '../grading/hand-in.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import { handInOf } from '../grading/submission.ts';
 import { readTable } from '../grading/files/table.ts';
+import { listCsv, listSpreadsheet } from '../grading/hand-in-list.ts';
+import { challengesNamed } from '../testing/fixtures/graded.ts';
+import { gradeClass } from './course.ts';
 import { sceneNamed } from './scenes.ts';
-import { sourcesUnder } from './sources.ts';
 
 test('a folder with copies, a form, a mail and things that are no runs', async () => {
   const scene = sceneNamed('two-leaders');
@@ -49,32 +42,29 @@ test('a folder with copies, a form, a mail and things that are no runs', async (
   mkdirSync(join(folder, 'Uma Sen_3_assignsubmission_file'));
   symlinkSync(join(folder, 'gone'), join(folder, 'vic.txt'), 'junction');
 
-  const graders = [new Grader(scene, __BUILD_ID__)];
-  const grades: Grade[] = [];
-  for await (const each of collect(sourcesUnder(folder)))
-    grades.push(await gradeAny(handInOf(each), graders));
-  const rows = readTable(gradesAsCsv(grades)).map(({ cells }) => cells);
+  const book = await gradeClass(challengesNamed('two-leaders'), folder, []);
+  const rows = readTable(listCsv(book)).map(({ cells }) => cells);
   expect(
     rows.slice(1).map(([name, result, , , , , , note]) => `${name}: ${result}: ${note}`),
   ).toEqual(
     [
       /^Mia Park: Solved: $/,
       /^Mia Park: Solved: $/,
-      /^Tom Roy: Solved: The name in the hand-in is Mia Park/,
+      /^Tom Roy: Copied: The hand-in has the name Mia Park on it/,
       /^Uma Sen: Cannot be read: This folder is empty/,
       /^Mia Park: Solved: $/,
       /^'=1\+1: Solved: $/,
       /^Noor: Cannot be read: This link is incomplete/,
       /^Sam: Cannot be read: There is no link to a run in this row/,
-      /^Kim O'Hara: Solved: It was sent by Pat/,
+      /^Pat: Solved: The name in the hand-in is Kim O'Hara/,
       /^lizoe: Cannot be read: This is a picture/,
       /^vic: Cannot be read: This file cannot be read/,
     ].map((pattern) => expect.stringMatching(pattern)),
   );
   // Her own second hand-in is no copy, but the same name from elsewhere may be one.
-  expect(rows[1]?.[6]).toBe("Tom Roy, Mia Park (again.txt), =1+1 and Kim O'Hara");
-  expect(gradesAsCsv(grades)).toMatch(/^name,.*,note,file\r\n/);
-  expect(gradesAsSpreadsheet(grades)).toMatch(
+  expect(rows[1]?.[6]).toBe('Tom Roy, Mia Park (again.txt), =1+1 and Pat');
+  expect(listCsv(book)).toMatch(/^name,.*,note,file\r\n/);
+  expect(listSpreadsheet(book)).toMatch(
     /^\uFEFFname,.*,file,place,challenge\r\n[^]*form\.csv,row 3,two-leaders/,
   );
 });

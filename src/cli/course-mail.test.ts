@@ -1,12 +1,12 @@
 // Whose row a mailed hand-in lands in, and what becomes of the assignment's own link beside it.
 
 import { expect, test } from 'vitest';
-import { collect } from '../grading/files/collect.ts';
 import { writeAssignmentLink } from '../grading/assignment-link.ts';
-import { entryOf } from '../grading/entry.ts';
-import { gradebookOf, type Marked } from '../grading/gradebook.ts';
+import { concernNote, concernWords } from '../grading/concern.ts';
+import { gradebookOf } from '../grading/gradebook.ts';
 import { readRoster } from '../grading/roster.ts';
 import { assignmentWith, linkOf } from '../testing/fixtures/class.ts';
+import { entriesOf, markerOf } from '../testing/fixtures/graded.ts';
 
 const week = assignmentWith([{ rule: 1 }]);
 const workBy = (by: string) => ({ assignment: week.id, by, tasks: {} });
@@ -27,15 +27,13 @@ const mail = (from: string, body: string, file?: string): string =>
   ].join('\n');
 
 async function graded(texts: Record<string, string>, roster = 'Zoë Park\nBo Kim\nCy Diaz') {
-  const entries: Marked[] = [];
-  for await (const each of collect(Object.entries(texts).map(([path, text]) => ({ path, text }))))
-    entries.push({ ...entryOf(each, week).entry, marks: {} });
-  const { rows, waiting, looks } = gradebookOf(week, entries, readRoster(roster));
+  const entries = await entriesOf(markerOf(week), texts);
+  const { rows, waiting, looks, short } = gradebookOf(week, entries, readRoster(roster));
   const filled = [...rows, ...waiting].filter((row) => row.entries.length > 0);
   return {
     names: filled.map(({ name }) => name).toSorted(),
-    notes: filled.flatMap(({ notes }) => notes),
-    looks: looks.map(({ title }) => title),
+    notes: filled.flatMap(({ concerns }) => concerns.map((concern) => concernNote(concern, short))),
+    looks: looks.map(({ concern }) => concernWords(concern, short).title),
   };
 }
 

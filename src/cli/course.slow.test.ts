@@ -7,7 +7,6 @@ import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { must } from '../base/assert.ts';
 import { checkTask, judgesOf } from '../grading/judges.ts';
-import { collect } from '../grading/files/collect.ts';
 import { readTable } from '../grading/files/table.ts';
 import { readBody } from '../lab/recording/link-body.ts';
 import { caseLostWrite } from '../lessons/challenges/case-lost-write.ts';
@@ -23,8 +22,9 @@ import {
   type Assignment,
   type ChallengeTask,
 } from '../grading/assignment.ts';
-import { entryOf } from '../grading/entry.ts';
-import { gradebookOf, type Marked } from '../grading/gradebook.ts';
+import { concernWords } from '../grading/concern.ts';
+import { briefWords } from '../grading/diagnosis-words.ts';
+import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
 import { Marker, questionsOf, type Judges } from '../grading/marks.ts';
 import { nameKey, seedFor } from '../grading/names.ts';
 import { readRoster } from '../grading/roster.ts';
@@ -42,6 +42,7 @@ import {
   misjudged,
   type Student,
 } from '../testing/fixtures/class.ts';
+import { entriesOf, markerOf } from '../testing/fixtures/graded.ts';
 import { checkAny, gradeAnything, gradeClass } from './course.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-course-'));
@@ -65,28 +66,22 @@ let zoe: Work;
 beforeAll(async () => {
   students = await generateClass(week, { size: 12, every: 1 });
   const read = readWork(JSON.parse(strFromU8(must(students[3]?.file, 'a file').bytes)));
-  if (!read.ok) throw new Error(read.reason);
+  if (!read.ok) throw new Error(read.reason());
   zoe = read.work;
 });
 
 /** It plays the week's lesson once for all tests. */
-const weekMarker = new Marker(week, LIBRARY, judgesOf(__BUILD_ID__));
+const weekMarker = markerOf(week);
 
-async function marked(
+const marked = (
   assignment: Assignment,
   texts: Record<string, string>,
   judges = judgesOf(__BUILD_ID__),
-) {
-  const marker = assignment === week ? weekMarker : new Marker(assignment, LIBRARY, judges);
-  const entries: Marked[] = [];
-  for await (const submission of collect(
-    Object.entries(texts).map(([path, text]) => ({ path, text })),
-  )) {
-    const { entry, work } = entryOf(submission, assignment);
-    entries.push({ ...entry, marks: work === null ? {} : await marker.mark(work) });
-  }
-  return entries;
-}
+) => entriesOf(assignment === week ? weekMarker : new Marker(assignment, LIBRARY, judges), texts);
+
+const looksIn = ({ looks, short }: Gradebook) =>
+  looks.map(({ concern }) => concernWords(concern, short));
+const titlesIn = (book: Gradebook) => looksIn(book).map(({ title }) => title);
 
 test('a link for students has no solution, wrong way, reason or hidden answer, and still plays', async () => {
   const { scene } = challengeOf(own);
@@ -194,7 +189,7 @@ test.each(['moodle', 'canvas'] as const)(
     const roster = readRoster(students.map(({ name }) => name).join('\r\n'));
     const book = await gradeClass(week, saved('class.zip', classZip(students, platform)), roster);
     expect(misjudged(book, students)).toEqual([]);
-    expect(book.looks.map(({ title }) => title)).toEqual([
+    expect(titlesIn(book)).toEqual([
       'Elena handed in Zoë’s work',
       'Femi’s run was made under Zoë’s name',
       'Grace’s run was edited',
@@ -247,7 +242,7 @@ test('equal runs, strangers and namesakes are shown to the teacher, who decides'
     'Class of 2026\nFirst name;Last name\nChloe;Dubois\nHugo;Martin\nBen;Sato\nAnn;Lee\nAnn;Lee',
   );
   const book = gradebookOf(fixed, entries, roster);
-  expect(book.looks.map(({ title }) => title)).toEqual([
+  expect(titlesIn(book)).toEqual([
     'Chloe and Hugo have the same run',
     'Who is “benji”?',
     'Which “Ann Lee” is this?',
@@ -273,10 +268,7 @@ test('a copy is found by its link or its file’s name, where no platform says w
   const looksAt = async (
     texts: Record<string, string>,
     roster = 'Zoë 李\nCy\nDee A Novak\nZoë Week\nAl Zo',
-  ) =>
-    gradebookOf(week, await marked(week, texts), readRoster(roster)).looks.map(
-      ({ title }) => title,
-    );
+  ) => titlesIn(gradebookOf(week, await marked(week, texts), readRoster(roster)));
   const copied = ['Cy handed in Zoë 李’s work'];
   expect(await looksAt({ pasted: `${link}\n${asCy}` })).toEqual(copied);
   expect(await looksAt({ pasted: `${link}\n${asCy}` }, '')).toEqual(['Cy handed in Zoë’s work']);
@@ -305,7 +297,7 @@ test('a run under a classmate’s name is explained, with what still counts', as
     'lesson:case-lost-write': { kind: 'lesson', answers: { who: null } },
   } as const;
   const links = [zoe, { ...zoe, by: 'Cy' }, { ...zoe, by: 'Dee', tasks: unsure }].map(linkOf);
-  const { looks } = gradebookOf(week, await marked(week, { pasted: links.join('\n') }), []);
+  const looks = looksIn(gradebookOf(week, await marked(week, { pasted: links.join('\n') }), []));
   const text =
     'In “Two leaders at once”. That run does not count. The answers still count, because Loom cannot tell whose they are.';
   expect(looks).toMatchObject([
@@ -327,9 +319,7 @@ test('files are named after the title', () => {
 test('equal rules are judged once, and answers are counted for each question', async () => {
   const mixed = assignmentWith([{ rule: 1 }, { lesson: 'case-lost-write' }]);
   const rule = vi.fn<Judges['rule']>(async (task, text) =>
-    text.includes('myindex')
-      ? judgesOf('').rule(task, text)
-      : { isRight: false, words: 'unsafe', note: '' },
+    text.includes('myindex') ? judgesOf('').rule(task, text) : { verdict: 'unsafe', note: '' },
   );
   const linkWith = (by: string, text: string, who: string | null) =>
     linkOf({
@@ -351,11 +341,11 @@ test('equal rules are judged once, and answers are counted for each question', a
     [],
   );
   expect(rule).toHaveBeenCalledTimes(2);
-  expect(book.rows.map(({ cells }) => cells.map(({ best }) => best?.mark.words).join())).toEqual([
-    'unsafe,1 of 1 right',
-    'unsafe,0 of 1 right',
-    'a mistake,0 of 1 right',
-  ]);
+  expect(
+    book.rows.map(({ cells }) =>
+      cells.map(({ best }) => best && briefWords(best.diagnosis, book.short)).join(),
+    ),
+  ).toEqual(['unsafe,1 of 1 right', 'unsafe,0 of 1 right', 'a mistake,0 of 1 right']);
   const lesson = mixed.tasks[1] as ChallengeTask;
   const [question] = await questionsOf(lesson.scene);
   expect(tallyOf(book, lesson, must(question, 'a question')).map(({ count }) => count)).toEqual([

@@ -13,20 +13,21 @@ import { plural } from '../projections/state/format.ts';
 import { isAssignmentText, writeAssignmentLink } from '../grading/assignment-link.ts';
 import { readAssignmentText } from '../grading/assignment-text.ts';
 import {
-  assignmentOfChallenge,
+  assignmentOfChallenges,
   fileNameOf,
   isStudentsCopy,
   type Assignment,
 } from '../grading/assignment.ts';
-import { entryOf } from '../grading/entry.ts';
-import { gradebookOf, type Gradebook, type Marked } from '../grading/gradebook.ts';
+import type { Entry } from '../grading/entry.ts';
+import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
 import { Marker } from '../grading/marks.ts';
 import { readRoster } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
-import { gradebookCsv, resultsCsv, summaryLines } from '../grading/tables.ts';
+import { listCsv, listSpreadsheet } from '../grading/hand-in-list.ts';
+import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
 import { studentsCopyWords } from '../scenes/for-students.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
-import { gradeFolder } from './grade.ts';
+import { listSummary, looksSummary } from './grade-summary.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
 import { readLimited } from './read-file.ts';
@@ -84,7 +85,11 @@ async function checkTasks(
     progress.show(() => `Checking ${task.id}`);
     const findings = await checkTask(assignment, task, names);
     progress.clear();
-    for (const { ok, says } of findings) {
+    for (const finding of findings) {
+      const { ok, needsFixedSeed } = finding;
+      const says = needsFixedSeed
+        ? `${finding.says}. Add \`seed: fixed\` to the task`
+        : finding.says;
       print?.(`  ${ok ? 'ok   ' : 'WRONG'} ${task.id}: ${says}`);
       if (!ok) wrong.push(`${task.id}: ${says}.`);
     }
@@ -158,13 +163,13 @@ export async function gradeClass(
   place: string,
   roster: readonly Person[],
 ): Promise<Gradebook> {
-  const marker = new Marker(assignment, LIBRARY, judgesOf(__BUILD_ID__));
   const progress = new Progress();
-  const entries: Marked[] = [];
+  const entries: Entry[] = [];
+  const showProgress = () => progress.show(() => `Checking hand-in ${entries.length + 1}`);
+  const marker = new Marker(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress));
   for await (const submission of collect(sourcesUnder(place))) {
-    progress.show(() => `Checking hand-in ${entries.length + 1}`);
-    const { entry, work } = entryOf(submission, assignment);
-    entries.push({ ...entry, marks: work === null ? {} : await marker.mark(work) });
+    showProgress();
+    entries.push({ ...(await marker.check(submission)), work: null });
   }
   progress.clear();
   if (entries.length === 0) throw new ExitError(2, `${place} is empty.`);
@@ -173,12 +178,16 @@ export async function gradeClass(
 
 const GRADE_OPTIONS = { out: { type: 'string' }, roster: { type: 'string' } } as const;
 
+const LIST_USAGE =
+  'Write: grade CHALLENGE FOLDER [--out FILE]. The folder has the links and files that learners handed in.';
+const GRADEBOOK_USAGE = 'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE]';
+
 /** `loom grade`. A single challenge has a row for each run, unless there is a roster to check it against. */
 export async function gradeAnything(args: string[]): Promise<void> {
   const loose = parseArgs({ args, options: GRADE_OPTIONS, allowPositionals: true, strict: false });
   const [name = '', place = '', more] = loose.positionals;
   const { out, roster, ...unknown } = loose.values;
-  if (!isAssignment(name) && roster === undefined) return gradeFolder(args);
+  const isList = !isAssignment(name) && roster === undefined;
   if (
     place === '' ||
     more !== undefined ||
@@ -186,15 +195,18 @@ export async function gradeAnything(args: string[]): Promise<void> {
     typeof out === 'boolean' ||
     typeof roster === 'boolean'
   )
-    throw new ExitError(2, 'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE]');
+    throw new ExitError(2, isList ? LIST_USAGE : GRADEBOOK_USAGE);
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
+  // The two tables were released with different exit codes for this mistake.
   if (out !== undefined && !existsSync(dirname(out)))
-    throw new ExitError(2, `Cannot write ${out}: there is no folder ${dirname(out)}.`);
+    throw new ExitError(isList ? 1 : 2, `Cannot write ${out}: there is no folder ${dirname(out)}.`);
   const book = await gradeClass(assignment, place, rosterIn(roster));
-  process.stdout.write(resultsCsv(book));
-  process.stderr.write(`${summaryLines(book).join('\n')}\n`);
-  if (out !== undefined)
-    await orExit(() => writeFileSync(out, gradebookCsv(book)), `Cannot write ${out}`);
+  if (!isList) process.stdout.write(resultsCsv(book));
+  else if (out === undefined) process.stdout.write(listCsv(book));
+  process.stderr.write(`${isList ? listSummary(book) : looksSummary(book)}\n`);
+  if (out === undefined) return;
+  const table = isList ? listSpreadsheet(book) : gradebookCsv(book);
+  await orExit(() => writeFileSync(out, table), `Cannot write ${out}`);
 }
 
 function singleChallenge(name: string): Assignment {
@@ -202,7 +214,7 @@ function singleChallenge(name: string): Assignment {
   if (scene.challenge === null)
     throw new ExitError(
       2,
-      `${scene.id} has no challenge. To grade its questions, put it in an assignment.`,
+      `${scene.id} is a lesson without a challenge. To grade its questions, put it in an assignment.`,
     );
-  return assignmentOfChallenge(scene, !LIBRARY.sceneIds.includes(name));
+  return assignmentOfChallenges([{ scene, isOwn: !LIBRARY.sceneIds.includes(name) }]);
 }

@@ -5,12 +5,19 @@ import { beforeAll, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { twoLeaders } from '../lessons/challenges/two-leaders.ts';
 import { loseAWrite } from '../lessons/challenges/lose-a-write.ts';
-import { equalRuns, gradeAny, Grader, gradesAsCsv, noteWords } from '../grading/grade.ts';
-import { findHandIns, handInQuery, writeHandIn, type HandIn } from '../grading/hand-in.ts';
+import { assignmentOfChallenges } from '../grading/assignment.ts';
+import { revisionOf } from '../grading/challenge-revision.ts';
+import { goalWords, ruleOffWords } from '../grading/diagnosis-words.ts';
+import { isRun } from '../grading/diagnosis.ts';
+import { gradebookOf, type Outcome } from '../grading/gradebook.ts';
+import { equalRuns, listCsv, listedName, listedNote } from '../grading/hand-in-list.ts';
+import { handInQuery, writeHandIn, type HandIn } from '../grading/hand-in.ts';
 import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import type { Scene, SceneSource } from '../scenes/scene-format.ts';
+import { LIBRARY } from '../lessons/library.ts';
+import { challengesNamed, entriesOf, graded, markerOf } from '../testing/fixtures/graded.ts';
 
 const BUILD = __BUILD_ID__;
 const sceneOf = (source: SceneSource): Scene => {
@@ -39,9 +46,26 @@ const addressOf = (from: HandIn): string => {
   if (!made.ok) throw new Error(made.reason);
   return `https://loom.example/${handInQuery(from)}${made.fragment}`;
 };
-const grader = new Grader(scene, BUILD);
-const gradeText = (text: string, name = 'a file') =>
-  Promise.all(findHandIns(text, name).map((found) => gradeAny(found, [grader])));
+const marker = markerOf(challengesNamed('two-leaders'));
+
+function shown(outcome: Outcome) {
+  const { diagnosis, task } = outcome;
+  const run = isRun(diagnosis) ? diagnosis : null;
+  return {
+    by: listedName(outcome),
+    challenge: task?.id,
+    result: diagnosis.kind,
+    note: listedNote(outcome),
+    goals: goalWords(diagnosis),
+    rule: run && ruleOffWords(run),
+    hints: run?.hints,
+    actions: run?.attempt?.actions,
+    run: run?.run,
+  };
+}
+
+const gradeText = async (text: string, name = 'a file', by = marker) =>
+  (await graded(by, { [name]: text })).outcomes.map(shown);
 
 let solved: Moment;
 let idle: Moment;
@@ -54,8 +78,8 @@ beforeAll(async () => {
 
 test('a link is read with its name, replayed and judged', async () => {
   const [grade] = await gradeText(`Here it is: ${addressOf(handIn('Mia  Park & co', solved))}`);
-  expect(grade).toMatchObject({ by: 'Mia Park & co', result: 'solved', hints: 1, reason: null });
-  expect(grade?.goals).toEqual([true]);
+  expect(grade).toMatchObject({ by: 'Mia Park & co', result: 'solved', hints: 1, note: '' });
+  expect(grade?.goals).toBe('1 of 1');
   expect(grade?.actions).toBeGreaterThan(0);
 });
 
@@ -69,17 +93,17 @@ test('a file says the same as a link, and a plain recording takes the name of it
 test('links are found in what a learning platform exports, each once', async () => {
   const one = addressOf(handIn('Ann', solved)).replaceAll('&', '&amp;');
   const two = addressOf(handIn('Bob', idle));
-  const found = findHandIns(`"1","<a href=""${one}"">${one}</a>"\n"2","${two}"\n`, 'table');
-  expect(found.map(({ ok, by }) => [ok, by])).toEqual([
-    [true, 'Ann'],
-    [true, 'Bob'],
+  const found = await gradeText(`"1","<a href=""${one}"">${one}</a>"\n"2","${two}"\n`, 'all.csv');
+  expect(found.map(({ result, by }) => [result, by])).toEqual([
+    ['solved', 'Ann'],
+    ['not-solved', 'Bob'],
   ]);
 });
 
 test('what was not reached is named', async () => {
   const [grade] = await gradeText(addressOf(handIn('Bob', idle)));
   expect(grade).toMatchObject({ result: 'not-solved', run: null });
-  expect(grade?.reason).toMatch(/^Not reached: /);
+  expect(grade?.note).toMatch(/^Not reached: /);
 });
 
 test('a result cannot be edited', async () => {
@@ -97,8 +121,8 @@ test('a result cannot be edited', async () => {
   ).toBe('edited');
   // An easier cluster.
   const cluster = { ...recording.cluster, broken: ['mut:M01'] };
-  expect(await grades({ ...solved, recording: { ...recording, cluster } })).toBe('other-challenge');
-  expect(await grades({ ...solved, recording: { ...recording, seed: 9 } })).toBe('other-challenge');
+  expect(await grades({ ...solved, recording: { ...recording, cluster } })).toBe('other-start');
+  expect(await grades({ ...solved, recording: { ...recording, seed: 9 } })).toBe('other-start');
   expect(await grades(solved, { challenge: 'lose-a-write' })).toBe('other-challenge');
 });
 
@@ -111,25 +135,27 @@ test('an edited run is found whichever release made it; a build from before edit
   const early = { ...forged, recording: { ...forged.recording, edition: 1 } };
   expect(await resultOf(early)).toMatchObject({
     result: 'other-version',
-    goals: [true],
-    reason: expect.stringContaining('its commands solve the challenge'),
+    goals: '1 of 1',
+    note: expect.stringContaining('its commands solve the challenge'),
   });
 });
 
 test('a changed challenge grades each run by the revision that it was made with', async () => {
   const challenge = { ...must(scene.challenge, 'a challenge'), allow: ['put'] };
-  const stricter = new Grader({ ...scene, challenge }, BUILD);
-  const reseeded = new Grader({ ...scene, seed: scene.seed + 1 }, BUILD);
-  const gradeOf = async (present: Grader, moment: Moment, revision: string | null) => {
+  const stricter = { ...scene, challenge };
+  const reseeded = { ...scene, seed: scene.seed + 1 };
+  const gradeOf = async (present: Scene, moment: Moment, revision: string | null) => {
     const text = addressOf(handIn('Ann', moment, { revision }));
-    return gradeAny(must(findHandIns(text, '')[0], 'a hand-in'), [grader, present]);
+    const assignment = assignmentOfChallenges([{ scene: present, isOwn: false }]);
+    const library = { ...LIBRARY, revisions: () => [scene, present] };
+    return must((await gradeText(text, 'a file', markerOf(assignment, library)))[0], 'a grade');
   };
-  const byOld = await gradeOf(stricter, solved, grader.revision);
+  const byOld = await gradeOf(stricter, solved, revisionOf(scene));
   expect(byOld.result).toBe('solved');
-  expect(noteWords(byOld)).toBe('It was made with an earlier revision of the challenge.');
-  expect(await gradeOf(stricter, solved, stricter.revision)).toMatchObject({
+  expect(byOld.note).toBe('It was made with an earlier revision of the challenge.');
+  expect(await gradeOf(stricter, solved, revisionOf(stricter))).toMatchObject({
     result: 'not-solved',
-    isOfRetired: false,
+    note: expect.not.stringContaining('earlier revision'),
   });
   // Hand-ins of the first release name no revision.
   const early = { ...solved, recording: { ...solved.recording, edition: 1 } };
@@ -141,21 +167,39 @@ test('a damaged link says so, and does not stop the others', async () => {
   const whole = addressOf(handIn('Ann', solved));
   const grades = await gradeText(`${whole.slice(0, -20)}\n${whole}`);
   expect(grades.map(({ by, result }) => [by, result])).toEqual([
-    ['Ann', 'unreadable'],
+    ['Ann', 'cut'],
     ['Ann', 'solved'],
   ]);
   const [none] = await gradeText('I did it!', 'carl.txt');
-  expect(none).toMatchObject({ by: 'carl.txt', result: 'unreadable' });
+  expect(none).toMatchObject({ by: 'carl', result: 'nothing' });
 });
 
 test('equal runs are marked, and the table is safe to open', async () => {
-  const names = ['Ann', '=cmd()', 'Ann', 'Bob, jr.'];
-  const grades = await gradeText(names.map((by) => addressOf(handIn(by, solved))).join('\n'));
-  expect(equalRuns(grades)[0]).toEqual(['=cmd()', 'Bob, jr.']);
-  const csv = gradesAsCsv(grades).split('\r\n');
+  const links = ['Ann', '=cmd()', 'Bob, jr.'].map((by) => addressOf(handIn(by, solved)));
+  const book = await graded(marker, { links: links.join('\n') });
+  expect(equalRuns(book.outcomes)[0]).toBe('=cmd() and Bob, jr.');
+  const csv = listCsv(book).split('\r\n');
   expect(csv[0]).toBe('name,result,goals,rule,actions,hints,same run as,note,file');
   expect(csv[2]).toMatch(/^'=cmd\(\),Solved,/);
   expect(csv[3]).toMatch(/^"Bob, jr\.",Solved,/);
+});
+
+test('many equal runs name a few others and count the rest', async () => {
+  const [entry] = await entriesOf(marker, { link: addressOf(handIn('Ann', solved)) });
+  const entries = Array.from({ length: 1100 }, (_, i) => ({
+    ...must(entry, 'an entry'),
+    by: `n${i}`,
+  }));
+  const { outcomes } = gradebookOf(marker.assignment, entries, []);
+  expect(equalRuns(outcomes)[0]).toMatch(/, n50 and 1,049 more$/);
+});
+
+test('a plain recording finds its challenge among several with its seed', async () => {
+  const decoy = { ...scene, id: 'decoy', cluster: { ...scene.cluster, stores: 4 } };
+  const both = assignmentOfChallenges([decoy, scene].map((each) => ({ scene: each, isOwn: true })));
+  expect(await gradeText(JSON.stringify(solved.recording), 'ann', markerOf(both))).toMatchObject([
+    { challenge: 'two-leaders', result: 'solved' },
+  ]);
 });
 
 test('a rule that was switched off is named as the challenge names it', async () => {
@@ -163,9 +207,12 @@ test('a rule that was switched off is named as the challenge names it', async ()
   const { lab } = await playScene(attack);
   for (const line of loseAWrite.challenge?.solution[0] ?? []) await lab.run(line);
   const moment = { recording: lab.conductor.recording(), hash: lab.hash(), build: BUILD };
-  const found = findHandIns(writeHandIn(handIn('Mia', moment, { challenge: null })), '');
-  const graders = [grader, new Grader(attack, BUILD)];
-  const [grade] = await Promise.all(found.map((each) => gradeAny(each, graders)));
+  const file = writeHandIn(handIn('Mia', moment, { challenge: null }));
+  const [grade] = await gradeText(
+    file,
+    'a file',
+    markerOf(challengesNamed('two-leaders', 'lose-a-write')),
+  );
   expect(grade).toMatchObject({ challenge: 'lose-a-write', rule: 'Never vote for an older log' });
 });
 
@@ -196,11 +243,11 @@ test(
     if (process.env['LOOM_SAVE'] !== undefined)
       writeFileSync(process.env['LOOM_SAVE'], links.join('\n'));
     const began = performance.now();
-    const grades = await gradeText(links.join('\n'));
+    const { outcomes } = await graded(marker, { links: links.join('\n') });
     if (COUNT > 12)
       console.log(`${COUNT} graded in ${((performance.now() - began) / 1000).toFixed(1)} s`);
-    expect(grades.map(({ result }) => result)).toEqual(expected);
-    const copies = equalRuns(grades).flatMap((names, i) => (names.length > 0 ? [i % 6] : []));
+    expect(outcomes.map(({ diagnosis }) => diagnosis.kind)).toEqual(expected);
+    const copies = equalRuns(outcomes).flatMap((names, i) => (names.length > 0 ? [i % 6] : []));
     expect(new Set(copies)).toEqual(new Set([1, 2]));
     expect(copies).toHaveLength(2 * Math.floor((COUNT + 3) / 6));
   },

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { labOf } from '../storm/lab-of.ts';
 import { limitProblem } from '../lab/recording/gate.ts';
-import { equalRuns, ungraded } from '../grading/grade.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from '../lab/recording/limits.ts';
 import { readLimited } from './read-file.ts';
 
@@ -24,12 +23,4 @@ test('a file over the limit is refused', () => {
     ok: true,
     text: readFileSync(import.meta.filename, 'utf8'),
   });
-});
-
-test('many equal runs name a few others and count the rest', () => {
-  const grades = Array.from({ length: 3000 }, (_, i) => ({
-    ...ungraded({ by: `n${i}` }, 'solved', ''),
-    run: 'a',
-  }));
-  expect(equalRuns(grades)[0]?.slice(49)).toEqual(['n50', '2,949 more']);
 });

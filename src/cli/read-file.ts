@@ -1,7 +1,7 @@
 // Reads a file or standard input, and stops at a limit.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { readFileText } from '../lab/files/decode.ts';
+import { guessNote, readFileText } from '../lab/files/decode.ts';
 import { FILE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 
@@ -13,7 +13,8 @@ export function readLimited(file: string, max = FILE_BYTES_MAX): Read<{ readonly
   const bytes = readBytes(file, max);
   const read = bytes.ok ? readFileText(bytes.bytes) : bytes;
   if (!read.ok) return read;
-  if (read.note !== null && !noted.has(file)) process.stderr.write(`${file}: ${read.note}\n`);
+  if (read.guess !== null && !noted.has(file))
+    process.stderr.write(`${file}: ${guessNote(read.guess)}\n`);
   noted.add(file);
   return { ok: true, text: read.text };
 }

@@ -2,6 +2,7 @@
 //
 //   #a=1.<the students' copy as JSON, deflated, base64url>.<checksum>
 
+import { t } from '../language/translate.ts';
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { MADE_MAX } from '../scenes/scene-link.ts';
@@ -24,7 +25,10 @@ export function writeAssignmentLink(assignment: Assignment): Read<{ readonly fra
   return fragment.length <= MADE_MAX
     ? { ok: true, fragment }
     : refuse(
-        `This link would have ${fragment.length} characters, and many programs cut off links longer than ${MADE_MAX}. Divide the assignment in two, or use a SCORM package.`,
+        t(
+          'This link would have {length} characters, and many programs cut off links longer than {most}. Divide the assignment in two, or use a SCORM package.',
+          { length: fragment.length, most: MADE_MAX },
+        ),
       );
 }
 

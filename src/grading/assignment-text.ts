@@ -2,6 +2,7 @@
 
 import { stringify } from 'yaml';
 import { SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
+import { t } from '../language/translate.ts';
 import { refuse } from '../lab/recording/recording-format.ts';
 import { withoutDefaults } from '../scenes/scene-text.ts';
 import { readYaml } from '../scenes/yaml-text.ts';
@@ -22,7 +23,7 @@ export function readAssignmentText(
 ): AssignmentRead {
   const tooLarge = sizeProblem(text.length, SCENE_BYTES_MAX);
   if (tooLarge !== null) return refuse(tooLarge);
-  const read = readYaml<{ readonly assignment: Assignment }>(text, 'An assignment', (data) =>
+  const read = readYaml<{ readonly assignment: Assignment }>(text, t('An assignment'), (data) =>
     readAssignment(data, library, open),
   );
   if (!read.ok) return read;
@@ -33,7 +34,7 @@ export function readAssignmentText(
   );
   return cut === undefined
     ? { ok: true, assignment: read.assignment }
-    : refuse(`Line ${cut.line}: ${cut.message}`);
+    : refuse(t('Line {line}: {reason}', { line: cut.line, reason: cut.message }));
 }
 
 export function writeAssignmentText(assignment: Assignment): string {

@@ -3,9 +3,11 @@
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
+import { t } from '../language/translate.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
 import { readShape } from '../lab/syntax/schema-problem.ts';
+import { series } from '../projections/state/format.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import {
   forStudents,
@@ -51,7 +53,7 @@ export interface RuleTask extends Named {
   readonly own: OwnRule | null;
 }
 
-/** A teacher's exercise, as data that only the floor of the exercises reads. */
+/** A teacher's exercise, as data that only own-rule.ts reads. */
 interface OwnRule {
   /** Null in the students' copy. */
   readonly file: object | null;
@@ -111,12 +113,23 @@ export function builtInTask(scene: Scene, { needFixedSeed }: Library): Challenge
     : task;
 }
 
-/** One challenge as it is handed out by a class link, where everybody has the same seed. */
-export function assignmentOfChallenge(scene: Scene, isOwn: boolean): Assignment {
-  const { id, title } = scene;
-  const task = { kind: 'challenge', id, title, scene, isOwn, seed: 'fixed' } as const;
-  return { id, title, about: null, pass: null, tasks: [task] };
+/** Challenges as class links hand them out, where everybody has the same seed. */
+export function assignmentOfChallenges(
+  challenges: readonly { readonly scene: Scene; readonly isOwn: boolean }[],
+): Assignment {
+  const tasks = challenges.map(({ scene, isOwn }): ChallengeTask => {
+    const { id, title } = scene;
+    return { kind: 'challenge', id, title, scene, isOwn, seed: 'fixed' };
+  });
+  const { id = '', title = '' } = tasks[0] ?? {};
+  return { id, title, about: null, pass: null, tasks };
 }
+
+/** The revisions that may judge a run, oldest first. Only a built-in challenge has earlier ones. */
+export const revisionsOf = ({ id, scene, isOwn }: ChallengeTask, library: Library): Scene[] => [
+  ...(isOwn ? [] : library.revisions(id).slice(0, -1)),
+  scene,
+];
 
 /** What its files are called, without an ending: `week-2-élections`. */
 export const fileNameOf = ({ id, title }: Assignment): string =>
@@ -130,19 +143,19 @@ export const fileNameOf = ({ id, title }: Assignment): string =>
 
 const text = (longest: number) =>
   v.pipe(
-    v.string('must be text. Put it in quotes'),
+    v.string(() => t('must be text. Put it in quotes')),
     v.trim(),
-    v.nonEmpty('is empty. Fill it in or remove it'),
-    v.maxLength(longest, `is longer than ${longest} characters`),
+    v.nonEmpty(() => t('is empty. Fill it in or remove it')),
+    v.maxLength(longest, () => t('is longer than {longest} characters', { longest })),
   );
 
 function either<const Word extends string>(...words: [Word, Word]) {
-  const message = `must be ${words.join(' or ')}`;
+  const message = () => t('must be {one} or {other}', { one: words[0], other: words[1] });
   return v.pipe(v.string(message), v.toLowerCase(), v.picklist(words, message));
 }
 
-const PERCENT = 'must be a whole number from 1 to 100, such as 70';
-const ID = 'must be a name of lowercase letters, digits and hyphens, such as week-3';
+const notAPercentage = () => t('must be a whole number from 1 to 100, such as 70');
+const notAnId = () => t('must be a name of lowercase letters, digits and hyphens, such as week-3');
 
 const TaskSchema = v.strictObject(
   {
@@ -152,22 +165,29 @@ const TaskSchema = v.strictObject(
     seed: v.optional(either('name', 'fixed')),
     answers: v.optional(either('shown', 'hidden')),
   },
-  'must name its kind, as in challenge: stop-writes',
+  () => t('must name its kind, as in challenge: stop-writes'),
 );
 
 const Schema = v.strictObject({
   format: v.literal(ASSIGNMENT_FORMAT),
-  id: v.pipe(v.string(ID), v.regex(/^[a-z][a-z0-9-]{0,39}$/, ID)),
+  id: v.pipe(v.string(notAnId), v.regex(/^[a-z][a-z0-9-]{0,39}$/, notAnId)),
   title: text(80),
   about: v.nullish(text(600), null),
   pass: v.nullish(
-    v.pipe(v.number(PERCENT), v.integer(PERCENT), v.minValue(1, PERCENT), v.maxValue(100, PERCENT)),
+    v.pipe(
+      v.number(notAPercentage),
+      v.integer(notAPercentage),
+      v.minValue(1, notAPercentage),
+      v.maxValue(100, notAPercentage),
+    ),
     null,
   ),
   tasks: v.pipe(
-    v.array(TaskSchema, 'must be a list, with lines such as - challenge: stop-writes'),
-    v.minLength(1, 'is empty. Add a line such as - challenge: stop-writes'),
-    v.maxLength(TASKS_MAX, `has more than ${TASKS_MAX} tasks. Divide this assignment in two`),
+    v.array(TaskSchema, () => t('must be a list, with lines such as - challenge: stop-writes')),
+    v.minLength(1, () => t('is empty. Add a line such as - challenge: stop-writes')),
+    v.maxLength(TASKS_MAX, () =>
+      t('has more than {most} tasks. Divide this assignment in two', { most: TASKS_MAX }),
+    ),
   ),
 });
 
@@ -185,8 +205,10 @@ export function readAssignment(
   if (format !== ASSIGNMENT_FORMAT)
     return refuse(
       typeof format === 'string' && /^loom-assignment\/\d+$/.test(format)
-        ? 'A newer version of Loom made this assignment. Open it with that version.'
-        : `This is not an assignment. An assignment begins with format: ${ASSIGNMENT_FORMAT}`,
+        ? t('A newer version of Loom made this assignment. Open it with that version.')
+        : t('This is not an assignment. An assignment begins with format: {format}', {
+            format: ASSIGNMENT_FORMAT,
+          }),
     );
   const checked = readShape(Schema, data);
   if (!checked.ok) return refuseAt(checked.problem.path, checked.problem.message);
@@ -196,7 +218,10 @@ export function readAssignment(
     const read = readTask(given, library, open);
     if (!read.ok) return refuseAt(['tasks', i], read.reason);
     if (tasks.some((task) => keyOf(task) === keyOf(read.task)))
-      return refuseAt(['tasks', i], `${read.task.id} is in this assignment twice. Remove one.`);
+      return refuseAt(
+        ['tasks', i],
+        t('{task} is in this assignment twice. Remove one.', { task: read.task.id }),
+      );
     tasks.push(read.task);
   }
   return { ok: true, assignment: { id, title, about, pass, tasks } };
@@ -210,15 +235,15 @@ function readTask(
   const [[kind, what] = [], more] = Object.entries(kinds);
   if (kind === undefined || more !== undefined)
     return refuse(
-      'A task has exactly one of challenge, rule and lesson. Start each with a hyphen.',
+      t('A task has exactly one of challenge, rule and lesson. Start each with a hyphen.'),
     );
   const read = kind === 'rule' ? readRule(what, library, open) : readSceneTask(what, library, open);
   if (!read.ok) return read;
   const { task } = read;
   if (seed !== undefined && task.kind !== 'challenge')
-    return refuse('Only a challenge with goals has a seed to choose. Remove `seed`.');
+    return refuse(t('Only a challenge with goals has a seed to choose. Remove `seed`.'));
   if (answers !== undefined && (task.kind !== 'lesson' || !task.isOwn))
-    return refuse('Only a lesson of your own can hide its answers. Remove `answers`.');
+    return refuse(t('Only a lesson of your own can hide its answers. Remove `answers`.'));
   return { ok: true, task: { ...task, ...(seed && { seed }), ...(answers && { answers }) } };
 }
 
@@ -232,10 +257,13 @@ function readRule(what: unknown, library: Library, open: OpenFile): Read<{ reado
   const file = typeof what === 'string' ? open(what) : null;
   if (file === null)
     return refuse(
-      `There is no built-in rule exercise or file ${shown}. Put its file with the assignment’s, or use one of: ${rules.map(({ id }) => id).join(', ')}.`,
+      t(
+        'There is no built-in rule exercise or file {name}. Put its file with the assignment’s, or use one of: {known}.',
+        { name: shown, known: series(rules.map(({ id }) => id)) },
+      ),
     );
   const read = library.ownRule(file);
-  return read.ok ? read : refuse(`${shown}: ${read.reason}`);
+  return read.ok ? read : refuse(t('{file}: {reason}', { file: shown, reason: read.reason }));
 }
 
 function readSceneTask(
@@ -248,7 +276,11 @@ function readSceneTask(
   if (!read.ok) return read;
   const { scene } = read;
   if (scene.challenge === null && questionCount(scene) === 0)
-    return refuse(`${scene.id} has neither a question nor a challenge, so it cannot be graded.`);
+    return refuse(
+      t('{scene} has neither a question nor a challenge, so it cannot be graded.', {
+        scene: scene.id,
+      }),
+    );
   return { ok: true, task: builtIn ? builtInTask(scene, library) : sceneTask(scene, true) };
 }
 
@@ -266,11 +298,20 @@ function ownScene(
   const file = open(what);
   const read = file === null ? null : readSceneText(file);
   const [cut] = read?.cuts ?? [];
-  if (cut !== undefined) return refuse(`${name}, line ${cut.line}: ${cut.message}`);
-  if (read !== null) return read.ok ? read : refuse(`${name}: ${read.reason}`);
+  if (cut !== undefined)
+    return refuse(
+      t('{file}, line {line}: {reason}', { file: name, line: cut.line, reason: cut.message }),
+    );
+  if (read !== null)
+    return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
   const meant = closestWord(name, sceneIds);
-  const remedy = meant === null ? 'Put its file with the assignment’s.' : `Did you mean ${meant}?`;
-  return refuse(`There is no built-in scene or file ${name}. ${remedy}`);
+  return refuse(
+    meant === null
+      ? t('There is no built-in scene or file {name}. Put its file with the assignment’s.', {
+          name,
+        })
+      : t('There is no built-in scene or file {name}. Did you mean {meant}?', { name, meant }),
+  );
 }
 
 /** What `readAssignment` reads. Own scenes and exercises are inside it, so it needs no other file. */

@@ -1,7 +1,7 @@
 // Checks an assignment for its teacher. Above all, a challenge that gives each student a seed must be fair to all of them.
 
 import type { Scene } from '../scenes/scene-format.ts';
-import { plural } from '../projections/state/format.ts';
+import { t } from '../language/translate.ts';
 import { attemptWith, checkScene } from '../scenes/check-scene.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { failureWords } from '../scenes/scene-run.ts';
@@ -18,47 +18,71 @@ export const SEEDS_TRIED = 20;
 /** Waiting for nothing to happen takes longer than solving, so fewer seeds are tried for that. */
 const IDLE_TRIED = 2;
 
+// Untranslated: the seeds follow from these names.
 const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
+
+export interface TaskFinding extends Finding {
+  /** A fixed seed would put it right. */
+  readonly needsFixedSeed?: true;
+}
 
 export async function checkSceneTask(
   assignment: Pick<Assignment, 'id'>,
   task: ChallengeTask | LessonTask,
   roster: readonly string[],
-): Promise<Finding[]> {
+): Promise<TaskFinding[]> {
   const wrong = task.isOwn ? (await checkScene(task.scene)).filter(({ ok }) => !ok) : [];
   if (wrong.length > 0) return wrong;
   if (task.kind === 'lesson')
-    return [{ ok: true, says: plural(questionCount(task.scene), 'question') }];
-  if (task.seed === 'fixed') return [{ ok: true, says: 'every student gets the same seed' }];
+    return [
+      {
+        ok: true,
+        says: t('{count, plural, one {# question} other {# questions}}', {
+          count: questionCount(task.scene),
+        }),
+      },
+    ];
+  if (task.seed === 'fixed') return [{ ok: true, says: t('every student gets the same seed') }];
   if (task.needsFixedSeed === true && roster.length === 0)
-    return needsFixedSeed('some seeds its solution fails');
+    return needsFixedSeed(t('with some seeds its solution fails'));
   const names = roster.length > 0 ? roster : SOME_NAMES;
   for (const [i, name] of names.entries()) {
-    const problem = await seedProblem(seededScene(assignment, task, name), i < IDLE_TRIED);
-    if (problem === null) continue;
-    const whose = roster.length > 0 ? `the seed of ${name}` : 'another seed';
-    return needsFixedSeed(`${whose} ${problem}`);
+    const seed = roster.length > 0 ? t('the seed of {name}', { name }) : t('another seed');
+    const problem = await seedProblem(seededScene(assignment, task, name), seed, i < IDLE_TRIED);
+    if (problem !== null) return needsFixedSeed(problem);
   }
-  return [{ ok: true, says: `solved with each of ${plural(names.length, 'seed')}` }];
+  return [
+    {
+      ok: true,
+      says: t('solved with each of {count, plural, one {# seed} other {# seeds}}', {
+        count: names.length,
+      }),
+    },
+  ];
 }
 
-const needsFixedSeed = (why: string): Finding[] => [
+const needsFixedSeed = (reason: string): TaskFinding[] => [
   {
     ok: false,
-    says: `this challenge needs a fixed seed, because with ${why}. Add \`seed: fixed\` to the task`,
+    says: t('this challenge needs a fixed seed, because {reason}', { reason }),
+    needsFixedSeed: true,
   },
 ];
 
-async function seedProblem(scene: Scene, triesIdle: boolean): Promise<string | null> {
+/** A clause that says what goes wrong; null if the scene is fair. `seed` names the scene's seed. */
+async function seedProblem(scene: Scene, seed: string, triesIdle: boolean): Promise<string | null> {
   const played = await playScene(scene);
   const failed = played.steps.find((step) => !step.ok);
-  if (failed !== undefined && !failed.ok) return `its script fails (${failureWords(failed)})`;
-  let first: string | null = null;
+  if (failed !== undefined && !failed.ok)
+    return t('with {seed} its script fails ({failure})', { seed, failure: failureWords(failed) });
+  let failure: string | null = null;
   for (const lines of scene.challenge?.solution ?? []) {
     const { solved, says } = await attemptWith(scene, lines);
     if (solved)
-      return triesIdle && (await attemptWith(scene, [])).solved ? 'doing nothing solves it' : null;
-    first ??= says;
+      return triesIdle && (await attemptWith(scene, [])).solved
+        ? t('with {seed} doing nothing solves it', { seed })
+        : null;
+    failure ??= says;
   }
-  return `its solution fails (${first})`;
+  return t('with {seed} its solution fails ({failure})', { seed, failure: failure ?? '' });
 }

@@ -1,47 +1,68 @@
 // The gradebook: students by tasks, and the things that need a teacher's look. Every entry ends up in exactly one row.
 
-import type { Person } from './files/people.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import { capital, commas, listed } from '../projections/state/format.ts';
+import { inEnglish, t } from '../language/translate.ts';
 import { keyOf, type Assignment, type Task } from './assignment.ts';
-import { PROBLEMS, type Entry, type Problem } from './entry.ts';
-import { unreadable, type Mark, type MarkState } from './marks.ts';
-import { nameKey, seedFor } from './names.ts';
-import { gatherRoster, Roster, settleMail, stemOf } from './roster.ts';
+import { LOOK_KINDS, type Concern, type LookKind } from './concern.ts';
+import {
+  creditOf,
+  diagnose,
+  goalsMet,
+  isRun,
+  stateOf,
+  type Authorship,
+  type Diagnosis,
+  type OtherSeed,
+  type Problem,
+  type State,
+} from './diagnosis.ts';
+import type { Entry } from './entry.ts';
+import type { Person } from './files/people.ts';
+import { locationWords } from './files/place.ts';
+import { unread } from './files/unread.ts';
+import { isFullName, nameKey, resembles, seedFor } from './names.ts';
+import { gatherRoster, nameOfLocation, Roster, settleMail } from './roster.ts';
 import { percentOf } from './sheet.ts';
-
-export interface Marked extends Entry {
-  /** By `keyOf` each task. */
-  readonly marks: Readonly<Record<string, Mark>>;
-}
 
 export interface Cell {
   readonly task: Task;
   /** The best of the student's hand-ins; null: missing. */
-  best: { readonly mark: Mark; readonly entry: Marked } | null;
-  /** Who else has this run. */
-  same: readonly string[];
+  best: { readonly diagnosis: Diagnosis; readonly entry: Entry } | null;
+  /** The first few others who have this run, and how many they are in all. */
+  same: { readonly names: readonly string[]; readonly count: number };
   look: Look | null;
 }
 
 export interface Row {
   readonly name: string;
   readonly cells: readonly Cell[];
-  readonly entries: Marked[];
-  readonly notes: string[];
-  /** Set if the name is not on the roster. A decision names the row by `key`. */
-  readonly unknown: { readonly key: string; readonly suggestion: string | null } | null;
+  readonly entries: Entry[];
+  readonly concerns: Concern[];
+  /** Set if the name is not on the roster, or if students share it. A decision names the row by `key`. */
+  readonly unknown: {
+    readonly key: string;
+    readonly suggestion: string | null;
+    readonly isShared: boolean;
+  } | null;
 }
 
 export interface Look {
-  readonly kind: 'same-run' | 'copied' | 'edited' | 'unreadable' | 'other-name' | 'unknown';
+  readonly kind: LookKind;
   /** Counted from 1. */
   number: number;
-  readonly title: string;
-  readonly text: string;
+  readonly concern: Concern;
   readonly rows: readonly Row[];
   /** Those of the first row come first. */
   readonly cells: readonly Cell[];
+}
+
+/** What one submission came to on one task, whether or not it is the student's best. */
+export interface Outcome {
+  readonly entry: Entry;
+  readonly row: Row;
+  /** Null if the submission does not say which task it was meant for. */
+  readonly task: Task | null;
+  readonly diagnosis: Diagnosis;
 }
 
 export interface Gradebook {
@@ -50,61 +71,80 @@ export interface Gradebook {
   /** Hand-ins whose names are not on the roster. */
   readonly waiting: readonly Row[];
   readonly looks: readonly Look[];
+  /** At least one for each submission, in the order in which they came. */
+  readonly outcomes: readonly Outcome[];
   /** A first name, where no other student has it. */
   readonly short: (student: string) => string;
 }
 
-export const solvedIn = ({ cells }: Row): number =>
-  cells.filter(({ best }) => best?.mark.state === 'solved').length;
+export const stateIn = ({ best }: Cell): State | 'missing' =>
+  best === null ? 'missing' : stateOf(best.diagnosis);
 
-export const scoreIn = ({ cells }: Row): number =>
-  percentOf(cells.map(({ best }) => best?.mark.credit ?? 0));
+export const creditIn = ({ best }: Cell): number => (best === null ? 0 : creditOf(best.diagnosis));
+
+export const solvedIn = ({ cells }: Row): number =>
+  cells.filter((cell) => stateIn(cell) === 'solved').length;
+
+export const scoreIn = ({ cells }: Row): number => percentOf(cells.map(creditIn));
+
+const NOBODY: Cell['same'] = { names: [], count: 0 };
 
 /** `decisions`: for the key of an unknown name, the student whom the teacher chose. */
 export function gradebookOf(
   assignment: Assignment,
-  received: readonly Marked[],
+  received: readonly Entry[],
   people: readonly Person[],
   decisions: ReadonlyMap<string, string> = new Map(),
 ): Gradebook {
   const entries = settleMail(received, people);
   const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
   const newRow = (name: string, unknown: Row['unknown']): Row => {
-    const cells = assignment.tasks.map((task) => ({ task, best: null, same: [], look: null }));
-    return { name, cells, entries: [], notes: [], unknown };
+    const cells = assignment.tasks.map((task) => ({ task, best: null, same: NOBODY, look: null }));
+    return { name, cells, entries: [], concerns: [], unknown };
   };
   const rows = new Map([...roster.students.keys()].map((name) => [name, newRow(name, null)]));
   const waiting = new Map<string, Row>();
   for (const entry of entries) {
-    const { owner, by, source } = entry;
+    const { owner, by } = entry;
     const given = owner?.name || by || owner?.email || '';
-    const key = given === '' ? source : `${nameKey(given)} ${owner?.id ?? ''}`;
+    // The browser stores decisions under these keys.
+    const key =
+      given === '' ? inEnglish(() => locationWords(entry)) : `${nameKey(given)} ${owner?.id ?? ''}`;
     let row = rows.get(roster.whose(entry) ?? decisions.get(key) ?? '') ?? waiting.get(key);
     if (row === undefined) {
-      const name = given || stemOf(source) || source;
+      const name = given || owner?.id || nameOfLocation(entry);
       const suggestion = roster.names.suggest(name) ?? roster.names.find(by)[0] ?? null;
-      waiting.set(key, (row = newRow(name, { key, suggestion })));
+      row = newRow(name, { key, suggestion, isShared: roster.names.find(name).length > 1 });
+      waiting.set(key, row);
     }
     row.entries.push(entry);
   }
   const all = [...rows.values(), ...waiting.values()];
-  const checker = new Checker(assignment, roster, all);
-  for (const row of all) checker.fill(row, people.length > 0);
+  const checker = new Checker(assignment, { roster, isGiven: people.length > 0 }, all);
+  for (const row of all) checker.fill(row);
   return {
     assignment,
     rows: [...rows.values()],
     waiting: [...waiting.values()],
     looks: checker.finish(),
+    outcomes: entries.flatMap((entry) => checker.outcomes.get(entry) ?? []),
     short: checker.short,
   };
 }
 
-const WORST_FIRST: readonly MarkState[] = ['unreadable', 'edited', 'copied', 'attempted', 'solved'];
+const WORST_FIRST: readonly State[] = ['unreadable', 'edited', 'copied', 'attempted', 'solved'];
 
-const worth = ({ state, credit, grade }: Mark): number =>
-  100 * WORST_FIRST.indexOf(state) + credit + (grade?.goals.filter(Boolean).length ?? 0);
+const worth = (diagnosis: Diagnosis): number =>
+  100 * WORST_FIRST.indexOf(stateOf(diagnosis)) +
+  creditOf(diagnosis) +
+  (isRun(diagnosis) ? goalsMet(diagnosis).filter(Boolean).length : 0);
 
-const LOOK_ORDER: readonly Look['kind'][] = [
+function offer(cell: Cell, diagnosis: Diagnosis, entry: Entry): void {
+  if (cell.best === null || worth(diagnosis) > worth(cell.best.diagnosis))
+    cell.best = { diagnosis, entry };
+}
+
+const LOOK_ORDER: readonly LookKind[] = [
   'same-run',
   'copied',
   'edited',
@@ -114,58 +154,76 @@ const LOOK_ORDER: readonly Look['kind'][] = [
 ];
 
 /** Naming everyone in every row would make the table grow with the square of the class. */
-const NAMED_MAX = 3;
+const NAMES_KEPT = 5;
 
-/** `Ann, Bo, Cy and 4 more`. `count` is the length of the whole list. */
-export const someOf = (names: readonly string[], count = names.length): string[] =>
-  count > NAMED_MAX + 1
-    ? [...names.slice(0, NAMED_MAX), `${commas(count - NAMED_MAX)} more`]
-    : [...names];
-
-const titlesOf = (cells: readonly Cell[]): string =>
-  listed(someOf(cells.map(({ task }) => `“${task.title}”`)));
-
-interface CellMark {
+interface Diagnosed {
   readonly cell: Cell;
-  readonly mark: Mark;
+  readonly diagnosis: Diagnosis;
 }
 
-const contentOf = (mark: Mark | undefined): string =>
-  canonicalJson(mark?.text ?? mark?.answers ?? null);
+const cellsOf = (found: readonly Diagnosed[]): Cell[] => found.map(({ cell }) => cell);
+
+/** A rule's text or a lesson's answers; null for anything else. */
+function contentOf(diagnosis: Diagnosis | undefined): string | null {
+  if (diagnosis?.kind === 'rule') return diagnosis.text;
+  return diagnosis?.kind === 'lesson' ? canonicalJson(diagnosis.answers) : null;
+}
+
+/** Equal for concerns that say the same, whatever the language. */
+const identityOf = (concern: Concern): string =>
+  JSON.stringify(concern, (field, value: unknown) => {
+    // A scene is large, and its task's id already names it.
+    if (field === 'scene') return undefined;
+    return typeof value === 'function' ? inEnglish(value as () => string) : value;
+  });
+
+interface Class {
+  readonly roster: Roster;
+  /** False if the roster was gathered from the hand-ins. */
+  readonly isGiven: boolean;
+}
 
 class Checker {
   readonly short: (student: string) => string;
+  readonly outcomes = new Map<Entry, Outcome[]>();
   readonly #assignment: Assignment;
-  readonly #roster: Roster;
+  readonly #class: Class;
   readonly #rows: readonly Row[];
   readonly #rowNamed: ReadonlyMap<string, Row>;
   readonly #looks: Look[] = [];
+  readonly #raised = new Set<string>();
   readonly #runs = new Map<string, Map<Row, Cell>>();
   #seeds: Map<string, string> | null = null;
 
-  constructor(assignment: Assignment, roster: Roster, rows: readonly Row[]) {
+  constructor(assignment: Assignment, students: Class, rows: readonly Row[]) {
     this.#assignment = assignment;
-    this.#roster = roster;
+    this.#class = students;
     this.#rows = rows;
     this.#rowNamed = new Map(rows.map((row) => [row.name, row]));
     const firstOf = (name: string) => /^\p{L}+(?= [^,]*$)/u.exec(name)?.[0] ?? name;
     const counts = new Map<string, number>();
     for (const { name } of rows) counts.set(firstOf(name), (counts.get(firstOf(name)) ?? 0) + 1);
-    this.short = (name) => (counts.get(firstOf(name)) === 1 ? firstOf(name) : name);
+    this.short = (name) =>
+      this.#rowNamed.has(name) && counts.get(firstOf(name)) === 1 ? firstOf(name) : name;
   }
 
-  fill(row: Row, hasRoster: boolean): void {
+  fill(row: Row): void {
     const hasWork = row.entries.some(({ problem }) => problem === null);
-    for (const entry of row.entries)
-      if (entry.problem === null) this.#takeWork(row, entry, hasRoster);
-      else this.#takeProblem(row, entry, entry.problem, hasWork);
+    for (const entry of row.entries) {
+      const authorship = this.#authorship(row, entry);
+      const found = row.cells.flatMap((cell) => {
+        const diagnosis = diagnose(entry, cell.task, authorship);
+        return diagnosis === null ? [] : [{ cell, diagnosis }];
+      });
+      this.outcomes.set(entry, outcomesOf(entry, row, found));
+      if (entry.problem === null) this.#takeWork(row, entry, found, authorship);
+      else this.#takeProblem(row, { ...entry, problem: entry.problem }, found, hasWork);
+    }
     for (const entry of row.entries) this.#noteForwarder(row, entry);
     if (row.unknown === null) return;
-    const isShared = this.#roster.names.find(row.name).length > 1;
-    const title = isShared ? `Which “${row.name}” is this?` : `Who is “${row.name}”?`;
-    row.notes.push(isShared ? 'Several students have this name.' : 'Not on the roster.');
-    const text = 'Pick the student below the table.';
-    this.#looks.push({ kind: 'unknown', number: 0, title, text, rows: [row], cells: [] });
+    const concern = { kind: 'unknown', student: row.name, isShared: row.unknown.isShared } as const;
+    row.concerns.push(concern);
+    this.#looks.push({ kind: 'unknown', number: 0, concern, rows: [row], cells: [] });
   }
 
   finish(): Look[] {
@@ -174,134 +232,113 @@ class Checker {
     for (const [i, look] of looks.entries()) {
       look.number = i + 1;
       for (const cell of look.cells)
-        if (cell.same.length > 0 || cell.best?.mark.state === look.kind) cell.look ??= look;
+        if (cell.same.count > 0 || stateIn(cell) === look.kind) cell.look ??= look;
     }
     return looks;
   }
 
-  #raise(row: Row, kind: Look['kind'], cells: readonly Cell[], [title, text]: [string, string]) {
-    const note = `${title}. ${text}`;
-    if (row.notes.includes(note)) return;
-    row.notes.push(note);
+  #authorship(row: Row, entry: Entry): Authorship {
+    return {
+      author: row.unknown === null ? this.#otherSigner(row, entry) : null,
+      ownerOfSeed: (task, seed) =>
+        (this.#seeds ??= this.#allSeeds()).get(`${task.id} ${seed}`) ?? null,
+    };
+  }
+
+  #otherSigner({ name }: Row, { by, owner }: Entry): string | null {
+    const signers = this.#class.roster.names.find(by);
+    if (signers.includes(name)) return null;
+    if (signers[0] !== undefined) return signers[0];
+    // Without a roster, Loom does not know a classmate who handed in nothing. Another full name is taken to be one.
+    const isVouched = owner?.saidBy === 'platform' || owner?.saidBy === 'table';
+    const isOther = isFullName(name) && isFullName(by) && !resembles(name, by);
+    return !this.#class.isGiven && isVouched && isOther ? by : null;
+  }
+
+  #raise(row: Row, concern: Concern, cells: readonly Cell[] = []): void {
+    const kind = LOOK_KINDS[concern.kind];
+    const identity = `${row.name} ${row.unknown?.key} ${identityOf(concern)}`;
+    if (this.#raised.has(identity)) return;
+    this.#raised.add(identity);
+    row.concerns.push(concern);
     // An unknown name is settled first.
-    if (row.unknown === null)
-      this.#looks.push({ kind, number: 0, title, text, rows: [row], cells });
+    if (kind !== null && row.unknown === null)
+      this.#looks.push({ kind, number: 0, concern, rows: [row], cells });
   }
 
-  #noteForwarder(row: Row, { forwarder, source }: Marked): void {
+  #noteForwarder(row: Row, { forwarder, path, place }: Entry): void {
     if (forwarder === undefined) return;
-    const senders = this.#roster.studentsLike(forwarder);
+    const senders = this.#class.roster.studentsLike(forwarder);
     if (senders.includes(row.name)) return;
-    row.notes.push(`${source} was sent by ${forwarder.name || forwarder.email}.`);
-    const sender = senders.length === 1 ? this.#rowNamed.get(senders[0] ?? '') : undefined;
-    if (sender === undefined) return;
-    const signer = this.short(row.name);
-    const title = `${this.short(sender.name)} mailed ${signer}’s work`;
-    this.#raise(sender, 'copied', [], [title, `It is in the row of ${signer}.`]);
+    const sender = forwarder.name || forwarder.email;
+    this.#raise(row, { kind: 'forwarded', location: { path, place }, sender });
+    const student = senders.length === 1 ? this.#rowNamed.get(senders[0] ?? '') : undefined;
+    if (student !== undefined)
+      this.#raise(student, { kind: 'mailed', student: student.name, author: row.name });
   }
 
-  #takeProblem(row: Row, entry: Marked, { kind, reason, task }: Problem, hasWork: boolean): void {
-    const [words, says] = PROBLEMS[kind];
+  #takeProblem(
+    row: Row,
+    entry: Entry & { readonly problem: Problem },
+    found: readonly Diagnosed[],
+    hasWork: boolean,
+  ): void {
+    const { problem, meantFor, path, place } = entry;
     // A screenshot, an empty text or the assignment beside a hand-in is worth a note, but nobody's time.
-    if (hasWork && (kind === 'picture' || kind === 'nothing' || kind === 'assignment'))
-      return void row.notes.push(`${entry.source}: ${reason}`);
-    const cells = row.cells.filter((cell) =>
-      task === null ? !hasWork : keyOf(cell.task) === task,
-    );
-    for (const cell of cells) offer(cell, unreadable(words, reason), entry);
-    return this.#raise(row, 'unreadable', cells, [`${this.short(row.name)}${says}`, reason]);
+    if (hasWork && ['picture', 'nothing', 'assignment'].includes(problem.kind))
+      return this.#raise(row, { kind: 'aside', location: { path, place }, problem });
+    const cells = hasWork && meantFor === null ? [] : cellsOf(found);
+    for (const cell of cells) offer(cell, problem, entry);
+    return this.#raise(row, { kind: 'problem', student: row.name, problem }, cells);
   }
 
-  #takeWork(row: Row, entry: Marked, hasRoster: boolean): void {
-    const name = this.short(row.name);
-    const signed = row.unknown === null ? this.#roster.names.find(entry.by) : [row.name];
-    const author = signed.includes(row.name) ? undefined : signed[0];
-    const marked = row.cells.flatMap((cell) => {
-      const mark = entry.marks[keyOf(cell.task)];
-      return mark === undefined ? [] : [{ cell, mark }];
-    });
-    if (author !== undefined) {
-      const note = `The hand-in has the name ${entry.by} on it, so it does not count.`;
-      const words = `from ${this.short(author)}`;
-      for (const { cell } of marked)
-        offer(cell, { state: 'copied', words, note, credit: 0 }, entry);
-      const cells = marked.map(({ cell }) => cell);
-      this.#raise(row, 'copied', cells, [`${name} handed in ${this.short(author)}’s work`, note]);
-      return;
+  #takeWork(row: Row, entry: Entry, found: readonly Diagnosed[], { author }: Authorship): void {
+    const { name: student } = row;
+    const { by: signature, owner } = entry;
+    for (const { cell, diagnosis } of found) {
+      offer(cell, diagnosis, entry);
+      if (!isRun(diagnosis) || diagnosis.run === null || diagnosis.kind === 'edited') continue;
+      const key = `${keyOf(cell.task)} ${diagnosis.run}`;
+      this.#runs.set(key, (this.#runs.get(key) ?? new Map<Row, Cell>()).set(row, cell));
     }
+    if (author !== null)
+      return this.#raise(row, { kind: 'copied', student, author, signature }, cellsOf(found));
     // A user name or a mail address says nothing about how a student signs.
-    const isComparable = entry.owner !== null && (hasRoster || row.name.includes(' '));
-    if (signed.length === 0 && entry.by !== '' && isComparable)
-      this.#raise(
-        row,
-        'other-name',
-        [],
-        [
-          `${name} signed as “${entry.by}”`,
-          'It counts. The seeds follow from that name, so check that it is theirs.',
-        ],
-      );
-    for (const { cell, mark } of marked) {
-      const from = this.#ownerOfSeed(cell.task, mark);
-      offer(
-        cell,
-        from === undefined ? mark : { ...mark, words: `from ${this.short(from)}` },
-        entry,
-      );
-      const run = mark.state === 'edited' ? null : (mark.grade?.run ?? null);
-      const key = `${keyOf(cell.task)} ${run}`;
-      if (run !== null)
-        this.#runs.set(key, (this.#runs.get(key) ?? new Map<Row, Cell>()).set(row, cell));
-    }
-    this.#raiseMarks(row, marked);
+    const isComparable = owner !== null && (this.#class.isGiven || student.includes(' '));
+    const isKnown = row.unknown !== null || this.#class.roster.names.find(signature).length > 0;
+    if (!isKnown && signature !== '' && isComparable)
+      this.#raise(row, { kind: 'other-name', student, signature });
+    return this.#raiseParts(row, found);
   }
 
-  #raiseMarks(row: Row, marked: readonly CellMark[]): void {
-    const name = this.short(row.name);
+  #raiseParts(row: Row, found: readonly Diagnosed[]): void {
     for (const state of ['copied', 'edited', 'unreadable'] as const) {
-      const found = marked.filter(({ mark }) => mark.state === state);
-      const [first] = found;
-      if (first === undefined) continue;
-      const cells = found.map(({ cell }) => cell);
-      const from = this.#ownerOfSeed(first.cell.task, first.mark);
-      const { task } = first.cell;
-      const made =
-        task.kind === 'challenge' && first.mark.seed === task.scene.seed
-          ? 'outside the assignment'
-          : `under ${from === undefined ? 'another' : `${this.short(from)}’s`} name`;
-      const lost = cells.length === 1 ? 'That run does not count.' : 'Those runs do not count.';
-      const [title = '', text] = {
-        copied: [`${name}’s run was made ${made}`, lost + this.#restWords(marked, from)],
-        edited: [`${name}’s run was edited`, lost],
-        unreadable: [`Part of ${name}’s hand-in cannot be read`, first.mark.note],
-      }[state];
-      this.#raise(row, state, cells, [title, `In ${titlesOf(cells)}. ${text}`]);
+      const parts = found.filter(({ diagnosis }) => stateOf(diagnosis) === state);
+      const diagnosis = parts[0]?.diagnosis;
+      if (diagnosis === undefined) continue;
+      const cells = cellsOf(parts);
+      const where = { student: row.name, tasks: cells.map(({ task }) => task) };
+      if (diagnosis.kind === 'other-seed')
+        this.#raise(
+          row,
+          { ...where, ...this.#besides(diagnosis, found), kind: 'other-seed', run: diagnosis },
+          cells,
+        );
+      else if (state === 'edited') this.#raise(row, { ...where, kind: 'edited' }, cells);
+      else this.#raise(row, { ...where, kind: 'unreadable-part', diagnosis }, cells);
     }
   }
 
-  /** What becomes of the rules and answers beside a run that was made under the name of `from`. */
-  #restWords(marked: readonly CellMark[], from: string | undefined): string {
-    const rest = marked.filter(({ mark }) => mark.text !== undefined || mark.answers !== undefined);
-    if (rest.length === 0) return '';
-    const { length: rules } = rest.filter(({ mark }) => mark.text !== undefined);
-    const parts = [
-      ...(rules === 0 ? [] : [rules === 1 ? 'rule' : 'rules']),
-      ...(rules === rest.length ? [] : ['answers']),
-    ];
-    const [counts, theyAre] =
-      rest.length === 1 && rules === 1 ? ['counts', 'it is'] : ['count', 'they are'];
-    const words = ` The ${listed(parts)} still ${counts}, because Loom cannot tell whose ${theyAre}.`;
-    const isSame = ({ marks }: Marked) =>
-      rest.every(({ cell, mark }) => contentOf(marks[keyOf(cell.task)]) === contentOf(mark));
-    return from !== undefined && this.#rowNamed.get(from)?.entries.some(isSame)
-      ? `${words} ${capital(theyAre)} identical to ${this.short(from)}’s.`
-      : words;
-  }
-
-  #ownerOfSeed(task: Task, { seed }: Mark): string | undefined {
-    if (seed === undefined) return undefined;
-    this.#seeds ??= this.#allSeeds();
-    return this.#seeds.get(`${task.id} ${seed}`);
+  /** The rules and answers beside a run with another's seed. */
+  #besides({ author }: OtherSeed, found: readonly Diagnosed[]) {
+    const rest = found.filter(({ diagnosis }) => contentOf(diagnosis) !== null);
+    const rules = rest.filter(({ diagnosis }) => diagnosis.kind === 'rule').length;
+    const hasTheSame = ({ marks }: Entry) =>
+      rest.every(
+        ({ cell, diagnosis }) => contentOf(marks[keyOf(cell.task)]) === contentOf(diagnosis),
+      );
+    const isIdentical = this.#rowNamed.get(author ?? '')?.entries.some(hasTheSame) === true;
+    return { rules, hasAnswers: rest.length > rules, isIdentical };
   }
 
   #allSeeds(): Map<string, string> {
@@ -320,23 +357,20 @@ class Checker {
   #flagSame(group: ReadonlyMap<Row, Cell>): void {
     const rows = [...group.keys()];
     const cells = [...group.values()];
-    const first = rows.slice(0, NAMED_MAX + 2).map(({ name }) => name);
+    const names = rows.slice(0, NAMES_KEPT).map(({ name }) => name);
     for (const [row, cell] of group)
-      cell.same = someOf(
-        first.filter((name) => name !== row.name),
-        rows.length - 1,
-      );
-    this.#looks.push({
-      kind: 'same-run',
-      number: 0,
-      rows,
-      cells,
-      title: `${listed(someOf(first.map(this.short), rows.length))} have the same run`,
-      text: `Same actions at the same instants in ${titlesOf(cells.slice(0, 1))}. Loom can’t tell who made it.`,
-    });
+      cell.same = { names: names.filter((name) => name !== row.name), count: rows.length - 1 };
+    const title = cells[0]?.task.title ?? '';
+    const concern = { kind: 'same-run', names, count: rows.length, title } as const;
+    this.#looks.push({ kind: 'same-run', number: 0, concern, rows, cells });
   }
 }
 
-function offer(cell: Cell, mark: Mark, entry: Marked): void {
-  if (cell.best === null || worth(mark) > worth(cell.best.mark)) cell.best = { mark, entry };
+function outcomesOf(entry: Entry, row: Row, found: readonly Diagnosed[]): Outcome[] {
+  const { problem, meantFor } = entry;
+  if (found.length > 0 && (problem === null || meantFor !== null))
+    return found.map(({ cell, diagnosis }) => ({ entry, row, task: cell.task, diagnosis }));
+  const diagnosis =
+    problem ?? unread('nothing', () => t('This hand-in has no work on these tasks.'));
+  return [{ entry, row, task: null, diagnosis }];
 }

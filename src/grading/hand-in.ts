@@ -1,17 +1,13 @@
 // What a learner hands in after a challenge: a link or a file with the run, a name and the hints that were read. Nothing in it
-// says that the challenge is solved. Who opens it replays the run, and the referee judges it again (grade.ts).
+// says that the challenge is solved. Loom replays the run, and the referee judges it again (grade.ts).
 //
 //   https://…/?challenge=two-leaders&rev=0a1b2c3d&by=Mia+Park&hints=1#m=1.…
 
-import { addressOf, findLinks, type FoundLink } from './files/links.ts';
+import { t } from '../language/translate.ts';
 import { readLink, type Moment } from '../lab/recording/moment-link.ts';
-import {
-  canonicalJson,
-  parseSaved,
-  readRecording,
-  refuse,
-  type Read,
-} from '../lab/recording/recording-format.ts';
+import { canonicalJson, parseSaved, readRecording } from '../lab/recording/recording-format.ts';
+import { findLinks, type FoundLink } from './files/links.ts';
+import { reading, unread, type Reading, type Unread } from './files/unread.ts';
 
 export interface HandIn {
   /** The challenge's id; null: a plain link or recording, which does not say. */
@@ -51,19 +47,23 @@ export function writeHandIn({ challenge, revision = null, by, hints, moment }: H
 export const isHandInFile = (text: string): boolean =>
   /["“]format["”]\s*:\s*["“]loom-hand-in\//.test(text);
 
-/** Reads a hand-in's file. `name` is used if the file does not name its author. */
-function readFile(text: string, name: string): Read<{ readonly handIn: HandIn }> {
+export const damagedFile = (): Unread =>
+  unread('damaged', () => t('This file is damaged. Ask for it again.'));
+
+function readFile(text: string): Reading<{ readonly handIn: HandIn }> {
   let data: Record<string, unknown>;
   try {
     data = parseSaved(text) as Record<string, unknown>;
   } catch {
-    return refuse('This file is damaged. Ask for it again.');
+    return damagedFile();
   }
   const { format, challenge, revision, by, hints, hash, build } = data;
   const isOurs = format === FORMAT;
   if (!isOurs && typeof format === 'string' && format.startsWith('loom-hand-in/'))
-    return refuse('A newer version of Loom made this file. Open it with that version.');
-  const read = readRecording(isOurs ? data['recording'] : data);
+    return unread('damaged', () =>
+      t('A newer version of Loom made this file. Open it with that version.'),
+    );
+  const read = reading(() => readRecording(isOurs ? data['recording'] : data));
   if (!read.ok) return read;
   const textOf = (value: unknown) => (isOurs && typeof value === 'string' ? value : null);
   return {
@@ -71,7 +71,7 @@ function readFile(text: string, name: string): Read<{ readonly handIn: HandIn }>
     handIn: {
       challenge: textOf(challenge),
       revision: textOf(revision),
-      by: nameOf(textOf(by) ?? '') || nameOf(name),
+      by: nameOf(textOf(by) ?? ''),
       hints: isOurs && isCount(hints) ? hints : null,
       moment: {
         recording: read.recording,
@@ -86,63 +86,47 @@ const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 100;
 
 /** One line, not too long. */
-export const nameOf = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
+const nameOf = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
 
-/** Where a submission came from. */
-export interface Origin {
-  readonly path: string;
-  readonly place: string;
-  /** The same for all submissions that are known to be one student's. */
-  readonly who: string;
-  /** Sentences for the teacher about the name or the file; may be empty. */
-  readonly remarks: string;
+/** Reads a file that Loom saved, or the first link in any other text. */
+export function readHandIn(text: string): Reading<{ readonly handIn: HandIn }> {
+  if (/^\s*\{/.test(text)) return readFile(text);
+  const [link] = findLinks(text);
+  return link === undefined
+    ? unread('nothing', () => t('There is no link to a run in this text.'))
+    : readAddress(link);
 }
 
-/** What was found in a text: a hand-in, or why it cannot be read. */
-export type FoundHandIn = Read<{ readonly handIn: HandIn }> & {
-  readonly by: string;
-  readonly origin?: Origin;
-};
-
-/**
- * Finds all hand-ins in a text: a file that Loom saved, or links within anything else, each once. `name` is used for
- * those that do not name their author.
- */
-export function findHandIns(text: string, name: string): [FoundHandIn, ...FoundHandIn[]] {
-  if (/^\s*\{/.test(text)) {
-    const read = readFile(text, name);
-    return [{ ...read, by: read.ok ? read.handIn.by : nameOf(name) }];
-  }
-  const links = new Map(findLinks(text).map((link) => [addressOf(link), link]));
-  const none = { ...refuse('There is no link to a run in this text.'), by: nameOf(name) };
-  const [first = none, ...more] = [...links.values()].map((link) => readAddress(link, name));
-  return [first, ...more];
-}
-
-const CUT = 'This link is incomplete: the run, from `#m=` on, is missing. Ask for it again.';
-const NO_RUN = 'This link opens a task, and has no run in it. Ask for the link to hand in.';
-const WHOLE = 'This link has the work for a whole assignment. Grade it with that assignment.';
-
-function readAddress({ query, fragment }: FoundLink, name: string): FoundHandIn {
+function readAddress({ query, fragment }: FoundLink): Reading<{ readonly handIn: HandIn }> {
   const fields = fieldsOf(query);
-  const by = nameOf(fields['by'] ?? '') || nameOf(name);
+  if (fragment.startsWith('#w='))
+    return unread('nothing', () =>
+      t('This link has the work for a whole assignment. Grade it with that assignment.'),
+    );
+  const hasRun = fragment.startsWith('#m=');
+  if (!hasRun && !['challenge', 'by', 'hints'].some((field) => field in fields))
+    return unread('nothing', () =>
+      t('This link opens a task, and has no run in it. Ask for the link to hand in.'),
+    );
+  if (!hasRun || fragment === '#m=')
+    return unread('cut', () =>
+      t('This link is incomplete: the run, from `#m=` on, is missing. Ask for it again.'),
+    );
+  const read = reading(() => readLink(fragment));
+  if (!read.ok) return read;
   const hints = Number(fields['hints'] ?? Number.NaN);
-  if (fragment.startsWith('#w=')) return { ...refuse(WHOLE), by };
-  const isHandIn = ['challenge', 'by', 'hints'].some((field) => field in fields);
-  if (!fragment.startsWith('#m=')) return { ...refuse(isHandIn ? CUT : NO_RUN), by };
-  const read = fragment === '#m=' ? refuse(CUT) : readLink(fragment);
-  if (!read.ok) return { ...read, by };
   const handIn = {
     challenge: fields['challenge'] ?? fields['scene'] ?? null,
     revision: fields['rev'] ?? null,
-    by,
+    by: nameOf(fields['by'] ?? ''),
     hints: isCount(hints) ? hints : null,
     moment: read.moment,
   };
-  return { ok: true, handIn, by };
+  return { ok: true, handIn };
 }
 
-function fieldsOf(query: string): Readonly<Record<string, string>> {
+/** The fields of a link's query, which has no `?`. */
+export function fieldsOf(query: string): Readonly<Record<string, string>> {
   const fields = query.split('&');
   return Object.fromEntries(
     fields.map((field) => {

@@ -1,47 +1,32 @@
 // Marks one student's work: runs are replayed with the seed that the name gives, rules are judged again, and answers are
 // compared with what the lesson's cluster does.
 
-import { digestOf } from '../base/hash.ts';
-import type { Scene } from '../scenes/scene-format.ts';
-import { plural } from '../projections/state/format.ts';
-import { revisionOf } from './challenge-revision.ts';
-import { goalWords, Grader, noteWords, type Grade } from './grade.ts';
-import type { HandIn } from './hand-in.ts';
+import { must } from '../base/assert.ts';
+import { t } from '../language/translate.ts';
+import type { Moment } from '../lab/recording/moment-link.ts';
+import { readRecording } from '../lab/recording/recording-format.ts';
 import { playScene } from '../scenes/play-scene.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { sayText } from '../scenes/scene-words.ts';
+import { FIRST_EDITION } from '../tikv/editions.ts';
 import {
   keyOf,
+  revisionsOf,
   type Assignment,
   type ChallengeTask,
   type Library,
   type RuleTask,
   type Task,
 } from './assignment.ts';
-import { seededScene } from './names.ts';
+import { revisionOf } from './challenge-revision.ts';
+import type { Diagnosis, RuleJudgment } from './diagnosis.ts';
+import { entryOf, type Entry } from './entry.ts';
+import type { Submission } from './files/collect.ts';
+import { reading, unread, type Unread } from './files/unread.ts';
+import type { Grade } from './grade.ts';
+import { seededScene, seedFor } from './names.ts';
 import { rightAnswers } from './sheet.ts';
 import type { LessonWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
-
-/** `copied`: a run with a seed that is not this student's. */
-export type MarkState = 'solved' | 'attempted' | 'copied' | 'edited' | 'unreadable';
-
-export interface Mark {
-  readonly state: MarkState;
-  /** What fits in a cell: `5 actions`, `2 of 3 right`. */
-  readonly words: string;
-  /** What the words would hide: `2 unanswered`. */
-  readonly detail?: string;
-  /** Whole sentences; empty if there is nothing to add. */
-  readonly note: string;
-  /** From 0 to 1. Only a lesson earns a part. */
-  readonly credit: number;
-  /** Of a run that was replayed. Its `run` is a digest. */
-  readonly grade?: Grade;
-  /** Of a run with a foreign seed. */
-  readonly seed?: number;
-  readonly answers?: LessonWork['answers'];
-  /** A rule, as it was written. */
-  readonly text?: string;
-}
 
 export interface Question {
   /** The id of its step. */
@@ -51,22 +36,12 @@ export interface Question {
   readonly right: string | null;
 }
 
-export interface RuleJudgment {
-  readonly isRight: boolean;
-  /** What is wrong with it, to fit in a cell: `too strict`. */
-  readonly words: string;
-  readonly note: string;
-}
-
 /** The slow parts of marking, which the page gives to workers. */
 export interface Judges {
-  run(scene: Scene, handIn: HandIn): Promise<Grade>;
+  run(scene: Scene, moment: Moment): Promise<Grade>;
   rule(task: RuleTask, text: string): Promise<RuleJudgment>;
   questions(scene: Scene): Promise<readonly Question[]>;
 }
-
-export const gradeRun = (scene: Scene, handIn: HandIn, build: string): Promise<Grade> =>
-  new Grader(scene, build).grade(handIn);
 
 export async function questionsOf(scene: Scene): Promise<Question[]> {
   const { steps } = await playScene(scene);
@@ -80,35 +55,28 @@ export async function questionsOf(scene: Scene): Promise<Question[]> {
   });
 }
 
-/** The challenge as it was when this run was made, with the seed that it must have. */
-export function sceneOfRun(
-  { assignment, library }: Pick<Marker, 'assignment' | 'library'>,
-  task: ChallengeTask,
-  { revision }: RunWork,
-  by: string,
-): Scene {
-  const revisions = task.isOwn ? [] : library.revisions(task.id);
-  return seededScene(
-    assignment,
-    task,
-    by,
-    revisions.find((each) => revisionOf(each) === revision),
-  );
+/**
+ * The revision that a run names, if it is known. A run of the first edition that names none was made before hand-ins did,
+ * so the oldest revision is tried first. For any other the newest is.
+ */
+function inOrderOfTrial(
+  revisions: readonly Scene[],
+  { revision, moment }: RunWork,
+): readonly Scene[] {
+  const named = revisions.findLast((scene) => revisionOf(scene) === revision);
+  if (named !== undefined) return [named];
+  const isEarly = revision === null && moment.recording.edition === FIRST_EDITION;
+  return isEarly ? revisions : revisions.toReversed();
 }
 
-export const handInOf = ({ id }: Task, { hints, moment }: RunWork, by: string): HandIn => ({
-  challenge: id,
-  by,
-  hints,
-  moment,
-});
+const fits = ({ kind }: Diagnosis): boolean => kind !== 'other-start';
 
-export const unreadable = (words: string, note: string): Mark => ({
-  state: 'unreadable',
-  words,
-  note,
-  credit: 0,
-});
+function damagedPart(recording: unknown): Unread {
+  const read = recording === null ? null : reading(() => readRecording(recording));
+  return read?.ok === false
+    ? read
+    : unread('damaged', () => t('This part of the hand-in is damaged.'));
+}
 
 export class Marker {
   readonly assignment: Assignment;
@@ -123,17 +91,24 @@ export class Marker {
     this.#judges = judges;
   }
 
+  async check(submission: Submission): Promise<Entry> {
+    const entry = entryOf(submission, this);
+    return entry.work === null ? entry : { ...entry, marks: await this.mark(entry.work) };
+  }
+
   /** By `keyOf` each task that was worked on. */
-  async mark({ by, tasks }: Work): Promise<Record<string, Mark>> {
-    const marks: Record<string, Mark> = {};
+  async mark({ assignment, by, tasks }: Work): Promise<Record<string, Diagnosis>> {
+    const marks: [key: string, mark: Diagnosis][] = [];
     for (const task of this.assignment.tasks) {
       const work = tasks[keyOf(task)];
       if (work === undefined) continue;
-      marks[keyOf(task)] = await this.#markTask(task, work, by).catch(() =>
-        unreadable('crashed', 'Checking this crashed. Ask for it again.'),
-      );
+      const mark = await this.#markTask(task, work, by).catch(() => ({ kind: 'crashed' }) as const);
+      marks.push([keyOf(task), mark]);
     }
-    return marks;
+    if (assignment !== null) return Object.fromEntries(marks);
+    // A single run counts for one task, even if it was tried on several.
+    const fitting = marks.filter(([, mark]) => fits(mark));
+    return Object.fromEntries([...fitting, ...marks].slice(0, 1));
   }
 
   /** A lesson is played once for the whole class. */
@@ -143,68 +118,50 @@ export class Marker {
     return known;
   }
 
-  async #markTask(task: Task, work: TaskWork, by: string): Promise<Mark> {
+  async #markTask(task: Task, work: TaskWork, by: string): Promise<Diagnosis> {
     if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
     if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
     if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(task.scene, work);
-    return unreadable('damaged', work.kind === 'damaged' ? work.reason : 'This is another task.');
+    return work.kind === 'damaged'
+      ? damagedPart(work.recording)
+      : unread('damaged', () => t('This is another task.'));
   }
 
-  async #run(task: ChallengeTask, work: RunWork, by: string): Promise<Mark> {
-    const scene = sceneOfRun(this, task, work, by);
-    const { seed } = work.moment.recording;
-    if (task.seed === 'name' && seed !== scene.seed) {
-      const [words, note] =
-        seed === task.scene.seed
-          ? ['made outside', 'This run was made outside the assignment.']
-          : ['other name', 'This run was not made under the name on the hand-in.'];
-      return { state: 'copied', words, note, credit: 0, seed };
+  async #run(task: ChallengeTask, work: RunWork, by: string): Promise<Diagnosis> {
+    const { hints, moment } = work;
+    const { seed } = moment.recording;
+    if (task.seed === 'name' && seed !== seedFor(this.assignment, task, by))
+      return { kind: 'other-seed', seed, isOutside: seed === task.scene.seed, author: null };
+    let first: Diagnosis | undefined;
+    for (const revision of inOrderOfTrial(revisionsOf(task, this.library), work)) {
+      const scene = seededScene(this.assignment, task, by, revision);
+      const { result, attempt, run } = await this.#judges.run(scene, moment);
+      const mark = { kind: result, attempt, run, scene, hints, isRetired: revision !== task.scene };
+      if (fits(mark)) return mark;
+      first ??= { ...mark, isRetired: false };
     }
-    const full = await this.#judges.run(scene, handInOf(task, work, by));
-    // Equal commands under different seeds are different runs.
-    const grade = { ...full, run: full.run === null ? null : digestOf([seed, full.run]) };
-    const mark = { note: noteWords(grade), credit: 0, grade };
-    switch (grade.result) {
-      case 'solved':
-        return { ...mark, state: 'solved', words: plural(grade.actions, 'action'), credit: 1 };
-      case 'not-solved':
-        return { ...mark, state: 'attempted', words: `${goalWords(grade)} goals` };
-      case 'edited':
-        return { ...mark, state: 'edited', words: 'other hash' };
-      case 'other-challenge':
-        return { ...mark, state: 'unreadable', words: 'another start' };
-      case 'other-version':
-        return { ...mark, state: 'unreadable', words: 'older version' };
-      case 'unreadable':
-        return { ...mark, state: 'unreadable', words: 'no replay' };
-    }
+    return must(first, 'a revision');
   }
 
   /** Right rules look alike, so each text is judged once. */
-  async #rule(task: RuleTask, { text, tries }: RuleWork): Promise<Mark> {
+  async #rule(task: RuleTask, { text, tries }: RuleWork): Promise<Diagnosis> {
     const key = `${task.id} ${text
       .replaceAll(/\s+/g, ' ')
       .replaceAll(/\b (?=\W)|(?<=\W) \b/g, '')
       .trim()}`;
     const judging = this.#rules.get(key) ?? this.#judges.rule(task, text);
     this.#rules.set(key, judging);
-    const { isRight, words, note } = await judging;
-    return isRight
-      ? { state: 'solved', words: plural(tries, 'try', 'tries'), note: '', credit: 1, text }
-      : { state: 'attempted', words, note, credit: 0, text };
+    return { ...(await judging), kind: 'rule', text, tries };
   }
 
-  async #lesson(scene: Scene, { answers }: LessonWork): Promise<Mark> {
+  async #lesson(scene: Scene, { answers }: LessonWork): Promise<Diagnosis> {
     const questions = await this.questions(scene);
-    const right = rightAnswers(questions, answers);
-    const { length: open } = questions.filter(({ id }) => answers[id] === undefined);
     return {
-      state: right === questions.length ? 'solved' : 'attempted',
-      words: `${right} of ${questions.length} right`,
-      ...(open > 0 && { detail: `${open} unanswered` }),
-      note: '',
-      credit: right / questions.length,
+      kind: 'lesson',
       answers,
+      questions: questions.length,
+      right: rightAnswers(questions, answers),
+      unanswered: questions.filter(({ id }) => answers[id] === undefined).length,
     };
   }
 }

@@ -102,3 +102,14 @@ export class Names {
     return best === undefined || best[1] === second?.[1] ? null : best[0];
   }
 }
+
+/** Whether two names may be one person's: they share a word or its beginning, or differ by a typo. */
+export function resembles(one: string, other: string): boolean {
+  const names = new Names();
+  names.add(one);
+  return names.find(other).length > 0 || names.suggest(other) !== null;
+}
+
+/** A nickname, a user name or initials are not a full name. */
+export const isFullName = (name: string): boolean =>
+  name.includes(' ') && wordsOf(name).filter(({ length }) => length > 1).length > 1;

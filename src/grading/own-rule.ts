@@ -3,8 +3,9 @@
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { ruleSays } from '../base/flat-rule.ts';
+import { t } from '../language/translate.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { RuleTask } from './assignment.ts';
+import type { RuleTask, Task } from './assignment.ts';
 import type { YamlRead } from '../scenes/yaml-text.ts';
 import { ownRule } from '../exercises/cases.ts';
 import { findExercise } from '../exercises/catalog.ts';
@@ -18,7 +19,8 @@ export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {
   const read: YamlRead<ExerciseFile> =
     typeof given === 'string' ? readExerciseText(given) : readExercise(given);
   const [cut] = read.cuts ?? [];
-  if (cut !== undefined) return refuse(`Line ${cut.line}: ${cut.message}`);
+  if (cut !== undefined)
+    return refuse(t('Line {line}: {reason}', { line: cut.line, reason: cut.message }));
   return read.ok ? { ok: true, task: ruleTask(read) } : read;
 }
 
@@ -63,6 +65,10 @@ export function ownFile(data: unknown): ExerciseFile {
   if (!read.ok) throw new Error(read.reason);
   return read;
 }
+
+/** A task's title in the present language. A built-in exercise's own `title` keeps the one in which it was read. */
+export const taskTitle = (task: Task): string =>
+  task.kind === 'rule' && task.own === null ? exerciseOfTask(task).title : task.title;
 
 /** The gradebook judges by the students' copy too, so that it never disagrees with what a student saw. */
 export const exerciseOfTask = ({ id, own }: RuleTask): Exercise =>

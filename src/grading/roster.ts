@@ -1,8 +1,10 @@
 // The class: read from pasted names or a table, or else gathered from the hand-ins. It says whose each hand-in is.
 
+import { inEnglish } from '../language/translate.ts';
 import { plainLines } from '../lab/files/decode.ts';
 import { headerOf, peopleOf, type Person } from './files/people.ts';
 import { readTable } from './files/table.ts';
+import { locationWords, type Location } from './files/place.ts';
 import type { Entry } from './entry.ts';
 import { nameKey, Names } from './names.ts';
 
@@ -62,7 +64,7 @@ export function gatherRoster(entries: readonly Entry[]): Person[] {
   for (const { owner, by } of entries)
     if (owner === null && by !== '' && !known.has(nameKey(by))) {
       known.add(nameKey(by));
-      people.set(`by ${by}`, { name: by, email: '', id: '' });
+      people.set(`by:${by}`, { name: by, email: '', id: '' });
     }
   const order = ({ name }: Person) => name.normalize('NFKD').toLowerCase();
   return [...people.values()].toSorted((a, b) =>
@@ -71,10 +73,7 @@ export function gatherRoster(entries: readonly Entry[]): Person[] {
 }
 
 /** Takes signed hand-ins away from a mail's sender who is no student, or who sent those of several people. */
-export function settleMail<Each extends Entry>(
-  entries: readonly Each[],
-  people: readonly Person[],
-): readonly Each[] {
+export function settleMail(entries: readonly Entry[], people: readonly Person[]): readonly Entry[] {
   const addressOf = ({ email, name }: Person) => (email || name).toLowerCase();
   const signers = new Map<string, Set<string>>();
   for (const { owner, by } of entries)
@@ -119,18 +118,19 @@ export class Roster {
   }
 
   /** Null if it is nobody's for certain. */
-  whose({ owner, by, source, forwarder }: Entry): string | null {
+  whose({ owner, by, path, place, forwarder }: Entry): string | null {
     const signed = only(this.names.find(by));
     if (owner === null) {
       if (forwarder !== undefined) return signed;
-      if (by === '') return only(this.names.find(stemOf(source)));
       // A file with several hand-ins is a collection, and its name is not that of their sender.
-      const isOneFile = signed !== null && /\.\w+$/.test(source);
-      return (isOneFile ? this.names.inFileName(stemOf(source), by) : null) ?? signed;
+      if (place.length > 0) return signed;
+      if (by === '') return only(this.names.find(stemOf(path)));
+      const isFile = signed !== null && /\.\w+$/.test(path);
+      return (isFile ? this.names.inFileName(stemOf(path), by) : null) ?? signed;
     }
     const named = this.names.find(owner.name);
     const byId = this.#byId.get(owner.id);
-    // Moodle numbers its folders anew for each assignment, so a platform's number alone proves nothing.
+    // Moodle renumbers its folders for each assignment, so a platform's number alone proves nothing.
     const isIdSure = owner.saidBy === 'table' || !/^\d+$/.test(owner.id);
     const known =
       this.#byEmail.get(owner.email.toLowerCase()) ??
@@ -146,6 +146,13 @@ export class Roster {
 const only = ([first, second]: readonly string[]): string | null =>
   second === undefined ? (first ?? null) : null;
 
-/** `mia-park.txt` is Mia's. */
-export const stemOf = (source: string): string =>
-  source.replace(/^.*\//, '').replace(/(?:\.loom)?\.\w+$/, '');
+const stemOf = (path: string): string => path.replace(/^.*\//, '').replace(/(?:\.loom)?\.\w+$/, '');
+
+/** A name for a hand-in that has none: `mia-park.txt` is Mia's, and so is `Mia Park/link.txt`. */
+export function nameOfLocation({ path, place }: Location): string {
+  const parts = path.split('/').filter((part) => part !== '');
+  const stem = stemOf(parts.at(-1) ?? '');
+  const isAnybodys = /^(?:online ?text|text|link|run|hand-?in|submission|index)$/i.test(stem);
+  const name = isAnybodys ? (parts.at(-2) ?? stem) : stem;
+  return inEnglish(() => locationWords({ path: name || path, place }));
+}

@@ -14,6 +14,7 @@ const xml = (text: string): string =>
     .replaceAll(/[<>&"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 // There is no mastery score: a platform would use it to fail a student who only takes a break.
+// Untranslated: a platform reads this XML.
 const manifestOf = ({ id, title }: Assignment, files: readonly string[]): string =>
   `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="loom-${id}" version="1"
@@ -49,6 +50,7 @@ export async function scormPackage(
   const files = await Promise.all(paths.map(async (path) => [path, await read(path)] as const));
   const body = assignmentBody(studentsCopy(assignment, { scoresItself: true }));
   // Platforms add to a launch address or rewrite it, so the assignment is in the page itself.
+  // Untranslated: this is HTML.
   const page = strFromU8(await read('index.html')).replace(
     '</head>',
     `<meta name="${PACKAGED}" content="${body}">\n</head>`,

@@ -3,6 +3,7 @@
 //   https://…/?by=Mia%20Park#w=1.<the same JSON as in the file, deflated, base64url>.<checksum>
 
 import * as v from 'valibot';
+import { t } from '../language/translate.ts';
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { MADE_MAX, type Moment } from '../lab/recording/moment-link.ts';
 import {
@@ -12,6 +13,7 @@ import {
   refuse,
   type Read,
 } from '../lab/recording/recording-format.ts';
+import { reading, unread, type Reading } from './files/unread.ts';
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 
 export const WORK_FORMAT = 'loom-work/1';
@@ -40,7 +42,8 @@ export interface LessonWork {
 /** One damaged task does not cost a student the others. */
 interface DamagedWork {
   readonly kind: 'damaged';
-  readonly reason: string;
+  /** The recording that could not be read; null if something else is damaged. */
+  readonly recording: unknown;
 }
 
 export type TaskWork = RunWork | RuleWork | LessonWork | DamagedWork;
@@ -55,7 +58,7 @@ export interface Work {
 
 export const writeWork = (work: Work): string => canonicalJson({ format: WORK_FORMAT, ...work });
 
-/** The name also stands before the `#`, so that a link that was cut off still says whose it is. */
+/** The name is also before the `#`, so that a link that was cut off still says whose it is. */
 export function writeWorkLink(work: Work): Read<{ readonly rest: string }> {
   const by = encodeURIComponent(tidyName(work.by)).replaceAll(
     /['()!*.]/g,
@@ -65,7 +68,10 @@ export function writeWorkLink(work: Work): Read<{ readonly rest: string }> {
   return rest.length <= MADE_MAX
     ? { ok: true, rest }
     : refuse(
-        `This link would have ${rest.length} characters, and many programs cut off links longer than ${MADE_MAX}. Save a file and hand that in.`,
+        t(
+          'This link would have {length} characters, and many programs cut off links longer than {most}. Save a file and hand that in.',
+          { length: rest.length, most: MADE_MAX },
+        ),
       );
 }
 
@@ -99,14 +105,14 @@ export const tidyName = (name: string): string =>
     .trim();
 
 /** Never throws for bad input. */
-export function readWork(data: unknown): Read<{ readonly work: Work }> {
+export function readWork(data: unknown): Reading<{ readonly work: Work }> {
   const checked = v.safeParse(Schema, data);
   if (!checked.success) {
     const format = (data as { readonly format?: unknown } | null)?.format;
-    return refuse(
+    return unread('damaged', () =>
       format !== WORK_FORMAT && typeof format === 'string' && format.startsWith('loom-work/')
-        ? 'A newer version of Loom made this hand-in. Open it with that version.'
-        : 'This hand-in is damaged. Ask for it again.',
+        ? t('A newer version of Loom made this hand-in. Open it with that version.')
+        : t('This hand-in is damaged. Ask for it again.'),
     );
   }
   const { assignment, by, tasks } = checked.output;
@@ -116,23 +122,27 @@ export function readWork(data: unknown): Read<{ readonly work: Work }> {
 
 function readTask(data: unknown): TaskWork {
   const checked = v.safeParse(TaskSchema, data);
-  if (!checked.success) return { kind: 'damaged', reason: 'This part of the hand-in is damaged.' };
+  if (!checked.success) return { kind: 'damaged', recording: null };
   const task = checked.output;
   if (task.kind !== 'challenge') return task;
   const read = readRecording(task.moment.recording);
   return read.ok
     ? { ...task, moment: { ...task.moment, recording: read.recording } }
-    : { kind: 'damaged', reason: read.reason };
+    : { kind: 'damaged', recording: task.moment.recording ?? null };
 }
 
 /** Reads what follows the mark of a link. */
-export function readWorkBody(body: string): Read<{ readonly work: Work }> {
-  const read = readBody(body, 'hand-in');
+export function readWorkBody(body: string): Reading<{ readonly work: Work }> {
+  const read = reading(() => readBody(body, 'hand-in'));
   return read.ok ? readWork(read.content) : read;
 }
 
-/** The hand-in of a single challenge, as work on that one task. */
-export function workOfHandIn({ by, revision = null, hints, moment }: HandIn, id: string): Work {
+/** The hand-in of a single challenge, as work. A plain recording names no challenge, so it may be for several `ids`. */
+export function workOfHandIn(
+  { by, revision = null, hints, moment }: HandIn,
+  ids: readonly string[],
+): Work {
   const run = { kind: 'challenge', revision, hints, moment } as const;
-  return { assignment: null, by, tasks: { [`challenge:${id}`]: run } };
+  const tasks = Object.fromEntries(ids.map((id) => [`challenge:${id}`, run]));
+  return { assignment: null, by, tasks };
 }

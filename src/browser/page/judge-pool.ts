@@ -1,14 +1,19 @@
 // Threads that judge the tasks of an assignment. They start when they are needed, and one that crashes is replaced.
 
 import type { Judges } from '../../grading/marks.ts';
-import { startReplays, WORKERS_MAX } from './replays.ts';
+import { startReplays } from './replays.ts';
 
 type Thread = Awaited<ReturnType<typeof startReplays>>;
 
-export interface JudgePool {
+/** More would take memory, not time: phones and laptops have few fast cores. */
+const WORKERS_MAX = 4;
+
+interface JudgePool {
   readonly judges: Judges;
   /** How many calls are worth making at once. Each gets a thread. */
   readonly size: number;
+  /** Ends the threads that have no work. Later calls start new ones. */
+  readonly rest: () => void;
   readonly end: () => void;
 }
 
@@ -18,7 +23,7 @@ export function startJudges(): JudgePool {
   let isEnded = false;
   async function inThread<T>(work: (call: Thread['call']) => Promise<T>): Promise<T> {
     if (isEnded) throw new Error('Grading was stopped.');
-    const thread = idle.pop() ?? (await startReplays([]));
+    const thread = idle.pop() ?? (await startReplays());
     all.add(thread);
     try {
       const result = await work(thread.call);
@@ -32,11 +37,17 @@ export function startJudges(): JudgePool {
   }
   return {
     judges: {
-      run: (scene, handIn) => inThread((call) => call.gradeRun(scene, handIn)),
+      run: (scene, moment) => inThread((call) => call.gradeRun(scene, moment)),
       rule: (task, text) => inThread((call) => call.markRule(task, text)),
       questions: (scene) => inThread((call) => call.questionsOf(scene)),
     },
     size: Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1)),
+    rest() {
+      for (const thread of idle.splice(0)) {
+        all.delete(thread);
+        thread.end();
+      }
+    },
     end() {
       isEnded = true;
       for (const thread of all) thread.end();

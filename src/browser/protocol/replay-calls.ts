@@ -5,12 +5,9 @@ import type { Exercise } from '../../exercises/exercise.ts';
 import type { checkTask } from '../../grading/judges.ts';
 import type { StepPicture } from '../../exercises/story-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
-import { gradeAny, Grader, type Grade } from '../../grading/grade.ts';
 import type { Judges } from '../../grading/marks.ts';
-import type { FoundHandIn } from '../../grading/hand-in.ts';
 import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
 import { handoutOf } from '../../scenes/handout.ts';
-import type { Scene } from '../../scenes/scene-format.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
 import { playableWhatIf, type Playable } from '../../lab/what-if/frames.ts';
 import type { Voice } from '../../projections/words/voice.ts';
@@ -29,9 +26,6 @@ export interface Tested {
 }
 
 export interface ReplayCalls {
-  /** The challenges that runs may be of. */
-  know(challenges: readonly Scene[]): void;
-  grade(found: FoundHandIn): Grade;
   gradeRun: Judges['run'];
   markRule: Judges['rule'];
   questionsOf: Judges['questions'];
@@ -56,14 +50,25 @@ export interface ReplayCalls {
 /** If there are no workers, this is the page's own thread. */
 const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0));
 
-/** How long a comparison runs before it lets other calls in. */
+/** How long a comparison or a replay runs before it lets other calls in. */
 const BUSY_MS = 40;
 
-const judges = async (): Promise<Judges> =>
-  (await import('../../grading/judges.ts')).judgesOf(__BUILD_ID__);
+/** Breathes only after a while of work, because each breath waits for a timer. */
+function rareBreaths(): () => Promise<void> {
+  let breathed = performance.now();
+  return async () => {
+    if (performance.now() - breathed < BUSY_MS) return;
+    await breathe();
+    breathed = performance.now();
+  };
+}
 
 export function replayTable(): Answering<ReplayCalls> {
-  let graders: readonly Grader[] = [];
+  let loaded: Promise<Judges> | undefined;
+  const judges = () =>
+    (loaded ??= import('../../grading/judges.ts').then(({ judgesOf }) =>
+      judgesOf(__BUILD_ID__, rareBreaths()),
+    ));
   let progress: SearchProgress | null = null;
   let testing: RefereeProgress | null = null;
   let isStopped = false;
@@ -94,10 +99,6 @@ export function replayTable(): Answering<ReplayCalls> {
     ruleProgress: () => testing,
     storyProgress: () => progress,
     stopStory: () => void (isStopped = true),
-    know: (challenges) => {
-      graders = challenges.map((scene) => new Grader(scene, __BUILD_ID__));
-    },
-    grade: (found) => gradeAny(found, graders, breathe),
     gradeRun: async (...args) => (await judges()).run(...args),
     markRule: async (...args) => (await judges()).rule(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),

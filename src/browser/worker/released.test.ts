@@ -6,14 +6,12 @@ import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { gradeAny } from '../../grading/grade.ts';
-import { findHandIns } from '../../grading/hand-in.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { readRecording, type Read } from '../../lab/recording/recording-format.ts';
 import { rebase } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { challengeGraders } from '../../testing/fixtures/challenge-graders.ts';
+import { challengesNamed, graded, markerOf } from '../../testing/fixtures/graded.ts';
 import { replayProblem } from '../../storm/replays.ts';
 import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
@@ -126,9 +124,9 @@ test('a recording keeps the mistake of its edition, which the newest edition doe
 });
 
 test('hand-ins keep their grade, and one that was edited is still found', async () => {
-  const graders = challengeGraders('two-leaders');
+  const marker = markerOf(challengesNamed('two-leaders'));
   const resultOf = async (text: string) =>
-    (await gradeAny(must(findHandIns(text, '')[0]), graders)).result;
+    (await graded(marker, { text })).outcomes[0]?.diagnosis.kind;
   expect(await resultOf(file('hand-in-link.txt'))).toBe('solved');
   expect(await resultOf(file('hand-in-file.json'))).toBe('solved');
   const forged = file('hand-in-file.json').replace('"hash":""', `"hash":"${'0'.repeat(16)}"`);

@@ -1,10 +1,10 @@
 // Zip archives. Their sizes are checked in the directory before anything is unpacked, and a damaged file costs only itself.
 
 import { unzipSync, type UnzipFileInfo } from 'fflate';
-import { commas } from '../../projections/state/format.ts';
+import { t } from '../../language/translate.ts';
 import { ARCHIVE_FILES_MAX, FILE_BYTES_MAX } from '../../lab/recording/limits.ts';
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { decodeAs } from '../../lab/files/decode.ts';
+import { unread, type Reading } from './unread.ts';
 
 export interface Packed {
   /** A folder's ends with `/`. */
@@ -24,38 +24,49 @@ export const fullRoom = (): Room => ({ bytes: FILE_BYTES_MAX, files: ARCHIVE_FIL
 export const isZip = ([p, k, kind]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && (kind === 3 || kind === 5);
 
-const REMEDY = 'Unpack it yourself, and add the folder.';
-
 /** Takes what the archive needs from `room`. */
-export function readZip(zip: Uint8Array, room: Room): Read<{ readonly files: readonly Packed[] }> {
+export function readZip(
+  zip: Uint8Array,
+  room: Room,
+): Reading<{ readonly files: readonly Packed[] }> {
   const listed: UnzipFileInfo[] = [];
   const filter = (file: UnzipFileInfo) => {
-    if (listed.push(file) > room.files) throw new RangeError('too many files');
+    if (listed.push(file) > room.files) throw new RangeError();
     return false;
   };
   try {
     unzipSync(zip, { filter });
   } catch {
-    return refuse(
-      listed.length > room.files
-        ? `This archive has more than ${commas(ARCHIVE_FILES_MAX)} files, the most that Loom unpacks. ${REMEDY}`
-        : 'This archive is damaged or incomplete. Download it again.',
+    if (listed.length <= room.files)
+      return unread('damaged', () =>
+        t('This archive is damaged or incomplete. Download it again.'),
+      );
+    return unread('nothing', () =>
+      t(
+        'This archive has more than {most, number} files, the most that Loom unpacks. Unpack it yourself, and add the folder.',
+        { most: ARCHIVE_FILES_MAX },
+      ),
     );
   }
   const bytes = listed.reduce((sum, file) => sum + Math.max(file.size, file.originalSize), 0);
   if (bytes > room.bytes)
-    return refuse(
-      `This archive unpacks to more than ${FILE_BYTES_MAX / 2 ** 20} MiB, the most that Loom unpacks. ${REMEDY}`,
+    return unread('nothing', () =>
+      t(
+        'This archive unpacks to more than {most} MiB, the most that Loom unpacks. Unpack it yourself, and add the folder.',
+        { most: FILE_BYTES_MAX / 2 ** 20 },
+      ),
     );
   room.bytes -= bytes;
   room.files -= listed.length;
   // With a password, the first file's header has its lowest flag set.
   return ((zip[6] ?? 0) & 1) === 1
-    ? refuse(`This archive has a password. ${REMEDY}`)
+    ? unread('nothing', () =>
+        t('This archive has a password. Unpack it yourself, and add the folder.'),
+      )
     : { ok: true, files: unpacked(zip, listed, 0) };
 }
 
-/** Halves the list until the damaged file stands alone, and until no name is there twice. */
+/** Halves the list until the damaged file is alone, and until no name is there twice. */
 function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number): Packed[] {
   try {
     if (new Set(files.map(({ name }) => name)).size === files.length) {

@@ -1,9 +1,10 @@
 // From whatever a teacher has received to a stream of submissions: files, folders, archives, tables, mail and pasted text.
 // Nothing is dropped in silence. What has no link and is no file of Loom's becomes a submission that says why.
 
+import { paragraph, t } from '../../language/translate.ts';
 import { NESTING_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { fullRoom, isZip, readZip, type Room } from './archive.ts';
-import { binaryKind, decodeText, plainLines } from '../../lab/files/decode.ts';
+import { binaryKind, binaryName, decodeText, plainLines } from '../../lab/files/decode.ts';
 import { addressOf, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
 import {
@@ -15,7 +16,9 @@ import {
   workbookSheets,
 } from './markup.ts';
 import { headerOf, isHidden, peopleOf, personOfPath, type Person } from './people.ts';
+import type { Location, Part } from './place.ts';
 import { readTable, type Row } from './table.ts';
+import { unread, type Unread } from './unread.ts';
 
 /** `path` has forward slashes. One that ends with a slash is an empty folder. */
 export type Source =
@@ -32,22 +35,18 @@ export type Payload =
   | { readonly kind: 'link'; readonly link: string }
   /** JSON, or a scene as YAML. */
   | { readonly kind: 'file'; readonly text: string }
-  | { readonly kind: 'none'; readonly reason: string };
+  | { readonly kind: 'none'; readonly problem: Unread };
 
 export interface Owner extends Person {
   /** A platform's name for a folder or a file, a row of a table, the sender of a mail, or the `?by=` of a link. */
   readonly saidBy: 'platform' | 'table' | 'mail' | 'link';
 }
 
-interface Origin {
-  /** The file, through any archives and mail: `class.zip/Ann Lee_101_assignsubmission_file/run.json`. */
-  readonly path: string;
-  /** The place in it, such as `row 3`; empty if the file has only one. */
-  readonly place: string;
+interface Origin extends Location {
   /** Who handed it in, apart from what the payload says. */
   readonly owner: Owner | null;
-  /** Says so if the file's encoding was guessed. */
-  readonly note: string | null;
+  /** The file's encoding, if it had to be guessed. */
+  readonly guess: string | null;
 }
 
 export interface Submission extends Origin {
@@ -62,13 +61,12 @@ interface Inside extends Origin {
 /** In the order of the sources. One file is in memory at a time, or one archive. Never throws for bad input. */
 export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submission> {
   for (const source of sources) {
-    const top = { path: '', place: '', owner: null, note: null, depth: 0, room: fullRoom() };
+    const top = { path: '', place: [], owner: null, guess: null, depth: 0, room: fullRoom() };
     const at = entered(top, source.path);
     try {
-      const problem = 'text' in source ? null : sizeProblem(source.size);
-      if (problem !== null) yield none(at, problem);
-      else if ('text' in source) yield* ofText(at, plainLines(source.text));
-      else yield* ofBytes(at, await source.read());
+      if ('text' in source) yield* ofText(at, plainLines(source.text));
+      else if (sizeProblem(source.size) === null) yield* ofBytes(at, await source.read());
+      else yield none(at, 'nothing', () => sizeProblem(source.size) ?? '');
     } catch (error) {
       yield failed(at, error);
     }
@@ -79,24 +77,34 @@ function entered(outer: Inside, name: string): Inside {
   const path = outer.path === '' ? name : `${outer.path}/${name}`;
   const person = personOfPath(path);
   const owner: Owner | null = person === null ? outer.owner : { ...person, saidBy: 'platform' };
-  return { ...outer, path, owner, note: null, depth: outer.depth + 1 };
+  return { ...outer, path, owner, guess: null, depth: outer.depth + 1 };
 }
 
-const submission = ({ path, place, owner, note }: Origin, payload: Payload): Submission => ({
+const submission = ({ path, place, owner, guess }: Origin, payload: Payload): Submission => ({
   path,
   place,
   owner,
-  note,
+  guess,
   payload,
 });
 
-const none = (at: Origin, reason: string): Submission => submission(at, { kind: 'none', reason });
+const none = (at: Origin, kind: Unread['kind'], reason: () => string): Submission =>
+  submission(at, { kind: 'none', problem: unread(kind, reason) });
 
-const ASK = 'Ask for the link, or for the file that Loom saves.';
-const TOO_DEEP = `This is packed more than ${NESTING_MAX} levels deep. Unpack it yourself, and add the folder.`;
+const askAgain = (problem: string): string =>
+  paragraph([problem, t('Ask for the link, or for the file that Loom saves.')]);
+
+const tooDeep = (at: Origin): Submission =>
+  none(at, 'nothing', () =>
+    t('This is packed more than {most} levels deep. Unpack it yourself, and add the folder.', {
+      most: NESTING_MAX,
+    }),
+  );
 
 const failed = (at: Origin, error: unknown): Submission =>
-  none(at, `This file cannot be read: ${(error as Error).message}`);
+  none(at, 'damaged', () =>
+    t('This file cannot be read: {error}', { error: (error as Error).message }),
+  );
 
 /** A file that defeats its reader must not take the rest of its archive with it. */
 async function* ofBytes(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
@@ -110,18 +118,24 @@ async function* ofBytes(at: Inside, bytes: Uint8Array): AsyncGenerator<Submissio
 async function* byKind(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
   if (isZip(bytes)) return yield* ofZip(at, bytes);
   const kind = binaryKind(bytes);
-  if (kind !== null) return yield none(at, `This is ${kind}, which Loom does not read. ${ASK}`);
-  const { text, note } = decodeText(bytes);
-  return yield* ofText({ ...at, note }, text);
+  if (kind !== null)
+    return yield none(at, kind === 'picture' ? 'picture' : 'nothing', () =>
+      askAgain(t('This is {what}, which Loom does not read.', { what: binaryName(kind) })),
+    );
+  const { text, guess } = decodeText(bytes);
+  return yield* ofText({ ...at, guess }, text);
 }
 
 async function* ofZip(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
-  if (at.depth > NESTING_MAX) return yield none(at, TOO_DEEP);
+  if (at.depth > NESTING_MAX) return yield tooDeep(at);
   const read = readZip(bytes, at.room);
-  if (!read.ok) return yield none(at, read.reason);
+  if (!read.ok) return yield none(at, read.kind, read.reason);
   const sheets = workbookSheets(read.files).filter((rows) => rows.length > 0);
   for (const [i, rows] of sheets.entries())
-    yield* ofTable({ ...at, place: sheets.length > 1 ? `sheet ${i + 1}` : '' }, rows);
+    yield* ofTable(
+      { ...at, place: sheets.length > 1 ? [{ unit: 'sheet', number: i + 1 }] : [] },
+      rows,
+    );
   if (sheets.length > 0) return undefined;
   const markup = documentMarkup(read.files);
   if (markup !== null) return yield* ofMarkup(at, markup, 'document');
@@ -134,8 +148,12 @@ async function* ofZip(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission>
   );
   for (const file of files)
     if (file.bytes !== null) yield* ofBytes(entered(at, file.path), file.bytes);
-    else yield none(entered(at, file.path), 'This file cannot be unpacked. Ask for it again.');
-  return files.length === 0 ? yield none(at, 'This archive is empty.') : undefined;
+    else
+      yield none(entered(at, file.path), 'damaged', () =>
+        t('This file cannot be unpacked. Ask for it again.'),
+      );
+  if (files.length === 0) yield none(at, 'nothing', () => t('This archive is empty.'));
+  return undefined;
 }
 
 const isJson = (text: string): boolean => /^\s*\{\s*(?:["“]|$)/.test(text);
@@ -144,7 +162,9 @@ const hasLink = (text: string): boolean => /#[a-z]=\d+\.[\w-]{20}/.test(text);
 
 async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
   if (text.trim() === '')
-    return yield none(at, `This ${at.path.endsWith('/') ? 'folder' : 'file'} is empty.`);
+    return yield none(at, 'nothing', () =>
+      at.path.endsWith('/') ? t('This folder is empty.') : t('This file is empty.'),
+    );
   if ((isJson(text) && !hasLink(text)) || isScene(text))
     return yield submission(at, { kind: 'file', text });
   if (isMail(text)) return yield* ofMailbox(at, text);
@@ -159,7 +179,7 @@ async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
 const isList = ({ owner }: Origin, text: string): boolean =>
   owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
 
-function* ofMarkup(at: Inside, markup: string, what: string): Generator<Submission> {
+function* ofMarkup(at: Inside, markup: string, what: Container): Generator<Submission> {
   const rows = rowsOfMarkup(markup);
   if (hasColumns(rows)) {
     const beside = findLinks(textBesideRows(markup)).filter(({ fragment }) =>
@@ -195,11 +215,11 @@ function hasColumns(rows: readonly Row[]): boolean {
 
 function* ofTable(at: Inside, rows: readonly Row[]): Generator<Submission> {
   const people = peopleOf(rows);
-  if (people.length === 0) yield none(at, 'This table has no rows.');
+  if (people.length === 0) yield none(at, 'nothing', () => t('This table has no rows.'));
   for (const { number, cells, person } of people) {
     const isNamed = person.name !== '' || person.email !== '' || person.id !== '';
     const owner: Owner | null = isNamed ? { ...person, saidBy: 'table' } : null;
-    const row = { ...within(at, `row ${number}`), owner: at.owner ?? owner };
+    const row = { ...within(at, 'row', number), owner: at.owner ?? owner };
     const files = cells.filter((cell) => isJson(cell) && !hasLink(cell));
     const links = cells.flatMap((cell) => findLinks(isMarkup(cell) ? textOfMarkup(cell) : cell));
     for (const text of files) yield submission(row, { kind: 'file', text });
@@ -207,19 +227,28 @@ function* ofTable(at: Inside, rows: readonly Row[]): Generator<Submission> {
   }
 }
 
-const within = (at: Inside, place: string): Inside => ({
+const within = (at: Inside, unit: Part['unit'], number: number): Inside => ({
   ...at,
-  place: at.place === '' ? place : `${at.place}, ${place}`,
+  place: [...at.place, { unit, number }],
 });
 
 const isAssignment = ({ fragment }: FoundLink): boolean => fragment.startsWith('#a=');
 const isHandIn = ({ query, fragment }: FoundLink): boolean =>
   /\b(?:by|hints)=/.test(query) || /^#[^sa]/.test(fragment);
 
+const NO_LINK = {
+  text: () => t('There is no link to a run in this text.'),
+  document: () => t('There is no link to a run in this document.'),
+  row: () => t('There is no link to a run in this row.'),
+  mail: () => t('There is no link to a run in this mail.'),
+};
+
+type Container = keyof typeof NO_LINK;
+
 function* ofLinks(
   at: Inside,
   found: readonly FoundLink[],
-  what: string,
+  what: Container,
   keepsEqual: boolean,
 ): Generator<Submission> {
   // Beside a run, the link that set the task is no second submission.
@@ -230,18 +259,19 @@ function* ofLinks(
     .filter((link) => !hasRun || isHandIn(link) || (isAssignment(link) && !hasHandIn))
     .map(addressOf);
   const links = keepsEqual ? all : [...new Set(all)];
-  if (links.length === 0) yield none(at, `There is no link to a run in this ${what}. ${ASK}`);
+  if (links.length === 0) yield none(at, 'nothing', () => askAgain(NO_LINK[what]()));
   for (const [i, link] of links.entries())
-    yield submission(links.length > 1 ? within(at, `link ${i + 1}`) : at, { kind: 'link', link });
+    yield submission(links.length > 1 ? within(at, 'link', i + 1) : at, { kind: 'link', link });
 }
 
 async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission> {
   const messages = messagesOf(text);
   for (const [i, message] of messages.entries()) {
-    const place = messages.length > 1 ? within(box, `mail ${i + 1}`) : box;
+    const place = messages.length > 1 ? within(box, 'mail', i + 1) : box;
     const mail = box.depth > NESTING_MAX ? null : await readMail(message).catch(() => null);
     if (mail === null) {
-      yield none(place, box.depth > NESTING_MAX ? TOO_DEEP : `This mail is damaged. ${ASK}`);
+      if (box.depth > NESTING_MAX) yield tooDeep(place);
+      else yield none(place, 'damaged', () => askAgain(t('This mail is damaged.')));
       continue;
     }
     const sender: Owner | null = mail.from === null ? null : { ...mail.from, saidBy: 'mail' };
@@ -250,7 +280,7 @@ async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission>
     const links = html.some(({ fragment }) => fragment !== '') ? html : plain;
     const hasRun = links.some((link) => link.fragment !== '' && !isAssignment(link));
     // A signature's logo is no submission.
-    const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'a picture');
+    const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'picture');
     const [body = ''] = mail.texts;
     if (!hasRun && isJson(body)) yield submission(at, { kind: 'file', text: body });
     else if (hasRun || files.length === 0) yield* ofLinks(at, links, 'mail', false);

@@ -29,7 +29,11 @@ async function all(...sources: Source[]): Promise<Submission[]> {
   return found;
 }
 const said = ({ payload }: Submission): string =>
-  payload.kind === 'link' ? payload.link : payload.kind === 'file' ? payload.text : payload.reason;
+  payload.kind === 'link'
+    ? payload.link
+    : payload.kind === 'file'
+      ? payload.text
+      : payload.problem.reason();
 const people = async (...sources: Source[]) =>
   (await all(...sources)).map((each) => [each.owner?.name, said(each) === LINK || said(each)]);
 const wrapped = (text: string, width: number, end: string) =>
@@ -54,7 +58,7 @@ describe('encodings', () => {
           wide(text).swap32(),
         ])
           expect([decodeText(bytes), binaryKind(bytes)]).toEqual([
-            { text: TEXT, note: null },
+            { text: TEXT, guess: null },
             null,
           ]);
       }
@@ -67,9 +71,8 @@ describe('encodings', () => {
     ['Windows-1251', 'put \xCF\xF0\xE8\xE2\xE5\xF2', 'put Привет'],
     ['GB 18030', 'put \xC0\xEE\xC3\xF7', 'put 李明'],
     ['Shift JIS', 'put \x82\xB3\x82\xAD\x82\xE7', 'put さくら'],
-  ])('%s is read with a note', (name, bytes, text) => {
-    const note = expect.stringContaining(name);
-    expect(decodeText(Buffer.from(bytes, 'latin1'))).toEqual({ text, note });
+  ])('%s is guessed', (guess, bytes, text) => {
+    expect(decodeText(Buffer.from(bytes, 'latin1'))).toEqual({ text, guess });
   });
 });
 

@@ -42,6 +42,7 @@ export async function readMail(message: string | Uint8Array): Promise<Mail> {
     from: from === undefined ? null : { name: from.name, email: from.address ?? '', id: '' },
     texts: [text, textOfMarkup(html)],
     attachments: attachments.map(({ filename, content }, i) => ({
+      // Untranslated: it becomes part of the file's path.
       name: filename ?? `attachment ${i + 1}`,
       bytes: new Uint8Array(content as ArrayBuffer),
     })),

@@ -65,10 +65,14 @@ const partOf = (files: readonly Packed[], name: string): string | null => {
 const FIELD =
   /<w:fldChar\s[^<>]*"begin"[^<>]*>((?:[^<]|<(?!w:fldChar))*)<w:fldChar\s[^<>]*"separate"[^<>]*>((?:[^<]|<(?!w:fldChar))*)/g;
 
+// Untranslated: this is HTML.
+const openingTag = (target: string, anchor: string | undefined): string =>
+  `<a href="${target}${anchor === undefined ? '' : `#${anchor}`}">`;
+
 function anchorOfField(field: string, code: string, shown: string): string {
   const [, target, anchor] = /HYPERLINK "([^"]*)"(?: +\\l "([^"]*)")?/.exec(inner(code)) ?? [];
   if (target === undefined) return field;
-  return `<a href="${target}${anchor === undefined ? '' : `#${anchor}`}">${shown}</a>`;
+  return `${openingTag(target, anchor)}${shown}</a>`;
 }
 
 /** The markup of a Word or OpenDocument file, which is a zip of XML, with its links as in HTML. Null for any other archive. */
@@ -85,7 +89,7 @@ export function documentMarkup(files: readonly Packed[]): string | null {
   const anchored = body.replace(/<w:hyperlink\s[^<>]*>/g, (tag) => {
     const anchor = /w:anchor="([^"]*)"/.exec(tag)?.[1];
     const target = targets.get(/r:id="([^"]*)"/.exec(tag)?.[1]) ?? '';
-    return `<a href="${target}${anchor === undefined ? '' : `#${anchor}`}">`;
+    return openingTag(target, anchor);
   });
   // Word stores a text box twice, the second time for older programs.
   return anchored

@@ -1,5 +1,6 @@
 // Bytes to text, whichever editor saved them. Every file that a person gives to Loom passes through here.
 
+import { t } from '../../language/translate.ts';
 import { refuse, type Read } from '../recording/recording-format.ts';
 
 // Browsers and Node both have it, and it reads nothing but its argument.
@@ -11,24 +12,47 @@ declare const TextDecoder: new (
 export interface Decoded {
   /** Without a byte order mark, and with `\n` at the end of each line. */
   readonly text: string;
-  /** A sentence for the user if the encoding had to be guessed. */
-  readonly note: string | null;
+  /** The name of the encoding, if it had to be guessed. */
+  readonly guess: string | null;
 }
+
+export type BinaryKind = 'pdf' | 'picture' | 'zip' | 'other-archive' | 'old-office' | 'binary';
+
+const BINARY_NAMES: Readonly<Record<BinaryKind, () => string>> = {
+  pdf: () => t('a PDF file'),
+  picture: () => t('a picture'),
+  zip: () => t('a zip archive or an office document'),
+  'other-archive': () => t('an archive other than zip'),
+  'old-office': () => t('a file in an old format of Office or Outlook'),
+  binary: () => t('a binary file'),
+};
+
+export const binaryName = (kind: BinaryKind): string => BINARY_NAMES[kind]();
+
+/** Tells the user which encoding was guessed. */
+export const guessNote = (guess: string): string =>
+  t(
+    'This file is not valid UTF-8, so it was read as {encoding}. If a letter looks wrong, save it as UTF-8.',
+    {
+      encoding: guess === 'UTF-8' ? t('UTF-8 with damaged letters') : guess,
+    },
+  );
 
 /** For a lesson, a script or a recording. A script may have a zero byte in a key, so only known formats are refused. */
 export function readFileText(bytes: Uint8Array): Read<Decoded> {
   const kind = knownKind(bytes);
   return kind === null
     ? { ok: true, ...decodeText(bytes) }
-    : refuse(`This is ${kind}, not a text file. Save it as plain text.`);
+    : refuse(
+        t('This is {what}, not a text file. Save it as plain text.', { what: binaryName(kind) }),
+      );
 }
 
 export function decodeText(bytes: Uint8Array): Decoded {
   const unicode = unicodeOf(bytes);
-  if (unicode !== null) return { text: plainLines(unicode), note: null };
-  const [name, text] = guessed(bytes);
-  const note = `This file is not valid UTF-8, so it was read as ${name}. If a letter looks wrong, save it as UTF-8.`;
-  return { text: plainLines(text), note };
+  if (unicode !== null) return { text: plainLines(unicode), guess: null };
+  const [guess, text] = guessed(bytes);
+  return { text: plainLines(text), guess };
 }
 
 /** The same for text that was pasted. DOS ends a file with Ctrl-Z, and a chat puts a Markdown fence around it. */
@@ -83,6 +107,7 @@ const western = (bytes: Uint8Array): string =>
   );
 
 /** Each with what its text looks like if the guess is right. Western text has few accented letters in a row. */
+// Untranslated: these are the names of encodings.
 const IN_RUNS: readonly (readonly [name: string, encoding: string, looks: RegExp])[] = [
   ['Shift JIS', 'shift_jis', /[\u3041-\u30FF]{2}/],
   ['Windows-1251', 'windows-1251', /^(?:[^\u0080-\uFFFF]|[«»—–№]|[А-ЯЁ]?[а-яё]+(?![А-ЯЁа-яё]))*$/],
@@ -97,7 +122,7 @@ function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
   // UTF-8 with a stray byte, as when a file was cut inside a letter.
   const loose = decodeAs('utf-8', head, false) ?? '';
   if ((loose.match(/[^\0-\x7F\uFFFD]/g) ?? []).length > 2 * (loose.split('\uFFFD').length - 1))
-    return ['UTF-8 with damaged letters', decodeAs('utf-8', bytes, false) ?? ''];
+    return ['UTF-8', decodeAs('utf-8', bytes, false) ?? ''];
   if (count(/[^\0-\x7F]{3,}/g) > count(/[^\0-\x7F]/g) / 2)
     for (const [name, encoding, looks] of IN_RUNS) {
       const text = decodeAs(encoding, bytes);
@@ -106,23 +131,24 @@ function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
   // The Mac's small accented letters are where Windows has capitals and signs, which do not follow a small letter.
   const isMac = count(/[à-ÿ]/g) === 0 && /[a-z][ŠŽŸˆ‡‰ƒ\u008D\u008F\u0090]/.test(sample);
   const mac = isMac ? decodeAs('macintosh', bytes) : null;
+  // Untranslated: these are the names of encodings.
   return mac === null ? ['Windows-1252', western(bytes)] : ['Mac OS Roman', mac];
 }
 
-const KINDS: readonly (readonly [begins: RegExp, kind: string])[] = [
-  [/^%PDF-/, 'a PDF file'],
-  [/^(?:‰PNG|ÿØÿ|GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:heic|avif))/s, 'a picture'],
-  [/^PK[^ -~\s]{2}/, 'a zip archive or an office document'],
-  [/^(?:Rar![^ -~]|7z¼¯|[^ -~]‹[\b]|.{256}\0ustar)/s, 'an archive other than zip'],
-  [/^ÐÏ.à/s, 'a file in an old format of Office or Outlook'],
+const KINDS: readonly (readonly [begins: RegExp, kind: BinaryKind])[] = [
+  [/^%PDF-/, 'pdf'],
+  [/^(?:‰PNG|ÿØÿ|GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:heic|avif))/s, 'picture'],
+  [/^PK[^ -~\s]{2}/, 'zip'],
+  [/^(?:Rar![^ -~]|7z¼¯|[^ -~]‹[\b]|.{256}\0ustar)/s, 'other-archive'],
+  [/^ÐÏ.à/s, 'old-office'],
 ];
 
-function knownKind(bytes: Uint8Array): string | null {
+function knownKind(bytes: Uint8Array): BinaryKind | null {
   const start = western(bytes.subarray(0, 512));
   return KINDS.find(([begins]) => begins.test(start))?.[1] ?? null;
 }
 
-/** What a file is if it is not text, such as `a picture`. */
-export const binaryKind = (bytes: Uint8Array): string | null =>
+/** Null if the file is text. */
+export const binaryKind = (bytes: Uint8Array): BinaryKind | null =>
   knownKind(bytes) ??
-  (decodeText(bytes.subarray(0, 512)).text.split('\0').length > 4 ? 'a binary file' : null);
+  (decodeText(bytes.subarray(0, 512)).text.split('\0').length > 4 ? 'binary' : null);

@@ -13,7 +13,6 @@ import {
   SCENES,
   TRACKS,
 } from '../../lessons/catalogue.ts';
-import { RETIRED } from '../../lessons/challenges/retired.ts';
 import { useOwnScenes } from './own-scenes.ts';
 
 /** A scene by its id, read; or which ones there are. */
@@ -34,17 +33,8 @@ function sceneOf(source: SceneSource): Read<{ readonly scene: Scene }> {
 const readAll = (sources: readonly SceneSource[]): Scene[] =>
   sources.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : []));
 
-/** All challenges that runs may be graded by, earlier revisions first. */
-export const knownChallenges = (): Scene[] =>
-  [...readAll([...RETIRED, ...ALL_CHALLENGES]), ...useOwnScenes.getState().scenes].filter(
-    ({ challenge }) => challenge !== null,
-  );
-
-/** The revisions of a challenge, oldest first. Only a built-in one has earlier ones. */
-export const revisionsOf = (scene: Scene): Scene[] => [
-  ...readAll(RETIRED.filter(({ id }) => id === scene.id)),
-  scene,
-];
+export const builtInChallenges = (): Scene[] =>
+  readAll(ALL_CHALLENGES).filter(({ challenge }) => challenge !== null);
 
 interface Known {
   readonly title: string;

@@ -1,7 +1,7 @@
 // Finds the scene that a route names: a lesson by its name, from a file on the same server or from the link itself, or a
 // run that was handed in.
 
-import { findHandIns, type HandIn } from '../../grading/hand-in.ts';
+import { readHandIn, type HandIn } from '../../grading/hand-in.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../scenes/scene-link.ts';
@@ -33,8 +33,8 @@ export async function openAddress({ route, visit, by }: Navigation): Promise<voi
 
 /** A run that was handed in, from its address or its file. */
 export function readRun(text: string): Read<{ readonly scene: Scene; readonly handIn: HandIn }> {
-  const [found] = findHandIns(text, '');
-  if (!found.ok) return found;
+  const found = readHandIn(text);
+  if (!found.ok) return refuse(found.reason());
   const id = found.handIn.challenge ?? '';
   const known = sceneNamed(id);
   // The learner may have changed the challenge in the link, so it comes second and is not kept.

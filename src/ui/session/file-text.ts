@@ -1,6 +1,6 @@
 // Turns a file's bytes into text for the page.
 
-import { readFileText } from '../../lab/files/decode.ts';
+import { guessNote, readFileText } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { chooseFile } from './choose-file.ts';
@@ -9,7 +9,8 @@ import { showNote } from './page-notes.ts';
 /** The text of a file. A guess at its encoding is noted on the page. */
 export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly text: string }> {
   const read = readFileText(bytes);
-  if (read.ok && read.note !== null) showNote({ topic: 'file', text: `${name}: ${read.note}` });
+  if (read.ok && read.guess !== null)
+    showNote({ topic: 'file', text: `${name}: ${guessNote(read.guess)}` });
   return read;
 }
 

@@ -39,7 +39,7 @@ async function openedAtItsEnd(session: Live['session'], text: string): Promise<D
 async function played(name: string, text: string) {
   showStatus(`open ${name}`, 'Running the script.');
   const { startReplays } = await import('../../browser/page/replays.ts');
-  const { call, end } = await startReplays([]);
+  const { call, end } = await startReplays();
   try {
     const read = await call.recordingOfScript(text);
     const [note] = read.ok ? read.notes : [];

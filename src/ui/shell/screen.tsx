@@ -33,7 +33,7 @@ const LessonEditor = lazy(async () => ({
   default: (await import('../lessons/teach/lesson-editor.tsx')).LessonEditor,
 }));
 const Handouts = later(() => import('../lessons/teach/handouts.tsx'), 'Handouts');
-const HandIns = later(() => import('../lessons/teach/hand-ins.tsx'), 'HandIns');
+const HandIns = later(() => import('../lessons/gradebook/hand-in-list.tsx'), 'HandIns');
 const Assignments = later(() => import('../lessons/gradebook/assignments.tsx'), 'Assignments');
 const Gradebook = later(() => import('../lessons/gradebook/gradebook.tsx'), 'Gradebook');
 const Homework = later(() => import('../lessons/homework/homework-screen.tsx'), 'HomeworkScreen');

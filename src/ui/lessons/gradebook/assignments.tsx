@@ -171,7 +171,7 @@ function useFindings(draft: Assignment): Findings {
   const { id } = draft;
   useEffect(() => {
     if (next === undefined) return undefined;
-    const starting = startReplays([]);
+    const starting = startReplays();
     let isWanted = true;
     void starting
       .then(({ call }) => call.checkTask({ id }, next))
@@ -345,7 +345,7 @@ interface ChoicesProps {
 }
 
 function Choices({ task, found, put }: ChoicesProps) {
-  const says = found?.map((each) => withStop(capital(each.says.replace(/\. Add `seed.*/, ''))));
+  const says = found?.map((each) => withStop(capital(each.says)));
   return (
     <div className="picker-choices">
       {task.kind === 'challenge' && (

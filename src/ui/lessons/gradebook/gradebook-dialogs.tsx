@@ -1,10 +1,13 @@
 // The gradebook's dialogs: the roster, one student, one cell, and how the class answered a lesson.
 
 import { useState } from 'react';
-import { decodeText } from '../../../lab/files/decode.ts';
+import { decodeText, guessNote } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { plural } from '../../../projections/state/format.ts';
-import type { LessonTask } from '../../../grading/assignment.ts';
+import { keyOf, type LessonTask } from '../../../grading/assignment.ts';
+import { concernNote, concernWords } from '../../../grading/concern.ts';
+import { noteWords } from '../../../grading/diagnosis-words.ts';
+import { locationWords } from '../../../grading/files/place.ts';
 import { scoreIn, type Cell, type Gradebook, type Row } from '../../../grading/gradebook.ts';
 import { readRoster } from '../../../grading/roster.ts';
 import { cellWords, tallyOf } from '../../../grading/tables.ts';
@@ -14,7 +17,7 @@ import { Window } from '../../kit/window.tsx';
 import { FileButton } from './file-button.tsx';
 import { decide, setRoster, useGradebook } from './gradebook-store.ts';
 import { MarkButton, Share } from './marks-table.tsx';
-import { canReplay, replay, show, useOpened, workIn, type Opened } from './open-cell.ts';
+import { canReplay, replay, show, useOpened, type Opened } from './open-cell.ts';
 
 function titleOf(opened: Opened): string {
   if (opened.kind === 'roster') return 'Who is in your class?';
@@ -40,7 +43,7 @@ export function GradebookDialog({ book }: { book: Gradebook }) {
       {opened?.kind === 'roster' && <RosterForm />}
       {opened?.kind === 'class' && <ClassAnswers book={book} task={opened.task} />}
       {opened?.kind === 'row' && <Student book={book} row={opened.row} />}
-      {opened?.kind === 'cell' && <OneCell cell={opened.cell} />}
+      {opened?.kind === 'cell' && <OneCell book={book} cell={opened.cell} />}
     </Window>
   );
 }
@@ -53,10 +56,10 @@ function RosterForm() {
   const read = async ([file]: File[]) => {
     const tooLarge = sizeProblem(file?.size ?? 0, 4 * SCENE_BYTES_MAX);
     if (file === undefined || tooLarge !== null) return setProblem(tooLarge);
-    const { text: decoded, note } = decodeText(new Uint8Array(await file.arrayBuffer()));
+    const { text: decoded, guess } = decodeText(new Uint8Array(await file.arrayBuffer()));
     if (decoded.includes('\0')) return setProblem('This is not text. Save the table as CSV.');
     setText(decoded);
-    return setProblem(note);
+    return setProblem(guess === null ? null : guessNote(guess));
   };
   const keep = () => {
     setRoster(text);
@@ -101,6 +104,10 @@ function RosterForm() {
 }
 
 function Student({ book, row }: { book: Gradebook; row: Row }) {
+  const notes = [
+    ...row.concerns.map((concern) => concernNote(concern, book.short)),
+    ...row.entries.map((entry) => `From ${locationWords(entry)}`),
+  ];
   return (
     <div className="marks-list">
       <p>Score: {scoreIn(row)}%</p>
@@ -109,7 +116,7 @@ function Student({ book, row }: { book: Gradebook; row: Row }) {
           {cell.task.title} <MarkButton book={book} row={row} cell={cell} />
         </p>
       ))}
-      {[...row.notes, ...row.entries.map(({ source }) => `From ${source}`)].map((note, i) => (
+      {notes.map((note, i) => (
         <p key={i} className="desk-note">
           {note}
         </p>
@@ -118,15 +125,16 @@ function Student({ book, row }: { book: Gradebook; row: Row }) {
   );
 }
 
-function OneCell({ cell }: { cell: Cell }) {
+function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
-  const work = workIn(cell);
   const { best, look } = cell;
+  const work = best?.entry.work?.tasks[keyOf(cell.task)];
   return (
     <>
       <p>
-        <strong>{cellWords(cell)}.</strong> {look?.kind === 'same-run' && look.text}{' '}
-        {best?.mark.note}
+        <strong>{cellWords(cell, short)}.</strong>{' '}
+        {look?.kind === 'same-run' && concernWords(look.concern, short).text}{' '}
+        {best && noteWords(best.diagnosis)}
       </p>
       {work?.kind === 'rule' && (
         <>
@@ -153,7 +161,7 @@ function OneCell({ cell }: { cell: Cell }) {
           <p className="desk-note">Answers are self-reported.</p>
         </>
       )}
-      {best !== null && <p className="desk-note">From {best.entry.source}</p>}
+      {best !== null && <p className="desk-note">From {locationWords(best.entry)}</p>}
       {canReplay(cell) && (
         <div className="dialog-actions">
           <Button look="primary" icon="play" onClick={() => replay(cell)}>

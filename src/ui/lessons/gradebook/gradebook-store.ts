@@ -1,38 +1,39 @@
-// What the gradebook has been given. The roster and the teacher's decisions are kept in the browser; hand-ins last until the
-// page is left.
+// What the gradebook and Hand-ins have been given. The roster and the teacher's decisions are kept in the browser; hand-ins
+// last until the page is left.
 
+import { useEffect } from 'react';
 import { create } from 'zustand';
-import { startJudges } from '../../../browser/page/judge-pool.ts';
-import { collect, type Source, type Submission } from '../../../grading/files/collect.ts';
-import { LIBRARY } from '../../../lessons/library.ts';
+import { ClassCheck, type Checked } from '../../../browser/page/class-check.ts';
 import type { Assignment } from '../../../grading/assignment.ts';
-import { entryOf } from '../../../grading/entry.ts';
-import type { Marked } from '../../../grading/gradebook.ts';
-import { Marker, type Question } from '../../../grading/marks.ts';
-import { readWorkBody, WORK_MARK, type Work } from '../../../grading/work.ts';
+import type { Entry } from '../../../grading/entry.ts';
+import { collect, type Source, type Submission } from '../../../grading/files/collect.ts';
+import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
 import { NO_ROOM, recall, remember } from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { reportFailure } from '../../session/viewer-store.ts';
 import { assignmentNamed, useAssignments } from './assignments-store.ts';
 
-export interface Graded extends Marked {
-  readonly work: Work | null;
-}
-
-interface GradebookState {
+interface GradebookState extends Checked {
   readonly assignment: Assignment | null;
   /** As it was pasted; null: not asked yet. Empty: the class is everybody who hands in. */
   readonly roster: string | null;
   /** For the key of an unknown name, its student. */
   readonly decisions: ReadonlyMap<string, string>;
   readonly submissions: readonly Submission[];
-  /** One for each submission that has been checked. */
-  readonly entries: readonly Graded[];
-  /** Null: nothing is being read or checked. */
-  readonly progress: { readonly done: number; readonly of: number } | null;
-  /** By the id of their lesson. */
-  readonly questions: ReadonlyMap<string, readonly Question[]>;
+  /** Checks the submissions for the view that was open last. */
+  readonly check: ClassCheck | null;
+  /** How many drops are still being read. */
+  readonly reading: number;
+  /** How many of the submissions that were added last were there already. */
+  readonly repeated: number;
+  readonly pastes: number;
 }
+
+/** Takes out of what was dropped what is no submission; null if it took this one. */
+export type Sift = (submission: Submission) => Submission | null;
+
+const UNCHECKED: Checked = { entries: [], progress: null, questions: new Map() };
 
 const KEY = 'gradebook';
 
@@ -48,10 +49,12 @@ function stored(): Pick<GradebookState, 'assignment' | 'roster' | 'decisions'> {
 
 export const useGradebook = create<GradebookState>()(() => ({
   ...stored(),
+  ...UNCHECKED,
   submissions: [],
-  entries: [],
-  progress: null,
-  questions: new Map(),
+  check: null,
+  reading: 0,
+  repeated: 0,
+  pastes: 0,
 }));
 
 function store(change: Partial<GradebookState>): void {
@@ -72,18 +75,9 @@ export function decide(key: string, student: string | null): void {
   store({ decisions });
 }
 
-let stopChecking = (): void => undefined;
-/** It remembers the rules that it has judged, until the assignment changes. */
-let marker: Marker | null = null;
-let pool = startJudges();
-
 export function chooseAssignment(id: string): void {
   const assignment = assignmentNamed(id) ?? null;
-  if (assignment === useGradebook.getState().assignment) return;
-  stopChecking();
-  marker = null;
-  store({ assignment, entries: [], questions: new Map() });
-  check();
+  if (assignment !== useGradebook.getState().assignment) store({ assignment });
 }
 
 useAssignments.subscribe(({ all }) => {
@@ -91,18 +85,60 @@ useAssignments.subscribe(({ all }) => {
   chooseAssignment((assignmentNamed(id) ?? all.at(-1))?.id ?? '');
 });
 
-export async function addSources(sources: readonly Source[]): Promise<void> {
-  useGradebook.setState(({ progress }) => ({ progress: progress ?? { done: 0, of: 0 } }));
-  const added: Submission[] = [];
-  for await (const submission of collect(sources)) added.push(submission);
-  // The same download, dropped twice, is not two hand-ins.
-  const identity = ({ path, place, payload }: Submission) => JSON.stringify([path, place, payload]);
-  const { submissions } = useGradebook.getState();
-  const known = new Set(submissions.map(identity));
-  const fresh = added.filter((submission) => !known.has(identity(submission)));
-  stopChecking();
-  useGradebook.setState({ submissions: [...submissions, ...fresh] });
-  check();
+/** Checks all submissions from the start. */
+function checkAgainst(assignment: Assignment | null): void {
+  const { check: before, submissions } = useGradebook.getState();
+  before?.stop();
+  const report = (change: Partial<Checked>) => useGradebook.setState(change);
+  const check = assignment && new ClassCheck(assignment, LIBRARY, report);
+  useGradebook.setState({ ...UNCHECKED, check });
+  check?.add(submissions).catch(reportFailure);
+}
+
+/** The submissions that have been checked against this assignment so far. The rest follow. */
+export function useEntries(assignment: Assignment | null): readonly Entry[] {
+  useEffect(() => {
+    if (useGradebook.getState().check?.assignment !== assignment) checkAgainst(assignment);
+  }, [assignment]);
+  return useGradebook(({ check, entries }) =>
+    check?.assignment === assignment ? entries : UNCHECKED.entries,
+  );
+}
+
+/** The same download, dropped twice, is not two hand-ins. */
+const identityOf = ({ path, place, payload }: Submission): string =>
+  JSON.stringify([path, place, payload]);
+
+function addSubmissions(added: readonly Submission[]): void {
+  const { submissions, check } = useGradebook.getState();
+  const known = new Set(submissions.map(identityOf));
+  const fresh = added.filter((submission) => !known.has(identityOf(submission)));
+  useGradebook.setState({
+    submissions: [...submissions, ...fresh],
+    repeated: added.length - fresh.length,
+  });
+  check?.add(fresh).catch(reportFailure);
+}
+
+export async function addSources(
+  sources: readonly Source[] | Promise<readonly Source[]>,
+  sift: Sift = (submission) => submission,
+): Promise<void> {
+  useGradebook.setState(({ reading }) => ({ reading: reading + 1 }));
+  try {
+    const added: Submission[] = [];
+    for await (const submission of collect(await sources)) added.push(submission);
+    addSubmissions(added.flatMap((submission) => sift(submission) ?? []));
+  } finally {
+    useGradebook.setState(({ reading }) => ({ reading: reading - 1 }));
+  }
+}
+
+/** Each paste is a place of its own, because an unchanged copy of a classmate's link looks like a second paste. */
+export function addPaste(text: string, sift?: Sift): Promise<void> {
+  const pastes = useGradebook.getState().pastes + 1;
+  useGradebook.setState({ pastes });
+  return addSources([{ path: `paste ${pastes}`, text }], sift);
 }
 
 /** A hand-in whose link was clicked. It says which assignment it is for. */
@@ -114,78 +150,12 @@ export function addLink(search: string, hash: string): Promise<void> {
 }
 
 export function clearHandIns(): void {
-  stopChecking();
-  const { submissions } = useGradebook.getState();
-  useGradebook.setState({ submissions: [], entries: [], progress: null });
-  const undo = (): void => {
-    stopChecking();
-    useGradebook.setState((now) => ({ submissions: [...now.submissions, ...submissions] }));
-    check();
-  };
+  const { submissions, check } = useGradebook.getState();
+  useGradebook.setState({ submissions: [], repeated: 0 });
+  checkAgainst(check?.assignment ?? null);
   showNote({
     topic: 'lesson',
     text: 'Removed all hand-ins.',
-    actions: [{ label: 'Undo', run: undo }],
+    actions: [{ label: 'Undo', run: () => addSubmissions(submissions) }],
   });
-}
-
-/** The table is built again for each batch, so batches are rare. */
-const BATCH_MS = 1500;
-
-/** Checks the submissions that have no entry yet. */
-function check(): void {
-  const { assignment, submissions, entries: before } = useGradebook.getState();
-  if (assignment === null || submissions.length === before.length)
-    return useGradebook.setState({ progress: null });
-  pool = startJudges();
-  const { size, end } = pool;
-  const marking = (marker ??= new Marker(assignment, LIBRARY, {
-    run: (...args) => pool.judges.run(...args),
-    rule: (...args) => pool.judges.rule(...args),
-    questions: (...args) => pool.judges.questions(...args),
-  }));
-  const entries: (Graded | undefined)[] = [...before];
-  let next = before.length;
-  let done = before.length;
-  let shownMs = performance.now();
-  let isStopped = false;
-  stopChecking = () => {
-    isStopped = true;
-    // What it was judging has failed, and must not be remembered.
-    marker = null;
-    end();
-  };
-  const show = (): void => {
-    const gap = entries.findIndex((entry) => entry === undefined);
-    useGradebook.setState({ entries: entries.slice(0, gap < 0 ? undefined : gap) as Graded[] });
-    shownMs = performance.now();
-  };
-  const lane = async (): Promise<void> => {
-    for (
-      let i = next++, one = submissions[i];
-      one !== undefined;
-      i = next++, one = submissions[i]
-    ) {
-      const { entry, work } = entryOf(one, assignment);
-      entries[i] = { ...entry, work, marks: work === null ? {} : await marking.mark(work) };
-      if (isStopped) return;
-      useGradebook.setState({ progress: { done: ++done, of: submissions.length } });
-      if (performance.now() - shownMs > BATCH_MS) show();
-    }
-  };
-  const finish = async (): Promise<void> => {
-    const questions = new Map<string, readonly Question[]>();
-    for (const task of assignment.tasks)
-      if (task.kind === 'lesson')
-        questions.set(task.id, await marking.questions(task.scene).catch(() => []));
-    if (isStopped) return;
-    end();
-    stopChecking = () => undefined;
-    show();
-    useGradebook.setState({ progress: null, questions });
-  };
-  useGradebook.setState({ progress: { done, of: submissions.length } });
-  return void Promise.all(Array.from({ length: size }, lane))
-    .then(finish)
-    .catch(reportFailure);
 }

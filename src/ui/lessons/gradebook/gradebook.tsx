@@ -1,12 +1,13 @@
 // The gradebook: who has done what, and what needs the teacher.
 
-import { useEffect, useMemo, useState, type DragEvent } from 'react';
+import { useMemo, useState } from 'react';
 import { capital, counted, listed, plural } from '../../../projections/state/format.ts';
 import { fileNameOf } from '../../../grading/assignment.ts';
+import { concernWords, someOf } from '../../../grading/concern.ts';
+import { noteWords } from '../../../grading/diagnosis-words.ts';
 import {
   gradebookOf,
   solvedIn,
-  someOf,
   type Gradebook as Book,
   type Look,
   type Row,
@@ -17,61 +18,36 @@ import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
-import { sourcesOfDrop, sourcesOfFiles } from '../../player/dropped-files.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { offerFile } from '../../session/say-done.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import { openAssignmentFiles, useAssignments } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
-import {
-  addSources,
-  chooseAssignment,
-  clearHandIns,
-  decide,
-  useGradebook,
-} from './gradebook-store.ts';
+import { chooseAssignment, decide, useEntries, useGradebook } from './gradebook-store.ts';
+import { Inbox, useDrops } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replay, show } from './open-cell.ts';
 
-const addText = (text: string): void =>
-  void (text.trim() !== '' && addSources([{ path: 'pasted', text }]).catch(reportFailure));
-
-function onDrop(event: DragEvent): void {
-  event.preventDefault();
-  const { dataTransfer } = event;
-  if (dataTransfer.files.length === 0) addText(dataTransfer.getData('text'));
-  else sourcesOfDrop(dataTransfer).then(addSources).catch(reportFailure);
-}
-
-function onPaste(event: ClipboardEvent): void {
-  if (event.target instanceof Element && event.target.closest('.dialog')) return;
-  event.preventDefault();
-  addText(event.clipboardData?.getData('text') ?? '');
-}
-
 export function Gradebook() {
   const assignment = useGradebook((state) => state.assignment);
-  const entries = useGradebook((state) => state.entries);
+  const entries = useEntries(assignment);
   const roster = useGradebook((state) => state.roster);
   const decisions = useGradebook((state) => state.decisions);
   const { phone } = useScreenKind();
+  const isOver = useDrops();
   const people = useMemo(() => readRoster(roster ?? ''), [roster]);
   const book = useMemo(
     () => assignment && gradebookOf(assignment, entries, people, decisions),
     [assignment, entries, people, decisions],
   );
-  useEffect(() => {
-    document.addEventListener('paste', onPaste);
-    return () => document.removeEventListener('paste', onPaste);
-  }, []);
   return (
-    <div className="desk-page" onDragOver={(event) => event.preventDefault()} onDrop={onDrop}>
+    <div className="desk-page">
       <TeachBar title="Gradebook" />
       <main className="desk-split">
         <section className="desk-words" aria-label="What needs a look">
           {book === null ? <NoAssignment /> : <Words book={book} students={people.length} />}
+          {book !== null && <Inbox isOver={isOver} />}
         </section>
         {book !== null && (
           <section className="desk-sheet book" aria-label="Students by tasks">
@@ -121,7 +97,9 @@ function NoAssignment() {
 function Words({ book, students }: { book: Book; students: number }) {
   const { all } = useAssignments();
   const isAsked = useGradebook(({ roster }) => roster !== null);
-  const progress = useGradebook((state) => state.progress);
+  const checking = useGradebook((state) => state.progress);
+  const isReading = useGradebook(({ reading }) => reading > 0);
+  const progress = checking ?? (isReading ? { done: 0, of: 0 } : null);
   const count = handInCount(book);
   return (
     <>
@@ -171,6 +149,8 @@ function Words({ book, students }: { book: Book; students: number }) {
             ? 'Loom checks them against'
             : 'With a roster, Loom also shows who is missing from'}{' '}
           “{book.assignment.title}”
+          <br />
+          Nothing leaves this browser.
         </p>
       )}
       {!isAsked && count === 0 && (
@@ -182,7 +162,6 @@ function Words({ book, students }: { book: Book; students: number }) {
           <strong>Add the roster</strong>
         </button>
       )}
-      <Inbox canClear={count > 0 || progress !== null} />
     </>
   );
 }
@@ -209,7 +188,7 @@ function Checked({ book, count }: { book: Book; count: number }) {
         Loom checked {plural(count, 'hand-in')}.
         <br />
         {missing.length > 0 &&
-          `${listed(someOf(missing.map(short)))} ${missing.length === 1 ? 'hasn’t' : 'haven’t'} handed in anything.`}
+          `${someOf(missing.map(short))} ${missing.length === 1 ? 'hasn’t' : 'haven’t'} handed in anything.`}
       </p>
       {looks.length > 0 && (
         <ol className="looks">
@@ -218,7 +197,8 @@ function Checked({ book, count }: { book: Book; count: number }) {
               <button type="button" onClick={() => openLook(look)}>
                 <i className="look-number">{look.number}</i>
                 <span>
-                  <strong>{look.title}</strong> {look.text}
+                  <strong>{concernWords(look.concern, short).title}</strong>{' '}
+                  {concernWords(look.concern, short).text}
                 </span>
               </button>
             </li>
@@ -254,38 +234,6 @@ function openLook({ kind, number, rows: [row], cells: [cell] }: Look): void {
     show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
 }
 
-function Inbox({ canClear }: { canClear: boolean }) {
-  return (
-    <div className="book-inbox desk-foot">
-      <FileButton
-        className="book-add"
-        onFiles={(files) => void addSources(sourcesOfFiles(files)).catch(reportFailure)}
-      >
-        <Icon name="inbox" />
-        <span>
-          <strong>Add hand-ins.</strong> Paste links, or drop files, a folder or a zip. Nothing
-          leaves this browser.
-        </span>
-      </FileButton>
-      <div className="teach-line">
-        {/* A touch screen can paste only into a field, and its keyboard may do so without a paste event. */}
-        <input
-          className="input"
-          aria-label="Paste links"
-          placeholder="Paste links"
-          value=""
-          onChange={({ target }) => target.value.includes('#') && addText(target.value)}
-        />
-        {canClear && (
-          <Button look="plain" icon="trash" onClick={clearHandIns}>
-            Clear
-          </Button>
-        )}
-      </div>
-    </div>
-  );
-}
-
 /** Each has a list of the whole class. */
 const WAITING_AT_ONCE = 20;
 
@@ -308,7 +256,7 @@ function Waiting({ book }: { book: Book }) {
 }
 
 function Unknown({ book, row, number }: { book: Book; row: Row; number: number }) {
-  const { key = '', suggestion = null } = row.unknown ?? {};
+  const { key = '', suggestion = null, isShared = false } = row.unknown ?? {};
   const problem = row.entries.find((entry) => entry.problem !== null)?.problem;
   const give = (student: string) => {
     decide(key, student);
@@ -321,12 +269,11 @@ function Unknown({ book, row, number }: { book: Book; row: Row; number: number }
       <p>
         <strong>
           “<bdi>{row.name}</bdi>”{' '}
-          {row.notes.includes('Not on the roster.')
-            ? 'is not on the roster.'
-            : 'is the name of several students.'}
+          {isShared ? 'is the name of several students.' : 'is not on the roster.'}
         </strong>{' '}
-        {problem?.reason ??
-          `This student solved ${solvedIn(row)} of ${plural(row.cells.length, 'task')}.`}
+        {problem
+          ? noteWords(problem)
+          : `This student solved ${solvedIn(row)} of ${plural(row.cells.length, 'task')}.`}
       </p>
       {suggestion !== null && (
         <Button onClick={() => give(suggestion)}>This is {suggestion}</Button>

@@ -1,11 +1,13 @@
 // Students by tasks. The arrow keys move between the cells, so the whole table is one stop for Tab.
 
 import { memo, useState, type KeyboardEvent } from 'react';
-import { listed } from '../../../projections/state/format.ts';
 import { keyOf, type Task } from '../../../grading/assignment.ts';
+import { someOf } from '../../../grading/concern.ts';
+import { briefWords, detailWords } from '../../../grading/diagnosis-words.ts';
 import {
   scoreIn,
   solvedIn,
+  stateIn,
   type Cell,
   type Gradebook,
   type Row,
@@ -30,8 +32,8 @@ const SELF_REPORTED = {
   lesson: 'Answers are self-reported.',
 };
 
-const isFlagged = ({ best, same }: Cell): boolean =>
-  best !== null && (same.length > 0 || !['solved', 'attempted'].includes(best.mark.state));
+const isFlagged = (cell: Cell): boolean =>
+  cell.same.count > 0 || !['solved', 'attempted', 'missing'].includes(stateIn(cell));
 
 interface MarkProps {
   readonly book: Gradebook;
@@ -42,18 +44,26 @@ interface MarkProps {
 
 export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
   const { best, same, look, task } = cell;
-  const state = isFlagged(cell) ? 'flagged' : (best?.mark.state ?? 'missing');
+  const state = isFlagged(cell) ? 'flagged' : stateIn(cell);
+  const words = best === null ? 'missing' : briefWords(best.diagnosis, book.short);
+  const detail = best && detailWords(best.diagnosis);
   const flag =
-    same.length > 0
-      ? ['same run', `as ${listed(same.map(book.short))}`]
-      : [best?.mark.state, best?.mark.words];
+    same.count > 0
+      ? ['same run', `as ${someOf(same.names.map(book.short), same.count)}`]
+      : [stateIn(cell), words];
   return (
     <button
       type="button"
       className="mark"
       data-state={state}
       tabIndex={tabIndex}
-      title={state === 'flagged' ? cellWords(cell) : best ? SELF_REPORTED[task.kind] : undefined}
+      title={
+        state === 'flagged'
+          ? cellWords(cell, book.short)
+          : best
+            ? SELF_REPORTED[task.kind]
+            : undefined
+      }
       onClick={() => openCell(row, cell)}
     >
       {state === 'solved' && <Icon name="check" size={14} />}
@@ -67,8 +77,8 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
       ) : (
         <span>
           {best !== null && <span className="unseen">{state}, </span>}
-          {best?.mark.words ?? 'missing'}
-          {best?.mark.detail !== undefined && <small> {best.mark.detail}</small>}
+          {words}
+          {detail !== null && <small> {detail}</small>}
         </span>
       )}
     </button>
@@ -234,9 +244,9 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
         <th scope="row">Solved</th>
         {ordered.map((task) => {
           const at = tasks.indexOf(task);
-          const { length } = book.rows.filter(
-            ({ cells }) => cells[at]?.best?.mark.state === 'solved',
-          );
+          const { length } = book.rows
+            .flatMap(({ cells }) => cells[at] ?? [])
+            .filter((cell) => stateIn(cell) === 'solved');
           return (
             <td key={keyOf(task)} data-gap={startsGroup(task)}>
               <strong>{length}</strong> of {book.rows.length}
@@ -258,10 +268,9 @@ export const Share = ({ part, of }: { part: number; of: number }) => (
 
 export function Legend({ book }: { book: Gradebook }) {
   const cells = book.rows.flatMap((row) => row.cells);
-  const count = (state: string) =>
-    cells.filter(({ best }) => (best?.mark.state ?? 'missing') === state).length;
+  const count = (state: string) => cells.filter((cell) => stateIn(cell) === state).length;
   const flags = [
-    [cells.filter(({ same }) => same.length > 0).length, 'same run as someone else'] as const,
+    [cells.filter(({ same }) => same.count > 0).length, 'same run as someone else'] as const,
     ...['copied', 'edited', 'unreadable'].map((state) => [count(state), state] as const),
   ].filter(([number]) => number > 0);
   return (

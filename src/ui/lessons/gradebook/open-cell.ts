@@ -1,13 +1,13 @@
 // What a cell of the gradebook opens: its run, or a dialog with its rule, its answers or the reason for its flag.
 
 import { create } from 'zustand';
-import { LIBRARY } from '../../../lessons/library.ts';
-import { keyOf, type LessonTask } from '../../../grading/assignment.ts';
-import type { Cell, Row } from '../../../grading/gradebook.ts';
-import { handInOf, sceneOfRun } from '../../../grading/marks.ts';
-import type { TaskWork } from '../../../grading/work.ts';
+import { keyOf, type LessonTask, type Task } from '../../../grading/assignment.ts';
+import { revisionOf } from '../../../grading/challenge-revision.ts';
+import { isRun } from '../../../grading/diagnosis.ts';
+import type { Entry } from '../../../grading/entry.ts';
+import type { Cell, Outcome, Row } from '../../../grading/gradebook.ts';
+import type { HandIn } from '../../../grading/hand-in.ts';
 import { openHandIn } from '../../player/scene-player.ts';
-import { useGradebook, type Graded } from './gradebook-store.ts';
 
 export type Opened =
   | { readonly kind: 'cell'; readonly row: Row; readonly cell: Cell }
@@ -19,28 +19,29 @@ export const useOpened = create<{ readonly opened: Opened | null }>()(() => ({ o
 
 export const show = (opened: Opened | null): void => useOpened.setState({ opened });
 
-export const workIn = ({ best, task }: Cell): TaskWork | undefined =>
-  (best?.entry as Graded | undefined)?.work?.tasks[keyOf(task)];
+export const canReplay = ({ best }: Cell): boolean => isRun(best?.diagnosis);
 
-export const canReplay = ({ best }: Cell): boolean => best?.mark.grade !== undefined;
+function handInOf({ work, by }: Entry, task: Task): HandIn | null {
+  const run = work?.tasks[keyOf(task)];
+  if (run?.kind !== 'challenge') return null;
+  const { revision, hints, moment } = run;
+  return { challenge: task.id, revision, by, hints, moment };
+}
 
-export function replay(cell: Cell): void {
-  const { assignment } = useGradebook.getState();
-  const { task, best } = cell;
-  const work = workIn(cell);
-  if (
-    assignment === null ||
-    best === null ||
-    task.kind !== 'challenge' ||
-    work?.kind !== 'challenge'
-  )
-    return;
-  const { by } = best.entry;
+export function replay({ task, best }: Cell): void {
+  const handIn = best && handInOf(best.entry, task);
+  if (handIn === null || !isRun(best?.diagnosis)) return;
+  // The student's seed is part of this scene, so it has a revision of its own.
+  const { scene } = best.diagnosis;
   show(null);
-  openHandIn(
-    sceneOfRun({ assignment, library: LIBRARY }, task, work, by),
-    handInOf(task, work, by),
-  );
+  openHandIn(scene, { ...handIn, revision: revisionOf(scene) });
+}
+
+/** Opens the run in a line of Hand-ins. */
+export function replayListed({ entry, task, row }: Outcome): void {
+  if (task?.kind !== 'challenge') return;
+  const handIn = handInOf(entry, task);
+  if (handIn !== null) openHandIn(task.scene, { ...handIn, by: handIn.by || row.name });
 }
 
 export const openCell = (row: Row, cell: Cell): void =>

@@ -1,20 +1,25 @@
 // A run that a learner handed in, beside its picture: it was replayed, and the referee judged it again.
 
 import { useEffect, useState } from 'react';
-import { gradeAll } from '../../../browser/page/replays.ts';
-import { noteWords, resultWords, type Grade } from '../../../grading/grade.ts';
+import { startJudges } from '../../../browser/page/judge-pool.ts';
+import { assignmentOfChallenges } from '../../../grading/assignment.ts';
+import { noteWords, ruleOffWords } from '../../../grading/diagnosis-words.ts';
+import { goalsMet, isRun, type Diagnosis } from '../../../grading/diagnosis.ts';
+import { listedResult } from '../../../grading/hand-in-list.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
+import { Marker } from '../../../grading/marks.ts';
+import { workOfHandIn } from '../../../grading/work.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { clock, plural } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Goals } from '../learn/challenge-column.tsx';
 import { CloseTools } from '../learn/close-tools.tsx';
-import { revisionsOf, sceneNamed } from '../../player/known-scenes.ts';
+import { sceneNamed } from '../../player/known-scenes.ts';
 import { keepScene } from '../../player/own-scenes.ts';
 import { openScene } from '../../player/scene-player.ts';
 import { reportFailure } from '../../session/viewer-store.ts';
-import { useHandIns } from '../../player/hand-in-store.ts';
 
 interface Props {
   readonly scene: Scene;
@@ -22,16 +27,20 @@ interface Props {
 }
 
 export function HandInColumn({ scene, handIn }: Props) {
-  const grade = useGrade(scene, handIn);
+  const diagnosis = useDiagnosis(scene, handIn);
+  const run = isRun(diagnosis) ? diagnosis : null;
+  const rule = run && ruleOffWords(run);
   const { challenge } = scene;
-  const note = grade === null ? '' : noteWords(grade);
+  const note = diagnosis === undefined ? '' : noteWords(diagnosis);
   if (challenge === null) return null;
   const own = handIn.moment.recording.commands.slice(commandsOfScript(scene));
   return (
     <section className="lesson challenge" aria-label={`Handed in: ${scene.title}`}>
       <p className="lesson-premise">{handIn.by === '' ? 'No name' : handIn.by}</p>
-      <h2 className="lesson-head">{grade === null ? 'Replaying the run.' : headOf(grade)}</h2>
-      <Goals goals={challenge.goals} met={grade?.goals ?? []} />
+      <h2 className="lesson-head">
+        {diagnosis === undefined ? 'Replaying the run.' : `${listedResult(diagnosis)}.`}
+      </h2>
+      <Goals goals={challenge.goals} met={run === null ? [] : goalsMet(run)} />
       {note !== '' && <p className="lesson-say">{note}</p>}
       {!sceneNamed(scene.id).ok && (
         <p className="lesson-rule">
@@ -39,24 +48,24 @@ export function HandInColumn({ scene, handIn }: Props) {
           Hand-ins.
         </p>
       )}
-      {grade !== null && (
+      {run !== null && (
         <dl className="result">
-          {grade.rule !== null && (
+          {rule !== null && (
             <>
               <dt>Rule off</dt>
-              <dd>{grade.rule}</dd>
+              <dd>{rule}</dd>
             </>
           )}
           <dt>Actions</dt>
           <dd>
-            {grade.actions}
+            {run.attempt?.actions ?? 0}
             {challenge.budget.actions !== null && ` of ${challenge.budget.actions}`}
           </dd>
-          {grade.hints !== null && (
+          {run.hints !== null && (
             <>
               <dt>Hints</dt>
               <dd>
-                {grade.hints} of {challenge.hints.length}
+                {run.hints} of {challenge.hints.length}
               </dd>
             </>
           )}
@@ -79,25 +88,25 @@ export function HandInColumn({ scene, handIn }: Props) {
   );
 }
 
-const headOf = (grade: Grade): string => `${resultWords(grade)}.`;
-
 const commandsOfScript = ({ steer, script }: Scene): number =>
   [...steer, ...script.flatMap((step) => step.do)].length;
 
-/** From the table, or judged now. */
-function useGrade(scene: Scene, handIn: HandIn): Grade | null {
-  const known = useHandIns(({ runs }) =>
-    runs.find(({ found }) => found.ok && found.handIn === handIn),
-  );
-  const [grade, setGrade] = useState<Grade | null>(null);
-  const isKnown = known !== undefined;
+/** Undefined while the run is being replayed. */
+function useDiagnosis(scene: Scene, handIn: HandIn): Diagnosis | undefined {
+  const [diagnosis, setDiagnosis] = useState<Diagnosis>();
   useEffect(() => {
-    if (isKnown) return undefined;
-    const stop = new AbortController();
-    const told = (_: number, judged: Grade) => setGrade(judged);
-    const found = { ok: true, handIn, by: handIn.by } as const;
-    gradeAll([found], revisionsOf(scene), { told, signal: stop.signal }).catch(reportFailure);
-    return () => stop.abort();
-  }, [isKnown, scene, handIn]);
-  return known?.grade ?? grade;
+    const { judges, end } = startJudges();
+    const assignment = assignmentOfChallenges([{ scene, isOwn: false }]);
+    let isWanted = true;
+    new Marker(assignment, LIBRARY, judges)
+      .mark(workOfHandIn(handIn, [scene.id]))
+      .then((marks) => isWanted && setDiagnosis(Object.values(marks)[0]))
+      .catch(reportFailure)
+      .finally(end);
+    return () => {
+      isWanted = false;
+      end();
+    };
+  }, [scene, handIn]);
+  return diagnosis;
 }

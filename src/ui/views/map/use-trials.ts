@@ -26,7 +26,7 @@ export function useTrials(trials: readonly Trial[]): readonly Tried[] {
   useEffect(() => {
     let isWanted = true;
     const run = async () => {
-      thread.current ??= import('../../../browser/page/replays.ts').then((m) => m.startReplays([]));
+      thread.current ??= import('../../../browser/page/replays.ts').then((m) => m.startReplays());
       const { call } = await thread.current;
       const tried: Tried[] = [];
       for (const trial of trials) if (isWanted) tried.push(await call.runTrial(trial));

@@ -25,7 +25,7 @@ export function useComparison(
   const [state, setState] = useState<Comparing>({ result: null, progress: 0, failure: null });
   const thread = useRef<ReturnType<typeof startReplays> | null>(null);
   useEffect(() => {
-    const started = startReplays([]);
+    const started = startReplays();
     thread.current = started;
     return () => void started.then(({ end }) => end());
   }, []);

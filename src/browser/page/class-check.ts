@@ -1,0 +1,101 @@
+// Checks a class's submissions against one assignment, several at a time, and reports them in the order in which they came.
+
+import type { Assignment, Library } from '../../grading/assignment.ts';
+import type { Entry } from '../../grading/entry.ts';
+import type { Submission } from '../../grading/files/collect.ts';
+import { Marker, type Question } from '../../grading/marks.ts';
+import { startJudges } from './judge-pool.ts';
+
+export interface Checked {
+  /** One for each of the first submissions. */
+  readonly entries: readonly Entry[];
+  /** Null if nothing is being checked. */
+  readonly progress: { readonly done: number; readonly of: number } | null;
+  /** By the id of their lesson. */
+  readonly questions: ReadonlyMap<string, readonly Question[]>;
+}
+
+/** The gradebook is built again for each batch of entries, so batches are rare. */
+const BATCH_MS = 1500;
+
+export class ClassCheck {
+  readonly assignment: Assignment;
+  readonly #report: (change: Partial<Checked>) => void;
+  readonly #pool = startJudges();
+  readonly #marker: Marker;
+  readonly #submissions: Submission[] = [];
+  /** It has gaps while a later submission is done before an earlier one. */
+  readonly #entries: (Entry | undefined)[] = [];
+  #started = 0;
+  #done = 0;
+  #lanes = 0;
+  #reportedMs = performance.now();
+  #isStopped = false;
+
+  constructor(
+    assignment: Assignment,
+    library: Library,
+    report: (change: Partial<Checked>) => void,
+  ) {
+    this.assignment = assignment;
+    this.#marker = new Marker(assignment, library, this.#pool.judges);
+    this.#report = (change) => {
+      if (!this.#isStopped) report(change);
+    };
+  }
+
+  async add(submissions: readonly Submission[]): Promise<void> {
+    if (submissions.length === 0) return;
+    for (const submission of submissions) this.#submissions.push(submission);
+    this.#reportProgress();
+    await Promise.all(Array.from({ length: this.#pool.size - this.#lanes }, () => this.#work()));
+  }
+
+  /** It reports nothing after this. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#pool.end();
+  }
+
+  /** One lane takes submissions until none is left. The last lane to end finishes the check. */
+  async #work(): Promise<void> {
+    this.#lanes++;
+    try {
+      while (!this.#isStopped) {
+        const index = this.#started;
+        const submission = this.#submissions[index];
+        if (submission === undefined) break;
+        this.#started++;
+        this.#entries[index] = await this.#marker.check(submission);
+        this.#done++;
+        this.#reportProgress();
+        if (performance.now() - this.#reportedMs > BATCH_MS) this.#reportEntries();
+      }
+    } finally {
+      this.#lanes--;
+    }
+    if (this.#lanes === 0) await this.#finish();
+  }
+
+  async #finish(): Promise<void> {
+    const questions = new Map<string, readonly Question[]>();
+    for (const task of this.assignment.tasks)
+      if (task.kind === 'lesson')
+        questions.set(task.id, await this.#marker.questions(task.scene).catch(() => []));
+    // More submissions may have come in the meantime.
+    if (this.#lanes > 0) return;
+    this.#pool.rest();
+    this.#reportEntries();
+    this.#report({ progress: null, questions });
+  }
+
+  #reportProgress(): void {
+    this.#report({ progress: { done: this.#done, of: this.#submissions.length } });
+  }
+
+  #reportEntries(): void {
+    const gap = this.#entries.findIndex((entry) => entry === undefined);
+    this.#report({ entries: this.#entries.slice(0, gap < 0 ? undefined : gap) as Entry[] });
+    this.#reportedMs = performance.now();
+  }
+}

@@ -1,0 +1,209 @@
+// What the gradebook points out to a teacher, and the words for it.
+
+import { paragraph, t } from '../language/translate.ts';
+import { listed } from '../projections/state/format.ts';
+import type { Task } from './assignment.ts';
+import { noteWords, type Shorten } from './diagnosis-words.ts';
+import type { Diagnosis, OtherSeed, Problem } from './diagnosis.ts';
+import { locationWords, type Location } from './files/place.ts';
+import { taskTitle } from './own-rule.ts';
+
+interface OfStudent {
+  readonly student: string;
+}
+
+interface OfTasks extends OfStudent {
+  readonly tasks: readonly Task[];
+}
+
+interface WithOtherSeed extends OfTasks {
+  readonly kind: 'other-seed';
+  readonly run: OtherSeed;
+  /** How many rules the hand-in has beside the run. */
+  readonly rules: number;
+  readonly hasAnswers: boolean;
+  /** Whether those rules and answers equal the ones of the run's author. */
+  readonly isIdentical: boolean;
+}
+
+export type Concern =
+  | WithOtherSeed
+  | (OfTasks & { readonly kind: 'edited' })
+  | (OfTasks & { readonly kind: 'unreadable-part'; readonly diagnosis: Diagnosis })
+  | (OfStudent & { readonly kind: 'copied'; readonly author: string; readonly signature: string })
+  | (OfStudent & { readonly kind: 'mailed'; readonly author: string })
+  | (OfStudent & { readonly kind: 'problem'; readonly problem: Problem })
+  | (OfStudent & { readonly kind: 'other-name'; readonly signature: string })
+  | (OfStudent & { readonly kind: 'unknown'; readonly isShared: boolean })
+  /** `names` are the first few of `count` students. */
+  | {
+      readonly kind: 'same-run';
+      readonly names: readonly string[];
+      readonly count: number;
+      readonly title: string;
+    }
+  /** Something without work came beside a hand-in. */
+  | { readonly kind: 'aside'; readonly location: Location; readonly problem: Problem }
+  | { readonly kind: 'forwarded'; readonly location: Location; readonly sender: string };
+
+export type LookKind = 'same-run' | 'copied' | 'edited' | 'unreadable' | 'other-name' | 'unknown';
+
+/** The look that each concern asks for; null if a note in the row is enough. */
+export const LOOK_KINDS: Readonly<Record<Concern['kind'], LookKind | null>> = {
+  'same-run': 'same-run',
+  copied: 'copied',
+  mailed: 'copied',
+  'other-seed': 'copied',
+  edited: 'edited',
+  problem: 'unreadable',
+  'unreadable-part': 'unreadable',
+  'other-name': 'other-name',
+  unknown: 'unknown',
+  aside: null,
+  forwarded: null,
+};
+
+const NAMED_MAX = 3;
+
+/** `Ann, Bo, Cy and 4 more`. `count` is the length of the whole list. */
+export const someOf = (names: readonly string[], count = names.length, most = NAMED_MAX): string =>
+  listed(
+    count > most + 1
+      ? [...names.slice(0, most), t('{count, number} more', { count: count - most })]
+      : names,
+  );
+
+const PROBLEM_TITLES: Readonly<Record<Problem['kind'], (student: string) => string>> = {
+  cut: (student) => t('{student}’s link is cut off', { student }),
+  damaged: (student) => t('{student}’s hand-in is damaged', { student }),
+  picture: (student) => t('{student} sent a picture', { student }),
+  nothing: (student) => t('{student} sent no link', { student }),
+  assignment: (student) => t('{student} sent the assignment itself', { student }),
+  'other-assignment': (student) => t('{student} handed in something else', { student }),
+  'other-challenge': (student) => t('{student} handed in something else', { student }),
+};
+
+/** A heading without a period, and the sentences below it. A mere note has no heading. */
+export function concernWords(
+  concern: Concern,
+  short: Shorten,
+): { readonly title: string; readonly text: string } {
+  const student = 'student' in concern ? short(concern.student) : '';
+  switch (concern.kind) {
+    case 'same-run':
+      return {
+        title: t('{students} have the same run', {
+          students: someOf(concern.names.map(short), concern.count),
+        }),
+        text: t('Same actions at the same instants in “{task}”. Loom can’t tell who made it.', {
+          task: concern.title,
+        }),
+      };
+    case 'copied':
+      return {
+        title: t('{student} handed in {author}’s work', { student, author: short(concern.author) }),
+        text: noteWords(concern),
+      };
+    case 'mailed': {
+      const author = short(concern.author);
+      return {
+        title: t('{student} mailed {author}’s work', { student, author }),
+        text: t('It is in the row of {author}.', { author }),
+      };
+    }
+    case 'other-seed':
+      return {
+        title: otherSeedTitle(student, concern.run, short),
+        text: paragraph([inTasks(concern), lostRuns(concern), besidesWords(concern, short)]),
+      };
+    case 'edited':
+      return {
+        title: t('{student}’s run was edited', { student }),
+        text: paragraph([inTasks(concern), lostRuns(concern)]),
+      };
+    case 'unreadable-part':
+      return {
+        title: t('Part of {student}’s hand-in cannot be read', { student }),
+        text: paragraph([inTasks(concern), noteWords(concern.diagnosis)]),
+      };
+    case 'problem':
+      return {
+        title: PROBLEM_TITLES[concern.problem.kind](student),
+        text: noteWords(concern.problem),
+      };
+    case 'other-name':
+      return {
+        title: t('{student} signed as “{signature}”', { student, signature: concern.signature }),
+        text: t('It counts. The seeds follow from that name, so check that it is theirs.'),
+      };
+    case 'unknown':
+      return {
+        title: concern.isShared
+          ? t('Which “{name}” is this?', { name: concern.student })
+          : t('Who is “{name}”?', { name: concern.student }),
+        text: t('Pick the student below the table.'),
+      };
+    case 'aside': {
+      const file = locationWords(concern.location);
+      return {
+        title: '',
+        text: t('{file}: {reason}', { file, reason: noteWords(concern.problem) }),
+      };
+    }
+    case 'forwarded': {
+      const file = locationWords(concern.location);
+      return {
+        title: '',
+        text: t('{file} was sent by {sender}.', { file, sender: concern.sender }),
+      };
+    }
+  }
+}
+
+/** A concern as a note in its student's row. */
+export function concernNote(concern: Concern, short: Shorten): string {
+  if (concern.kind === 'unknown')
+    return concern.isShared ? t('Several students have this name.') : t('Not on the roster.');
+  const { title, text } = concernWords(concern, short);
+  return LOOK_KINDS[concern.kind] === null ? text : t('{title}. {text}', { title, text });
+}
+
+const inTasks = ({ tasks }: OfTasks): string =>
+  t('In {tasks}.', {
+    tasks: someOf(tasks.map((task) => t('“{title}”', { title: taskTitle(task) }))),
+  });
+
+const lostRuns = ({ tasks }: OfTasks): string =>
+  t('{count, plural, one {That run does not count.} other {Those runs do not count.}}', {
+    count: tasks.length,
+  });
+
+function otherSeedTitle(student: string, { isOutside, author }: OtherSeed, short: Shorten): string {
+  if (isOutside) return t('{student}’s run was made outside the assignment', { student });
+  return author === null
+    ? t('{student}’s run was made under another name', { student })
+    : t('{student}’s run was made under {author}’s name', { student, author: short(author) });
+}
+
+/** What becomes of the rules and answers beside a run that does not count. */
+function besidesWords(concern: WithOtherSeed, short: Shorten): string | null {
+  const { rules, hasAnswers, isIdentical, run } = concern;
+  if (rules === 0 && !hasAnswers) return null;
+  const counts = hasAnswers
+    ? t(
+        '{rules, plural, =0 {The answers} one {The rule and answers} other {The rules and answers}} still count, because Loom cannot tell whose they are.',
+        { rules },
+      )
+    : t(
+        '{rules, plural, one {The rule still counts, because Loom cannot tell whose it is.} other {The rules still count, because Loom cannot tell whose they are.}}',
+        { rules },
+      );
+  if (!isIdentical || run.author === null) return counts;
+  const author = short(run.author);
+  return paragraph([
+    counts,
+    rules === 1 && !hasAnswers
+      ? t('It is identical to {author}’s.', { author })
+      : t('They are identical to {author}’s.', { author }),
+  ]);
+}

@@ -1,0 +1,169 @@
+// A diagnosis in words: short for a cell, and in sentences for a note.
+
+import { must } from '../base/assert.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { attemptFailureWords, unmetOf } from '../scenes/attempt.ts';
+import { ruleIdOf } from '../sim/broken-rules.ts';
+import {
+  goalsMet,
+  isRun,
+  type Diagnosis,
+  type RuleJudgment,
+  type RunDiagnosis,
+  type State,
+} from './diagnosis.ts';
+
+/** Gives a student's first name, where no classmate has it. */
+export type Shorten = (student: string) => string;
+
+export const STATE_WORDS: Readonly<Record<State, () => string>> = {
+  solved: () => t('Solved'),
+  attempted: () => t('Not solved'),
+  copied: () => t('Copied'),
+  edited: () => t('Edited'),
+  unreadable: () => t('Cannot be read'),
+};
+
+const RULE_WORDS: Readonly<Record<RuleJudgment['verdict'], (tries: number) => string>> = {
+  right: (tries) => t('{tries, plural, one {# try} other {# tries}}', { tries }),
+  unsafe: () => t('unsafe'),
+  stuck: () => t('too strict'),
+  differs: () => t('differs'),
+  mistake: () => t('a mistake'),
+};
+
+function countGoals(run: RunDiagnosis): { met: number; all: number } {
+  const goals = goalsMet(run);
+  return { met: goals.filter(Boolean).length, all: goals.length };
+}
+
+/** What fits in a cell: `5 actions`, `2 of 3 right`. */
+export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
+  switch (diagnosis.kind) {
+    case 'solved':
+      return t('{actions, plural, one {# action} other {# actions}}', {
+        actions: diagnosis.attempt?.actions ?? 0,
+      });
+    case 'not-solved': {
+      const { met, all } = countGoals(diagnosis);
+      return t('{met} of {all} goals', { met, all });
+    }
+    case 'rule':
+      return RULE_WORDS[diagnosis.verdict](diagnosis.tries);
+    case 'lesson':
+      return t('{right} of {all} right', { right: diagnosis.right, all: diagnosis.questions });
+    case 'copied':
+      return t('from {author}', { author: short(diagnosis.author) });
+    case 'other-seed':
+      if (diagnosis.author !== null) return t('from {author}', { author: short(diagnosis.author) });
+      return diagnosis.isOutside ? t('made outside') : t('other name');
+    case 'edited':
+      return t('other hash');
+    case 'other-start':
+      return t('another start');
+    case 'other-version':
+      return t('older version');
+    case 'too-long':
+      return t('no replay');
+    case 'crashed':
+      return t('crashed');
+    case 'cut':
+      return t('link cut off');
+    case 'damaged':
+      return t('damaged');
+    case 'picture':
+      return t('a picture');
+    case 'nothing':
+      return t('no link');
+    case 'assignment':
+      return t('the assignment');
+    case 'other-assignment':
+    case 'other-challenge':
+      return t('other homework');
+  }
+}
+
+/** What the brief words would hide, such as `2 unanswered`. */
+export const detailWords = (diagnosis: Diagnosis): string | null =>
+  diagnosis.kind === 'lesson' && diagnosis.unanswered > 0
+    ? t('{count} unanswered', { count: diagnosis.unanswered })
+    : null;
+
+/** What a teacher should know, in whole sentences; empty if there is nothing. */
+export const noteWords = (diagnosis: Diagnosis): string =>
+  paragraph([
+    reasonWords(diagnosis),
+    isRun(diagnosis) && diagnosis.isRetired
+      ? t('It was made with an earlier revision of the challenge.')
+      : null,
+  ]);
+
+function reasonWords(diagnosis: Diagnosis): string | null {
+  switch (diagnosis.kind) {
+    case 'solved':
+    case 'lesson':
+      return null;
+    case 'not-solved':
+      return attemptWords(diagnosis);
+    case 'rule':
+      return diagnosis.verdict === 'right' ? null : diagnosis.note;
+    case 'copied':
+      return t('The hand-in has the name {signature} on it, so it does not count.', {
+        signature: diagnosis.signature,
+      });
+    case 'other-seed':
+      return diagnosis.isOutside
+        ? t('This run was made outside the assignment.')
+        : t('This run was not made under the name on the hand-in.');
+    case 'edited':
+      return t('It was edited: replayed, it does not lead where it says.');
+    case 'other-start':
+      return t('This run does not begin as the challenge does.');
+    case 'other-version':
+      return paragraph([t('This version replays it differently.'), attemptWords(diagnosis)]);
+    case 'too-long':
+      return t('This run takes longer than 30 minutes of virtual time.');
+    case 'crashed':
+      return t('Checking this crashed. Ask for it again.');
+    case 'cut':
+    case 'damaged':
+    case 'picture':
+    case 'nothing':
+    case 'assignment':
+      return diagnosis.reason();
+    case 'other-assignment':
+      return t('This is a hand-in for the assignment {assignment}.', {
+        assignment: diagnosis.assignment,
+      });
+    case 'other-challenge':
+      return diagnosis.challenge === null
+        ? t('This is a run of something, which is not in this assignment.')
+        : t('This is a run of {challenge}, which is not in this assignment.', {
+            challenge: diagnosis.challenge,
+          });
+  }
+}
+
+function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
+  if (attempt === null) return null;
+  if (attempt.solvedAt !== null)
+    return t('Given again at their times, its commands solve the challenge.');
+  const challenge = must(scene.challenge, 'a challenge');
+  if (attempt.failed !== null) return attemptFailureWords(challenge, attempt.failed);
+  const unmet = unmetOf(challenge, attempt);
+  const goals = unmet.reduce((before, next) => t('{before}; {next}', { before, next }));
+  return t('Not reached: {goals}.', { goals });
+}
+
+/** `2 of 3` goals of a run or answers of a lesson; empty for anything else. */
+export function goalWords(diagnosis: Diagnosis): string {
+  if (diagnosis.kind === 'lesson')
+    return t('{met} of {all}', { met: diagnosis.right, all: diagnosis.questions });
+  if (!isRun(diagnosis)) return '';
+  const { met, all } = countGoals(diagnosis);
+  return t('{met} of {all}', { met, all });
+}
+
+/** The rule that a run switched off, in the challenge's words. */
+export const ruleOffWords = ({ scene, attempt }: RunDiagnosis): string | null =>
+  scene.challenge?.rules.find(({ rule }) => ruleIdOf(rule) === attempt?.rule)?.text ?? null;

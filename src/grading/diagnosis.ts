@@ -1,0 +1,146 @@
+// What became of a hand-in on one task. Every table and page of grades words one of these, and decides nothing itself.
+
+import type { Scene } from '../scenes/scene-format.ts';
+import { keyOf, type Task } from './assignment.ts';
+import type { Unread } from './files/unread.ts';
+import type { Grade, Result } from './grade.ts';
+import type { LessonWork } from './work.ts';
+
+/** A run that was held against its challenge. */
+export interface RunDiagnosis extends Omit<Grade, 'result'> {
+  readonly kind: Result;
+  /** The revision of the challenge that judged it, with the student's seed. */
+  readonly scene: Scene;
+  readonly isRetired: boolean;
+  /** As the learner's page counted them; null if the hand-in does not say. */
+  readonly hints: number | null;
+}
+
+export interface RuleJudgment {
+  /** `mistake`: the text is not a rule. */
+  readonly verdict: 'right' | 'unsafe' | 'stuck' | 'differs' | 'mistake';
+  /** The referee's explanation. */
+  readonly note: string;
+}
+
+interface RuleDiagnosis extends RuleJudgment {
+  readonly kind: 'rule';
+  readonly text: string;
+  readonly tries: number;
+}
+
+interface LessonDiagnosis {
+  readonly kind: 'lesson';
+  readonly answers: LessonWork['answers'];
+  readonly questions: number;
+  readonly right: number;
+  readonly unanswered: number;
+}
+
+/** A run whose seed does not follow from the name on the hand-in. */
+export interface OtherSeed {
+  readonly kind: 'other-seed';
+  readonly seed: number;
+  /** It has the challenge's own seed, so it was made outside the assignment. */
+  readonly isOutside: boolean;
+  /** The student whose seed it is, if Loom can tell. */
+  readonly author: string | null;
+}
+
+/** Why a submission has no work to mark. */
+export type Problem =
+  | Unread
+  | { readonly kind: 'other-assignment'; readonly assignment: string }
+  | {
+      readonly kind: 'other-challenge';
+      /** Null for a plain recording. */
+      readonly challenge: string | null;
+      readonly hints: number | null;
+    };
+
+export type Diagnosis =
+  | RunDiagnosis
+  | RuleDiagnosis
+  | LessonDiagnosis
+  | OtherSeed
+  | Problem
+  /** The hand-in has the name of `author` on it, spelled as `signature`. */
+  | { readonly kind: 'copied'; readonly author: string; readonly signature: string }
+  | { readonly kind: 'crashed' };
+
+/** A submission whose work has been marked, as if its sender had made it. */
+export interface Marks {
+  /** The name on the hand-in; empty if there is none. */
+  readonly by: string;
+  readonly problem: Problem | null;
+  /** The `keyOf` the one task that a submission with a problem was meant for, if it says so. */
+  readonly meantFor: string | null;
+  /** By `keyOf` each task that was worked on. */
+  readonly marks: Readonly<Record<string, Diagnosis>>;
+}
+
+/** What only the whole class shows about a hand-in. */
+export interface Authorship {
+  /** Who signed it, if that is not the student who handed it in. */
+  readonly author: string | null;
+  readonly ownerOfSeed: (task: Task, seed: number) => string | null;
+}
+
+/** Null if the hand-in has nothing for this task. */
+export function diagnose(
+  { by, problem, meantFor, marks }: Marks,
+  task: Task,
+  { author, ownerOfSeed }: Authorship,
+): Diagnosis | null {
+  if (problem !== null) return meantFor === null || meantFor === keyOf(task) ? problem : null;
+  const mark = marks[keyOf(task)];
+  if (mark === undefined) return null;
+  if (author !== null) return { kind: 'copied', author, signature: by };
+  return mark.kind === 'other-seed' ? { ...mark, author: ownerOfSeed(task, mark.seed) } : mark;
+}
+
+/** The gradebook's coarse result. */
+export type State = 'solved' | 'attempted' | 'copied' | 'edited' | 'unreadable';
+
+export function stateOf(diagnosis: Diagnosis): State {
+  switch (diagnosis.kind) {
+    case 'solved':
+      return 'solved';
+    case 'not-solved':
+      return 'attempted';
+    case 'rule':
+      return diagnosis.verdict === 'right' ? 'solved' : 'attempted';
+    case 'lesson':
+      return diagnosis.right === diagnosis.questions ? 'solved' : 'attempted';
+    case 'copied':
+    case 'other-seed':
+      return 'copied';
+    case 'edited':
+      return 'edited';
+    case 'other-version':
+    case 'other-start':
+    case 'too-long':
+    case 'crashed':
+    case 'cut':
+    case 'damaged':
+    case 'picture':
+    case 'nothing':
+    case 'assignment':
+    case 'other-assignment':
+    case 'other-challenge':
+      return 'unreadable';
+  }
+}
+
+/** From 0 to 1. Only a lesson earns a part. */
+export const creditOf = (diagnosis: Diagnosis): number =>
+  diagnosis.kind === 'lesson'
+    ? diagnosis.right / diagnosis.questions
+    : Number(stateOf(diagnosis) === 'solved');
+
+export const isRun = (diagnosis: Diagnosis | undefined): diagnosis is RunDiagnosis =>
+  diagnosis !== undefined && 'attempt' in diagnosis;
+
+/** For each goal of the challenge, whether the run met it. */
+export const goalsMet = ({ scene, attempt }: RunDiagnosis): boolean[] =>
+  scene.challenge?.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null) ?? [];

@@ -1,0 +1,32 @@
+// Where a submission was found.
+
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
+
+export interface Part {
+  readonly unit: 'sheet' | 'row' | 'link' | 'mail';
+  /** Counted from 1. */
+  readonly number: number;
+}
+
+export interface Location {
+  /** The file, through any archives and mail: `class.zip/Ann Lee_101_assignsubmission_file/run.json`. */
+  readonly path: string;
+  /** The parts of the file that hold it, outermost first. Empty if the file has only one. */
+  readonly place: readonly Part[];
+}
+
+const PART_WORDS: Readonly<Record<Part['unit'], (number: number) => string>> = {
+  sheet: (number) => t('sheet {number}', { number }),
+  row: (number) => t('row {number}', { number }),
+  link: (number) => t('link {number}', { number }),
+  mail: (number) => t('mail {number}', { number }),
+};
+
+/** `sheet 2, row 3` */
+export const placeWords = (place: readonly Part[]): string =>
+  series(place.map(({ unit, number }) => PART_WORDS[unit](number)));
+
+/** `class.zip/form.csv, row 3` */
+export const locationWords = ({ path, place }: Location): string =>
+  place.length === 0 ? path : series([path, placeWords(place)]);
