@@ -9,6 +9,7 @@ import {
   type Read,
 } from '../../lab/recording/recording-format.ts';
 import { putRecording, type KeptHistory, type WithShelf } from '../../lab/histories/shelf.ts';
+import { inEnglish } from '../../language/translate.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { ClusterEntry, Home } from '../storage/cluster-list.ts';
 import { rowsOn, storedShelf } from './kept-histories.ts';
@@ -47,7 +48,8 @@ export async function readStored({
     if (stored === null) return refuse(`${session.name}: There is no recording.`, 'damaged-data');
     const newer = newerEditionProblem(recordingOf(stored));
     if (newer !== null) throw new DamagedData(session.name, newer, true);
-    const read = readRecording(recordingOf(stored));
+    // The reason is stored with the unreadable history, so it must not depend on the language.
+    const read = inEnglish(() => readRecording(recordingOf(stored)));
     return read.ok ? { ok: true, stored } : read;
   } catch (error) {
     if (!(error instanceof DamagedData) || error.later) throw error;
