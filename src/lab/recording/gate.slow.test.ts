@@ -17,7 +17,7 @@ test('a full recording refuses the next command, and can still be read back whol
   const large = put('x'.repeat(99_900));
   while (gate.problem(large.command, commands) === null) commands.push(large);
   expect(commands.length).toBeGreaterThan(100_400);
-  expect(gate.problem(large.command, commands)).toMatch(/full.* new cluster/);
+  expect(gate.problem(large.command, commands)).toMatchObject({ kind: 'recording-full' });
   const recording: Recording = {
     format: RECORDING_FORMAT,
     edition: 1,

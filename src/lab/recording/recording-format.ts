@@ -243,7 +243,7 @@ export function clusterShapeProblem(given: unknown): string | null {
 export const pdsProblem = (pds: unknown): string | null =>
   pds === 1 || pds === 3 || pds === 5
     ? null
-    : t('PD has 1, 3 or 5 members, not {pds}.', { pds: String(JSON.stringify(pds)) });
+    : t('PD has 1, 3 or 5 members, not {pds}.', { pds: JSON.stringify(pds) ?? 'undefined' });
 
 /** Why a seed cannot be; null if it can. */
 export const seedProblem = (seed: number): string | null =>
