@@ -3,7 +3,7 @@
 export type ValueKind = 'nothing' | 'list' | 'text' | 'number' | 'boolean' | 'record';
 
 /** An unknown word, the known ones, and the closest one if any is close. */
-export interface UnknownWord {
+interface UnknownWord {
   readonly name: string;
   readonly known: readonly string[];
   readonly near: string | null;

@@ -3,12 +3,13 @@
 import * as v from 'valibot';
 import { paragraph, t } from '../../language/translate.ts';
 import { refusalWords } from '../../projections/commands/refusal-words.ts';
+import { suggestion } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { Hold } from '../../sim/network.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { nodeOf, regionOf, suggestion, type Args } from '../syntax/line-args.ts';
+import { nodeOf, regionOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { decimal, printDuration } from '../syntax/print-duration.ts';
 import { anyNode, does, type Action, type Verb } from '../verbs/verb.ts';

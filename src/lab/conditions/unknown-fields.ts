@@ -5,7 +5,7 @@ import { assertNever } from '../../base/assert.ts';
 import { closestWord } from '../../base/closest-word.ts';
 import type { Argument, Expression } from '../../base/expression.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { series } from '../../projections/state/format.ts';
+import { series, suggestion } from '../../projections/state/format.ts';
 import type { Shape } from './shape.ts';
 import { EVENT_SHAPES, FUNCTION_SHAPES } from './shapes.ts';
 
@@ -46,8 +46,6 @@ const WITHOUT_FIELDS: ReadonlySet<string> = new Set([
   'broken',
   'ruleOff',
 ]);
-
-const didYouMean = (word: string): string => t('Did you mean `{word}`?', { word });
 
 class Walk {
   readonly problems = new Set<string>();
@@ -109,7 +107,7 @@ class Walk {
     if (Object.hasOwn(EVENT_SHAPES, type.value))
       return either({ node: 0, n: 0, t: 0 }, EVENT_SHAPES[type.value] ?? null);
     const near = closestWord(type.value, Object.keys(EVENT_SHAPES));
-    const remedy = near === null ? t('The manual lists all events.') : didYouMean(near);
+    const remedy = near === null ? t('The manual lists all events.') : suggestion(near, []);
     this.problems.add(
       paragraph([t('There is no event `{event}`.', { event: type.value }), remedy]),
     );
@@ -143,7 +141,7 @@ class Walk {
     if (Object.hasOwn(shape, field)) return shape[field] ?? null;
     const near = closestWord(field, Object.keys(shape));
     const fields = t('Its fields are {fields}.', { fields: series(Object.keys(shape)) });
-    this.problems.add(paragraph([missing, near && didYouMean(near), fields]));
+    this.problems.add(paragraph([missing, near && suggestion(near, []), fields]));
     return null;
   }
 }

@@ -3,7 +3,7 @@
 import { closestWord } from '../../base/closest-word.ts';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { series } from '../../projections/state/format.ts';
+import { series, suggestion } from '../../projections/state/format.ts';
 import { parseNodeId, type Micros, type NodeId, type NodeKind } from '../../tikv/ids.ts';
 import { ARGUMENT_NAMES, EXPECTED, type Argument, type Expected } from './argument-words.ts';
 import { LineProblem, type Token } from './line-tokens.ts';
@@ -431,12 +431,6 @@ export class Args {
 
 /** PD's own numbers are larger, from its first millisecond on. */
 const POSITION_MAX = 262_143;
-
-/** Offers the word that was probably meant, or else all that would work. */
-export const suggestion = (near: string | null, words: readonly string[]): string =>
-  near === null
-    ? t('Use one of: {words}.', { words: series(words) })
-    : t('Did you mean `{word}`?', { word: near });
 
 /** `--path=lease` is `--path lease`. */
 function optionParts(token: Token): Token[] {

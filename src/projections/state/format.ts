@@ -56,6 +56,12 @@ export function series([first = '', ...rest]: readonly string[]): string {
   return rest.reduce((before, next) => t('{before}, {next}', { before, next }), first);
 }
 
+/** Offers the word that was probably meant, or else all that would work. */
+export const suggestion = (near: string | null, words: readonly string[]): string =>
+  near === null
+    ? t('Use one of: {words}.', { words: series(words) })
+    : t('Did you mean `{word}`?', { word: near });
+
 export const nodeNames = (nodes: readonly NodeId[]): string => listed(nodes.map(nodeName));
 
 /** `13.705`: seconds with three decimals, as clocks show them. */

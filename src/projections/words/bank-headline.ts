@@ -8,6 +8,7 @@ import { capital, counted, listed, shown } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { letterOf, movesMoney, stateFor, transferInFocus } from './account-words.ts';
+import { asSentence } from './line.ts';
 import { endedSentence } from './outcome-words.ts';
 import { transferWords } from './transfer-words.ts';
 import { keysWord } from './txn-words.ts';
@@ -126,7 +127,7 @@ function phaseWords(world: World, bank: Bank, txn: Transaction): string {
         return t('{txn} will write {keys} when it commits.', { txn: name, keys: written });
       return isTransfer
         ? t('{client} reads {keys}.', { client, keys: allKeysWords(bank) })
-        : t('{statement}.', { statement: transferWords(world, txn) });
+        : asSentence(transferWords(world, txn));
     case 'locking':
     case 'waiting':
       return txn.path === '1pc'

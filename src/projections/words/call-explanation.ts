@@ -16,6 +16,7 @@ import { fateOf, keyErrorsIn, leaderNamed, regionErrorIn } from '../facts/wire.t
 import { clock, counted, duration, nodeName, shown } from '../state/format.ts';
 import type { Exchange } from '../state/program.ts';
 import type { World } from '../state/world.ts';
+import { asSentence } from './line.ts';
 import { noteStatement } from './program-words.ts';
 import { regionErrorWords } from './region-error-words.ts';
 import { subjectOf } from './wire-words.ts';
@@ -135,13 +136,13 @@ function troubleWords(world: World, log: CallLog, call: Call): string {
   if (fate === 'error')
     return paragraph([
       cause,
-      t('{statement}.', { statement: symptom }),
+      asSentence(symptom),
       t('Your program’s {call} failed.', { call: call.name }),
     ]);
   if (last === undefined)
     return paragraph([
       cause,
-      t('{statement}.', { statement: symptom }),
+      asSentence(symptom),
       fate === 'ok' ? null : t('The client has not tried again.'),
     ]);
   const store = nodeName(last.to);

@@ -6,12 +6,11 @@ import type {
   MissingSign,
   Mistake,
   RuleType,
-  UnknownWord,
   ValueKind,
   WantedArgument,
 } from '../../base/expression-mistake.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { series } from '../state/format.ts';
+import { suggestion } from '../state/format.ts';
 
 const VALUE_KINDS: Readonly<Record<ValueKind | RuleType, () => string>> = {
   nothing: () => t('nothing'),
@@ -39,11 +38,6 @@ const WANTED_ARGUMENTS: Readonly<Record<WantedArgument, () => string>> = {
   predicate: () => t('This needs a predicate, such as `e => e.term > 5`.'),
   value: () => t('This needs a value.'),
 };
-
-const suggestion = ({ known, near }: UnknownWord): string =>
-  near === null
-    ? t('Use one of: {words}.', { words: series(known) })
-    : t('Did you mean `{word}`?', { word: near });
 
 const argumentCount = (min: number, max: number): string =>
   min === max
@@ -107,9 +101,12 @@ const MISTAKES: ByType<Mistake, string> = {
       name,
     }),
   'unknown-name': (word) =>
-    paragraph([t('There is no `{name}`.', { name: word.name }), suggestion(word)]),
+    paragraph([t('There is no `{name}`.', { name: word.name }), suggestion(word.near, word.known)]),
   'unknown-method': (word) =>
-    paragraph([t('A list has no method `{name}`.', { name: word.name }), suggestion(word)]),
+    paragraph([
+      t('A list has no method `{name}`.', { name: word.name }),
+      suggestion(word.near, word.known),
+    ]),
 
   'too-many-steps': () =>
     t('This expression checks too many things. Narrow it down, for example to one kind of event.'),
@@ -138,7 +135,10 @@ const MISTAKES: ByType<Mistake, string> = {
     ),
   'not-flat': () => t('A rule only compares its facts. It has no functions or loops.'),
   'unknown-fact': (word) =>
-    paragraph([t('Unknown fact `{name}`.', { name: word.name }), suggestion(word)]),
+    paragraph([
+      t('Unknown fact `{name}`.', { name: word.name }),
+      suggestion(word.near, word.known),
+    ]),
   'not-an-answer': ({ place, found }) =>
     paragraph([
       notAnAnswer(place, VALUE_KINDS[found]()),

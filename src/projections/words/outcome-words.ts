@@ -14,7 +14,7 @@ import type { Fallback, Setback, UnseenPair } from '../state/clients.ts';
 import { nodeName, series, shown } from '../state/format.ts';
 import { setbackStatement, statements, whyWords } from './failure-words.ts';
 import { wordOf } from './line-word.ts';
-import { textOfParts } from './line.ts';
+import { asSentence, textOfParts } from './line.ts';
 import { firstFew, pairWords, requestWords, touchedKeysWords } from './request-words.ts';
 import { keysWord } from './txn-words.ts';
 
@@ -65,7 +65,7 @@ export const endedWords = (client: string, ended: Ended): string =>
 
 /** The same with its last period. */
 export const endedSentence = (client: string, ended: Ended): string =>
-  t('{statement}.', { statement: endedWords(client, ended) });
+  asSentence(endedWords(client, ended));
 
 /** Only what happened, without reasons or notes: `c1 could not write a = 3`. */
 export const endedHeadline = (client: string, ended: Ended): string =>

@@ -21,6 +21,7 @@ import { hasManyRegions } from '../facts/questions.ts';
 import { fateOf, keysAsked } from '../facts/wire.ts';
 import { capital, clock, duration, nodeName } from '../state/format.ts';
 import type { World } from '../state/world.ts';
+import { asSentence } from './line.ts';
 import { tsWord } from './txn-words.ts';
 import { answerWords, subjectOf, writesOf } from './wire-words.ts';
 
@@ -77,7 +78,7 @@ export function noteStatement(world: World, note: CallNote): string {
 
 export const noteWords = (world: World, note: CallNote): string =>
   paragraph([
-    t('{statement}.', { statement: noteStatement(world, note) }),
+    asSentence(noteStatement(world, note)),
     note.region?.isNews === true ? t('The client doesn’t know yet.') : null,
   ]);
 
