@@ -134,16 +134,15 @@ export const lostWrite = (world: World, space: KeySpace, key: Bytes): LostEntry 
 
 /** The last lock on a key, if a recovery lost it. With `startTs`, only that transaction's locks count. */
 export function lostLockOn(world: World, key: Bytes, startTs?: number | 'max'): LostEntry | null {
-  const doing =
-    (...kinds: readonly string[]) =>
-    ({ content }: AppliedEntry): boolean =>
+  return lastIfLost(
+    world,
+    boundOf('txn', key),
+    ({ content }) =>
       content.type === 'txn' &&
-      kinds.includes(content.does) &&
+      (content.does === 'prewrite' || content.does === 'lock') &&
       content.keys.includes(key) &&
-      (startTs === undefined || content.startTs === startTs);
-  // A prewrite that falls back from async commit looks like a push in the log, and it restores the lock too.
-  const restores = doing('prewrite', 'lock', 'push');
-  return lastIfLost(world, boundOf('txn', key), doing('prewrite', 'lock'), restores);
+      (startTs === undefined || content.startTs === startTs),
+  );
 }
 
 /** A store only knows that the lock is gone. One lost lock is enough for others to roll back the rest. */
@@ -183,12 +182,11 @@ function lastIfLost(
   { recovery }: World,
   bound: Bytes,
   test: (entry: AppliedEntry) => boolean,
-  redoes = test,
 ): LostEntry | null {
   for (const { at, keys, entries } of recovery.losses.toReversed()) {
     const lost = regionHolds(keys, bound) ? entries.findLast(test) : undefined;
     if (lost === undefined) continue;
-    const isRedone = recovery.applied.some((entry) => entry.at >= at && redoes(entry));
+    const isRedone = recovery.applied.some((entry) => entry.at >= at && test(entry));
     // Beyond the entries that are remembered, a later one may have done it again.
     const isKnown =
       Object.keys(recovery.dropped).length === 0 || (recovery.applied[0]?.at ?? 0) <= at;

@@ -9,7 +9,7 @@ import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import { storeOfPeer } from '../facts/region.ts';
 import { foldRegionData } from './fold-data.ts';
-import { emptyLog, fillEntries, takeEntries, truncateLog } from '../state/log-window.ts';
+import { emptyLog, takeEntries, truncateLog } from '../state/log-window.ts';
 import {
   beginLeadership,
   endCampaign,
@@ -31,6 +31,7 @@ import { isMergedAway } from './fold-merge.ts';
 import { own, ownNode, ownReplica, type Own } from '../state/copy-on-write.ts';
 import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
+import { foldEntries } from './fold-entries.ts';
 
 type PeerStarted = Extract<RaftstoreEvent, { type: 'raftstore/peer-started' }>;
 
@@ -53,7 +54,7 @@ export function foldRaftstore(
   if (replica === undefined) return;
   switch (event.type) {
     case 'raftstore/entries-taken':
-      return fillEntries(world, own(world, replica, 'log'), event.entries);
+      return foldEntries(world, replica, event.entries);
     case 'raftstore/hard-state-written': {
       const { write, term, vote } = event;
       own(world, replica, 'hardStates').push({ write, term, vote });

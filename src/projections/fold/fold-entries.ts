@@ -1,0 +1,40 @@
+// Takes what a replica's entries mean into its log. The engine judges each entry alone, so it takes the prewrite of an async
+// commit that fell back for a reader's push: both write a lock with a late min_commit_ts. Only a push needs an earlier lock.
+
+import { own, type Own } from '../state/copy-on-write.ts';
+import { entryAt, fillEntries } from '../state/log-window.ts';
+import { versionsOn } from '../state/mvcc.ts';
+import type { LogEntry, Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
+
+const isPush = ({ content }: LogEntry): boolean =>
+  content.type === 'txn' && content.does === 'push';
+
+export function foldEntries(
+  world: World,
+  replica: Own<Replica>,
+  entries: readonly LogEntry[],
+): void {
+  const log = own(world, replica, 'log');
+  if (!entries.some(isPush)) return fillEntries(world, log, entries);
+  for (const entry of entries) fillEntries(world, log, [corrected(world, replica, entry)]);
+}
+
+function corrected(world: World, { log, store }: Replica, entry: LogEntry): LogEntry {
+  const { content, index, term } = entry;
+  if (content.type !== 'txn' || content.does !== 'push') return entry;
+  // A store that restarts reports its entries again, when their locks may be gone.
+  const known = entryAt(log, index);
+  if (known?.term === term && known.content.type === 'txn') return known;
+  const [key = ''] = content.keys;
+  const wasLocked =
+    versionsOn(world.transactions, store, key)?.lock?.startTs === content.startTs ||
+    log.entries.some(
+      ({ index: earlier, content: other }) =>
+        earlier < index &&
+        other.type === 'txn' &&
+        other.startTs === content.startTs &&
+        other.keys.includes(key),
+    );
+  return wasLocked ? entry : { ...entry, content: { ...content, does: 'prewrite' } };
+}
