@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
-import { STEPS_MAX } from '../projections/why/cause.ts';
+import { expect, onTestFinished, test } from 'vitest';
+import { ENGLISH, setLanguage } from '../language/translate.ts';
+import { STEPS_MAX } from '../projections/why/chain.ts';
 import { why } from '../projections/why/why.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
@@ -36,6 +37,19 @@ test('an election leads to the last heartbeat and the kill, and a slow write to 
   expect(await ask(lab, 'why entry 9')).toMatch(
     /committed entry 9[^]*acknowledged it[^]*You asked c1 to write ann = 2/,
   );
+});
+
+test('a chain has the same steps in a language that words them all alike', async () => {
+  const lab = await started();
+  await runAll(lab, ['kill s1', 'cut s2 s3', 'put ann 2', 'wait 3s', 'heal', DONE]);
+  const steps = () =>
+    why({ world: lab.world, records: lab.journal }, { type: 'operation', op: 2 }).chain.map(
+      ({ depth, n, origin }) => [depth, n, origin],
+    );
+  const inEnglish = steps();
+  setLanguage({ locale: 'en', translate: () => 'so' });
+  onTestFinished(() => setLanguage(ENGLISH));
+  expect(steps()).toEqual(inEnglish);
 });
 
 test('an election names the split vote before it', async () => {

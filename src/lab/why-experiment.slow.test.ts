@@ -4,8 +4,8 @@
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../base/rng.ts';
+import type { RecordOf } from '../projections/why/search.ts';
 import { why, whyText, type WhySubject } from '../projections/why/why.ts';
-import type { RecordOf } from '../projections/why/reason.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
 

@@ -1,96 +1,135 @@
-// The reasons behind an event, as a tree. A record's own `cause` only names its trigger: a timer that ran out leads back to the
-// node's boot. A reason says why the timer ran out, and the tree ends at a person's action or at a named piece of chance.
+// The causes behind something, as a tree whose roots answer the question. A record only names its trigger, so a timer that ran
+// out leads back to the node's boot. A cause says why the timer ran out, and the tree ends at an action or at a piece of chance.
 
 import type { JournalRecord } from '../../sim/record.ts';
-import type { RecordId } from '../../sim/record-id.ts';
-import type { Micros } from '../../tikv/ids.ts';
 import type { Act } from '../state/acts.ts';
+import { asSentence } from '../words/line.ts';
+import { verdictWords, type AnyVerdict } from '../words/rule-words.ts';
+import { t } from '../../language/translate.ts';
 import { actWords } from './acts.ts';
 
-/** What a reason that needs no further reason is. */
-export type Origin = 'action' | 'chance';
+export type ChanceKind = 'timeout-drawn' | 'split-vote' | 'messages-lost' | 'first-pd-election';
 
-export interface Cause {
+export type CauseKind =
+  | 'answer'
+  | 'action'
+  | ChanceKind
+  // Nodes, disks and messages
+  | 'stopped'
+  | 'disk-wait'
+  | 'sent'
+  | 'routine'
+  // Elections
+  | 'last-heard'
+  | 'campaign'
+  | 'elected'
+  | 'stepped-down'
+  | 'vacancy'
+  | 'lease-wait'
+  | 'no-majority'
+  // The log
+  | 'appended'
+  | 'acknowledged'
+  | 'committed'
+  | 'replaced'
+  | 'behind'
+  // Requests and transactions
+  | 'waited'
+  | 'no-answer'
+  | 'refused'
+  | 'no-route'
+  | 'earlier-failure'
+  | 'locked'
+  | 'held-up'
+  | 'conflict'
+  | 'rolled-back'
+  // Regions and PD
+  | 'operator'
+  | 'region-changed'
+  | 'merge-step'
+  | 'frozen'
+  | 'grown'
+  | 'unreported'
+  | 'slow-store'
+  | 'away'
+  // Unsafe recovery
+  | 'recovery-stage'
+  | 'recovery-wait'
+  | 'recovery-effect'
+  | 'lost-entry';
+
+type Detail = string | number;
+
+/** Only a root may lack a record, because the present state alone can answer a question. */
+export interface Cause<Source extends JournalRecord | null = JournalRecord> {
+  readonly kind: CauseKind;
+  /** These tell apart the causes of one kind that come from one record, such as the waits for two stores. */
+  readonly details: readonly Detail[];
   readonly sentence: string;
-  readonly record: JournalRecord;
-  readonly origin: Origin | null;
+  readonly record: Source;
+  /** The rule that blocks or decided. */
+  readonly rule?: string;
   readonly act?: Act;
-  /** Lazy, because two branches often meet and a long history has more reasons than anyone reads. */
+  /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
   readonly because: () => readonly Cause[];
 }
 
-/** One line of a chain. It explains the nearest line above it that is less deep. */
-export interface Step {
-  readonly depth: number;
-  readonly sentence: string;
-  readonly origin: Origin | null;
-  /** The facts of a step that says who acted, from which `stepInVoice` writes it again. */
-  readonly act?: Act;
-  readonly record: RecordId;
-  /** The record's place in the journal. */
-  readonly n: number;
-  readonly at: Micros;
-}
-
-/** A chain is cut here. It is filled level by level, so what is cut is what lies farthest back. */
-export const STEPS_MAX = 40;
+export type Root = Cause<JournalRecord | null>;
 
 const NONE = (): Cause[] => [];
 
-export const fact = (
-  record: JournalRecord,
+export function cause<Source extends JournalRecord | null>(
+  topic: CauseKind | readonly [CauseKind, ...Detail[]],
+  record: Source,
   sentence: string,
   because: Cause['because'] = NONE,
-): Cause => ({ sentence, record, origin: null, because });
+): Cause<Source> {
+  const [kind, ...details] = typeof topic === 'string' ? [topic] : topic;
+  return { kind, details, sentence, record, because };
+}
 
-export const chance = (
+/** What a person commanded, or what PD planned. */
+export const acted = (
   record: JournalRecord,
-  sentence: string,
+  act: Act,
   because: Cause['because'] = NONE,
-): Cause => ({ sentence, record, origin: 'chance', because });
-
-export const action = (record: JournalRecord, act: Act): Cause => ({
-  sentence: actWords(act),
+): Cause => ({
+  ...cause(
+    act.type === 'command' ? 'action' : 'operator',
+    record,
+    asSentence(actWords(act)),
+    because,
+  ),
   act,
-  record,
-  origin: 'action',
-  because: NONE,
 });
 
-interface Branch {
-  readonly cause: Cause;
-  readonly branches: Branch[];
+export const answer = (
+  record: JournalRecord | null,
+  sentence: string,
+  because: Cause['because'] = NONE,
+): Root => cause('answer', record, sentence, because);
+
+/** An answer that ends with what a rule found. `statement` has no final period. */
+export function decided(
+  record: JournalRecord,
+  statement: string,
+  verdict: AnyVerdict | null,
+): Root {
+  if (verdict === null) return answer(record, asSentence(statement));
+  const root = answer(
+    record,
+    t('{statement}: {finding}.', { statement, finding: verdictWords(verdict) }),
+  );
+  // TiKV's rule did not decide if a written one took its place.
+  return 'written' in verdict.facts ? root : { ...root, rule: verdict.rule };
 }
 
-/** The tree in reading order. A reason that several steps share is given once, under the step nearest to the question. Only actions are repeated. */
-export function chainOf(causes: readonly Cause[]): Step[] {
-  const seen = new Set<string>();
-  const queue: Branch[] = [];
-  const grow = (more: readonly Cause[], parent: number): Branch[] =>
-    more.flatMap((cause) => {
-      const key = `${cause.origin === 'action' ? parent : ''} ${cause.record.n} ${cause.sentence}`;
-      if (seen.has(key) || seen.size === STEPS_MAX) return [];
-      seen.add(key);
-      queue.push({ cause, branches: [] });
-      return queue.slice(-1);
-    });
-  const top = grow(causes, -1);
-  // The loop also visits what `grow` adds to the queue.
-  for (const [i, { cause, branches }] of queue.entries())
-    branches.push(...grow(cause.because(), i));
-  return stepsOf(top, 0);
-}
+/** The first verdict with this outcome, or else the last one. */
+export const decisive = (verdicts: readonly AnyVerdict[], holds: boolean): AnyVerdict | null =>
+  verdicts.find((verdict) => verdict.holds === holds) ?? verdicts.at(-1) ?? null;
 
-const stepsOf = (branches: readonly Branch[], depth: number): Step[] =>
-  branches.flatMap(({ cause: { sentence, origin, record, act }, branches: inner }) => [
-    {
-      depth,
-      sentence: `${sentence}.`,
-      origin,
-      record: record.id,
-      n: record.n,
-      at: record.at,
-      ...(act && { act }),
-    },
-    ...stepsOf(inner, depth + 1),
-  ]);
+/** The same answer with more causes, after those that it has. */
+export const explained = (root: Root, more: Cause['because']): Root => ({
+  ...root,
+  because: () => [...root.because(), ...more()],
+});

@@ -1,26 +1,26 @@
 // Why a split, a merge, a membership change or a snapshot did not end. Each is a synced write, which a slow or hung disk
 // holds up even where the Region commits without that disk.
 
+import { t } from '../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { nodeName } from '../state/format.ts';
 import type { OperatorState } from '../state/pd.ts';
-import { fact, type Cause } from './cause.ts';
-import { isOf, lastElection } from './elections.ts';
+import { cause, type Cause } from './cause.ts';
+import { lastElection } from './elections.ts';
 import { noMajority } from './majority.ts';
 import { diskTroubles, SLOW_DISK } from './obstacles.ts';
-import type { Asked, Member, RecordOf } from './reason.ts';
 import { whyOrdered } from './scheduling.ts';
-import { during, last, type Span } from './search.ts';
+import { during, isOf, last, type Asked, type Member, type RecordOf, type Span } from './search.ts';
 
 type Proposed = RecordOf<'raftstore/admin-proposed'>;
 
 /** The admin commands that change a Region, and what a sentence calls each. */
-const CHANGES: Readonly<Record<string, string>> = {
-  'batch-split': 'the split',
-  'change-peer': 'the membership change',
-  'prepare-merge': 'PrepareMerge',
-  'commit-merge': 'CommitMerge',
-  'rollback-merge': 'RollbackMerge',
+const CHANGES: Readonly<Record<string, () => string>> = {
+  'batch-split': () => t('the split'),
+  'change-peer': () => t('the membership change'),
+  'prepare-merge': () => 'PrepareMerge',
+  'commit-merge': () => 'CommitMerge',
+  'rollback-merge': () => 'RollbackMerge',
 };
 
 const CHANGE_ENDS = [
@@ -65,14 +65,18 @@ function changeWaits(asked: Asked, member: Member, span: Span): Cause[] {
   const proposed = proposals.find(({ n }) => n > Math.max(born, waiting?.n ?? -1));
   const wait = proposed === undefined ? null : unfinished(asked, store, proposed, span);
   if (proposed === undefined || wait === null) return [];
-  const what = `${CHANGES[proposed.event.command]} in Region ${region}`;
+  const change = CHANGES[proposed.event.command]?.() ?? proposed.event.command;
   const order = (): Cause[] => whyOrdered(asked, region, proposed);
   const own = diskTroubles(asked, store, wait, SLOW_DISK);
   if (own.length > 0)
     return [
-      fact(
+      cause(
+        ['disk-wait', store],
         proposed,
-        `${nodeName(store)} could not finish ${what}, because it had to wait for its disk`,
+        t(
+          '{store} could not finish {change} in Region {region}, because it had to wait for its disk.',
+          { store: nodeName(store), change, region },
+        ),
         () => [...own, ...order()],
       ),
     ];
@@ -80,10 +84,16 @@ function changeWaits(asked: Asked, member: Member, span: Span): Cause[] {
   return others.length === 0
     ? []
     : [
-        fact(proposed, `${nodeName(store)} could not commit ${what}`, () => [
-          ...others,
-          ...order(),
-        ]),
+        cause(
+          'no-majority',
+          proposed,
+          t('{store} could not commit {change} in Region {region}.', {
+            store: nodeName(store),
+            change,
+            region,
+          }),
+          () => [...others, ...order()],
+        ),
       ];
 }
 
@@ -103,8 +113,11 @@ function snapshotWaits(asked: Asked, member: Member, span: Span): Cause[] {
     { ...span, from: Math.max(span.from, began.at) },
     SLOW_DISK,
   );
-  const sentence = `${nodeName(member.store)} could not install a snapshot of Region ${member.region}, because it had to wait for its disk`;
-  return disk.length === 0 ? [] : [fact(began, sentence, () => disk)];
+  const sentence = t(
+    '{store} could not install a snapshot of Region {region}, because it had to wait for its disk.',
+    { store: nodeName(member.store), region: member.region },
+  );
+  return disk.length === 0 ? [] : [cause('disk-wait', began, sentence, () => disk)];
 }
 
 /** The same for the store that led the Region, and for the merge that the Region was frozen for. */
@@ -137,8 +150,11 @@ function mergeWaits(asked: Asked, source: RegionId, span: Span): Cause[] {
     ...diskWaits(asked, { store, region: target }, span),
   ];
   const causes = stalled.length > 0 ? stalled : noMajority(asked, { store, region: target }, span);
-  const sentence = `Region ${source} stayed frozen, because its merge had to wait for ${nodeName(store)}, the leader of Region ${target}`;
-  return causes.length === 0 ? [] : [fact(frozen, sentence, () => causes)];
+  const sentence = t(
+    'Region {source} stayed frozen, because its merge had to wait for {store}, the leader of Region {target}.',
+    { source, store: nodeName(store), target },
+  );
+  return causes.length === 0 ? [] : [cause(['frozen', store], frozen, sentence, () => causes)];
 }
 
 /** The disks that hold up an operator's step, or did so when PD gave it up. */
@@ -167,6 +183,9 @@ function replicaWaits(asked: Asked, member: Member, span: Span): Cause[] {
   const disk = diskTroubles(asked, member.store, span, SLOW_DISK);
   const [first] = disk;
   if (waits.length > 0 || first === undefined) return waits;
-  const sentence = `${nodeName(member.store)} could not keep up with Region ${member.region}, because it had to wait for its disk`;
-  return [fact(first.record, sentence, () => disk)];
+  const sentence = t(
+    '{store} could not keep up with Region {region}, because it had to wait for its disk.',
+    { store: nodeName(member.store), region: member.region },
+  );
+  return [cause(['disk-wait', member.store, member.region], first.record, sentence, () => disk)];
 }

@@ -1,12 +1,13 @@
 // Why there was an election, why this store won it, and why a leader lost its leadership.
 
+import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
-import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { type Micros, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../facts/region.ts';
 import { hasManyRegions } from '../facts/questions.ts';
 import { duration, nodeName, nodeNames } from '../state/format.ts';
-import { chance, fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
 import { noMajority, regionAt } from './majority.ts';
@@ -20,17 +21,23 @@ import {
   outages,
   SLOW_DISK,
 } from './obstacles.ts';
-import type { Asked, Member, RecordOf } from './reason.ts';
-import { whyOrdered, whySplit, whySlow } from './scheduling.ts';
-import { during, last, lastCommand, latest, withId, type Limit, type Span } from './search.ts';
+import { whyOrdered, whySlow, whySplit } from './scheduling.ts';
+import {
+  during,
+  isOf,
+  last,
+  lastCommand,
+  latest,
+  withId,
+  type Asked,
+  type Limit,
+  type Member,
+  type RecordOf,
+  type Span,
+} from './search.ts';
 
 type Won = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
-
-export const isOf =
-  ({ store, region }: Member) =>
-  ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
-    id.node === store && event.region === region;
 
 const memberOf = ({ id, event }: Won | Campaign | RecordOf<'raft/became-follower'>): Member => ({
   store: id.node,
@@ -47,35 +54,50 @@ const electionTimeout = ({ world: { settings } }: Asked): Micros =>
 
 export function election(asked: Asked, won: Won): Cause {
   const member = memberOf(won);
-  const { region, term } = won.event;
-  const forced = last(
-    asked,
-    'raftstore/leader-forced',
-    won,
-    ({ id, event }) => id.node === member.store && event.region === region,
-  );
+  const forced = last(asked, 'raftstore/leader-forced', won, isOf(member));
   if (forced?.at === won.at) return forcedLeadership(asked, forced);
   const asking = last(asked, 'raft/became-candidate', won, isOf(member));
   const known = regionAt(asked, member, won.at);
-  const voters = during(
-    asked,
-    'raft/vote-received',
-    { from: asking?.at ?? 0, to: won.at },
-    isOf(member),
-  )
-    .filter(({ n, event }) => n < won.n && event.term === term && event.granted && !event.pre)
-    .flatMap(({ event }) => storeOfPeer(known, event.from) ?? [])
+  const voters = votesFor(asked, won)
+    .flatMap((peer) => storeOfPeer(known, peer) ?? [])
     .filter((store) => store !== member.store);
-  const where = hasManyRegions(asked.world) ? ` of Region ${region}` : '';
-  const votes =
-    voters.length === 0
-      ? ''
-      : `, with the ${voters.length === 1 ? 'vote' : 'votes'} of ${nodeNames(voters)}`;
-  return fact(
-    won,
-    `${nodeName(member.store)} became the leader${where} in term ${term}${votes}`,
-    () => (asking === null ? [] : [campaign(asked, asking)]),
-  );
+  const sentence = electionWords(won, voters, hasManyRegions(asked.world));
+  return cause('elected', won, sentence, () => (asking === null ? [] : [campaign(asked, asking)]));
+}
+
+/** The peers whose votes the winner had counted when it won. */
+export function votesFor(asked: Asked, won: Won): PeerId[] {
+  const isOurs = isOf(memberOf(won));
+  const from = last(asked, 'raft/became-candidate', won, isOurs)?.at ?? 0;
+  return during(asked, 'raft/vote-received', { from, to: won.at }, isOurs)
+    .filter(
+      ({ n, event }) => n < won.n && event.term === won.event.term && event.granted && !event.pre,
+    )
+    .map(({ event }) => event.from);
+}
+
+function electionWords(
+  { id, event }: Won,
+  others: readonly NodeId[],
+  namesRegion: boolean,
+): string {
+  const { region, term } = event;
+  const store = nodeName(id.node);
+  const count = others.length;
+  const voters = nodeNames(others);
+  if (count === 0)
+    return namesRegion
+      ? t('{store} became the leader of Region {region} in term {term}.', { store, region, term })
+      : t('{store} became the leader in term {term}.', { store, term });
+  return namesRegion
+    ? t(
+        '{store} became the leader of Region {region} in term {term}, with the {count, plural, one {vote} other {votes}} of {voters}.',
+        { store, region, term, count, voters },
+      )
+    : t(
+        '{store} became the leader in term {term}, with the {count, plural, one {vote} other {votes}} of {voters}.',
+        { store, term, count, voters },
+      );
 }
 
 /** The newest campaign of a store, up to that point. */
@@ -89,15 +111,20 @@ export function lastCampaign(asked: Asked, member: Member, limit: Limit): Cause[
 
 export function campaign(asked: Asked, asking: Campaign): Cause {
   const member = memberOf(asking);
-  const me = nodeName(member.store);
+  const store = nodeName(member.store);
   const trigger = withId(asked, 'network/sent', asking, asking.cause);
   const type =
     trigger?.event.message.type === 'raft' ? trigger.event.message.message.msgType : null;
   if (trigger !== null && type === 'MsgTimeoutNow') {
     const old = { store: trigger.event.from, region: member.region };
-    const sentence = `${me} started an election, because ${nodeName(old.store)} was transferring its leadership`;
+    const sentence = t(
+      '{store} started an election, because {leader} was transferring its leadership.',
+      { store, leader: nodeName(old.store) },
+    );
     const started = last(asked, 'raft/transfer-started', trigger, isOf(old));
-    return fact(asking, sentence, () => (started === null ? [] : whyTransfer(asked, started)));
+    return cause('campaign', asking, sentence, () =>
+      started === null ? [] : whyTransfer(asked, started),
+    );
   }
   const preVote =
     asking.event.type === 'raft/became-candidate' && type === 'MsgRequestPreVoteResponse'
@@ -106,21 +133,30 @@ export function campaign(asked: Asked, asking: Campaign): Cause {
   if (preVote !== null) return campaign(asked, preVote);
   const given = withId(asked, 'command/given', asking, asking.cause);
   if (given?.event.command.type === 'campaign' && given.at === asking.at)
-    return fact(asking, `${me} started an election`, () => commandCause(given));
+    return cause('campaign', asking, t('{store} started an election.', { store }), () =>
+      commandCause(given),
+    );
   const released = forceEndedAt(asked, member, asking.at);
   if (released !== null)
-    return fact(
+    return cause(
+      'campaign',
       asking,
-      `${me} started an ordinary election, because its forced leadership had ended`,
+      t('{store} started an ordinary election, because its forced leadership had ended.', {
+        store,
+      }),
       () => [released],
     );
   // A forced election has no pre-vote.
   const order =
     asking.event.type === 'raft/became-candidate' ? forceOrder(asked, member, asking.at) : null;
   if (order !== null)
-    return fact(
+    return cause(
+      'campaign',
       asking,
-      `${me} asked the survivors for their votes, because an unsafe recovery told it to lead`,
+      t(
+        '{store} asked the survivors for their votes, because an unsafe recovery told it to lead.',
+        { store },
+      ),
       () => [stageCause(asked, order)],
     );
   return lastElection(asked, member.region, asking) === null
@@ -155,12 +191,16 @@ export function whyTransfer(asked: Asked, started: RecordOf<'raft/transfer-start
     ({ event }) => event.region === region,
   );
   if (slow !== null && slow.n > Math.max(elected, given?.n ?? -1, order?.n ?? -1)) {
-    const sentence = `${nodeName(started.id.node)} gave up its leadership, because PD had evicted it as slow`;
-    return [fact(slow, sentence, () => whySlow(asked, slow.event.store, slow))];
+    const sentence = t('{store} gave up its leadership, because PD had evicted it as slow.', {
+      store: nodeName(started.id.node),
+    });
+    return [cause('stepped-down', slow, sentence, () => whySlow(asked, slow.event.store, slow))];
   }
   if (full.length > 0 && (latest<JournalRecord>([given, order])?.n ?? -1) <= elected) {
-    const sentence = `${nodeName(started.id.node)} gave up its leadership, because its disk had no room`;
-    return [fact(started, sentence, () => full)];
+    const sentence = t('{store} gave up its leadership, because its disk had no room.', {
+      store: nodeName(started.id.node),
+    });
+    return [cause('stepped-down', started, sentence, () => full)];
   }
   return order !== null && order.n > (given?.n ?? -1)
     ? whyOrdered(asked, region, order)
@@ -173,23 +213,33 @@ function firstCampaign(asked: Asked, asking: Campaign): Cause {
     event.regions.some(({ id }) => id === region && id !== event.region),
   );
   if (split !== null)
-    return fact(
+    return cause(
+      'campaign',
       asking,
-      `${nodeName(store)} started an election, because a split had just made the Region`,
+      t('{store} started an election, because a split had just made the Region.', {
+        store: nodeName(store),
+      }),
       () => whySplit(asked, split),
     );
   const plan = lastPlanFor(asked, region, asking);
   if (plan !== null)
-    return fact(
+    return cause(
+      'campaign',
       asking,
-      `${nodeName(store)} started an election, because an unsafe recovery had left the Region without a leader`,
+      t(
+        '{store} started an election, because an unsafe recovery had left the Region without a leader.',
+        { store: nodeName(store) },
+      ),
       () => [stageCause(asked, plan)],
     );
   // Without the start of the history, an earlier leader may simply no longer be on record.
   if (asked.records.ofType('world/started').length === 0) return timedOut(asked, asking);
-  return fact(
+  return cause(
+    'campaign',
     asking,
-    `${nodeName(store)} started an election, because the Region had no leader yet`,
+    t('{store} started an election, because the Region had no leader yet.', {
+      store: nodeName(store),
+    }),
     () => whyFirst(asked, asking, 0),
   );
 }
@@ -201,36 +251,40 @@ function timedOut(asked: Asked, asking: Campaign): Cause {
   const isOwn = won?.id.node === member.store;
   const since = Math.max(won?.at ?? 0, isOwn ? 0 : (heard?.at ?? 0));
   const span = { from: since, to: asking.at };
-  const wait = heard === null || heard.at < since ? '' : ` for ${duration(asking.at - heard.at)}`;
-  const me = nodeName(member.store);
-  return fact(
-    asking,
-    `${me} started an election, because it had heard from no leader${wait}`,
-    () => {
-      const leader = won?.id.node ?? (heard === null ? null : heard.event.sent.node);
-      const lost =
-        won === null ? [] : leaderLost(asked, won, isOwn ? { ...span, from: asking.at } : span);
-      const reasons =
-        lost.length > 0 || leader === null
-          ? lost
-          : unheard(asked, { from: leader, to: member.store }, span);
-      const lastWord =
-        heard === null || heard.at < since
-          ? reasons
-          : [
-              fact(
-                heard,
-                `The last heartbeat or entry from ${nodeName(heard.event.sent.node)} reached ${me}`,
-              ),
-              ...reasons,
-            ];
-      return [
-        ...lastWord,
-        ...slowElection(asked, asking, span),
-        ...splitVotes(asked, asking, span),
-        ...whyFirst(asked, asking, since),
-      ];
-    },
+  const lastWord = heard === null || heard.at < since ? null : heard;
+  const store = nodeName(member.store);
+  const sentence =
+    lastWord === null
+      ? t('{store} started an election, because it had heard from no leader.', { store })
+      : t('{store} started an election, because it had heard from no leader for {time}.', {
+          store,
+          time: duration(asking.at - lastWord.at),
+        });
+  return cause('campaign', asking, sentence, () => {
+    const leader = won?.id.node ?? heard?.event.sent.node;
+    const lost =
+      won === null ? [] : leaderLost(asked, won, isOwn ? { ...span, from: asking.at } : span);
+    return [
+      ...(lastWord === null ? [] : [lastHeartbeat(lastWord)]),
+      ...(lost.length > 0 || leader === undefined
+        ? lost
+        : unheard(asked, { from: leader, to: member.store }, span)),
+      ...slowElection(asked, asking, span),
+      ...splitVotes(asked, asking, span),
+      ...whyFirst(asked, asking, since),
+    ];
+  });
+}
+
+function lastHeartbeat(arrival: RecordOf<'network/delivered'>): Cause {
+  const { sent, to } = arrival.event;
+  return cause(
+    'last-heard',
+    arrival,
+    t('The last heartbeat or entry from {leader} reached {store}.', {
+      leader: nodeName(sent.node),
+      store: nodeName(to),
+    }),
   );
 }
 
@@ -287,9 +341,13 @@ function splitVotes(asked: Asked, asking: Campaign, span: Span): Cause[] {
     if (first === undefined || others.length === 0) return [];
     const stores = nodeNames([first, ...others].map(({ id }) => id.node));
     return [
-      chance(
+      cause(
+        ['split-vote', others.length],
         first,
-        `By chance, ${stores} asked for votes in the same term, ${term}, and split the vote`,
+        t('By chance, {stores} asked for votes in the same term, {term}, and split the vote.', {
+          stores,
+          term,
+        }),
       ),
     ];
   });
@@ -310,8 +368,11 @@ function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   // A timer that a person set keeps its length until the store draws a new one.
   if (given !== null && set !== null && set.at <= given.at) return commandCause(given);
   if (set === null) return [];
-  const sentence = `By chance, ${nodeName(store)} had drawn an election timeout of ${set.event.randomizedElectionTimeout} ticks`;
-  return [chance(set.at < since ? asking : set, sentence)];
+  const sentence = t('By chance, {store} had drawn an election timeout of {ticks} ticks.', {
+    store: nodeName(store),
+    ticks: set.event.randomizedElectionTimeout,
+  });
+  return [cause('timeout-drawn', set.at < since ? asking : set, sentence)];
 }
 
 /** Why the winner of that election stopped acting as the leader during this time. Empty if it did not. */
@@ -333,7 +394,7 @@ export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
 /** Why a leader or a candidate became a follower. */
 export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>): Cause {
   const member = memberOf(record);
-  const me = nodeName(member.store);
+  const store = nodeName(member.store);
   const { term } = record.event;
   const released = forceEndedAt(asked, member, record.at);
   if (released !== null) return released;
@@ -345,9 +406,14 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
     const won = last(asked, 'raft/became-leader', record, inTerm);
     const asking = last(asked, 'raft/became-candidate', record, inTerm);
     if (won?.id.node !== member.store)
-      return fact(
+      return cause(
+        'stepped-down',
         record,
-        `${me} became a follower, because ${nodeName(trigger.event.from)} told it of term ${term}`,
+        t('{store} became a follower, because {sender} told it of term {term}.', {
+          store,
+          sender: nodeName(trigger.event.from),
+          term,
+        }),
         () => {
           if (won !== null) return [election(asked, won)];
           return asking === null ? [] : [campaign(asked, asking)];
@@ -357,17 +423,28 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
   const span = { from: record.at - electionTimeout(asked), to: record.at };
   const alone = [...outages(asked, member.store, span), ...noMajority(asked, member, span)];
   if (alone.length > 0)
-    return fact(
+    return cause(
+      'stepped-down',
       record,
-      `${me} stepped down, because no majority had answered it for an election timeout`,
+      t('{store} stepped down, because no majority had answered it for an election timeout.', {
+        store,
+      }),
       () => alone,
     );
   const changed = last(asked, 'raftstore/region-changed', record.at, isOf(member));
   return changed?.at === record.at
-    ? fact(record, `${me} stepped down, because it was no longer a voter`, () =>
-        whyOrdered(asked, member.region, changed),
+    ? cause(
+        'stepped-down',
+        record,
+        t('{store} stepped down, because it was no longer a voter.', { store }),
+        () => whyOrdered(asked, member.region, changed),
       )
-    : fact(record, `${me} became a follower in term ${term}`, () => commandBehind(asked, record));
+    : cause(
+        'stepped-down',
+        record,
+        t('{store} became a follower in term {term}.', { store, term }),
+        () => commandBehind(asked, record),
+      );
 }
 
 /** Why a Region had the leader that it had at this moment, or why it had none. */
@@ -394,6 +471,8 @@ export function vacancy(asked: Asked, region: RegionId, at: Micros): Cause[] {
   const isLed = won !== null && leaderLost(asked, won, { from: at, to: at }).length === 0;
   if (isLed || next === undefined) return leadership(asked, region, at);
   return [
-    fact(next, 'The Region had no leader until its next election', () => [election(asked, next)]),
+    cause('vacancy', next, t('The Region had no leader until its next election.'), () => [
+      election(asked, next),
+    ]),
   ];
 }

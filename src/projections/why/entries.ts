@@ -1,15 +1,15 @@
 // Why an entry was committed, or why it has not been: the acknowledgments that came, and what kept the others.
 
+import { t } from '../../language/translate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../facts/region.ts';
 import { nodeName } from '../state/format.ts';
-import { fact, type Cause } from './cause.ts';
-import { election, isOf, lastElection, leaderLost, leadership } from './elections.ts';
+import { cause, type Cause } from './cause.ts';
+import { election, lastElection, leaderLost, leadership } from './elections.ts';
 import { noMajority, regionAt } from './majority.ts';
-import type { Asked, RecordOf } from './reason.ts';
 import { whyRecovering } from './recovery.ts';
 import { whyOrdered } from './scheduling.ts';
-import { during, last } from './search.ts';
+import { during, isOf, last, type Asked, type RecordOf, type Span } from './search.ts';
 
 export interface Entry {
   readonly region: RegionId;
@@ -39,20 +39,28 @@ function lastAppend(
 }
 
 /** A leader decided this commit. A follower only hears of one. */
-export const isDecision = ({ by }: RecordOf<'raft/committed'>['event']): boolean =>
+const isDecision = ({ by }: RecordOf<'raft/committed'>['event']): boolean =>
   by === 'quorum' || by === 'force';
+
+/** The first commit in this time that a leader decided and that covers the entry. */
+export const decisionOn = (
+  asked: Asked,
+  { region, index }: Entry,
+  span: Span,
+): RecordOf<'raft/committed'> | null =>
+  during(
+    asked,
+    'raft/committed',
+    span,
+    ({ event }) => event.region === region && isDecision(event) && event.index >= index,
+  )[0] ?? null;
 
 /** How an entry was committed, or what has kept it from being committed up to `at`. */
 export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const { region, index } = entry;
   const appended = lastAppend(asked, entry, at);
   if (appended === null) return [];
-  const [committed] = during(
-    asked,
-    'raft/committed',
-    { from: appended.at, to: at },
-    ({ event }) => event.region === region && isDecision(event) && event.index >= index,
-  );
+  const committed = decisionOn(asked, entry, { from: appended.at, to: at });
   // A later leader may have put another entry at this index.
   const successor = lastAppend(asked, { region, index }, committed?.at ?? at);
   const isReplaced = successor !== null && successor !== appended;
@@ -63,16 +71,26 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
     ...(won === null ? [] : leaderLost(asked, won, span)),
   ];
   if (isReplaced) {
-    const sentence = `${nodeName(appended.id.node)} appended it as entry ${index} but could not commit it, and ${nodeName(successor.id.node)} replaced it`;
-    return [fact(appended, sentence, delays)];
+    const sentence = t(
+      '{store} appended it as entry {index} but could not commit it, and {successor} replaced it.',
+      { store: nodeName(appended.id.node), index, successor: nodeName(successor.id.node) },
+    );
+    return [cause(['replaced', index], appended, sentence, delays)];
   }
-  if (committed === undefined) {
+  if (committed === null) {
     const found = delays();
     return found.length > 0 || won !== null ? found : leadership(asked, region, at);
   }
-  const sentence = `${nodeName(committed.id.node)} committed entry ${index}, because ${committed.event.by === 'force' ? 'an unsafe recovery let it do so without a majority' : 'a majority had it on disk'}`;
+  const store = nodeName(committed.id.node);
+  const sentence =
+    committed.event.by === 'force'
+      ? t(
+          '{store} committed entry {index}, because an unsafe recovery let it do so without a majority.',
+          { store, index },
+        )
+      : t('{store} committed entry {index}, because a majority had it on disk.', { store, index });
   return [
-    fact(committed, sentence, () => [
+    cause(['committed', index], committed, sentence, () => [
       ...acknowledgments(asked, index, appended, committed),
       ...delays(),
       ...(committed.event.by === 'force' ? whyRecovering(asked, committed) : []),
@@ -94,7 +112,14 @@ function acknowledgments(
     ({ event }) => event.index >= index,
   );
   if (own !== undefined)
-    found.set(leader.store, fact(own, `${nodeName(leader.store)} wrote it to its own disk`));
+    found.set(
+      leader.store,
+      cause(
+        'acknowledged',
+        own,
+        t('{store} wrote it to its own disk.', { store: nodeName(leader.store) }),
+      ),
+    );
   for (const record of during(asked, 'raft/progress-changed', span, isOf(leader))) {
     const store = storeOfPeer(region, record.event.peer);
     if (
@@ -104,7 +129,10 @@ function acknowledgments(
       found.has(store)
     )
       continue;
-    found.set(store, fact(record, `${nodeName(store)} acknowledged it`));
+    found.set(
+      store,
+      cause('acknowledged', record, t('{store} acknowledged it.', { store: nodeName(store) })),
+    );
   }
   return [...found.values()].toSorted((a, b) => a.record.n - b.record.n);
 }
@@ -119,27 +147,46 @@ export function sourceOf(
   const appended = lastAppend(asked, entry, at);
   if (appended === null) return [];
   const leader = { store: appended.id.node, region: entry.region };
-  const me = nodeName(leader.store);
+  const store = nodeName(leader.store);
+  const { index } = entry;
   const instant = { from: appended.at, to: appended.at };
   const isThis = ({ event }: { event: Entry }): boolean => event.index === entry.index;
   const proposed = during(asked, 'raftstore/proposed', instant, isOf(leader)).find(isThis);
   if (proposed !== undefined)
     return [
-      fact(
+      cause(
+        'appended',
         proposed,
-        `${me} appended entry ${entry.index} for ${nodeName(proposed.event.client)}`,
+        t('{store} appended entry {index} for {client}.', {
+          store,
+          index,
+          client: nodeName(proposed.event.client),
+        }),
         () => request(proposed),
       ),
     ];
   const admin = during(asked, 'raftstore/admin-proposed', instant, isOf(leader)).find(isThis);
   if (admin !== undefined)
     return [
-      fact(admin, `${me} appended entry ${entry.index}, a ${admin.event.command} command`, () =>
-        /compact/i.test(admin.event.command) ? [] : whyOrdered(asked, entry.region, admin),
+      cause(
+        'appended',
+        admin,
+        t('{store} appended entry {index}, a {command} command.', {
+          store,
+          index,
+          command: admin.event.command,
+        }),
+        () => (/compact/i.test(admin.event.command) ? [] : whyOrdered(asked, entry.region, admin)),
       ),
     ];
   const [won] = during(asked, 'raft/became-leader', instant, isOf(leader));
-  if (won === undefined) return [fact(appended, `${me} appended entry ${entry.index}`)];
-  const sentence = `${me} appended the empty entry ${entry.index}, because a new leader must commit an entry of its own term before it knows what is committed`;
-  return [fact(appended, sentence, () => [election(asked, won)])];
+  if (won === undefined)
+    return [
+      cause(['appended', index], appended, t('{store} appended entry {index}.', { store, index })),
+    ];
+  const sentence = t(
+    '{store} appended the empty entry {index}, because a new leader must commit an entry of its own term before it knows what is committed.',
+    { store, index },
+  );
+  return [cause(['appended', index], appended, sentence, () => [election(asked, won)])];
 }

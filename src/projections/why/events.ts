@@ -1,12 +1,13 @@
 // Why any record of the journal came about, by the kind of thing that it belongs to.
 
+import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type Micros } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../facts/region.ts';
 import { rpcName } from '../facts/rpc-name.ts';
 import { nodeName } from '../state/format.ts';
 import { whyMergeStep } from './merges.ts';
-import { fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import {
   campaign,
   election,
@@ -33,9 +34,8 @@ import { operation, refusal } from './operations.ts';
 import { whyOfPdGroup } from './pd-leadership.ts';
 import { whyRecoveryStep } from './recovery.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
-import type { Asked, Member, RecordOf } from './reason.ts';
-import { operator, unheardByPd, whyOrdered, whySplit, whySlow } from './scheduling.ts';
-import { last, withId } from './search.ts';
+import { operator, unheardByPd, whyOrdered, whySlow, whySplit } from './scheduling.ts';
+import { last, withId, type Asked, type Member, type RecordOf } from './search.ts';
 import { whyLocked } from './transactions.ts';
 
 /** Why an entry is in the log, and how it was committed or why it is not. */
@@ -170,7 +170,7 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
 function triggered(asked: Asked, record: JournalRecord): Cause[] {
   const sent = withId(asked, 'network/sent', record, record.cause);
   if (sent === null)
-    return commandBehind(asked, record).filter((cause) => cause.record.at === record.at);
+    return commandBehind(asked, record).filter((each) => each.record.at === record.at);
   const arrival = last(
     asked,
     'network/delivered',
@@ -181,10 +181,17 @@ function triggered(asked: Asked, record: JournalRecord): Cause[] {
   return arrival?.at === record.at ? [sending(asked, sent)] : [];
 }
 
-function sending(asked: Asked, sent: RecordOf<'network/sent'>): Cause {
+export function sending(asked: Asked, sent: RecordOf<'network/sent'>): Cause {
   const { from, to, message: content } = sent.event;
-  return fact(sent, `${nodeName(from)} sent ${rpcName(content)} to ${nodeName(to)}`, () =>
-    message(asked, sent),
+  return cause(
+    'sent',
+    sent,
+    t('{from} sent {message} to {to}.', {
+      from: nodeName(from),
+      message: rpcName(content),
+      to: nodeName(to),
+    }),
+    () => message(asked, sent),
   );
 }
 
@@ -199,9 +206,13 @@ export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
     if (op !== null) return from.startsWith('c') ? requestOf(asked, op) : operation(asked, op);
     return from.startsWith('s') && content.type === 'pd-request'
       ? [
-          fact(
+          cause(
+            'routine',
             sent,
-            `${nodeName(from)} reports to PD on a timer, so that PD knows where each Region is and which stores are alive`,
+            t(
+              '{store} reports to PD on a timer, so that PD knows where each Region is and which stores are alive.',
+              { store: nodeName(from) },
+            ),
           ),
         ]
       : triggered(asked, sent);
@@ -214,9 +225,14 @@ export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
   if (raft.msgType === 'MsgRequestVote' || raft.msgType === 'MsgRequestPreVote')
     return lastCampaign(asked, { store: from, region }, sent);
   if (raft.msgType !== 'MsgHeartbeat') return answer(asked, sent);
-  const sentence = `${nodeName(from)} sends heartbeats as the leader, so that the others do not start an election`;
+  const sentence = t(
+    '{store} sends heartbeats as the leader, so that the others do not start an election.',
+    { store: nodeName(from) },
+  );
   const won = lastElection(asked, region, sent);
-  return [fact(sent, sentence, () => (won?.id.node === from ? [election(asked, won)] : []))];
+  return [
+    cause('routine', sent, sentence, () => (won?.id.node === from ? [election(asked, won)] : [])),
+  ];
 }
 
 /** An answer leaves when the request arrives, or when the write that the request caused is on disk. */
@@ -283,12 +299,22 @@ function whyBehind(asked: Asked, member: Member, at: Micros): Cause[] {
       : [...silence(asked, leader, store, span), ...diskTroubles(asked, store, span, SLOW_DISK)];
   if (had === null && added !== null)
     return [
-      fact(added, `${nodeName(store)} had just been given a replica, which starts empty`, () =>
-        whyOrdered(asked, region, added),
+      cause(
+        ['behind', store],
+        added,
+        t('{store} had just been given a replica, which starts empty.', { store: nodeName(store) }),
+        () => whyOrdered(asked, region, added),
       ),
     ];
   const [first] = missed;
   return first === undefined
     ? []
-    : [fact(first.record, `${nodeName(store)} had fallen behind`, () => missed)];
+    : [
+        cause(
+          ['behind', store],
+          first.record,
+          t('{store} had fallen behind.', { store: nodeName(store) }),
+          () => missed,
+        ),
+      ];
 }

@@ -1,13 +1,13 @@
 // Why a store could not gather a majority of a Region's voters. A fault that left it a majority is not a reason.
 
+import { t } from '../../language/translate.ts';
 import { storeNode, type Micros } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { nodeName, nodeNames } from '../state/format.ts';
-import { fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import { diskTroubles, FULL_DISK, silence, SLOW_DISK } from './obstacles.ts';
-import type { Asked, Member } from './reason.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
-import { last, latest, type Span } from './search.ts';
+import { last, latest, type Asked, type Member, type Span } from './search.ts';
 
 /** The Region as this store knew it then; as it is now, if those records are gone. */
 export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {
@@ -48,14 +48,17 @@ export function noMajority(asked: Asked, member: Member, span: Span): Cause[] {
   });
   const kept = [...new Set(blocking)];
   const causes = kept.flatMap((each) => each.causes);
-  const record = latest(causes.map((cause) => cause.record));
+  const record = latest(causes.map((each) => each.record));
   if (record === null) return [];
   const others = kept.map(({ other }) => other).filter((other) => other !== store);
   const sentence =
     others.length === 0
-      ? `${nodeName(store)} had to wait for its own disk`
-      : `${nodeName(store)} needed a majority, and had to wait for ${nodeNames(others)}`;
-  return [fact(record, sentence, () => causes)];
+      ? t('{store} had to wait for its own disk.', { store: nodeName(store) })
+      : t('{store} needed a majority, and had to wait for {others}.', {
+          store: nodeName(store),
+          others: nodeNames(others),
+        });
+  return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
 }
 
 /** A forced leader needs no majority, but every voter that the recovery has not given up. */
@@ -77,10 +80,15 @@ function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Ca
   const others = kept.map(({ other }) => other).filter((other) => other !== store);
   const sentence =
     others.length === 0
-      ? `${nodeName(store)} had to wait for its own disk during the unsafe recovery`
-      : `${nodeName(store)} needed every surviving voter for the unsafe recovery, and had to wait for ${nodeNames(others)}`;
+      ? t('{store} had to wait for its own disk during the unsafe recovery.', {
+          store: nodeName(store),
+        })
+      : t(
+          '{store} needed every surviving voter for the unsafe recovery, and had to wait for {others}.',
+          { store: nodeName(store), others: nodeNames(others) },
+        );
   return [
-    fact(order, sentence, () => [
+    cause(['no-majority', store, ...others], order, sentence, () => [
       ...kept.flatMap(({ causes }) => causes),
       stageCause(asked, order),
     ]),

@@ -1,12 +1,12 @@
 // Why a Region froze, merged, or went back to serving.
 
+import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { nodeName } from '../state/format.ts';
-import { fact, type Cause } from './cause.ts';
-import type { Asked, RecordOf } from './reason.ts';
+import { cause, type Cause } from './cause.ts';
 import { whyOrdered, whySplit } from './scheduling.ts';
-import { last, latest } from './search.ts';
+import { last, latest, type Asked, type RecordOf } from './search.ts';
 
 /** Null for an event that is no step of a merge. */
 export function whyMergeStep(asked: Asked, record: JournalRecord): Cause[] | null {
@@ -39,8 +39,11 @@ function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord): Cause
   );
   if (proposed === null) return [];
   const { id, event } = proposed;
-  const sentence = `${nodeName(id.node)} proposed PrepareMerge as entry ${event.index}, which freezes Region ${source}`;
-  return [fact(proposed, sentence, () => whyOrdered(asked, source, proposed))];
+  const sentence = t(
+    '{store} proposed PrepareMerge as entry {index}, which freezes Region {source}.',
+    { store: nodeName(id.node), index: event.index, source },
+  );
+  return [cause('merge-step', proposed, sentence, () => whyOrdered(asked, source, proposed))];
 }
 
 /** The CommitMerge that took the source over, and the freeze behind it. */
@@ -53,8 +56,11 @@ function whyMerged(asked: Asked, source: RegionId, before: JournalRecord): Cause
   );
   if (proposed === null) return whyFrozen(asked, source, before);
   const { id, event } = proposed;
-  const sentence = `${nodeName(id.node)} found Region ${source} frozen, and proposed CommitMerge as entry ${event.index} of Region ${event.region}`;
-  return [fact(proposed, sentence, () => whyFrozen(asked, source, proposed))];
+  const sentence = t(
+    '{store} found Region {source} frozen, and proposed CommitMerge as entry {index} of Region {target}.',
+    { store: nodeName(id.node), source, index: event.index, target: event.region },
+  );
+  return [cause('merge-step', proposed, sentence, () => whyFrozen(asked, source, proposed))];
 }
 
 /** A rollback follows from a change of the target. */
@@ -67,8 +73,12 @@ function whyRolledBack(asked: Asked, source: RegionId, before: JournalRecord): C
   );
   if (doubted === null) return [];
   const { target } = doubted.event;
-  const sentence = `${nodeName(doubted.id.node)} saw that Region ${target} had changed since Region ${source} froze`;
-  return [fact(doubted, sentence, () => whyChanged(asked, target, doubted))];
+  const sentence = t('{store} saw that Region {target} had changed since Region {source} froze.', {
+    store: nodeName(doubted.id.node),
+    target,
+    source,
+  });
+  return [cause('merge-step', doubted, sentence, () => whyChanged(asked, target, doubted))];
 }
 
 /** The newest change of a Region's epoch before that record, or its end in a merge. */
@@ -87,30 +97,46 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
   const newest = latest([split, changed, frozen, thawed, merged]);
   if (newest === null) return [];
   if (newest === split)
-    return [fact(split, `Region ${region} had split`, () => whySplit(asked, split))];
-  if (newest === merged) return [mergeFact(asked, merged)];
+    return [
+      cause('region-changed', split, t('Region {region} had split.', { region }), () =>
+        whySplit(asked, split),
+      ),
+    ];
+  if (newest === merged) return [mergeCause(asked, merged)];
   if (newest === frozen)
     return [
-      fact(frozen, `Region ${region} was frozen for a merge`, () =>
+      cause('frozen', frozen, t('Region {region} was frozen for a merge.', { region }), () =>
         whyFrozen(asked, region, frozen),
       ),
     ];
   if (newest === thawed)
     return [
-      fact(thawed, `A merge of Region ${region} had been rolled back`, () =>
-        whyRolledBack(asked, region, thawed),
+      cause(
+        'region-changed',
+        thawed,
+        t('A merge of Region {region} had been rolled back.', { region }),
+        () => whyRolledBack(asked, region, thawed),
       ),
     ];
   return [
-    fact(newest, `The replicas of Region ${region} had changed`, () =>
-      whyOrdered(asked, region, newest),
+    cause(
+      'region-changed',
+      newest,
+      t('The replicas of Region {region} had changed.', { region }),
+      () => whyOrdered(asked, region, newest),
     ),
   ];
 }
 
-export function mergeFact(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
+export function mergeCause(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
   const { source, region } = merged.event;
-  return fact(merged, `Region ${source.id} had been merged into Region ${region}`, () =>
-    whyMerged(asked, source.id, merged),
+  return cause(
+    'region-changed',
+    merged,
+    t('Region {source} had been merged into Region {target}.', {
+      source: source.id,
+      target: region,
+    }),
+    () => whyMerged(asked, source.id, merged),
   );
 }

@@ -1,16 +1,25 @@
 // What kept a node, a link or a disk from working during some time, and the action or the chance behind it. Only a fault that
 // was in force during that time, on that node or link, is a reason.
 
+import { t } from '../../language/translate.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import { kindOf } from '../../sim/network.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { givenAlone } from '../commands/given.ts';
-import { LONE_PD, nodeName, plural, type WithPds } from '../state/format.ts';
-import { action, chance, fact, type Cause } from './cause.ts';
-import type { Asked, RecordOf } from './reason.ts';
-import { during, last, lastCommand, latest, withId, type Span } from './search.ts';
+import { LONE_PD, nodeName, type WithPds } from '../state/format.ts';
+import { acted, cause, type Cause } from './cause.ts';
+import {
+  during,
+  last,
+  lastCommand,
+  latest,
+  withId,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from './search.ts';
 import { culpritOf } from '../words/written-words.ts';
 
 /** A command in the words of the timeline: `You killed S1`. */
@@ -20,15 +29,21 @@ export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =
 /** The same for a command that may name a member of a PD group. */
 function namedCause(world: WithPds, given: RecordOf<'command/given'> | null): Cause[] {
   if (given === null) return [];
-  return [action(given, { type: 'command', given: givenAlone(given.event.command, world) })];
+  return [acted(given, { type: 'command', given: givenAlone(given.event.command, world) })];
 }
 
 /** The command that a record directly follows from, if there is one. */
 export const commandBehind = (asked: Asked, record: JournalRecord): Cause[] =>
   namedCause(asked.world, withId(asked, 'command/given', record, record.cause));
 
+export type Stop = RecordOf<'node/killed' | 'node/destroyed' | 'node/paused' | 'node/panicked'>;
+
 /** Why a node did not run at some point in this time. */
-export function outages(asked: Asked, node: NodeId, span: Span): Cause[] {
+export const outages = (asked: Asked, node: NodeId, span: Span): Cause[] =>
+  stopsOf(asked, node, span).flatMap((record) => whyStopped(asked, record, node));
+
+/** What stopped a node during this time, or had stopped it before, oldest first. */
+export function stopsOf(asked: Asked, node: NodeId, span: Span): Stop[] {
   const isOurs = ({ event }: { event: { node: NodeId } }): boolean => event.node === node;
   const back = latest([
     last(asked, 'node/booted', span.from, isOurs),
@@ -38,17 +53,35 @@ export function outages(asked: Asked, node: NodeId, span: Span): Cause[] {
   return (['node/killed', 'node/destroyed', 'node/paused', 'node/panicked'] as const)
     .flatMap((type) => during(asked, type, since, isOurs))
     .filter(({ n }) => n > (back?.n ?? -1))
-    .toSorted((a, b) => a.n - b.n)
-    .flatMap((record) => whyStopped(asked, record, node));
+    .toSorted((a, b) => a.n - b.n);
+}
+
+/** The part of this time before a node died. What happened afterward cannot have kept it waiting. */
+export function whileAlive(asked: Asked, node: NodeId, span: Span): Span {
+  const death = stopsOf(asked, node, span).find(
+    ({ at, event }) => at >= span.from && event.type !== 'node/paused',
+  );
+  return { ...span, to: death?.at ?? span.to };
 }
 
 export function whyStopped(asked: Asked, record: JournalRecord, node: NodeId): Cause[] {
   if (record.event.type === 'node/panicked')
-    return [fact(record, `${nodeName(node)} stopped because of ${culpritOf(asked.world)}`)];
+    return [
+      cause(
+        'stopped',
+        record,
+        t('{node} stopped because of {culprit}.', {
+          node: nodeName(node),
+          culprit: culpritOf(asked.world),
+        }),
+      ),
+    ];
   const given = withId(asked, 'command/given', record, record.cause);
   if (given !== null && given.at === record.at) return namedCause(asked.world, given);
   const plan = lastCommand(asked, record, (each) => each.type === 'kill-at' && each.node === node);
-  return [fact(record, `${nodeName(node)} died`, () => commandCause(plan))];
+  return [
+    cause('stopped', record, t('{node} died.', { node: nodeName(node) }), () => commandCause(plan)),
+  ];
 }
 
 export interface Way {
@@ -124,10 +157,13 @@ function losses(asked: Asked, way: Way, span: Span): Cause[] {
   );
   const [first] = lost;
   if (first === undefined) return [];
-  const link = `the link from ${nodeName(way.from)} to ${nodeName(way.to)}`;
+  const sentence = t(
+    'By chance, the link from {from} to {to} lost {count, plural, one {# message} other {# messages}}.',
+    { from: nodeName(way.from), to: nodeName(way.to), count: lost.length },
+  );
   const set = settingOf(asked, way, first.at, 'lossPerMillion');
   return [
-    chance(first, `By chance, ${link} lost ${plural(lost.length, 'message')}`, () =>
+    cause(['messages-lost', lost.length], first, sentence, () =>
       set === null ? [] : commandBehind(asked, set),
     ),
   ];

@@ -1,7 +1,7 @@
 // Why an operation took as long as it did, failed, or is still waiting: each store that it tried, and each transaction in its way.
 
+import { t } from '../../language/translate.ts';
 import { pdVacancies } from './pd-leadership.ts';
-import type { CallError } from '../../tikv/client/failure.ts';
 import {
   isPdNode,
   PD_NODE,
@@ -11,35 +11,63 @@ import {
   type RegionId,
 } from '../../tikv/ids.ts';
 import { operation as operationIn } from '../facts/questions.ts';
-import { counted, nodeName, shown } from '../state/format.ts';
+import { counted, nodeName } from '../state/format.ts';
 import { callErrorWords } from '../words/failure-words.ts';
 import { whyChanged } from './merges.ts';
-import { fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
-import { isOf, lastElection, leaderLost, vacancy, whyTransfer } from './elections.ts';
+import { lastElection, leaderLost, vacancy, whyTransfer } from './elections.ts';
 import { commitOf } from './entries.ts';
 import { noMajority, regionAt } from './majority.ts';
-import { diskTroubles, FULL_DISK, linkTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
-import type { Asked, RecordOf } from './reason.ts';
+import {
+  diskTroubles,
+  FULL_DISK,
+  linkTroubles,
+  outages,
+  silence,
+  SLOW_DISK,
+  whileAlive,
+} from './obstacles.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { whyLost, whyRecovering } from './recovery.ts';
 import { routeGaps, staleRoute } from './routes.ts';
-import { during, last, type Span } from './search.ts';
-import { operationOfCall, requestOf, startOf } from './requests.ts';
+import { during, isOf, last, newest, type Asked, type RecordOf, type Span } from './search.ts';
+import { awaitedUntil, callOf, operationOfCall, requestOf, startOf } from './requests.ts';
 import { locksMet, whyFailed } from './transactions.ts';
 
 type Routed = RecordOf<'client/routed'>;
 type BackedOff = RecordOf<'client/backed-off'>;
 
-export function operation(asked: Asked, op: number): Cause[] {
-  const started = startOf(asked, op);
-  if (started === null) return [];
-  const client = started.id.node;
+/** The records of an operation. Those that are too old to be kept are missing. */
+export interface Course {
+  readonly op: number;
+  readonly started: RecordOf<'client/op-started'> | null;
+  readonly ended: RecordOf<'client/op-ended'> | null;
+  readonly span: Span;
+  readonly routes: readonly Routed[];
+  readonly waits: readonly BackedOff[];
+}
+
+export function courseOf(asked: Asked, op: number): Course {
   const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
-  const ended = last(asked, 'client/op-ended', asked.world.at, isOurs);
-  const span = { from: started.at, to: ended?.at ?? asked.world.at };
+  const started = startOf(asked, op);
+  const ended = newest(asked, 'client/op-ended', isOurs);
+  const whole = { from: started?.at ?? 0, to: ended?.at ?? asked.world.at };
+  // An operation whose client has died never ends.
+  const span =
+    started === null || ended !== null ? whole : whileAlive(asked, started.id.node, whole);
   const routes = during(asked, 'client/routed', span, isOurs);
   const waits = during(asked, 'client/backed-off', span, isOurs);
+  return { op, started, ended, span, routes, waits };
+}
+
+export const operation = (asked: Asked, op: number): Cause[] =>
+  operationCauses(asked, courseOf(asked, op));
+
+export function operationCauses(asked: Asked, course: Course): Cause[] {
+  const { op, started, ended, span, routes, waits } = course;
+  if (started === null) return [];
+  const client = started.id.node;
   const isHeldUp = waits.length > 0 || ended?.event.outcome.status !== 'ok';
   const regions = isHeldUp ? [...new Set(routes.map(({ event }) => event.regionId))] : [];
   const lost = lossBehind(asked, op);
@@ -51,7 +79,7 @@ export function operation(asked: Asked, op: number): Cause[] {
       : []),
     ...outages(asked, client, span),
     ...waitsForPd(asked, client, span, waits),
-    ...visitsOf(routes, span).flatMap((visit) => whyVisit(asked, visit, waits)),
+    ...visitsOf(asked, course).flatMap((visit) => whyVisit(asked, visit, waits)),
     ...locksMet(asked, op, span),
     ...(ended === null || lost.length > 0
       ? []
@@ -63,8 +91,10 @@ export function operation(asked: Asked, op: number): Cause[] {
 function lossBehind(asked: Asked, op: number): Cause[] {
   const setback = operationIn(asked.world, op)?.setback;
   if (!setback || !('loss' in setback)) return [];
-  const did = setback.type === 'lost-lock' ? 'locked' : 'wrote';
-  return whyLost(asked, `which ${did} ${shown(setback.key)}`, setback.loss);
+  return whyLost(asked, setback.loss, {
+    does: setback.type === 'lost-lock' ? 'lock' : 'write',
+    key: setback.key,
+  });
 }
 
 function waitsForPd(
@@ -73,16 +103,18 @@ function waitsForPd(
   span: Span,
   waits: readonly BackedOff[],
 ): Cause[] {
-  const [call] = during(
+  const calls = during(
     asked,
     'network/sent',
     span,
     ({ event }) => event.from === client && isPdNode(event.to),
   );
+  const [call] = calls;
   const failed = waits.find(({ event }) => event.kind === 'pdRPC');
   const first = call ?? failed;
   if (first === undefined) return [];
-  const since = { from: first.at, to: span.to };
+  const to = failed === undefined ? awaitedUntil(asked, calls.at(-1) ?? null, span.to) : span.to;
+  const since = { from: first.at, to };
   const pd = call?.event.to ?? PD_NODE;
   const causes = [
     ...pdVacancies(asked, since),
@@ -91,24 +123,32 @@ function waitsForPd(
   ];
   return causes.length === 0
     ? []
-    : [fact(first, `${nodeName(client)} had to wait for PD`, () => causes)];
+    : [
+        cause(
+          'waited',
+          first,
+          t('{client} had to wait for PD.', { client: nodeName(client) }),
+          () => causes,
+        ),
+      ];
 }
 
 /** All calls of an operation to one store for one Region. */
 interface Visit {
   readonly first: Routed;
-  /** From each call until the client turned to another store for this Region. */
+  /** Each lasts from a call until the next one for this Region. The last one ends with its answer. */
   readonly spans: Span[];
 }
 
-function visitsOf(routes: readonly Routed[], whole: Span): Visit[] {
+function visitsOf(asked: Asked, { routes, span }: Course): Visit[] {
   const visits = new Map<string, Visit>();
   for (const [i, routed] of routes.entries()) {
     const { regionId, to } = routed.event;
     const next = routes.slice(i + 1).find(({ event }) => event.regionId === regionId);
     const visit = visits.get(`${regionId} ${to}`) ?? { first: routed, spans: [] };
     visits.set(`${regionId} ${to}`, visit);
-    visit.spans.push({ from: routed.at, to: next?.at ?? whole.to });
+    const until = next?.at ?? awaitedUntil(asked, callOf(asked, routed), span.to);
+    visit.spans.push({ from: routed.at, to: until });
   }
   return [...visits.values()];
 }
@@ -116,8 +156,6 @@ function visitsOf(routes: readonly Routed[], whole: Span): Visit[] {
 function whyVisit(asked: Asked, { first, spans }: Visit, waits: readonly BackedOff[]): Cause[] {
   const client = first.id.node;
   const member = { store: first.event.to, region: first.event.regionId };
-  const me = nodeName(client);
-  const store = nodeName(member.store);
   const span = { from: first.at, to: spans.at(-1)?.to ?? first.at };
   const unanswered = waits.filter(
     ({ event: { error } }) => 'node' in error && error.node === member.store,
@@ -155,10 +193,20 @@ function whyVisit(asked: Asked, { first, spans }: Visit, waits: readonly BackedO
   const [failure] = unanswered;
   const head =
     failure === undefined
-      ? causes.length > 0 && fact(first, `${me} had to wait for ${store}`, () => causes)
-      : fact(
+      ? causes.length > 0 &&
+        cause(
+          'waited',
+          first,
+          t('{client} had to wait for {store}.', {
+            client: nodeName(client),
+            store: nodeName(member.store),
+          }),
+          () => causes,
+        )
+      : cause(
+          ['no-answer', unanswered.length],
           failure,
-          `${me} tried ${store} ${times(unanswered.length)}, but ${failureWords(failure.event.error)}`,
+          unansweredWords(failure, member.store, unanswered.length),
           () => causes,
         );
   const kinds = new Set(refusals.map(({ event }) => event.error.type));
@@ -176,10 +224,26 @@ function whyVisit(asked: Asked, { first, spans }: Visit, waits: readonly BackedO
 }
 
 const times = (count: number): string =>
-  count === 1 ? 'once' : count === 2 ? 'twice' : `${counted(count)} times`;
+  t('{count, plural, =1 {once} =2 {twice} other {{number} times}}', {
+    count,
+    number: counted(count),
+  });
 
-const failureWords = (error: CallError): string =>
-  error.type === 'unreachable' ? 'could not reach it' : 'got no answer in time';
+function unansweredWords({ id, event }: BackedOff, to: NodeId, count: number): string {
+  const client = nodeName(id.node);
+  const store = nodeName(to);
+  return event.error.type === 'unreachable'
+    ? t('{client} tried {store} {times}, but could not reach it.', {
+        client,
+        store,
+        times: times(count),
+      })
+    : t('{client} tried {store} {times}, but got no answer in time.', {
+        client,
+        store,
+        times: times(count),
+      });
+}
 
 /** Rejections of one kind by one store. */
 export function refusal(
@@ -190,12 +254,19 @@ export function refusal(
   const final = refusals.at(-1)!;
   const { error, region } = first.event;
   const store = first.id.node;
-  const words =
+  const reason =
     error.type === 'NotLeader'
-      ? 'it was not the leader'
+      ? t('it was not the leader')
       : callErrorWords({ type: 'refused', error: error.type });
-  const often = refusals.length === 1 ? '' : ` ${times(refusals.length)}`;
-  return fact(first, `${nodeName(store)} rejected the request${often}: ${words}`, () => {
+  const sentence =
+    refusals.length === 1
+      ? t('{store} rejected the request: {reason}.', { store: nodeName(store), reason })
+      : t('{store} rejected the request {times}: {reason}.', {
+          store: nodeName(store),
+          times: times(refusals.length),
+          reason,
+        });
+  return cause(['refused', refusals.length], first, sentence, () => {
     const instant = { from: final.at, to: final.at };
     switch (error.type) {
       case 'DiskFull':
@@ -257,8 +328,11 @@ function whyNoTransaction(asked: Asked, ended: RecordOf<'client/op-ended'>): Cau
   if (failed === null || failed.event.outcome.status === 'ok' || restarted.length > 0)
     return restarted;
   return [
-    fact(failed, `Operation ${failed.event.op} had failed before it`, () =>
-      operation(asked, failed.event.op),
+    cause(
+      'earlier-failure',
+      failed,
+      t('Operation {op} had failed before it.', { op: failed.event.op }),
+      () => operation(asked, failed.event.op),
     ),
   ];
 }

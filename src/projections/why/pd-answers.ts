@@ -1,61 +1,91 @@
-// Why PD sends clients where it does: the newest heartbeat that it accepted, and the newest that it ignored. And why
-// the Region's last operator did not succeed.
+// Answers why PD sends clients where it does, why it gave up a Region's last operator, and what a member of PD is.
 
-import { storeNode, type RegionId } from '../../tikv/ids.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { clock, nodeName } from '../state/format.ts';
+import { statements } from '../words/failure-words.ts';
+import { asSentence } from '../words/line.ts';
 import { planWords, rejectionWords } from '../words/operator-words.ts';
-import { newest, plainly, reason, type Asked, type Reason } from './reason.ts';
+import { groupWords, memberSentence } from '../words/pd-group-words.ts';
+import { answer, decided, type Root } from './cause.ts';
+import { operatorWaits } from './disk-waits.ts';
+import { outages } from './obstacles.ts';
+import { pdInaction } from './pd-inaction.ts';
+import { pdLeadership } from './pd-leadership.ts';
+import { newest, present, type Asked } from './search.ts';
 
-export function whyRoute(asked: Asked, region: RegionId): Reason[] {
-  return [
-    routeOf(asked, region),
-    ...inVain(asked, region),
-    ...passedOver(asked, region),
-    ...givenUp(asked, region),
-  ];
-}
+export const whyMember = (asked: Asked, member: NodeId): Root[] => [
+  answer(null, memberSentence(asked.world, member), () => outages(asked, member, present(asked))),
+  answer(null, paragraph(groupWords(asked.world)), () => pdLeadership(asked)),
+];
 
-function routeOf(asked: Asked, id: RegionId): Reason {
-  const known = asked.world.pd.regions[id];
-  if (known === undefined) return plainly(`PD knows no Region ${id}.`);
-  const { region, leader, term, learnedAt } = known;
-  const { version, confVer } = region.epoch;
-  const sentence = `PD sends clients of Region ${id} to ${nodeName(storeNode(leader.storeId))}, which reported at ${clock(learnedAt)} that it is the leader, with version ${version}, conf_ver ${confVer}, term ${term}`;
-  const learned = newest(asked, 'pd/region-learned').find(({ event }) => event.region.id === id);
-  return learned === undefined ? plainly(`${sentence}.`) : reason(sentence, learned);
+export const whyRoute = (asked: Asked, region: RegionId): Root[] =>
+  [knownRoute, silentLeader, ignoredHeartbeat, abandonedOperator, pdInaction].flatMap(
+    (find) => find(asked, region) ?? [],
+  );
+
+function knownRoute(asked: Asked, region: RegionId): Root {
+  const known = asked.world.pd.regions[region];
+  if (known === undefined) return answer(null, t('PD knows no Region {region}.', { region }));
+  const { version, confVer } = known.region.epoch;
+  return answer(
+    newest(asked, 'pd/region-learned', ({ event }) => event.region.id === region),
+    t(
+      'PD sends clients of Region {region} to {store}, which reported at {time} that it is the leader, with version {version}, conf_ver {confVer}, term {term}.',
+      {
+        region,
+        store: nodeName(storeNode(known.leader.storeId)),
+        time: clock(known.learnedAt),
+        version,
+        confVer,
+        term: known.term,
+      },
+    ),
+  );
 }
 
 /** PD keeps a silent leader until another one sends a heartbeat. */
-function inVain({ world }: Asked, id: RegionId): Reason[] {
-  const leader = world.pd.regions[id]?.leader.storeId;
-  if (leader === undefined) return [];
-  const name = nodeName(storeNode(leader));
+function silentLeader({ world }: Asked, region: RegionId): Root | null {
+  const leader = world.pd.regions[region]?.leader.storeId;
+  if (leader === undefined) return null;
+  const store = nodeName(storeNode(leader));
   const state = world.pd.stores[leader]?.state;
   // pd-ctl's word for a deleted store does not say whether it is alive.
   const isGone = state === 'Offline' && world.nodes[storeNode(leader)]?.status !== 'up';
-  if (!isGone && state !== 'Disconnected' && state !== 'Down') return [];
-  return [
-    plainly(
-      `${name} is ${state === 'Offline' ? 'not running' : state.toLowerCase()}, but PD knows no other leader yet, so clients still try ${name} first.`,
+  if (!isGone && state !== 'Disconnected' && state !== 'Down') return null;
+  return answer(
+    null,
+    t(
+      '{store} is {state, select, Disconnected {disconnected} Down {down} other {not running}}, but PD knows no other leader yet, so clients still try {store} first.',
+      { store, state },
     ),
-  ];
+  );
 }
 
-/** The newest heartbeat of the Region that PD refused. */
-function passedOver(asked: Asked, id: RegionId): Reason[] {
-  const refused = newest(asked, 'pd/heartbeat-refused').find(({ event }) => event.regionId === id);
-  if (refused === undefined) return [];
+function ignoredHeartbeat(asked: Asked, region: RegionId): Root | null {
+  const refused = newest(asked, 'pd/heartbeat-refused', ({ event }) => event.regionId === region);
+  if (refused === null) return null;
   const { leader, verdict } = refused.event;
-  const by = nodeName(storeNode(leader.storeId));
-  return [reason(`PD ignored a heartbeat from ${by} at ${clock(refused.at)}`, refused, verdict)];
+  const store = nodeName(storeNode(leader.storeId));
+  return decided(
+    refused,
+    t('PD ignored a heartbeat from {store} at {time}', { store, time: clock(refused.at) }),
+    verdict,
+  );
 }
 
 /** The Region's last operator, if it ended before it was done. */
-function givenUp(asked: Asked, id: RegionId): Reason[] {
-  const last = asked.world.pd.ended.findLast(({ plan }) => plan.regionId === id);
-  const ended = newest(asked, 'pd/operator-ended').find(({ event }) => event.regionId === id);
-  if (last === undefined || last.why === null) return [];
-  const rejected = rejectionWords(last);
-  const sentence = `PD gave up its plan to ${planWords(id, last.plan.steps)}, because ${last.why}${rejected === null ? '' : `. ${rejected}`}`;
-  return [ended === undefined ? plainly(`${sentence}.`) : reason(sentence, ended)];
+function abandonedOperator(asked: Asked, region: RegionId): Root | null {
+  const operator = asked.world.pd.ended.findLast(({ plan }) => plan.regionId === region);
+  if (operator === undefined || operator.why === null) return null;
+  const statement = t('PD gave up its plan to {operation}, because {reason}', {
+    operation: planWords(region, operator.plan.steps),
+    reason: journalWords(operator.why),
+  });
+  return answer(
+    newest(asked, 'pd/operator-ended', ({ event }) => event.regionId === region),
+    asSentence(statements(statement, rejectionWords(operator))),
+    () => operatorWaits(asked, operator),
+  );
 }

@@ -1,56 +1,59 @@
 // Why PD does not move a Region: the first thing in its way, by what PD itself believes.
 
+import { t } from '../../language/translate.ts';
 import { pdOutages } from './pd-leadership.ts';
 import { isPdGroup, pdLeader, pdNode } from '../facts/pd-group.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { leaderOf } from '../facts/questions.ts';
-import { duration, nodeName, nodeNames, plural } from '../state/format.ts';
+import { duration, nodeName, nodeNames } from '../state/format.ts';
 import { isPaused, operatorOn, storeCounts } from '../state/pd.ts';
 import { isRecovering } from '../state/recovery.ts';
+import { statements } from '../words/failure-words.ts';
+import { asSentence } from '../words/line.ts';
 import { planWords, progressWords, rejectionWords } from '../words/operator-words.ts';
-import type { Cause } from './cause.ts';
+import { answer, type Cause, type Root } from './cause.ts';
 import { operatorWaits, regionWaits } from './disk-waits.ts';
 import { leadership } from './elections.ts';
 import { commandCause, silence } from './obstacles.ts';
-import type { Asked } from './reason.ts';
 import { recoveryOf } from './recovery-waits.ts';
 import { stageCause } from './recovery.ts';
 import { unreported } from './routes.ts';
 import { operator as operatorCause, unheardByPd } from './scheduling.ts';
-import { last, lastCommand } from './search.ts';
+import { last, lastCommand, newest, present, type Asked } from './search.ts';
 
-export interface Inaction {
-  readonly sentence: string;
-  readonly causes: readonly Cause[];
-}
+const obstacle = (sentence: string, causes: readonly Cause[]): Root =>
+  answer(null, sentence, () => causes);
 
-export function pdInaction(asked: Asked, region: RegionId): Inaction | null {
+export function pdInaction(asked: Asked, region: RegionId): Root | null {
   const { world } = asked;
-  const now = { from: world.at, to: world.at };
+  const now = present(asked);
   if (pdLeader(world) === null)
-    return {
-      sentence: isPdGroup(world)
-        ? 'PD moves nothing, because it has no leader.'
-        : 'PD moves nothing, because it is not running.',
-      causes: pdOutages(asked, now),
-    };
+    return obstacle(
+      isPdGroup(world)
+        ? t('PD moves nothing, because it has no leader.')
+        : t('PD moves nothing, because it is not running.'),
+      pdOutages(asked, now),
+    );
   const stage = isRecovering(world.recovery)
-    ? last(asked, 'pd/recovery-stage', world.at, () => true)
+    ? newest(asked, 'pd/recovery-stage', () => true)
     : null;
   if (stage !== null) {
     const own = recoveryOf(asked, region, now);
-    return {
-      sentence: 'PD moves nothing while an unsafe recovery is under way.',
-      causes: own.length > 0 ? own : [stageCause(asked, stage)],
-    };
+    return obstacle(
+      t('PD moves nothing while an unsafe recovery is under way.'),
+      own.length > 0 ? own : [stageCause(asked, stage)],
+    );
   }
   if (world.pd.regions[region] === undefined) return unknown(asked, region);
   if (leaderOf(world, region) === null)
-    return {
-      sentence: `PD cannot move Region ${region}, because only a leader takes PD’s orders, and the Region has none.`,
-      causes: leadership(asked, region, world.at),
-    };
+    return obstacle(
+      t(
+        'PD cannot move Region {region}, because only a leader takes PD’s orders, and the Region has none.',
+        { region },
+      ),
+      leadership(asked, region, world.at),
+    );
   return (
     moving(asked, region) ??
     changing(asked, region) ??
@@ -59,24 +62,26 @@ export function pdInaction(asked: Asked, region: RegionId): Inaction | null {
   );
 }
 
-function unknown(asked: Asked, region: RegionId): Inaction | null {
-  const newest = asked.records.numbered(asked.world.records - 1);
-  if (asked.world.regions[region] === undefined || newest === null) return null;
-  return {
-    sentence: `PD cannot send clients to Region ${region} until its leader has reported it.`,
-    causes: unreported(asked, region, newest),
-  };
+function unknown(asked: Asked, region: RegionId): Root | null {
+  const final = asked.records.numbered(asked.world.records - 1);
+  if (asked.world.regions[region] === undefined || final === null) return null;
+  return obstacle(
+    t('PD cannot send clients to Region {region} until its leader has reported it.', { region }),
+    unreported(asked, region, final),
+  );
 }
 
 /** A change goes on after PD has given up the operator that ordered it. */
-function changing(asked: Asked, region: RegionId): Inaction | null {
-  const { at } = asked.world;
-  const causes = regionWaits(asked, region, { from: at, to: at });
-  const sentence = `PD cannot change Region ${region} until the change that is under way has ended.`;
-  return causes.length === 0 ? null : { sentence, causes };
+function changing(asked: Asked, region: RegionId): Root | null {
+  const causes = regionWaits(asked, region, present(asked));
+  const sentence = t(
+    'PD cannot change Region {region} until the change that is under way has ended.',
+    { region },
+  );
+  return causes.length === 0 ? null : obstacle(sentence, causes);
 }
 
-function moving(asked: Asked, region: RegionId): Inaction | null {
+function moving(asked: Asked, region: RegionId): Root | null {
   const { world } = asked;
   const operator = operatorOn(world.pd, region);
   const leader = leaderOf(world, region)?.store;
@@ -94,26 +99,27 @@ function moving(asked: Asked, region: RegionId): Inaction | null {
     ...(next !== undefined && 'toStore' in next ? [storeNode(next.toStore)] : []),
   ];
   const span = { from: stepsAt.at(-1) ?? createdAt, to: world.at };
-  const rejected = rejectionWords(operator);
-  return {
-    sentence: `PD is working on its plan to ${planWords(region, plan.steps)}. It is at step ${progressWords(operator)}.${rejected === null ? '' : ` ${rejected}.`}`,
-    causes: [
-      ...(created === null ? [] : [operatorCause(asked, created)]),
-      ...others.flatMap((other) => silence(asked, leader, other, span)),
-      ...operatorWaits(asked, operator),
-    ],
-  };
+  const working = t('PD is working on its plan to {operation}. It is at step {progress}', {
+    operation: planWords(region, plan.steps),
+    progress: progressWords(operator),
+  });
+  const sentence = asSentence(statements(working, rejectionWords(operator)));
+  return obstacle(sentence, [
+    ...(created === null ? [] : [operatorCause(asked, created)]),
+    ...others.flatMap((other) => silence(asked, leader, other, span)),
+    ...operatorWaits(asked, operator),
+  ]);
 }
 
 /** A replica is on a store that is silent or being emptied. */
-function repairing(asked: Asked, region: RegionId): Inaction | null {
+function repairing(asked: Asked, region: RegionId): Root | null {
   const { pd, settings, at } = asked.world;
   const holders = pd.regions[region]?.region.peers.map(({ storeId }) => storeId) ?? [];
   const ailing = holders
     .flatMap((id) => pd.stores[id] ?? [])
     .find(({ id, state }) => state !== 'Up' || unheardByPd(asked, id, { at }).length > 0);
   if (ailing === undefined) return null;
-  const name = nodeName(ailing.node);
+  const store = nodeName(ailing.node);
   const causes =
     ailing.state === 'Offline'
       ? commandCause(
@@ -128,17 +134,23 @@ function repairing(asked: Asked, region: RegionId): Inaction | null {
         )
       : unheardByPd(asked, ailing.id, { at });
   if (ailing.state === 'Up' || ailing.state === 'Disconnected') {
-    const wait = duration(microsOf(settings['pd.max-store-down-time']));
-    return {
-      sentence: `PD leaves the replica on ${name} alone until ${name} has been silent for ${wait}, because most stores come back and copying a Region is expensive.`,
+    const time = duration(microsOf(settings['pd.max-store-down-time']));
+    return obstacle(
+      t(
+        'PD leaves the replica on {store} alone until {store} has been silent for {time}, because most stores come back and copying a Region is expensive.',
+        { store, time },
+      ),
       causes,
-    };
+    );
   }
   if (!Object.values(pd.stores).some(({ id, state }) => state === 'Up' && !holders.includes(id)))
-    return {
-      sentence: `PD cannot move the replica off ${name}, because every other running store already has one. Add a store.`,
+    return obstacle(
+      t(
+        'PD cannot move the replica off {store}, because every other running store already has one. Add a store.',
+        { store },
+      ),
       causes,
-    };
+    );
   const setting = (
     [
       ailing.state === 'Offline'
@@ -148,14 +160,21 @@ function repairing(asked: Asked, region: RegionId): Inaction | null {
     ] as const
   ).find((each) => !settings[each]);
   if (setting !== undefined)
-    return {
-      sentence: `PD does not move the replica off ${name}, because ${setting} is ${settings[setting]}.`,
-      causes: [...changed(asked, setting), ...causes],
-    };
-  return {
-    sentence: `PD has not started to move the replica off ${name}. It needs a free slot under its limits, and a store that the placement rules allow.`,
+    return obstacle(
+      t('PD does not move the replica off {store}, because {setting} is {value}.', {
+        store,
+        setting,
+        value: String(settings[setting]),
+      }),
+      [...changed(asked, setting), ...causes],
+    );
+  return obstacle(
+    t(
+      'PD has not started to move the replica off {store}. It needs a free slot under its limits, and a store that the placement rules allow.',
+      { store },
+    ),
     causes,
-  };
+  );
 }
 
 const changed = (asked: Asked, name: string): Cause[] =>
@@ -167,7 +186,7 @@ const changed = (asked: Asked, name: string): Cause[] =>
     ),
   );
 
-function balancing(asked: Asked, region: RegionId): Inaction {
+function balancing(asked: Asked, region: RegionId): Root {
   const { pd, settings, at } = asked.world;
   const known = pd.regions[region]!;
   const askedOfPd = (type: RegExp, name = ''): Cause[] =>
@@ -189,10 +208,10 @@ function balancing(asked: Asked, region: RegionId): Inaction {
         (endKey === '' || range.startKey < endKey),
     )
   )
-    return {
-      sentence: `PD only repairs Region ${region}, because its keys are pinned.`,
-      causes: askedOfPd(/^pin-regions/),
-    };
+    return obstacle(
+      t('PD only repairs Region {region}, because its keys are pinned.', { region }),
+      askedOfPd(/^pin-regions/),
+    );
   const causes: Cause[] = [];
   const blocked = (kind: 'leader' | 'region'): string | null => {
     const name = `balance-${kind}-scheduler`;
@@ -200,11 +219,13 @@ function balancing(asked: Asked, region: RegionId): Inaction {
     const scheduler = pd.schedulers.find((each) => each.name === name);
     if (scheduler === undefined || isPaused(scheduler, at)) {
       causes.push(...askedOfPd(/^(remove|pause)-scheduler/, name));
-      return `${name} is ${scheduler === undefined ? 'removed' : 'paused'}`;
+      return scheduler === undefined
+        ? t('{scheduler} is removed', { scheduler: name })
+        : t('{scheduler} is paused', { scheduler: name });
     }
     if (settings[limit] !== 0) return null;
     causes.push(...changed(asked, limit));
-    return `${limit} is 0`;
+    return t('{setting} is 0', { setting: limit });
   };
   const holders = known.region.peers.map(({ storeId }) => storeId);
   const spare = Object.values(pd.stores).filter(
@@ -212,19 +233,30 @@ function balancing(asked: Asked, region: RegionId): Inaction {
   );
   const replicas =
     spare.length === 0
-      ? 'every running store already has one'
+      ? t('every running store already has one')
       : (blocked('region') ??
-        `it moves one only to a store that holds less by more than a Region’s size (${nodeNames(spare.map(({ node }) => node))} could take one)`);
+        t(
+          'it moves one only to a store that holds less by more than a Region’s size ({stores} could take one)',
+          { stores: nodeNames(spare.map(({ node }) => node)) },
+        ));
   const led = holders.map((id) => storeCounts(pd, id).leaders);
   const gap = storeCounts(pd, known.leader.storeId).leaders - Math.min(...led);
   const tolerance = settings['schedule.leader-tolerance'];
   const leader =
     blocked('leader') ??
     (gap <= tolerance
-      ? `${nodeName(storeNode(known.leader.storeId))} leads at most ${plural(tolerance, 'Region')} more than the other replicas’ stores`
-      : 'it moves one leader at a time, and skips Regions that are hot or have a lagging replica');
-  return {
-    sentence: `PD is not moving a replica of Region ${region}, because ${replicas}. It is not moving the leader, because ${leader}.`,
+      ? t(
+          '{store} leads at most {tolerance, plural, one {# Region} other {# Regions}} more than the other replicas’ stores',
+          { store: nodeName(storeNode(known.leader.storeId)), tolerance },
+        )
+      : t(
+          'it moves one leader at a time, and skips Regions that are hot or have a lagging replica',
+        ));
+  return obstacle(
+    t(
+      'PD is not moving a replica of Region {region}, because {replicaReason}. It is not moving the leader, because {leaderReason}.',
+      { region, replicaReason: replicas, leaderReason: leader },
+    ),
     causes,
-  };
+  );
 }

@@ -1,14 +1,22 @@
 // Why a member leads PD, why it stopped, and why PD had no leader.
 
+import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
 import { isPdGroup, pdMembers } from '../facts/pd-group.ts';
 import { duration, nameIn } from '../state/format.ts';
 import { stepDownReason } from '../words/pd-group-words.ts';
-import { chance, fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import { commandCause, diskTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
-import type { Asked, RecordOf } from './reason.ts';
-import { during, last, lastCommand, type Limit, type Span } from './search.ts';
+import {
+  during,
+  last,
+  lastCommand,
+  type Asked,
+  type Limit,
+  type RecordOf,
+  type Span,
+} from './search.ts';
 
 type Elected = RecordOf<'pd/became-leader'>;
 
@@ -30,8 +38,11 @@ function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): Cause {
   const { node } = record.id;
   const { why } = record.event;
   const span = leaseBefore(asked, record.at);
-  const sentence = `${nameIn(asked.world, node)} stopped leading PD, because ${stepDownReason(why)}`;
-  return fact(record, sentence, () => {
+  const sentence = t('{member} stopped leading PD, because {reason}.', {
+    member: nameIn(asked.world, node),
+    reason: stepDownReason(why),
+  });
+  return cause('stepped-down', record, sentence, () => {
     if (why === 'resigned')
       return commandCause(lastCommand(asked, record, ({ type }) => type === 'pd'));
     return [
@@ -52,25 +63,38 @@ function endOf(asked: Asked, elected: Elected, to: number): Cause[] {
 
 function pdElection(asked: Asked, record: Elected): Cause {
   const { node } = record.id;
-  const name = nameIn(asked.world, node);
+  const member = nameIn(asked.world, node);
   const before = lastElected(asked, record);
-  if (before === null) return chance(record, `${name} won the first election of PD’s members`);
+  if (before === null)
+    return cause(
+      'first-pd-election',
+      record,
+      t('{member} won the first election of PD’s members.', { member }),
+    );
   const span = { from: before.at, to: record.at };
   const awaited = during(asked, 'pd/lease-awaited', span, ({ id }) => id.node === node).at(-1);
-  return fact(record, `${name} became PD’s leader in term ${record.event.term}`, () => [
-    ...endOf(asked, before, record.at),
-    ...(awaited === undefined ? [] : [leaseWait(asked, awaited)]),
-  ]);
+  return cause(
+    'elected',
+    record,
+    t('{member} became PD’s leader in term {term}.', { member, term: record.event.term }),
+    () => [
+      ...endOf(asked, before, record.at),
+      ...(awaited === undefined ? [] : [leaseWait(asked, awaited)]),
+    ],
+  );
 }
 
 function leaseWait(asked: Asked, record: RecordOf<'pd/lease-awaited'>): Cause {
-  const [heir, holder] = [record.id.node, record.event.holder].map((node) =>
-    nameIn(asked.world, node),
-  );
+  const member = nameIn(asked.world, record.id.node);
+  const holder = nameIn(asked.world, record.event.holder);
   const before = lastElected(asked, record);
-  return fact(
+  return cause(
+    'lease-wait',
     record,
-    `${heir} had to wait ${duration(record.event.wait)} after its election, because the lease of ${holder} could still be valid`,
+    t(
+      '{member} had to wait {time} after its election, because the lease of {holder} could still be valid.',
+      { member, time: duration(record.event.wait), holder },
+    ),
     () => (before === null ? [] : endOf(asked, before, record.at)),
   );
 }

@@ -1,16 +1,16 @@
 // Why a Region that has lost its majority was out of service: the unsafe recovery that was under way or had failed, and
 // the store that held it up.
 
+import { t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
 import { storesOf } from '../facts/questions.ts';
 import { nodeName } from '../state/format.ts';
-import { fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import { noMajority, regionAt } from './majority.ts';
-import type { Asked } from './reason.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
 import { unheardByPd } from './scheduling.ts';
-import { during, last, type Span } from './search.ts';
+import { during, last, type Asked, type Span } from './search.ts';
 
 const isEnd = ({ event }: Stage): boolean => event.stage === 'Finished' || event.stage === 'Failed';
 
@@ -40,8 +40,15 @@ export function recoveryOf(asked: Asked, region: RegionId, span: Span): Cause[] 
       ? [withHoldUps(asked, region, stage)]
       : [];
   if (!isForced && !lacksMajority(first.at)) return [];
-  const sentence = `Region ${region} had lost its majority, and had to wait for an unsafe recovery`;
-  return [fact(first, sentence, () => [withHoldUps(asked, region, stage, span)])];
+  const sentence = t(
+    'Region {region} had lost its majority, and had to wait for an unsafe recovery.',
+    { region },
+  );
+  return [
+    cause(['recovery-wait', region], first, sentence, () => [
+      withHoldUps(asked, region, stage, span),
+    ]),
+  ];
 }
 
 /** A stage, with what kept it from ending, or made it fail. */
@@ -77,7 +84,14 @@ function holdUps(asked: Asked, region: RegionId, stage: Stage, at: number): Caus
   return survivors.flatMap(({ id, node: store }) => {
     const unheard = unheardByPd(asked, id, { at });
     if (unheard.length > 0)
-      return [fact(stage, `PD had to wait for the report of ${nodeName(store)}`, () => unheard)];
+      return [
+        cause(
+          ['unreported', store],
+          stage,
+          t('PD had to wait for the report of {store}.', { store: nodeName(store) }),
+          () => unheard,
+        ),
+      ];
     // A forced leader may have given up before the recovery did.
     const forced = stage.event.plans.find((plan) => plan.store === id)?.force ?? [];
     return [...new Set([region, ...forced])].flatMap((each) => {

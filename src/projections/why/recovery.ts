@@ -1,16 +1,25 @@
 // Why a survivor leads by force or stops doing so, and why a key lost its value or its lock.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { lostLockOn, lostWrite } from '../facts/setback.ts';
 import type { LostEntry } from '../state/clients.ts';
 import { nodeName, nodeNames, shown } from '../state/format.ts';
+import { asSentence } from '../words/line.ts';
 import { stageWords } from '../words/recovery-words.ts';
-import { fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import { commandBehind, outages } from './obstacles.ts';
-import type { Asked, Member, RecordOf } from './reason.ts';
-import { during, last, type Limit } from './search.ts';
+import {
+  during,
+  isOf,
+  last,
+  type Asked,
+  type Limit,
+  type Member,
+  type RecordOf,
+} from './search.ts';
 
 export type Stage = RecordOf<'pd/recovery-stage'>;
 
@@ -51,12 +60,16 @@ export function whyRecovering(asked: Asked, before: JournalRecord): Cause[] {
       outages(asked, storeNode(id), { from: first.at, to: first.at }),
     ),
   ];
-  return stage === before ? began() : [fact(stage, stageWords(stage.event), began)];
+  return stage === before
+    ? began()
+    : [cause('recovery-stage', stage, asSentence(stageWords(stage.event)), began)];
 }
 
 /** A stage as a reason, with the command behind it. */
 export const stageCause = (asked: Asked, stage: Stage): Cause =>
-  fact(stage, stageWords(stage.event), () => whyRecovering(asked, stage));
+  cause('recovery-stage', stage, asSentence(stageWords(stage.event)), () =>
+    whyRecovering(asked, stage),
+  );
 
 function whyEdited(asked: Asked, region: number, before: JournalRecord): Cause[] | null {
   const edited = last(
@@ -66,35 +79,47 @@ function whyEdited(asked: Asked, region: number, before: JournalRecord): Cause[]
     ({ event }) => event.region === region,
   );
   if (edited === null) return null;
-  const sentence = `${nodeName(edited.id.node)} edited its own list of members, without a log entry`;
-  return [fact(edited, sentence, () => whyRecovering(asked, edited))];
+  const sentence = t('{store} edited its own list of members, without a log entry.', {
+    store: nodeName(edited.id.node),
+  });
+  return [cause('recovery-effect', edited, sentence, () => whyRecovering(asked, edited))];
 }
 
 export function forcedLeadership(asked: Asked, forced: RecordOf<'raftstore/leader-forced'>): Cause {
   const { region, failed } = forced.event;
-  const sentence = `${nodeName(forced.id.node)} forced its leadership of Region ${region} without ${nodeNames(failed.map(storeNode))}, for an unsafe recovery`;
-  return fact(forced, sentence, () => whyRecovering(asked, forced));
+  const sentence = t(
+    '{store} forced its leadership of Region {region} without {failed}, for an unsafe recovery.',
+    { store: nodeName(forced.id.node), region, failed: nodeNames(failed.map(storeNode)) },
+  );
+  return cause('elected', forced, sentence, () => whyRecovering(asked, forced));
 }
 
 /** The end of a forced leadership on this store at exactly this instant. */
 export function forceEndedAt(asked: Asked, { store, region }: Member, at: Micros): Cause | null {
-  const isOurs = ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
-    id.node === store && event.region === region;
+  const isOurs = isOf({ store, region });
   const ended = last(asked, 'raftstore/force-ended', at, isOurs);
   if (ended?.at !== at) return null;
   const forced = last(asked, 'raftstore/leader-forced', ended, isOurs);
-  return fact(ended, `${nodeName(store)} ${FORCE_ENDS[ended.event.why]}`, () => [
+  return cause('stepped-down', ended, FORCE_ENDS[ended.event.why](nodeName(store)), () => [
     ...(forced === null || ended.event.why === 'refused' ? [] : [forcedLeadership(asked, forced)]),
     ...whyRecovering(asked, ended),
   ]);
 }
 
-const FORCE_ENDS: Readonly<Record<RecordOf<'raftstore/force-ended'>['event']['why'], string>> = {
-  done: 'ended its forced leadership, because the unsafe recovery had moved on',
-  'timed-out':
-    'ended its forced leadership, because the unsafe recovery had sent it no plan for too long',
-  deposed: 'lost the leadership that the unsafe recovery had forced',
-  refused: 'gave up the election that the unsafe recovery had ordered',
+type ForceEnd = RecordOf<'raftstore/force-ended'>['event']['why'];
+
+const FORCE_ENDS: Readonly<Record<ForceEnd, (store: string) => string>> = {
+  done: (store) =>
+    t('{store} ended its forced leadership, because the unsafe recovery had moved on.', { store }),
+  'timed-out': (store) =>
+    t(
+      '{store} ended its forced leadership, because the unsafe recovery had sent it no plan for too long.',
+      { store },
+    ),
+  deposed: (store) =>
+    t('{store} lost the leadership that the unsafe recovery had forced.', { store }),
+  refused: (store) =>
+    t('{store} gave up the election that the unsafe recovery had ordered.', { store }),
 };
 
 /** The stage in which PD told this store to lead the Region by force, if the store was still at it at that instant. */
@@ -125,21 +150,48 @@ export const lastPlanFor = (asked: Asked, region: RegionId, limit: Limit): Stage
     }),
   );
 
-/** `what` says what the lost entry did, as a clause. */
-export function whyLost(asked: Asked, what: string, { region, index, at }: LostEntry): Cause[] {
-  const stage = last(asked, 'pd/recovery-stage', at, () => true);
+interface Effect {
+  readonly does: 'write' | 'lock';
+  readonly key: Bytes;
+}
+
+/** `effect` is what the entry did to the key in question, if the question is about one. */
+export function whyLost(asked: Asked, loss: LostEntry, effect: Effect | null): Cause[] {
+  const stage = last(asked, 'pd/recovery-stage', loss.at, () => true);
   if (stage === null) return [];
-  const sentence = `An unsafe recovery lost entry ${index} of Region ${region}, ${what}, because no survivor had it`;
-  return [fact(stage, sentence, () => whyRecovering(asked, stage))];
+  const sentence = lostWords(loss, effect);
+  return [
+    cause(['lost-entry', loss.region, loss.index], stage, sentence, () =>
+      whyRecovering(asked, stage),
+    ),
+  ];
+}
+
+function lostWords({ region, index }: LostEntry, effect: Effect | null): string {
+  if (effect === null)
+    return t(
+      'An unsafe recovery lost entry {index} of Region {region}, which had been committed, because no survivor had it.',
+      { index, region },
+    );
+  const key = shown(effect.key);
+  return effect.does === 'write'
+    ? t(
+        'An unsafe recovery lost entry {index} of Region {region}, which wrote {key}, because no survivor had it.',
+        { index, region, key },
+      )
+    : t(
+        'An unsafe recovery lost entry {index} of Region {region}, which locked {key}, because no survivor had it.',
+        { index, region, key },
+      );
 }
 
 /** Empty unless a recovery lost the last write of this key, or the last lock on it. */
 export function whyKeyLost(asked: Asked, key: Bytes): Cause[] {
   const { world } = asked;
   const write = lostWrite(world, 'raw', key) ?? lostWrite(world, 'txn', key);
-  if (write !== null) return whyLost(asked, `which wrote ${shown(key)}`, write);
+  if (write !== null) return whyLost(asked, write, { does: 'write', key });
   const lock = lostLockOn(world, key);
-  return lock === null ? [] : whyLost(asked, `which locked ${shown(key)}`, lock);
+  return lock === null ? [] : whyLost(asked, lock, { does: 'lock', key });
 }
 
 /** Empty unless a recovery lost an entry at this index. */
@@ -147,7 +199,5 @@ export function whyEntryLost(asked: Asked, region: RegionId, index: number): Cau
   const loss = asked.world.recovery.losses.findLast(({ entries }) =>
     entries.some((entry) => entry.region.id === region && entry.index === index),
   );
-  return loss === undefined
-    ? []
-    : whyLost(asked, 'which had been committed', { region, index, at: loss.at });
+  return loss === undefined ? [] : whyLost(asked, { region, index, at: loss.at }, null);
 }

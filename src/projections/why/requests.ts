@@ -1,14 +1,15 @@
 // From a call or a message back to its operation, and from there to the person who asked for it.
 
 import type { JournalRecord } from '../../sim/record.ts';
-import { isPdNode, type NodeId } from '../../tikv/ids.ts';
+import { isPdNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Cause } from './cause.ts';
 import { commandCause } from './obstacles.ts';
-import type { Asked, RecordOf } from './reason.ts';
-import { during, last, lastCommand, withId } from './search.ts';
+import { during, last, lastCommand, newest, withId, type Asked, type RecordOf } from './search.ts';
+
+type Sent = RecordOf<'network/sent'>;
 
 export const startOf = (asked: Asked, op: number): RecordOf<'client/op-started'> | null =>
-  last(asked, 'client/op-started', asked.world.at, ({ event }) => event.op === op);
+  newest(asked, 'client/op-started', ({ event }) => event.op === op);
 
 /** Who asked for an operation: a person, or a load that a person started. */
 export function requestOf(asked: Asked, op: number): Cause[] {
@@ -54,6 +55,51 @@ export function operationOfCall(
   const place = during(asked, 'network/sent', instant, isCall).indexOf(sent);
   const routed = during(asked, 'client/routed', instant, ({ id }) => id.node === client);
   return (routed[place] ?? routed.at(-1))?.event.op ?? null;
+}
+
+/** Tests whether a store's record is about the newest call that this operation has sent. */
+export function isOfNewestCall(
+  asked: Asked,
+  { op, client }: { op: number; client: NodeId },
+): (record: { event: { client: NodeId; request: number } }) => boolean {
+  const routed = newest(asked, 'client/routed', ({ event }) => event.op === op);
+  const sent = routed === null ? null : callOf(asked, routed);
+  const call = sent === null ? null : callId(sent);
+  return ({ event }) => event.client === client && event.request === call;
+}
+
+const callId = ({ event: { message } }: Sent): number | null =>
+  'id' in message ? message.id : null;
+
+/** The call that a client sent where it had routed an operation. */
+export function callOf(asked: Asked, routed: RecordOf<'client/routed'>): Sent | null {
+  const { node, n } = routed.id;
+  const instant = { from: routed.at, to: routed.at };
+  return (
+    during(
+      asked,
+      'network/sent',
+      instant,
+      ({ id, event }) => id.node === node && id.n > n && event.to === routed.event.to,
+    )[0] ?? null
+  );
+}
+
+/** When a call's answer arrived, or `until` if it had not by then. */
+export function awaitedUntil(asked: Asked, call: Sent | null, until: Micros): Micros {
+  if (call === null) return until;
+  const { from, to } = call.event;
+  const arrivals = during(
+    asked,
+    'network/delivered',
+    { from: call.at, to: until },
+    ({ event }) => event.to === from && event.sent.node === to,
+  );
+  const answered = arrivals.find((arrival) => {
+    const reply = withId(asked, 'network/sent', arrival, arrival.event.sent);
+    return reply !== null && callId(reply) === callId(call);
+  });
+  return answered?.at ?? until;
 }
 
 /** The operation that a message between a client and a store belongs to. */

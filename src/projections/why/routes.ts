@@ -1,20 +1,20 @@
 // Why PD had no route for a key, or an outdated one. PD learns of a Region only from that Region's leader.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
 import { pdNode } from '../facts/pd-group.ts';
 import { nodeName } from '../state/format.ts';
-import { fact, type Cause } from './cause.ts';
+import { cause, type Cause } from './cause.ts';
 import { diskWaits } from './disk-waits.ts';
 import { lastElection, leaderLost, vacancy } from './elections.ts';
-import { mergeFact } from './merges.ts';
+import { mergeCause } from './merges.ts';
 import { diskTroubles, linkTroubles, SLOW_DISK } from './obstacles.ts';
-import type { Asked } from './reason.ts';
 import { whyRecovering } from './recovery.ts';
 import { whySplit } from './scheduling.ts';
-import { during, last, latest, withId, type Span } from './search.ts';
+import { during, last, latest, withId, type Asked, type Span } from './search.ts';
 
 /** Empty unless PD told the client during this time that it knew no Region for a key. */
 export function routeGaps(asked: Asked, client: NodeId, span: Span): Cause[] {
@@ -32,8 +32,13 @@ export function routeGaps(asked: Asked, client: NodeId, span: Span): Cause[] {
     last(asked, 'network/sent', first, ({ event }) => event.from === client && isPdNode(event.to))
   )?.event.message;
   const key = call?.type === 'pd-request' && call.call.type === 'get-region' ? call.call.key : null;
-  const sentence = `${nodeName(client)} could not route the request, because PD knew no Region for the key`;
-  return [fact(first, sentence, () => (key === null ? [] : whyGap(asked, key, final)))];
+  const sentence = t(
+    '{client} could not route the request, because PD knew no Region for the key.',
+    { client: nodeName(client) },
+  );
+  return [
+    cause('no-route', first, sentence, () => (key === null ? [] : whyGap(asked, key, final))),
+  ];
 }
 
 /** The newest thing that took an encoded key away from the Region that PD knew for it. */
@@ -55,12 +60,14 @@ function whyGap(asked: Asked, key: Bytes, before: JournalRecord): Cause[] {
       known !== null && n > known.n && event.regions.includes(known.event.region.id),
   );
   if (forgotten !== null) {
-    const sentence = `PD had forgotten the key’s Region during an unsafe recovery, and no survivor had reported in its place`;
+    const sentence = t(
+      'PD had forgotten the key’s Region during an unsafe recovery, and no survivor had reported in its place.',
+    );
     const holder = Object.values(asked.world.regions).find(({ region }) =>
       regionHolds(region, key),
     );
     return [
-      fact(forgotten, sentence, () => [
+      cause('recovery-effect', forgotten, sentence, () => [
         ...whyRecovering(asked, forgotten),
         ...(holder === undefined ? [] : unreported(asked, holder.region.id, before)),
       ]),
@@ -68,12 +75,15 @@ function whyGap(asked: Asked, key: Bytes, before: JournalRecord): Cause[] {
   }
   const newest = latest([split, merged]);
   if (merged !== null && newest === merged)
-    return [mergeFact(asked, merged), ...unreported(asked, merged.event.region, before)];
+    return [mergeCause(asked, merged), ...unreported(asked, merged.event.region, before)];
   const part = split?.event.regions.find((region) => regionHolds(region, key));
   if (split === null || part === undefined) return [];
-  const sentence = `Region ${split.event.region} had split, which left the key in Region ${part.id}`;
+  const sentence = t('Region {parent} had split, which left the key in Region {region}.', {
+    parent: split.event.region,
+    region: part.id,
+  });
   return [
-    fact(split, sentence, () => whySplit(asked, split)),
+    cause(['region-changed', part.id], split, sentence, () => whySplit(asked, split)),
     ...unreported(asked, part.id, before),
   ];
 }
@@ -84,8 +94,10 @@ export function unreported(asked: Asked, region: RegionId, before: JournalRecord
   const instant = { from: at, to: at };
   const won = lastElection(asked, region, at);
   if (won === null || leaderLost(asked, won, instant).length > 0) {
-    const sentence = `Region ${region} had no leader, and only a leader reports a Region to PD`;
-    return [fact(before, sentence, () => vacancy(asked, region, at))];
+    const sentence = t('Region {region} had no leader, and only a leader reports a Region to PD.', {
+      region,
+    });
+    return [cause(['unreported', region], before, sentence, () => vacancy(asked, region, at))];
   }
   const store = won.id.node;
   const pd = pdNode(asked.world);
@@ -94,8 +106,11 @@ export function unreported(asked: Asked, region: RegionId, before: JournalRecord
     ...diskWaits(asked, { store, region }, instant),
     ...diskTroubles(asked, pd, instant, SLOW_DISK),
   ];
-  const sentence = `${nodeName(store)} led Region ${region}, but its report had not reached PD`;
-  return [fact(before, sentence, () => causes)];
+  const sentence = t('{store} led Region {region}, but its report had not reached PD.', {
+    store: nodeName(store),
+    region,
+  });
+  return [cause(['unreported', region], before, sentence, () => causes)];
 }
 
 /** Empty unless PD still sent clients to a Region that had been merged away before that record. */
@@ -114,6 +129,11 @@ export function staleRoute(asked: Asked, source: RegionId, before: JournalRecord
     ({ event }) => event.region?.id === source,
   );
   if (answer === null || answer.n < merged.n) return [];
-  const sentence = `PD still sent clients to Region ${source}, because it had not heard of the merge`;
-  return [fact(answer, sentence, () => unreported(asked, merged.event.region, answer))];
+  const sentence = t(
+    'PD still sent clients to Region {region}, because it had not heard of the merge.',
+    { region: source },
+  );
+  return [
+    cause('no-route', answer, sentence, () => unreported(asked, merged.event.region, answer)),
+  ];
 }

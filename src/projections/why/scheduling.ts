@@ -1,16 +1,15 @@
 // Why PD changed a Region, and why a Region split.
 
+import { t } from '../../language/translate.ts';
 import { pdNode } from '../facts/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { OperatorReason } from '../../tikv/pd/operator-types.ts';
-import { commas, nodeName, plural } from '../state/format.ts';
-import { actWords } from './acts.ts';
-import { fact, type Cause } from './cause.ts';
+import { nodeName } from '../state/format.ts';
+import { acted, cause, type Cause } from './cause.ts';
 import { commandCause, linkTroubles, outages } from './obstacles.ts';
-import type { Asked, RecordOf } from './reason.ts';
 import { lastPlanFor, stageCause } from './recovery.ts';
-import { last, lastCommand, latest } from './search.ts';
+import { last, lastCommand, latest, type Asked, type RecordOf } from './search.ts';
 
 /** The newest request for a change to the Region before that record: PD's operator or recovery, or a person's command to the store. */
 export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
@@ -35,12 +34,10 @@ export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord
 
 export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause {
   const plan = created.event.operator;
-  const act = { type: 'operator', plan } as const;
-  const because = () => [
+  return acted(created, { type: 'operator', plan }, () => [
     ...behindReason(asked, plan.reason, created),
     ...afterRecovery(asked, created),
-  ];
-  return { ...fact(created, actWords(act), because), act };
+  ]);
 }
 
 /** A recovery leaves a Region short of voters, and with learners on the stores that it gave up. */
@@ -50,8 +47,13 @@ function afterRecovery(asked: Asked, created: RecordOf<'pd/operator-created'>): 
   if (plan === null) return [];
   const isRepair =
     reason.type === 'too-few' || ('store' in reason && plan.event.failed.includes(reason.store));
-  const sentence = `An unsafe recovery had left Region ${regionId} with only its surviving replicas`;
-  return isRepair ? [fact(plan, sentence, () => [stageCause(asked, plan)])] : [];
+  const sentence = t(
+    'An unsafe recovery had left Region {region} with only its surviving replicas.',
+    { region: regionId },
+  );
+  return isRepair
+    ? [cause(['recovery-effect', regionId], plan, sentence, () => [stageCause(asked, plan)])]
+    : [];
 }
 
 const askedOfPd = (asked: Asked, before: JournalRecord, types: RegExp): Cause[] =>
@@ -123,10 +125,13 @@ export function whySlow(asked: Asked, store: StoreId, before: JournalRecord): Ca
   const found = last(asked, 'pd/slow-store-evicted', before, ({ event }) => event.store === store);
   if (found === null) return [];
   const node = storeNode(store);
-  const sentence = `${nodeName(node)} reported a slow score of 100, because its writes kept taking too long`;
+  const sentence = t(
+    '{store} reported a slow score of 100, because its writes kept taking too long.',
+    { store: nodeName(node) },
+  );
   const fault = () =>
     lastCommand(asked, found, (given) => given.type === 'disk' && given.node === node);
-  return [fact(found, sentence, () => commandCause(fault()))];
+  return [cause('slow-store', found, sentence, () => commandCause(fault()))];
 }
 
 /** Why PD got no heartbeats from a store. */
@@ -163,10 +168,19 @@ function whyUneven(asked: Asked, store: StoreId, created: JournalRecord): Cause[
     stopped.length > 0 || away === null || latest([split, away]) === split
       ? stopped
       : unheardByPd(asked, store, away);
-  const record = latest(absence.map((cause) => cause.record));
+  const record = latest(absence.map((each) => each.record));
   const reasons = [
     ...commandCause(joined),
-    ...(record === null ? [] : [fact(record, `${nodeName(node)} had been away`, () => absence)]),
+    ...(record === null
+      ? []
+      : [
+          cause(
+            ['away', node],
+            record,
+            t('{store} had been away.', { store: nodeName(node) }),
+            () => absence,
+          ),
+        ]),
   ];
   return reasons.length > 0 || split === null ? reasons : whySplit(asked, split);
 }
@@ -182,7 +196,17 @@ export function whySplit(asked: Asked, split: RecordOf<'raftstore/region-split'>
   if (wanted === null) return [];
   const { why, size, count } = wanted.event;
   if (why === 'command' || why === 'half') return whyOrdered(asked, region, wanted);
-  const grown = why === 'size' ? `${commas(size)} bytes` : plural(count, 'key');
+  const store = nodeName(wanted.id.node);
+  const sentence =
+    why === 'size'
+      ? t(
+          'Region {region} had grown to {size, plural, one {# byte} other {# bytes}}, so {store} asked to split it.',
+          { region, size, store },
+        )
+      : t(
+          'Region {region} had grown to {count, plural, one {# key} other {# keys}}, so {store} asked to split it.',
+          { region, count, store },
+        );
   const load = lastCommand(asked, wanted, ({ type }) => type === 'load');
   const ended = last(asked, 'client/load-ended', wanted, ({ n }) => n > (load?.n ?? -1));
   const write = lastCommand(
@@ -190,13 +214,7 @@ export function whySplit(asked: Asked, split: RecordOf<'raftstore/region-split'>
     wanted,
     (command) => command.type === 'request' && !/get|scan|read/.test(command.request.type),
   );
-  const cause =
+  const given =
     write !== null && (load === null || (ended !== null && write.n > ended.n)) ? write : load;
-  return [
-    fact(
-      wanted,
-      `Region ${region} had grown to ${grown}, so ${nodeName(wanted.id.node)} asked to split it`,
-      () => commandCause(cause),
-    ),
-  ];
+  return [cause('grown', wanted, sentence, () => commandCause(given))];
 }

@@ -1,13 +1,42 @@
-// Looks up records for a chain of reasons. Each search starts at a place in the journal, so it stays short in a long history.
+// Looks up records for a tree of causes. Each search starts at a place in the journal, so it stays short in a long history.
 
 import { countWhile } from '../../base/sorted.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { sameId, type RecordId } from '../../sim/record-id.ts';
-import type { Micros } from '../../tikv/ids.ts';
-import type { Asked, RecordOf, Records } from './reason.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { World } from '../state/world.ts';
 
 type Type = LoomEvent['type'];
+
+export type RecordOf<T extends Type> = JournalRecord & {
+  readonly event: Extract<LoomEvent, { type: T }>;
+};
+
+/** The records that are kept, by type, oldest first. */
+interface Records {
+  ofType(type: string): readonly JournalRecord[];
+  /** The record at this place in the journal, or null if it is not kept. */
+  numbered(n: number): JournalRecord | null;
+}
+
+/** The moment that a question is about: its state, and the records that led to it. */
+export interface Asked {
+  readonly world: World;
+  readonly records: Records;
+}
+
+/** A store's replica of a Region. */
+export interface Member {
+  readonly store: NodeId;
+  readonly region: RegionId;
+}
+
+export const isOf =
+  ({ store, region }: Member) =>
+  ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
+    id.node === store && event.region === region;
+
 type Test<T extends Type> = (record: RecordOf<T>) => boolean;
 
 /** A stretch of time, with both ends. */
@@ -15,6 +44,8 @@ export interface Span {
   readonly from: Micros;
   readonly to: Micros;
 }
+
+export const present = ({ world }: Asked): Span => ({ from: world.at, to: world.at });
 
 /** Either a record, and then what came before it, or an instant, and then what came up to it. */
 export type Limit = JournalRecord | Micros;
@@ -35,6 +66,9 @@ export function last<T extends Type>(
   for (let i = countTo(list, limit) - 1; i >= 0; i--) if (test(list[i]!)) return list[i]!;
   return null;
 }
+
+export const newest = <T extends Type>(asked: Asked, type: T, test: Test<T>): RecordOf<T> | null =>
+  last(asked, type, asked.world.at, test);
 
 export function during<T extends Type>(
   asked: Asked,

@@ -1,17 +1,25 @@
 // The other transaction in the way: the one that held a lock, committed first, or rolled this one back.
 
+import { t } from '../../language/translate.ts';
 import { pdNode } from '../facts/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { nodeName, shown } from '../state/format.ts';
-import { tsWord, txnName } from '../words/txn-words.ts';
-import { fact, type Cause } from './cause.ts';
-import { commandCause, outages, silence } from './obstacles.ts';
-import type { Asked, RecordOf } from './reason.ts';
+import { tsWord, txnLabel } from '../words/txn-words.ts';
+import { cause, type Cause } from './cause.ts';
+import { commandCause, outages, silence, whileAlive } from './obstacles.ts';
 import { requestOf } from './requests.ts';
-import { during, last, lastCommand, type Span } from './search.ts';
+import {
+  during,
+  last,
+  lastCommand,
+  newest,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from './search.ts';
 
 const beginOf = (asked: Asked, startTs: number | string): RecordOf<'client/txn-begun'> | null =>
-  last(asked, 'client/txn-begun', asked.world.at, ({ event }) => event.startTs === startTs);
+  newest(asked, 'client/txn-begun', ({ event }) => event.startTs === startTs);
 
 export function locksMet(asked: Asked, op: number, span: Span): Cause[] {
   const own = during(asked, 'client/txn-locking', span, ({ event }) => event.op === op);
@@ -25,8 +33,11 @@ export function locksMet(asked: Asked, op: number, span: Span): Cause[] {
     .filter(({ event }, i) => met.findIndex((each) => each.event.lockTs === event.lockTs) === i)
     .map((record) => {
       const { key, lockTs } = record.event;
-      const sentence = `${shown(key)} was locked by transaction ${txnName(asked.world, lockTs)}`;
-      return fact(record, sentence, () =>
+      const sentence = t('{key} was locked by transaction {txn}.', {
+        key: shown(key),
+        txn: txnLabel(asked.world, lockTs),
+      });
+      return cause('locked', record, sentence, () =>
         whyLocked(asked, lockTs, { from: record.at, to: span.to }),
       );
     });
@@ -40,7 +51,7 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span): Ca
     last(asked, 'client/txn-locking', span.to, isOurs);
   if (locking === null) return [];
   const client = locking.id.node;
-  const since = { from: locking.at, to: span.to };
+  const since = whileAlive(asked, client, { from: locking.at, to: span.to });
   const stores = during(
     asked,
     'client/routed',
@@ -53,9 +64,10 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span): Ca
       silence(asked, client, other, since),
     ),
   ];
-  const unfinished = fact(
+  const unfinished = cause(
+    'held-up',
     locking,
-    `${nodeName(client)} took the lock, and was then held up`,
+    t('{client} took the lock, and was then held up.', { client: nodeName(client) }),
     () => kept,
   );
   return [...(kept.length === 0 ? [] : [unfinished]), ...requestOf(asked, locking.event.op)];
@@ -79,9 +91,14 @@ export function whyFailed(asked: Asked, ended: RecordOf<'client/op-ended'>): Cau
   if (why.type !== 'txn-refused') return [];
   const { error } = why;
   if (error.kind === 'Deadlock') {
-    const sentence = `Transaction ${txnName(world, error.lockTs)} held ${shown(error.lockKey)}, and was waiting for this one`;
+    const sentence = t('Transaction {txn} held {key}, and was waiting for this one.', {
+      txn: txnLabel(world, error.lockTs),
+      key: shown(error.lockKey),
+    });
     return [
-      fact(ended, sentence, () => whyLocked(asked, error.lockTs, { from: ended.at, to: ended.at })),
+      cause('conflict', ended, sentence, () =>
+        whyLocked(asked, error.lockTs, { from: ended.at, to: ended.at }),
+      ),
     ];
   }
   if (error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs)
@@ -108,12 +125,17 @@ function cameFirst(
   const prewriting = last(asked, 'client/txn-prewriting', before, isTheirs);
   const record = written ?? prewriting;
   if (record === null) return [];
-  const did =
+  const txn = txnLabel(asked.world, startTs);
+  const sentence =
     written === undefined
-      ? `was committing ${shown(key)}`
-      : `committed ${shown(key)} at timestamp ${tsWord(asked.world, written.event.commitTs)}`;
+      ? t('Transaction {txn} came first: it was committing {key}.', { txn, key: shown(key) })
+      : t('Transaction {txn} came first: it committed {key} at timestamp {commitTs}.', {
+          txn,
+          key: shown(key),
+          commitTs: tsWord(asked.world, written.event.commitTs),
+        });
   return [
-    fact(record, `Transaction ${txnName(asked.world, startTs)} came first: it ${did}`, () =>
+    cause(['conflict', key], record, sentence, () =>
       prewriting === null ? [] : requestOf(asked, prewriting.event.op),
     ),
   ];
@@ -129,9 +151,12 @@ function rolledBack(asked: Asked, startTs: number | 'max', before: JournalRecord
       event.lockTs === startTs && event.status !== 'alive' && event.status !== 'pushed',
   );
   if (settled === null) return [];
-  const sentence = `${nodeName(settled.id.node)} found its lock on ${shown(settled.event.key)} expired, and rolled it back`;
+  const sentence = t('{client} found its lock on {key} expired, and rolled it back.', {
+    client: nodeName(settled.id.node),
+    key: shown(settled.event.key),
+  });
   return [
-    fact(settled, sentence, () => [
+    cause('rolled-back', settled, sentence, () => [
       ...whyLocked(asked, startTs, { from: settled.at, to: settled.at }),
       ...requestOf(asked, settled.event.op),
     ]),

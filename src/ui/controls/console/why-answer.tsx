@@ -3,7 +3,7 @@
 import type { CSSProperties } from 'react';
 import { clock } from '../../../projections/state/format.ts';
 import { stepInVoice } from '../../../projections/why/acts.ts';
-import type { Step } from '../../../projections/why/cause.ts';
+import type { Step } from '../../../projections/why/chain.ts';
 import type { WhyAnswer } from '../../../projections/why/why.ts';
 import { reasonedRule } from '../../../projections/words/rule-words.ts';
 import { useLive, useLooking } from '../../session/live.ts';
