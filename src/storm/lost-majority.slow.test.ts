@@ -34,6 +34,8 @@ const SEEDS = [
   301_667,
   // A lost rollback had marked another transaction's commit record, which survives.
   400_141,
+  // The survivor counts on a removed voter, whose store has an empty peer again.
+  502_376,
 ];
 
 const trials: Trial[] = [];

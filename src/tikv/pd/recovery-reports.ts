@@ -64,12 +64,13 @@ export interface Tombstone {
 }
 
 /**
- * The stores that this description still counts on, although their replicas were removed. They can never vote. Epochs
- * say nothing here, because a replica that is told of its removal leaves a tombstone with the last epoch that it knew.
+ * The stores that this description still counts on, although their replicas were removed. They can never vote. A
+ * tombstone counts whatever its epoch, because a replica that is told of its removal leaves the last epoch that it knew.
+ * Only if the store has an empty peer again must the tombstone show that this is not the listed one.
  */
 const removedFrom = (region: Region, tombstones: readonly Tombstone[]): StoreId[] =>
   tombstones
-    .filter(({ hasSuccessor }) => hasSuccessor !== true)
+    .filter((each) => each.hasSuccessor !== true || endedPeers(region, [each]).length > 0)
     .filter(({ id, store }) => id === region.id && peerOn(region, store) !== undefined)
     .map(({ store }) => store);
 
