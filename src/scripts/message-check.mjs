@@ -9,8 +9,8 @@ import { parseAst } from 'vite';
  */
 
 const TAGS = ['strong', 'muted'];
-/** The text of these calls reports a bug in Loom, and is meant for its developers. */
-const FOR_DEVELOPERS = ['assert', 'must'];
+/** The text of these calls is meant for developers: it reports a bug in Loom, or names a random stream. */
+const FOR_DEVELOPERS = ['assert', 'must', 'newRng'];
 /** In `lab`, these properties of a verb hold console lines. */
 const CONSOLE_LINES = ['usage', 'example', 'before'];
 const FUNCTIONS = ['ArrowFunctionExpression', 'FunctionExpression', 'FunctionDeclaration'];

@@ -103,5 +103,6 @@ export function settingsFor({ replicas, features }: LossPlan): SettingChanges {
   };
 }
 
+// Untranslated: only `loom storm` prints this.
 export const lossText = ({ stores, replicas, moment, lag, refill, features }: LossPlan): string =>
   `${stores} stores, ${replicas} replicas, during a ${moment}, lag ${lag}, refill ${refill}: ${features.join(' ')}`;

@@ -1,5 +1,6 @@
 // Losses that need several exact steps in a row, which random timing finds in too few seeds. A twist stages those steps,
 // and the seed still draws the clients, the features, the Regions and the stores.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, pick, type Rng } from '../base/rng.ts';
 import { leaderOf, replicasOf } from '../projections/facts/questions.ts';

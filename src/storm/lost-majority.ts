@@ -1,6 +1,7 @@
 // A storm that loses a majority at the worst moment: in the middle of a merge, a replica's move, a split or a commit,
 // with a survivor that has fallen behind. The administrator gets one attempt at a recovery, and usually adds stores
 // afterward. It is short, because its faults show only in a few of thousands of seeds.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { leaderOf, storesOf } from '../projections/facts/questions.ts';

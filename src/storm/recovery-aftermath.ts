@@ -1,5 +1,6 @@
 // What must hold after an unsafe recovery: it has finished, every key is served, each Region has the voters that the
 // remaining stores allow, and no replica is left over.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../base/bytes.ts';
 import { forecastRecovery } from '../projections/facts/recovery-forecast.ts';

@@ -1,6 +1,7 @@
 // Holds the forecast of an unsafe recovery to its word. It compares what the disks hold afterward with what clients
 // were told, and demands that the difference is what the forecast named, no more and no less. It takes only types from
 // the forecast, so that the two cannot share a mistake.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../base/bytes.ts';
 import type { RecoveryForecast } from '../projections/facts/recovery-forecast.ts';

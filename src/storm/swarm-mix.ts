@@ -165,7 +165,6 @@ export function drawMix(seed: number): Mix {
     if (late === true && seed <= LAST_PINNED_SEED) return false;
     if (needs !== undefined && !isDrawn(needs)) return false;
     const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
-    // Untranslated: this names a stream of random numbers.
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };
   const drawn = INGREDIENT_NAMES.filter(isDrawn);

@@ -28,7 +28,6 @@ export class Shrinks {
   #nextAt: Micros = 0;
 
   constructor(seed: number) {
-    // Untranslated: this names a stream of random numbers.
     this.#rng = newRng(seed, 'swarm shrinks');
   }
 

@@ -144,7 +144,6 @@ class SwarmStorm implements StormKind {
   constructor(seed: number, mix: Mix, broken: readonly string[]) {
     const { stores, clients } = mix;
     this.#mix = mix;
-    // Untranslated: this names a stream of random numbers.
     this.#rng = newRng(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
     this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
@@ -152,7 +151,6 @@ class SwarmStorm implements StormKind {
     this.#comebacks = this.#has('pd-comebacks') ? new Comebacks(seed) : null;
     this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
     this.#replacement = this.#has('replaced-stores') ? new Replacement(seed) : null;
-    // Untranslated: this names a stream of random numbers.
     const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
     this.#full = this.#has('lasting-full-disk') ? full : null;
     // The profile `elections` is the one whose reads go to replicas too.
