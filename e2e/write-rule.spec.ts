@@ -227,12 +227,21 @@ test('a true story offers why and what if, and ends with its guard and report', 
   await expect(page.getByLabel('Command').locator(':checked')).toContainText('vote-after-start');
 });
 
-test('the event log does not name the guard of an open true story', async ({ page }) => {
+test('neither the event log nor restoring the rule names the guard of an open true story', async ({
+  page,
+}) => {
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
   await button(page, 'All tools').click();
   await page.keyboard.press('l');
   const log = page.getByRole('region', { name: 'Event log' });
   await log.getByRole('searchbox').fill('rule');
   await expect(log).toContainText('One rule is switched off.');
-  await expect(page.locator('body')).not.toContainText(/vote right after|vote-after-start/);
+  const name = /vote right after|vote-after-start/;
+  await expect(page.locator('body')).not.toContainText(name);
+  await button(page, 'Restore the rule').click();
+  await expect(log).toContainText('You restored a rule');
+  await expect(page.locator('body')).not.toContainText(name);
+  await button(page, 'Undo').click();
+  await expect(page.getByTestId('history-note')).toContainText('Undone.');
+  await expect(page.locator('body')).not.toContainText(name);
 });

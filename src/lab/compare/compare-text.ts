@@ -1,15 +1,21 @@
 // The text of a comparison of the three commit protocols, for the console and the screen.
 
-import { duration, plural, shown } from '../../projections/state/format.ts';
+import { t } from '../../language/translate.ts';
+import { duration, listed, shown } from '../../projections/state/format.ts';
 import type { CommitPath } from '../../tikv/client/request.ts';
 import type { Call, ComparedWay, Comparison } from './compare.ts';
 
-export const WAYS: Readonly<Record<CommitPath, string>> = {
-  '2pc': 'Two-phase commit',
-  async: 'Async commit',
-  '1pc': 'One-phase commit',
+export const WAYS: Readonly<Record<CommitPath, () => string>> = {
+  '2pc': () => t('Two-phase commit'),
+  async: () => t('Async commit'),
+  '1pc': () => t('One-phase commit'),
 };
-export const SHORT_WAYS: typeof WAYS = { '2pc': 'Two-phase', async: 'Async', '1pc': 'One-phase' };
+
+export const SHORT_WAYS: typeof WAYS = {
+  '2pc': () => t('Two-phase'),
+  async: () => t('Async'),
+  '1pc': () => t('One-phase'),
+};
 
 /** Requests that are sent at the same moment, in the order of these moments. */
 export function tripsOf({ calls }: ComparedWay): Call[][] {
@@ -24,17 +30,29 @@ export const roundTrips = (way: ComparedWay): number =>
 
 /** The answer to `compare`. */
 export function comparisonText({ transfer, ways }: Comparison): string {
-  const lines = ways.map((way) => {
-    const { answeredAt, reader } = way;
-    const trips = plural(roundTrips(way), 'round trip');
-    if (answeredAt !== null) return `${WAYS[way.path]}: ${trips}, ${duration(answeredAt)}`;
-    const found = reader?.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`) ?? [];
-    return `${WAYS[way.path]}: c1 died after the commit point; c2 needed ${duration(reader?.took ?? 0)} to read ${found.join(' and ')}`;
-  });
-  const counts = ways.map(roundTrips);
-  const last = counts.pop() ?? 0;
   const head = transfer.kill
-    ? 'c1 died in all three, and no money is lost:'
-    : `${counts.join(', ')} and ${last} round trips until the client hears yes:`;
-  return [head, ...lines].join('\n');
+    ? t('c1 died in all three, and no money is lost:')
+    : t('{counts} round trips until the client hears yes:', {
+        counts: listed(ways.map((way) => String(roundTrips(way)))),
+      });
+  return [head, ...ways.map(wayLine)].join('\n');
+}
+
+function wayLine(way: ComparedWay): string {
+  const { answeredAt, reader } = way;
+  const protocol = WAYS[way.path]();
+  if (answeredAt !== null)
+    return t('{protocol}: {trips, plural, one {# round trip} other {# round trips}}, {time}', {
+      protocol,
+      trips: roundTrips(way),
+      time: duration(answeredAt),
+    });
+  const pairs = listed(
+    reader?.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`) ?? [],
+  );
+  return t('{protocol}: c1 died after the commit point; c2 needed {time} to read {pairs}', {
+    protocol,
+    time: duration(reader?.took ?? 0),
+    pairs,
+  });
 }

@@ -3,6 +3,7 @@
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -90,7 +91,7 @@ class Stuck extends Error {
   override readonly name = 'Stuck';
 }
 
-/** With the settings of a cluster, only without jitter, so that the three can be compared. A text says why it cannot be done. */
+/** Uses the cluster's settings without their jitter, so that the three can be compared. A sentence says why that failed. */
 export async function compareTransfer(
   settings: Settings,
   transfer: TransferToCompare,
@@ -106,7 +107,9 @@ export async function compareTransfer(
     for (const path of PATHS) ways.push(await playWay(same, transfer, path));
   } catch (error) {
     if (!(error instanceof Stuck)) throw error;
-    return 'With the settings of this cluster the transfer does not come to its end. Set the network and the Raft timers back to their defaults, and compare again.';
+    return t(
+      'With the settings of this cluster the transfer does not come to its end. Set the network and the Raft timers back to their defaults, and compare again.',
+    );
   }
   return { transfer, latency: settings['network.latency'] * 1000, ways };
 }

@@ -13,21 +13,21 @@ export function historyName({ name, kind, number }: NumberedHistory): string {
   return kind === 'original' ? t('Original recording') : t('Unreadable history');
 }
 
-/** What sets it apart, such as `from 5.000 s: kill s1`. */
-export function originWords({ undone, from, line }: NumberedHistory): string {
-  if (undone !== undefined) return t('before you undid {line}', { line: undone });
+/** What sets it apart, such as `from 5.000 s: kill s1`. The page hides the lines while one of them may name a secret rule. */
+export function originWords({ undone, from, line }: NumberedHistory, hidesLines = false): string {
+  if (undone !== undefined && !hidesLines) return t('before you undid {line}', { line: undone });
   if (from === undefined) return t('from the beginning');
   const time = clock(from);
-  return line === undefined
+  return line === undefined || hidesLines
     ? t('from {time} s', { time })
     : t('from {time} s: {line}', { time, line });
 }
 
-export const historyFacts = (history: NumberedHistory): string =>
+export const historyFacts = (history: NumberedHistory, hidesLines = false): string =>
   history.kind === 'unreadable'
     ? history.problem
     : t('{origin}; {count, plural, one {# command} other {# commands}} in {time} s', {
-        origin: originWords(history),
+        origin: originWords(history, hidesLines),
         count: history.commands,
         time: clock(history.until),
       });

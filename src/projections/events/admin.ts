@@ -2,6 +2,7 @@
 
 import { rich, t, type Part } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { listed, nodeName, series } from '../state/format.ts';
 import { replicates, type LinesTable } from './table.ts';
 
@@ -9,14 +10,21 @@ export const admin = {
   'raftstore/admin-proposed': (event, site) =>
     replicates(site, 'append', proposedParts(event, site.name), event.index),
   'raftstore/admin-refused': ({ reason }, site) =>
-    replicates(site, 'refused', rich('{store} refused: {reason}', { store: site.name, reason })),
+    replicates(
+      site,
+      'refused',
+      rich('{store} refused: {reason}', { store: site.name, reason: journalWords(reason) }),
+    ),
   'raftstore/order-received': ({ order, detail, refused }, site) =>
     refused === null
       ? replicates(site, 'append', ORDERS[order](site.name, detail))
       : replicates(
           site,
           'refused',
-          rich("{store} rejected PD's order: {reason}", { store: site.name, reason: refused }),
+          rich("{store} rejected PD's order: {reason}", {
+            store: site.name,
+            reason: journalWords(refused),
+          }),
         ),
 } satisfies LinesTable<'raftstore'>;
 

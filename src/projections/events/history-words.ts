@@ -5,6 +5,7 @@ import { t } from '../../language/translate.ts';
 import { storeNode, type Micros } from '../../tikv/ids.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import { commandText } from '../commands/all.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { listed, nameIn, nodeName, nodeNames } from '../state/format.ts';
 import type { HistoryItem, Single, Topic } from '../state/history.ts';
 import type { World } from '../state/world.ts';
@@ -12,7 +13,7 @@ import { brokenWords } from '../words/broken-words.ts';
 import { commitMoment } from '../words/commit-step-words.ts';
 import { asSentence, withoutStop } from '../words/line.ts';
 import { endedSentence } from '../words/outcome-words.ts';
-import { actorSubject, OWN_VOICE, type Voice } from '../words/voice.ts';
+import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../words/voice.ts';
 
 /** A safety rule that was found broken. The checks run beside the journal, so the world does not hold these. */
 export interface BrokenRule {
@@ -27,11 +28,11 @@ export interface HistoryLine {
   readonly why: string | null;
 }
 
-/** Newest first. `voiceAt` says who gave the commands at each time. */
+/** Newest first. */
 export function historyLines(
   world: World,
   broken: readonly BrokenRule[] = [],
-  voiceAt: (at: Micros) => Voice = () => OWN_VOICE,
+  voiceAt: VoiceAt = () => OWN_VOICE,
 ): HistoryLine[] {
   const explained = new Set<string>();
   const lines = world.history.map((item): HistoryLine => {
@@ -110,7 +111,8 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
     t('The merge was rolled back. Region {region} is serving again.', { region }),
   // Only a group changes its leader, so the first member is PD1 and not PD.
   'pd-leader': ({ member }) => t('{member} became PD’s leader.', { member: member.toUpperCase() }),
-  'pd-refused': ({ reason }) => t('PD refused. {reason}.', { reason: withoutStop(reason) }),
+  'pd-refused': ({ reason }) =>
+    t('PD refused. {reason}.', { reason: withoutStop(journalWords(reason)) }),
   'store-down': ({ store }) => t('PD marked {store} as down.', { store: nodeName(store) }),
   'store-empty': ({ store }) =>
     t('{store} is empty and has left the cluster.', { store: nodeName(store) }),

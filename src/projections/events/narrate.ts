@@ -30,6 +30,7 @@ import { canElect, noPdLeader, vacancyWords } from '../words/pd-group-words.ts';
 import { callErrorWords } from '../words/failure-words.ts';
 import { loadWords, requestWords } from '../words/request-words.ts';
 import { transactionsSentence } from '../words/txn-sentence.ts';
+import { OWN_VOICE, type VoiceAt } from '../words/voice.ts';
 
 interface Told {
   readonly what: string;
@@ -49,10 +50,15 @@ export interface Narration extends Told {
   readonly aside: string | null;
 }
 
-type Source = (world: World, at: Micros) => News | null;
+type Source = (world: World, at: Micros, voiceAt: VoiceAt) => News | null;
 
 /** `broken` lists the invariants that were violated, at any time. */
-export function narrate(world: World, at: Micros, broken: readonly BrokenRule[] = []): Narration {
+export function narrate(
+  world: World,
+  at: Micros,
+  broken: readonly BrokenRule[] = [],
+  voiceAt: VoiceAt = () => OWN_VOICE,
+): Narration {
   if (mapRegions(world).length === 0) return { ...starting(world), aside: null };
   const rule = broken.findLast((each) => each.at <= at);
   const sources = [
@@ -72,7 +78,7 @@ export function narrate(world: World, at: Micros, broken: readonly BrokenRule[] 
   for (const source of sources) {
     // Only the worst lasting problem is told, except that stopped Regions matter even after a rule has broken.
     if (found.length > 0 && LASTING.has(source) && source !== stopped) continue;
-    const news = source(world, at);
+    const news = source(world, at, voiceAt);
     if (news === null) continue;
     found.push(news);
     isLasting ||= LASTING.has(source);
@@ -331,11 +337,11 @@ const requests: Source = (world, at) => {
   };
 };
 
-const newest: Source = (world, at) => {
+const newest: Source = (world, at, voiceAt) => {
   const item = world.history.at(-1);
   if (item === undefined) return null;
   return {
-    what: itemText(item),
+    what: itemText(item, voiceAt(item.at)),
     then: explanationOf(world, item) ?? transactions(world, at),
     item,
   };

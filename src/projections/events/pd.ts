@@ -6,6 +6,7 @@ import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../tikv/ids.t
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan, OperatorStep } from '../../tikv/pd/operator-types.ts';
 import type { RuleGroup } from '../../tikv/pd/placement-rules.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import type { EventLine } from '../words/event-line.ts';
 import { duration, listed, nameIn, nodeName } from '../state/format.ts';
 import {
@@ -111,7 +112,7 @@ export const pd = {
       ),
     ),
   'pd/command-refused': ({ reason }) => ({
-    ...line([], rich('<strong>PD refused.</strong> {reason}', { reason })),
+    ...line([], rich('<strong>PD refused.</strong> {reason}', { reason: journalWords(reason) })),
     glyph: 'refused',
   }),
   'pd/slow-store-evicted': ({ store }) => {
@@ -143,7 +144,8 @@ export const pd = {
   },
   'pd/operator-ended': ({ regionId: region, status, why }) => {
     const ending = ENDINGS[status](region);
-    const parts = why === null ? ending : rich('{ending}: {reason}', { ending, reason: why });
+    const parts =
+      why === null ? ending : rich('{ending}: {reason}', { ending, reason: journalWords(why) });
     return ofRegion(region, [], parts);
   },
 } satisfies LinesTable<'pd'>;

@@ -2,6 +2,7 @@
 
 import { rich, t, type Part } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { listed, nodeName, series } from '../state/format.ts';
 import type { EventLine } from '../words/event-line.ts';
 import type { Glyph } from '../words/line.ts';
@@ -33,7 +34,10 @@ export const raftstore = {
       site,
       'bug',
       'faults',
-      rich('<strong>{store} refused to start</strong>: {reason}', { store: site.name, reason }),
+      rich('<strong>{store} refused to start</strong>: {reason}', {
+        store: site.name,
+        reason: journalWords(reason),
+      }),
     ),
   'raftstore/hibernated': ({ region }, site) => {
     const parts = rich('{store} hibernated Region {region}: it is idle', {

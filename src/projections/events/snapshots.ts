@@ -1,6 +1,7 @@
 // Snapshots, from the leader that generates one to the store that installs it.
 
 import { rich } from '../../language/translate.ts';
+import { journalWords } from '../journal/journal-sentences.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import { replicates, type LinesTable } from './table.ts';
 
@@ -32,7 +33,7 @@ export const snapshots = {
   },
   'raftstore/snapshot-broken': ({ side, why }, site) => {
     const { name: store } = site;
-    const reason = why;
+    const reason = journalWords(why);
     const parts =
       side === 'sender'
         ? rich('{store} could not send its snapshot: {reason}', { store, reason })

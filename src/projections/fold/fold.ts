@@ -1,8 +1,7 @@
-// One record more: the world as it is after it. Only records change a world, in journal order, each once.
+// Folds one record into a world. Only records change a world, in journal order, each once. A fold stores facts and writes no sentence.
 
-import { remembering } from '../../base/remember.ts';
 import { AssertionFailed } from '../../base/assert.ts';
-import type { OutsideEvent } from '../../tikv/client/outside.ts';
+import type { ClientEvent } from '../../tikv/client/event.ts';
 import { isPdNode, PD_NODE, type Micros } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
@@ -41,122 +40,286 @@ import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldProgram, foldProgramCut } from './fold-program.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { foldForced, foldLoss, foldOutdated } from './fold-recovery.ts';
+import type { IgnoredEvent } from './ignored.ts';
 import { markFault } from './fold-timeline.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
 import { withWrittenRule } from '../../tikv/written-rules.ts';
 
-type ChapterOf<Type> = Type extends `${infer Chapter}/${string}` ? Chapter : never;
-type Chapter = ChapterOf<LoomEvent['type']>;
-type OfChapter<Name extends Chapter> = Extract<LoomEvent, { type: `${Name}/${string}` }>;
+type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 type Fold<Event> = (world: Own<World>, at: Micros, id: RecordId, event: Event) => void;
 
-/** Changes `world` into what is true after `record`. Throws where a record is left out or folded twice. */
+/** Changes `world` into what is true after `record`. Throws if a record is left out or folded twice. */
 export function foldRecord(world: Own<World>, record: JournalRecord): void {
+  // Untranslated: this reports a bug in Loom.
   if (record.n !== world.records)
     throw new AssertionFailed(`record ${record.n} is folded where ${world.records} is due`);
   const { at, id, event } = record;
   world.at = at;
   world.records += 1;
   if (event.type !== 'network/sent' && event.type !== 'network/delivered') world.changes += 1;
-  foldOf(event.type)(world, at, id, event);
+  BY_TYPE.get(event.type)?.(world, at, id, event);
 }
 
-/** By the word before the slash. */
-const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
-  network(world, at, id, event) {
-    foldNetwork(world, at, id, event);
-    if (event.type === 'network/sent') foldCall(world, event);
-  },
-  raft(world, at, { node }, event) {
-    if (event.type === 'raft/became-leader') noteElection(world, at, node, event);
-    foldRaft(world, at, node, event);
-  },
-  raftstore(world, at, { node }, event) {
-    if (event.type === 'raftstore/region-split') noteSplit(world, at, event);
-    const { type } = event;
-    if (type === 'raftstore/region-merged' || type === 'raftstore/merge-rolled-back')
-      noteMerge(world, at, event);
-    foldMerge(world, at, node, event);
-    if ('described' in event) foldLoss(world, node, event);
-    if (event.type === 'raftstore/leader-forced') foldForced(world, node, event.region);
-    if (type === 'raftstore/peer-destroyed' && event.reason === 'outdated')
-      foldOutdated(world, node, event.region);
-    foldRaftstore(world, at, node, event);
-    if (type === 'raftstore/read-served') foldServed(world, node, event);
-    if (type === 'raftstore/snapshot-installed') foldInstalled(world, node, event.to);
-    if (type === 'raftstore/peer-destroyed' && !isTakenOver(world, node, event.region))
-      foldRemoved(world, node, event.region);
-    if (type === 'raftstore/region-merged') foldMergedVersions(world, node, event);
-    if (type === 'raftstore/region-split') foldSplitVersions(world, node, event);
-    if (type === 'raftstore/order-received') foldOrder(world, node, event);
-    if (type === 'raftstore/admin-refused') foldLateRefusal(world, node, event);
-  },
-  disk(world, at, { node }, event) {
-    foldDisk(world, at, node, event);
-    if (node === PD_NODE) foldPdDisk(world, event);
-  },
-  client(world, at, { node }, event) {
-    if (isOutside(event)) return foldProgram(world, at, node, event);
-    foldClient(world, at, node, event);
-    foldTransactions(world, at, node, event);
-    noteClient(world, at, node, event);
-    if (event.type !== 'client/trap-met') return;
-    foldTrapMet(world, node);
-    markFault(world, at, { type: 'kill', node });
-  },
-  mvcc: foldKeys,
-  txn: foldKeys,
-  node(world, at, _id, event) {
-    if (event.type === 'node/rule-asked') {
-      world.hasStrayed ||= event.said !== event.tikvSays;
-      return;
-    }
-    foldNode(world, at, event);
-    if (event.type === 'node/destroyed') foldDestroyed(world, event.node);
-    if (LOSSES.includes(event.type)) {
-      foldAbandoned(world, at, event.node);
-      foldProgramCut(world, at, event.node);
-    }
-    if (!isPdNode(event.node)) return;
-    if (isPdGroup(world)) {
-      if (LOSSES.includes(event.type)) foldMemberLost(world, at, event.node);
-    } else if (event.type === 'node/killed') foldPdKilled(world, at);
-    else if (event.type === 'node/booted') foldPdDown(world);
-  },
-  pd(world, at, { node }, event) {
-    notePd(world, at, node, event);
-    foldMergeOrder(world, at, event);
-    foldPd(world, at, event);
-    if (isPdGroup(world)) foldPdGroup(world, at, node, event);
-    foldTimestamps(world, event);
-    if (event.type === 'pd/region-answered') foldLookup(world, at, event.to);
-  },
-  command(world, at, _id, { command }) {
-    noteCommand(world, at, command);
-    foldUndo(world, command);
-    markFault(world, at, command);
-    foldRules(world, command);
-    foldHolds(world, command);
-  },
-  world: (world, at, _id, event) => foldStarted(world, at, event),
+const inNode: Fold<Exclude<EventOf<`node/${string}`>, EventOf<'node/rule-asked'>>> = (
+  world,
+  at,
+  _id,
+  event,
+) => foldNode(world, at, event);
+
+/** The node's memory is gone. */
+const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
+  world,
+  at,
+  _id,
+  event,
+) => {
+  const { type, node } = event;
+  foldNode(world, at, event);
+  if (type === 'node/destroyed') foldDestroyed(world, node);
+  foldAbandoned(world, at, node);
+  foldProgramCut(world, at, node);
+  if (!isPdNode(node)) return;
+  if (isPdGroup(world)) foldMemberLost(world, at, node);
+  else if (type === 'node/killed') foldPdKilled(world, at);
 };
 
-const foldOf = remembering((type) => FOLDS[type.split('/')[0] as Chapter] as Fold<LoomEvent>);
+const inDisk: Fold<EventOf<`disk/${string}`>> = (world, at, { node }, event) => {
+  foldDisk(world, at, node, event);
+  if (node === PD_NODE) foldPdDisk(world, event);
+};
 
-function foldKeys(world: World, at: Micros, id: RecordId, event: OfChapter<'mvcc' | 'txn'>): void {
+const inRaft: Fold<EventOf<`raft/${string}`>> = (world, at, { node }, event) =>
+  foldRaft(world, at, node, event);
+
+const inReplica: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) =>
+  foldRaftstore(world, at, node, event);
+
+/** These events can move a merge on, besides changing their replica. */
+const inMerge: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) => {
+  foldMerge(world, at, node, event);
+  foldRaftstore(world, at, node, event);
+};
+
+const inRecovery: Fold<
+  EventOf<`raftstore/${'region-recreated' | 'region-salvaged' | 'members-edited'}`>
+> = (world, _at, { node }, event) => foldLoss(world, node, event);
+
+const inProgram: Fold<EventOf<`client/outside-${string}`>> = (world, at, { node }, event) =>
+  foldProgram(world, at, node, event);
+
+const inClient: Fold<ClientEvent> = (world, at, { node }, event) =>
+  foldClient(world, at, node, event);
+
+const inTransaction: Fold<ClientEvent> = (world, at, { node }, event) =>
+  foldTransactions(world, at, node, event);
+
+const inKeys: Fold<EventOf<`${'mvcc' | 'txn'}/${string}`>> = (world, at, { node }, event) => {
   foldTxnKeys(world, at, event);
-  foldVersions(world, at, id.node, event);
-}
+  foldVersions(world, at, node, event);
+};
 
-const isOutside = (event: OfChapter<'client'>): event is OutsideEvent =>
-  event.type.startsWith('client/outside-');
+const inPd: Fold<EventOf<`pd/${string}`>> = (world, at, { node }, event) => {
+  notePd(world, at, node, event);
+  foldMergeOrder(world, at, event);
+  foldPd(world, at, event);
+  if (isPdGroup(world)) foldPdGroup(world, at, node, event);
+  foldTimestamps(world, event);
+};
 
-/** A node's memory is gone. */
-const LOSSES: readonly string[] = ['node/killed', 'node/destroyed', 'node/panicked'];
+/** A new event does not compile until it has an entry here, or a place in ignored.ts. */
+const FOLDS: { readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent>]: Fold<EventOf<Type>> } =
+  {
+    'world/started': (world, at, _id, event) => foldStarted(world, at, event),
+    'command/given': (world, at, _id, { command }) => {
+      noteCommand(world, at, command);
+      foldUndo(world, command);
+      markFault(world, at, command);
+      foldRules(world, command);
+      foldHolds(world, command);
+    },
 
-/** Rules that are broken, settings that are changed. */
+    'network/sent': (world, at, id, event) => {
+      foldNetwork(world, at, id, event);
+      foldCall(world, event);
+    },
+    'network/delivered': foldNetwork,
+    'network/lost': foldNetwork,
+    'network/duplicated': foldNetwork,
+    'network/held': foldNetwork,
+    'network/rescheduled': foldNetwork,
+    'network/cut': foldNetwork,
+    'network/healed': foldNetwork,
+    'network/link-set': foldNetwork,
+
+    'node/joined': inNode,
+    'node/paused': inNode,
+    'node/resumed': inNode,
+    'node/clock-set': inNode,
+    'node/booted': (world, at, _id, event) => {
+      foldNode(world, at, event);
+      if (isPdNode(event.node) && !isPdGroup(world)) foldPdDown(world);
+    },
+    'node/killed': inLostNode,
+    'node/destroyed': inLostNode,
+    'node/panicked': inLostNode,
+    'node/rule-asked': (world, _at, _id, { said, tikvSays }) => {
+      world.hasStrayed ||= said !== tikvSays;
+    },
+    'disk/write-started': inDisk,
+    'disk/durable': inDisk,
+    'disk/fault-set': inDisk,
+
+    'raft/became-leader': (world, at, { node }, event) => {
+      noteElection(world, at, node, event);
+      foldRaft(world, at, node, event);
+    },
+    'raft/became-follower': inRaft,
+    'raft/became-pre-candidate': inRaft,
+    'raft/became-candidate': inRaft,
+    'raft/voted': inRaft,
+    'raft/vote-received': inRaft,
+    'raft/timeout-set': inRaft,
+    'raft/progress-changed': inRaft,
+    'raft/appended': inRaft,
+    'raft/truncated': inRaft,
+    'raft/persisted': inRaft,
+    'raft/committed': inRaft,
+    'raft/conf-changed': inRaft,
+
+    'raftstore/peer-created': inReplica,
+    'raftstore/entries-taken': inReplica,
+    'raftstore/hard-state-written': inReplica,
+    'raftstore/persisted': inReplica,
+    'raftstore/applied': inReplica,
+    'raftstore/hibernated': inReplica,
+    'raftstore/woken': inReplica,
+    'raftstore/log-compacted': inReplica,
+    'raftstore/region-changed': inReplica,
+    'raftstore/split-asked': inReplica,
+    'raftstore/lease-changed': inReplica,
+    'raftstore/snapshot-receiving': inReplica,
+    'raftstore/snapshot-broken': inReplica,
+    'raftstore/snapshot-installing': inReplica,
+    'raftstore/store-started': inMerge,
+    'raftstore/peer-started': inMerge,
+    'raftstore/admin-proposed': inMerge,
+    'raftstore/merge-prepared': inMerge,
+    'raftstore/merge-rolled-back': (world, at, id, event) => {
+      noteMerge(world, at, event);
+      inMerge(world, at, id, event);
+    },
+    'raftstore/region-merged': (world, at, id, event) => {
+      noteMerge(world, at, event);
+      inMerge(world, at, id, event);
+      foldMergedVersions(world, id.node, event);
+    },
+    'raftstore/region-split': (world, at, { node }, event) => {
+      noteSplit(world, at, event);
+      foldRaftstore(world, at, node, event);
+      foldSplitVersions(world, node, event);
+    },
+    'raftstore/peer-destroyed': (world, at, { node }, event) => {
+      foldMerge(world, at, node, event);
+      if (event.reason === 'outdated') foldOutdated(world, node, event.region);
+      foldRaftstore(world, at, node, event);
+      if (!isTakenOver(world, node, event.region)) foldRemoved(world, node, event.region);
+    },
+    'raftstore/snapshot-installed': (world, at, { node }, event) => {
+      foldRaftstore(world, at, node, event);
+      foldInstalled(world, node, event.to);
+    },
+    'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),
+    'raftstore/order-received': (world, _at, { node }, event) => foldOrder(world, node, event),
+    'raftstore/admin-refused': (world, _at, { node }, event) => foldLateRefusal(world, node, event),
+    'raftstore/leader-forced': (world, _at, { node }, event) => {
+      foldLoss(world, node, event);
+      foldForced(world, node, event.region);
+    },
+    'raftstore/region-recreated': inRecovery,
+    'raftstore/region-salvaged': inRecovery,
+    'raftstore/members-edited': inRecovery,
+
+    'client/outside-sent': inProgram,
+    'client/outside-answered': inProgram,
+    'client/outside-unanswered': inProgram,
+    'client/region-cached': inClient,
+    'client/region-invalidated': inClient,
+    'client/load-started': inClient,
+    'client/load-ended': inClient,
+    'client/trap-set': inClient,
+    'client/op-started': inClient,
+    'client/routed': inClient,
+    'client/backed-off': inClient,
+    'client/op-ended': (world, at, { node }, event) => {
+      foldClient(world, at, node, event);
+      foldTransactions(world, at, node, event);
+      noteClient(world, at, node, event);
+    },
+    'client/trap-met': (world, at, { node }, event) => {
+      foldTransactions(world, at, node, event);
+      noteClient(world, at, node, event);
+      foldTrapMet(world, node);
+      markFault(world, at, { type: 'kill', node });
+    },
+    'client/txn-begun': inTransaction,
+    'client/txn-buffered': inTransaction,
+    'client/txn-locking': inTransaction,
+    'client/txn-prewriting': inTransaction,
+    'client/txn-fell-back': inTransaction,
+    'client/txn-committing': inTransaction,
+    'client/txn-ended': inTransaction,
+    'client/lock-met': inTransaction,
+    'client/lock-settled': inTransaction,
+
+    'mvcc/lock-written': inKeys,
+    'mvcc/lock-removed': inKeys,
+    'mvcc/write-written': inKeys,
+    'mvcc/write-removed': inKeys,
+    'mvcc/value-written': inKeys,
+    'mvcc/value-removed': inKeys,
+    'mvcc/range-deleted': inKeys,
+    'mvcc/key-read': inKeys,
+    'txn/status-checked': inKeys,
+    'txn/secondaries-checked': inKeys,
+    'txn/lock-wait-started': inKeys,
+    'txn/lock-wait-ended': inKeys,
+    'txn/deadlock-found': inKeys,
+    'txn/prewrite-rejected': inKeys,
+    'txn/lock-rejected': inKeys,
+
+    'pd/bootstrapped': inPd,
+    'pd/store-changed': inPd,
+    'pd/store-measured': inPd,
+    'pd/region-learned': inPd,
+    'pd/region-measured': inPd,
+    'pd/recovery-stage': inPd,
+    'pd/regions-forgotten': inPd,
+    'pd/regions-replaced': inPd,
+    'pd/schedulers-changed': inPd,
+    'pd/config-changed': inPd,
+    'pd/command-refused': inPd,
+    'pd/tso-bound-saved': inPd,
+    'pd/tso-given': inPd,
+    'pd/safe-point-moved': inPd,
+    'pd/operator-created': inPd,
+    'pd/operator-started': inPd,
+    'pd/operator-step-finished': inPd,
+    'pd/operator-ended': inPd,
+    'pd/member-changed': inPd,
+    'pd/lease-awaited': inPd,
+    'pd/became-leader': inPd,
+    'pd/stepped-down': inPd,
+    'pd/state-loaded': inPd,
+    'pd/region-answered': (world, at, _id, { to }) => foldLookup(world, at, to),
+  };
+
+/** An entry fits its own event, which the compiler cannot see in a lookup. */
+const BY_TYPE = new Map(Object.entries(FOLDS)) as ReadonlyMap<string, Fold<LoomEvent>>;
+
+/** Keeps track of the settings, and of the rules that are written or switched off. */
 function foldRules(world: Own<World>, command: Command): void {
   if (command.type === 'config-set')
     world.settings = { ...world.settings, [command.name]: command.value };

@@ -1,18 +1,19 @@
 // The content of a space-time diagram: messages, marks and changes of state, collected from the journal record by record.
 
 import { countWhile } from '../../base/sorted.ts';
+import { t } from '../../language/translate.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { sameId } from '../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { commandMark } from '../commands/all.ts';
 import { traitsOf } from '../facts/message-kind.ts';
 import { nodeName } from '../state/format.ts';
-import type { MessageKind } from '../state/messages.ts';
+import type { Flight, MessageKind } from '../state/messages.ts';
 import type { Span } from '../why/search.ts';
 import { messageLabel } from '../words/message-label.ts';
 import { regionOf, type Filter } from './focus.ts';
 import { idText, isInPast, laneOf, type Past } from './happens-before.ts';
-import { signOf, type Shape } from './marks.ts';
+import { signOf, type NodeEventType, type Shape } from './marks.ts';
 import { Routine } from './routine.ts';
 
 interface Placed {
@@ -28,6 +29,10 @@ export interface Arrow extends Placed {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kind: MessageKind;
+  /** Whether an answer says yes or no. */
+  readonly sign: Flight['sign'];
+  /** It is a heartbeat with which a leader confirms a read. */
+  readonly checksRead: boolean;
   /** When it is expected to arrive or be lost. Null while it is held. */
   due: Micros | null;
   end: { readonly n: number; readonly at: Micros; readonly lost: boolean } | null;
@@ -54,7 +59,9 @@ export interface Change {
   readonly term: number;
 }
 
-const STATES: Partial<Record<LoomEvent['type'], LaneState>> = {
+/** Every event of a node's life needs an entry, which is null if the lane stays as it is. */
+const STATES: Record<NodeEventType, LaneState | null> &
+  Partial<Record<LoomEvent['type'], LaneState | null>> = {
   'raft/became-follower': 'follower',
   'raft/became-pre-candidate': 'candidate',
   'raft/became-candidate': 'candidate',
@@ -66,6 +73,9 @@ const STATES: Partial<Record<LoomEvent['type'], LaneState>> = {
   'node/killed': 'down',
   'node/panicked': 'down',
   'node/destroyed': 'down',
+  'node/joined': null,
+  'node/clock-set': null,
+  'node/rule-asked': null,
 };
 
 export class Diagram {
@@ -145,8 +155,8 @@ export class Diagram {
     const lane = laneOf(record);
     if (lane === null) return;
     const region = regionOf(record);
-    const state = STATES[event.type];
-    if (state !== undefined) {
+    const state = STATES[event.type] ?? null;
+    if (state !== null) {
       if (!this.changes.has(lane)) this.changes.set(lane, []);
       this.changes.get(lane)?.push({ at, region, state, term: 'term' in event ? event.term : 0 });
     }
@@ -175,14 +185,31 @@ export class Diagram {
   #send({ id, n, at }: JournalRecord, sent: Extract<LoomEvent, { type: 'network/sent' }>): void {
     const { from, to, message } = sent;
     const traits = traitsOf(message);
-    const { kind, region } = traits;
+    const { kind, region, sign } = traits;
     if (!this.#showsHeartbeats && this.#routine.has(at, sent, traits)) {
       this.heartbeats.push(at);
       return;
     }
     const label = messageLabel(message);
     const due = sent.arrivesAt ?? sent.lostAt;
-    const arrow: Arrow = { type: 'message', n, at, label, region, from, to, kind, due, end: null };
+    const checksRead =
+      kind === 'read-index' &&
+      message.type === 'raft' &&
+      message.message.msgType === 'MsgHeartbeat';
+    const arrow: Arrow = {
+      type: 'message',
+      n,
+      at,
+      label,
+      region,
+      from,
+      to,
+      kind,
+      sign,
+      checksRead,
+      due,
+      end: null,
+    };
     this.#reach(at);
     this.items.push(arrow);
     this.#arrows.set(idText(id), arrow);
@@ -199,7 +226,8 @@ export class Diagram {
       if (arrow.end === null) arrow.end = end;
       else {
         const place = countWhile(this.items, (item) => item.n <= arrow.n);
-        this.items.splice(place, 0, { ...arrow, label: `${arrow.label} (duplicate)`, end });
+        const label = t('{label} (duplicate)', { label: arrow.label });
+        this.items.splice(place, 0, { ...arrow, label, end });
       }
     }
   }
@@ -233,8 +261,13 @@ export const regionsOf = (items: readonly Item[]): RegionId[] => [
 
 /** `S1 to S2: entry 12, lost`, `S2: leads term 7`. */
 export function itemWords(item: Item): string {
+  const { label } = item;
   if (item.type === 'mark')
-    return item.lane === null ? item.label : `${nodeName(item.lane)}: ${item.label}`;
-  const fate = item.end === null ? ', in flight' : item.end.lost ? ', lost' : '';
-  return `${nodeName(item.from)} to ${nodeName(item.to)}: ${item.label}${fate}`;
+    return item.lane === null ? label : t('{node}: {label}', { node: nodeName(item.lane), label });
+  const from = nodeName(item.from);
+  const to = nodeName(item.to);
+  if (item.end === null) return t('{from} to {to}: {label}, in flight', { from, to, label });
+  return item.end.lost
+    ? t('{from} to {to}: {label}, lost', { from, to, label })
+    : t('{from} to {to}: {label}', { from, to, label });
 }

@@ -1,8 +1,8 @@
 // The part of a diagram that is drawn or exported: a bounded number of items, and what each node was doing meanwhile.
 
 import { countWhile } from '../../base/sorted.ts';
+import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import { plural } from '../state/format.ts';
 import type { World } from '../state/world.ts';
 import type { Span } from '../why/search.ts';
 import type { Change, Diagram, Item, LaneState } from './diagram.ts';
@@ -87,9 +87,18 @@ export function laneIn(
 }
 
 function roleWords(node: NodeId, { state, term }: Omit<Stint, 'to'>, led: RegionId[]): string {
-  if (state === 'leader') return `leads term ${term}`;
-  if (state !== 'up') return state;
-  if (led.length > 0)
-    return `leads ${led.length === 1 ? `R${led[0]}` : plural(led.length, 'Region')}`;
-  return node.startsWith('c') ? 'client' : node.startsWith('s') ? 'store' : '';
+  if (state === 'leader') return t('leads term {term}', { term });
+  if (state !== 'up') return STATE_LABELS[state]();
+  const [region] = led;
+  if (led.length > 1)
+    return t('leads {count, plural, one {# Region} other {# Regions}}', { count: led.length });
+  if (region !== undefined) return t('leads R{region}', { region });
+  return node.startsWith('c') ? t('client') : node.startsWith('s') ? t('store') : '';
 }
+
+const STATE_LABELS = {
+  follower: () => t('follower'),
+  candidate: () => t('candidate'),
+  paused: () => t('paused'),
+  down: () => t('down'),
+};

@@ -133,7 +133,7 @@ class Trail {
       if (raft.msgType === 'MsgAppendResponse')
         return raft.reject === true
           ? this.#follows(record)
-          : this.#passes(`acknowledged ${from}`, region, raft.index);
+          : this.#passes(`acknowledged-by-${from}`, region, raft.index);
       if (raft.msgType.includes('Vote')) return this.#waitsFor(region);
       return this.#follows(record) && traitsOf(message).kind.startsWith('read-index');
     }

@@ -1,5 +1,6 @@
 // The events that get a mark on a lane of the space-time diagram, each with a shape and a few words.
 
+import { t } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { duration, shown } from '../state/format.ts';
 import { requestWords } from '../words/request-words.ts';
@@ -17,42 +18,62 @@ export type Shape =
 
 export type Sign = readonly [shape: Shape, label: string];
 
-type Signs = {
-  readonly [Type in LoomEvent['type']]?: (event: Extract<LoomEvent, { type: Type }>) => Sign | null;
+type SignOf<Type> = (event: Extract<LoomEvent, { type: Type }>) => Sign | null;
+
+export type NodeEventType = Extract<LoomEvent['type'], `node/${string}`>;
+
+/** Every event of a node's life needs an entry, because a lane without its mark misleads. Other marks are a selection. */
+type Signs = { readonly [Type in NodeEventType]: SignOf<Type> } & {
+  readonly [Type in LoomEvent['type']]?: SignOf<Type>;
 };
 
-const KILLED = { command: 'killed', 'power-cut': 'loses power', crash: 'crashes' } as const;
+const KILLED = {
+  command: () => t('killed'),
+  'power-cut': () => t('loses power'),
+  crash: () => t('crashes'),
+};
+
+const noSign = (): null => null;
 
 const SIGNS: Signs = {
-  'node/killed': ({ why }) => ['fault', KILLED[why]],
-  'node/panicked': () => ['fault', 'stops with an error'],
-  'node/destroyed': () => ['fault', 'destroyed'],
-  'node/paused': () => ['fault', 'paused'],
-  'node/resumed': () => ['repair', 'resumes'],
-  'node/booted': ({ incarnation }) => ['repair', incarnation > 1 ? 'restarts' : 'starts'],
-  'raft/became-pre-candidate': () => ['timer', 'pre-candidate'],
-  'raft/became-candidate': ({ term }) => ['election', `candidate, term ${term}`],
-  'raft/became-leader': ({ term }) => ['leader', `leads term ${term}`],
-  'raft/truncated': ({ from }) => ['wait', `drops entries from ${from}`],
-  'raft/committed': ({ index, by }) => (by === 'quorum' ? ['commit', `${index} committed`] : null),
-  'raftstore/persisted': ({ index }) => ['disk', `${index} on disk`],
-  'raftstore/read-served': ({ path }) => ['step', path === 'local' ? 'lease read' : 'reads'],
-  'raftstore/region-split': () => ['step', 'splits'],
-  'raftstore/merge-prepared': () => ['step', 'freezes'],
-  'raftstore/region-merged': () => ['step', 'merges'],
-  'raftstore/merge-rolled-back': () => ['step', 'rolls back'],
-  'raftstore/snapshot-installed': () => ['disk', 'snapshot installed'],
-  'txn/lock-wait-started': ({ key }) => ['wait', `waits for ${shown(key)}`],
-  'txn/deadlock-found': () => ['fault', 'deadlock'],
-  'pd/lease-awaited': () => ['wait', 'waits out the lease'],
-  'pd/became-leader': ({ term }) => ['leader', `leads PD, term ${term}`],
-  'pd/stepped-down': () => ['step', 'steps down'],
+  'node/killed': ({ why }) => ['fault', KILLED[why]()],
+  'node/panicked': () => ['fault', t('stops with an error')],
+  'node/destroyed': () => ['fault', t('destroyed')],
+  'node/paused': () => ['fault', t('paused')],
+  'node/resumed': () => ['repair', t('resumes')],
+  'node/booted': ({ incarnation }) => ['repair', incarnation > 1 ? t('restarts') : t('starts')],
+  'node/joined': noSign,
+  'node/clock-set': noSign,
+  'node/rule-asked': noSign,
+  'raft/became-pre-candidate': () => ['timer', t('pre-candidate')],
+  'raft/became-candidate': ({ term }) => ['election', t('candidate, term {term}', { term })],
+  'raft/became-leader': ({ term }) => ['leader', t('leads term {term}', { term })],
+  'raft/truncated': ({ from }) => ['wait', t('drops entries from {index}', { index: from })],
+  'raft/committed': ({ index, by }) =>
+    by === 'quorum' ? ['commit', t('{index} committed', { index })] : null,
+  'raftstore/persisted': ({ index }) => ['disk', t('{index} on disk', { index })],
+  'raftstore/read-served': ({ path }) => ['step', path === 'local' ? t('lease read') : t('reads')],
+  'raftstore/region-split': () => ['step', t('splits')],
+  'raftstore/merge-prepared': () => ['step', t('freezes')],
+  'raftstore/region-merged': () => ['step', t('merges')],
+  'raftstore/merge-rolled-back': () => ['step', t('rolls back')],
+  'raftstore/snapshot-installed': () => ['disk', t('snapshot installed')],
+  'txn/lock-wait-started': ({ key }) => ['wait', t('waits for {key}', { key: shown(key) })],
+  'txn/deadlock-found': () => ['fault', t('deadlock')],
+  'pd/lease-awaited': () => ['wait', t('waits out the lease')],
+  'pd/became-leader': ({ term }) => ['leader', t('leads PD, term {term}', { term })],
+  'pd/stepped-down': () => ['step', t('steps down')],
   'pd/operator-created': ({ operator }) => ['step', operator.desc],
   'client/op-started': ({ request }) => ['step', requestWords(request)],
-  'client/backed-off': ({ waitMs }) => ['wait', `backs off ${duration(waitMs * 1000)}`],
-  'client/lock-met': ({ key }) => ['wait', `${shown(key)} is locked`],
-  'client/op-ended': ({ outcome: { status } }) =>
-    status === 'ok' ? ['commit', 'done'] : ['fault', status],
+  'client/backed-off': ({ waitMs }) => [
+    'wait',
+    t('backs off {wait}', { wait: duration(waitMs * 1000) }),
+  ],
+  'client/lock-met': ({ key }) => ['wait', t('{key} is locked', { key: shown(key) })],
+  'client/op-ended': ({ outcome: { status } }) => {
+    if (status === 'ok') return ['commit', t('done')];
+    return ['fault', status === 'failed' ? t('failed') : t('undetermined')];
+  },
 };
 
 export function signOf(event: LoomEvent): Sign | null {

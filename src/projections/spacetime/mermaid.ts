@@ -1,7 +1,9 @@
-// A range of the space-time diagram as a Mermaid sequence diagram.
+// A range of the space-time diagram as a Mermaid sequence diagram. People put it on slides, so its labels are in their
+// language. Only Mermaid's keywords are not.
 
+import { t } from '../../language/translate.ts';
 import { PD_NODE, type Micros } from '../../tikv/ids.ts';
-import { clock, commas, duration, nameAmong, plural } from '../state/format.ts';
+import { clock, duration, nameAmong } from '../state/format.ts';
 import type { Span } from '../why/search.ts';
 import { lanesOf, regionsOf, type Diagram, type Item } from './diagram.ts';
 import { excerptOf } from './excerpt.ts';
@@ -24,16 +26,19 @@ function escaped(text: string): string {
   return result;
 }
 
+// Untranslated: this is Mermaid's syntax.
+const noteOver = (lanes: string, text: string): string => `Note over ${lanes}: ${text}`;
+
 function lineOf(item: Item, { to }: Span, everyone: string, namesRegions: boolean): string {
   const region = namesRegions && item.region !== null ? `R${item.region} ` : '';
   const text = `${region}${escaped(item.label)}`;
-  if (item.type === 'mark') return `Note over ${item.lane ?? everyone}: ${text}`;
+  if (item.type === 'mark') return noteOver(item.lane ?? everyone, text);
   const stroke = item.kind.endsWith('answer') ? '--' : '-';
+  const arrow = (head: string, label: string): string =>
+    `${item.from}${stroke}${head}${item.to}: ${label}`;
   if (item.end === null || item.end.at > to)
-    return `${item.from}${stroke})${item.to}: ${text} (in flight)`;
-  return item.end.lost
-    ? `${item.from}${stroke}x${item.to}: ${text} (lost)`
-    : `${item.from}${stroke}>>${item.to}: ${text}`;
+    return arrow(')', t('{label} (in flight)', { label: text }));
+  return item.end.lost ? arrow('x', t('{label} (lost)', { label: text })) : arrow('>>', text);
 }
 
 /** Messages are in the order of their sends. */
@@ -43,21 +48,36 @@ export function mermaidOf(diagram: Diagram, range: Span): string {
   const lanes = used.length > 0 ? used : [PD_NODE];
   const everyone = [...new Set([lanes[0], lanes.at(-1)])].join(',');
   const namesRegions = regionsOf(items).length > 1;
+  // Untranslated: this is Mermaid's syntax.
   const lines = lanes.map((node) => `participant ${node} as ${nameAmong(lanes, node)}`);
-  const note = (text: string): void => void lines.push(`Note over ${everyone}: ${text}`);
+  const note = (text: string): void => void lines.push(noteOver(everyone, text));
   const silences = silencesOf(items, span);
   const noteSilencesBefore = (at: Micros): void => {
     while (silences[0] !== undefined && silences[0].to <= at) {
       const silence = silences.shift()!;
       const beats = diagram.heartbeatsIn(silence);
-      const length = duration(silence.to - silence.from);
+      const time = duration(silence.to - silence.from);
       note(
-        beats === 0 ? `${length} later` : `${length} later, after ${plural(beats, 'heartbeat')}`,
+        beats === 0
+          ? t('{time} later', { time })
+          : t('{time} later, after {beats, plural, one {# heartbeat} other {# heartbeats}}', {
+              time,
+              beats,
+            }),
       );
     }
   };
-  const cut = omitted === 0 ? '' : `, without ${commas(omitted)} earlier messages and events`;
-  note(`${clock(span.from)} s to ${clock(span.to)} s${cut}`);
+  const from = clock(span.from);
+  const to = clock(span.to);
+  note(
+    omitted === 0
+      ? t('{from} s to {to} s', { from, to })
+      : t('{from} s to {to} s, without {omitted, number} earlier messages and events', {
+          from,
+          to,
+          omitted,
+        }),
+  );
   for (const item of items) {
     noteSilencesBefore(item.at);
     lines.push(lineOf(item, span, everyone, namesRegions));

@@ -1,6 +1,8 @@
 // The journal in Chrome's JSON trace format, which Perfetto and Chrome DevTools open. Each node is a process, each record a
 // slice, and each message that arrived a flow from its send to its receive.
+// Untranslated file: a trace is for developers' tools, and names most of its slices by event type.
 
+import { inEnglish } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { WORLD } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -42,7 +44,7 @@ export class TraceWriter {
 
   take(records: readonly JournalRecord[]): void {
     for (const record of records) {
-      this.#take(record);
+      inEnglish(() => this.#take(record));
       if (this.#pending.length > 1000) this.#flush();
     }
   }

@@ -3,6 +3,7 @@
 
 import { countWhile } from '../../base/sorted.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { ClientTxnEvent } from '../../tikv/client/event.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
@@ -270,7 +271,7 @@ export function placeOf({ given }: Transactions, ts: PlainTs): number | null {
 
 /** This timestamp's position among those PD has issued; `12½` means between the 12th and the 13th. Null if unknown. */
 export function ordinalOf({ given }: Transactions, ts: PlainTs): string | null {
-  if (ts === 'max') return 'the newest';
+  if (ts === 'max') return t('the newest');
   const at = given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
   if (at === undefined) return null;
   return at.timestamp === ts ? `${at.n}` : `${at.n}½`;

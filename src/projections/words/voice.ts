@@ -2,6 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
+import type { Micros } from '../../tikv/ids.ts';
 
 export type Actor = 'you' | 'lesson';
 
@@ -10,6 +11,9 @@ export interface Voice {
   /** A true story's question has no answer yet, so no sentence may name a rule that is switched off. */
   readonly isRuleSecret: boolean;
 }
+
+/** The voice can change within a run, because the visitor may act after a lesson's script. */
+export type VoiceAt = (at: Micros) => Voice;
 
 /** The voice outside a lesson, and of the console and the command line. */
 export const OWN_VOICE: Voice = { actor: 'you', isRuleSecret: false };

@@ -1,7 +1,8 @@
 // A record as evidence of a broken promise: a short sentence that needs no world around it, and what it is about.
 
+import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { commas, entriesWord, nodeName } from '../state/format.ts';
+import { entriesWord, nodeName } from '../state/format.ts';
 import { messageLabel } from './message-label.ts';
 
 export interface Witness {
@@ -14,55 +15,100 @@ const of = (words: string, index: number | null = null): Witness => ({ words, in
 
 /** What the record says of its node. */
 export function witnessOf({ id, event }: JournalRecord): Witness {
-  const me = nodeName(id.node);
+  const store = nodeName(id.node);
   switch (event.type) {
     case 'raft/became-leader':
-      return of(`${me} became the leader of term ${event.term}`);
+      return of(t('{store} became the leader of term {term}', { store, term: event.term }));
     case 'raft/became-candidate':
-      return of(`${me} became a candidate for term ${event.term}`);
+      return of(t('{store} became a candidate for term {term}', { store, term: event.term }));
     case 'raft/became-follower':
-      return of(`${me} became a follower in term ${event.term}`);
+      return of(t('{store} became a follower in term {term}', { store, term: event.term }));
     case 'raft/voted':
-      return of(`${me} ${event.granted ? 'voted' : 'refused to vote'} in term ${event.term}`);
+      return event.granted
+        ? of(t('{store} voted in term {term}', { store, term: event.term }))
+        : of(t('{store} refused to vote in term {term}', { store, term: event.term }));
     case 'raft/appended': {
-      const last = event.entries.at(-1)?.index ?? event.from;
-      return of(`${me} appended ${entriesWord(event.from, last)} to its log`, event.from);
+      const entries = entriesWord(event.from, event.entries.at(-1)?.index ?? event.from);
+      return of(t('{store} appended {entries} to its log', { store, entries }), event.from);
     }
     case 'raft/truncated':
-      return of(`${me} deleted its log from entry ${commas(event.from)} on`, event.from);
+      return of(
+        t('{store} deleted its log from entry {index, number} on', { store, index: event.from }),
+        event.from,
+      );
     case 'raft/committed':
-      return of(`${me} committed up to entry ${commas(event.index)}`, event.index);
+      return of(
+        t('{store} committed up to entry {index, number}', { store, index: event.index }),
+        event.index,
+      );
     case 'raft/persisted':
     case 'raftstore/persisted':
-      return of(`${me} had entry ${commas(event.index)} on disk`, event.index);
-    case 'raftstore/applied':
-      return of(`${me} applied entry ${commas(event.index)}`, event.index);
-    case 'raftstore/proposed':
-      return of(`${me} proposed entry ${commas(event.index)} for ${event.client}`, event.index);
-    case 'raftstore/peer-started':
       return of(
-        `${me} started with term ${event.term} and its log up to entry ${commas(event.lastIndex)}`,
-        event.lastIndex,
+        t('{store} had entry {index, number} on disk', { store, index: event.index }),
+        event.index,
       );
+    case 'raftstore/applied':
+      return of(
+        t('{store} applied entry {index, number}', { store, index: event.index }),
+        event.index,
+      );
+    case 'raftstore/proposed': {
+      const { index, client } = event;
+      return of(
+        t('{store} proposed entry {index, number} for {client}', { store, index, client }),
+        index,
+      );
+    }
+    case 'raftstore/peer-started': {
+      const { term, lastIndex: index } = event;
+      return of(
+        t('{store} started with term {term} and its log up to entry {index, number}', {
+          store,
+          term,
+          index,
+        }),
+        index,
+      );
+    }
     case 'raftstore/hard-state-written':
-      return of(`${me} started to write term ${event.term} and its vote to disk`);
+      return of(
+        t('{store} started to write term {term} and its vote to disk', { store, term: event.term }),
+      );
     case 'raftstore/lease-changed':
-      return of(`${me}'s lease ${LEASES[event.state]}`);
-    case 'raftstore/read-served':
-      return of(`${me} answered ${event.client}'s read at entry ${commas(event.readIndex)}`);
+      return of(LEASES[event.state](store));
+    case 'raftstore/read-served': {
+      const { client, readIndex: index } = event;
+      return of(
+        t("{store} answered {client}'s read at entry {index, number}", { store, client, index }),
+      );
+    }
     case 'raft/conf-changed':
-      return of(`${me} switched to ${event.confState.voters.length} voters`);
+      return of(
+        t('{store} switched to {count, plural, one {# voter} other {# voters}}', {
+          store,
+          count: event.confState.voters.length,
+        }),
+      );
     case 'network/sent':
       return of(
-        `${nodeName(event.from)} sent to ${nodeName(event.to)}: ${messageLabel(event.message)}`,
+        t('{from} sent to {to}: {label}', {
+          from: nodeName(event.from),
+          to: nodeName(event.to),
+          label: messageLabel(event.message),
+        }),
       );
     case 'node/killed':
-      return of(`${nodeName(event.node)} lost its power`);
+      return of(t('{node} lost its power', { node: nodeName(event.node) }));
     case 'disk/durable':
-      return of(`${me} finished a disk write`);
+      return of(t('{node} finished a disk write', { node: store }));
     default:
-      return of(`${me}: ${event.type.replace('/', ' ').replaceAll('-', ' ')}`);
+      // Any other event is named by its type, which is an identifier.
+      return of(t('{node}: {label}', { node: store, label: event.type.replaceAll(/[/-]/g, ' ') }));
   }
 }
 
-const LEASES = { valid: 'became valid', suspect: 'became suspect', none: 'ended' } as const;
+const LEASES = {
+  valid: (store: string) => t("{store}'s lease became valid", { store }),
+  suspect: (store: string) => t("{store}'s lease became suspect", { store }),
+  none: (store: string) => t("{store}'s lease ended", { store }),
+};

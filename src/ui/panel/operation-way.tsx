@@ -6,11 +6,12 @@ import { wayOf } from '../../projections/triggers/triggers.ts';
 import { clock } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
 import { useAllLines, useLive } from '../session/live.ts';
+import { useInSceneVoice } from '../session/scene-voice.ts';
 import { GlyphMark } from './glyph.tsx';
 
 export function OperationWay({ op }: { op: number }) {
   const { source } = useLive();
-  const lines = useAllLines();
+  const lines = useInSceneVoice(useAllLines());
   const way = useMemo(() => wayOf({ ...source.told(), lines }, op), [source, lines, op]);
   if (way.length === 0) return null;
   return (

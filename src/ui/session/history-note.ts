@@ -5,6 +5,7 @@ import type { Read } from '../../lab/recording/recording-format.ts';
 import type { Switched } from '../../lab/histories/histories.ts';
 import { begunWords, historyName } from '../../lab/histories/history.ts';
 import { plural } from '../../projections/state/format.ts';
+import { isCaseOpen, useScene } from './scene-store.ts';
 
 export interface HistoryNote {
   readonly words: string;
@@ -27,7 +28,10 @@ export function noteSwitch(how: How, { history, left, dropped }: Switched): void
   const words = {
     begun: begunWords(history, left),
     opened: `You are in ${historyName(history)}.`,
-    undone: `Undone: ${left.undone}. It never happened.${later}`,
+    // A history keeps only the line of a command and not its type, so no line is shown while a rule is secret.
+    undone: isCaseOpen(useScene.getState())
+      ? 'Undone. It never happened.'
+      : `Undone: ${left.undone}. It never happened.${later}`,
   }[how];
   const label = how === 'undone' ? 'Redo' : `Back to ${historyName(left)}`;
   showHistoryNote({ words, back: history === left ? null : { number: left.number, label } });

@@ -8,12 +8,15 @@ import { commandLine } from '../../projections/commands/all.ts';
 import { givenAlone } from '../../projections/commands/given.ts';
 import { listRecord, newEventList } from '../../projections/events/event-list.ts';
 import { historyLines } from '../../projections/events/history-words.ts';
+import { narrate } from '../../projections/events/narrate.ts';
+import type { World } from '../../projections/state/world.ts';
 import { stepInVoice } from '../../projections/why/acts.ts';
 import { lineText, withoutStop } from '../../projections/words/line.ts';
-import { brokenName, brokenWords } from '../../projections/words/mutation-words.ts';
+import { brokenWords } from '../../projections/words/mutation-words.ts';
 import { secretRuleWords } from '../../projections/words/voice.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
+import { liveWorld } from '../../testing/fixtures/world-of.ts';
 import { inScrambled } from '../../testing/scrambled-language.ts';
 import { isCaseOpen, NO_SCENE, type SceneState } from './scene-store.ts';
 import { linesInSceneVoice, voiceAt, voiceOfRun } from './scene-voice.ts';
@@ -25,8 +28,11 @@ function sceneOf(source: typeof forgottenPromise.scene) {
 }
 
 const scene = sceneOf(forgottenPromise.scene);
+const RULE = 'raftstore/vote-after-start';
 const list = newEventList();
 let played: Awaited<ReturnType<typeof playScene>>;
+/** A quiet cluster whose newest news is the broken rule. */
+let justBroken: World;
 let open: SceneState;
 let answered: SceneState;
 
@@ -36,6 +42,10 @@ beforeAll(async () => {
       if (record.event.type === 'command/given') listRecord(list, world, record);
     },
   });
+  const quiet = await liveWorld(1);
+  await quiet.conductor.advance(3_000_000);
+  await quiet.conductor.give({ type: 'mutate', rule: RULE, on: true });
+  justBroken = quiet.world;
   const steps = played.steps.flatMap((step) => (step.ok ? [step] : []));
   answered = { ...NO_SCENE, scene, steps };
   open = { ...answered, steps: steps.slice(0, -2) };
@@ -47,6 +57,7 @@ function toldIn(state: SceneState) {
   const recording = played.lab.conductor.recording();
   return {
     history: historyLines(played.lab.world, [], voice).map(({ text }) => text),
+    guide: [narrate(justBroken, justBroken.at, [], voice).what],
     events: linesInSceneVoice(state, list.lines).map(lineText),
     why: recording.commands.map(({ at, command }) =>
       stepInVoice(
@@ -62,10 +73,7 @@ function toldIn(state: SceneState) {
 
 /** The tools that name the rule or say what breaking it does. */
 function toolsThatTell(state: SceneState): string[] {
-  const clues = played.lab.conductor
-    .recording()
-    .commands.flatMap(({ command }) => (command.type === 'mutate' ? [command.rule] : []))
-    .flatMap((rule) => [brokenName(rule), withoutStop(brokenWords(rule))]);
+  const clues = [RULE, withoutStop(brokenWords(RULE))];
   return Object.entries(toldIn(state))
     .filter(([, texts]) => clues.some((clue) => texts.join(' ').includes(clue)))
     .map(([tool]) => tool);
@@ -80,7 +88,7 @@ test('the rule is named only after the answer, in any language', async () => {
   const check = () => {
     expect(toolsThatTell(open)).toEqual([]);
     expect(toolsThatTell({ ...open, touched: true, steps: [] })).toEqual([]);
-    expect(toolsThatTell(answered)).toEqual(['history', 'events', 'why', 'whatIf']);
+    expect(toolsThatTell(answered)).toEqual(['history', 'guide', 'events', 'why', 'whatIf']);
   };
   check();
   await inScrambled(check);
@@ -88,7 +96,7 @@ test('the rule is named only after the answer, in any language', async () => {
 });
 
 test('restoring the rule does not name it either', () => {
-  const command = { type: 'mutate', rule: 'raftstore/vote-after-start', on: false } as const;
+  const command = { type: 'mutate', rule: RULE, on: false } as const;
   const recording = played.lab.conductor.recording();
   const restored = {
     ...recording,

@@ -8,7 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import { commandText } from '../../projections/commands/all.ts';
 import { givenAlone } from '../../projections/commands/given.ts';
 import { asSentence } from '../../projections/words/line.ts';
-import type { Voice } from '../../projections/words/voice.ts';
+import { givesAway, type Voice } from '../../projections/words/voice.ts';
 import { clock, type WithPds } from '../../projections/state/format.ts';
 import { isCaseOpen, useScene } from './scene-store.ts';
 import { speedWords } from './speed.ts';
@@ -17,7 +17,11 @@ import { showComparison } from './compare-store.ts';
 import { addressOf } from './page-link.ts';
 import { select, setViewer, showStatus, type SaidLine } from './viewer-store.ts';
 
+/** The visitor's own voice, which must still keep a true story's secret. */
+const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
+
 async function lineOf(command: Command): Promise<string> {
+  if (givesAway(command, ownVoice())) return command.type;
   const { printCommand } = await import('../../lab/commands/print-command.ts');
   return printCommand(command);
 }
@@ -57,8 +61,7 @@ export async function actAll(session: Session, commands: readonly Command[]): Pr
 
 /** `You killed S1.`, as the list of events begins; empty where only its consequences are told. */
 export function doneWords(command: Command, cluster?: WithPds): string {
-  const voice: Voice = { actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) };
-  const text = commandText(givenAlone(command, cluster), voice);
+  const text = commandText(givenAlone(command, cluster), ownVoice());
   return text === null ? '' : asSentence(text);
 }
 

@@ -14,6 +14,8 @@ import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { ringModel } from '../views/ring/ring-model.ts';
 import { useLive, useModel, useSessionState } from '../session/live.ts';
 import type { Looking } from '../session/look-back.ts';
+import { useScene } from '../session/scene-store.ts';
+import { linesInSceneVoice } from '../session/scene-voice.ts';
 import { announcement } from './announce.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {
@@ -138,7 +140,7 @@ function LatestWords() {
       const from = lines.findLastIndex((line) => line.n <= told.current) + 1;
       told.current = lines.at(-1)?.n ?? -1;
       const back = moved ? 'You are back in the present. ' : '';
-      const said = `${back}${announcement(lines.slice(from))}`;
+      const said = `${back}${announcement(linesInSceneVoice(useScene.getState(), lines.slice(from)))}`;
       return said === '' ? undefined : setWords(said);
     }, EVERY_MS);
     return () => clearInterval(timer);

@@ -11,6 +11,8 @@ import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Icon } from '../kit/icon.tsx';
 import { chooseScreen } from '../session/cluster-screen.ts';
 import { useLive, useModel } from '../session/live.ts';
+import { useScene } from '../session/scene-store.ts';
+import { voiceAt } from '../session/scene-voice.ts';
 import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
 import { useBrokenRules } from './story.ts';
 import { StoryList } from './story-list.tsx';
@@ -21,7 +23,11 @@ import { tryNext, type Suggestion } from './try-next.ts';
 
 export function useNarration(): Narration {
   const broken = useBrokenRules();
-  return useModel((world, now) => narrate(world, now, broken), [broken]);
+  const scene = useScene();
+  return useModel(
+    (world, now) => narrate(world, now, broken, (at) => voiceAt(scene, at)),
+    [broken, scene],
+  );
 }
 
 function whyNothing(world: World, _now: Micros, region: RegionId): string {

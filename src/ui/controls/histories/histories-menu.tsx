@@ -8,6 +8,7 @@ import { later } from '../../kit/later.ts';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
 import { noteDone } from '../../session/history-note.ts';
 import { useSession, useSessionState } from '../../session/live.ts';
+import { isCaseOpen, useScene } from '../../session/scene-store.ts';
 
 const HistoriesDialog = later(() => import('./histories-dialog.tsx'), 'HistoriesDialog');
 
@@ -15,6 +16,7 @@ const open = async (session: Session, number: number): Promise<void> =>
   noteDone('opened', await session.histories.open(number));
 
 export function HistoriesMenu({ short }: { readonly short: boolean }) {
+  const hidesLines = useScene(isCaseOpen);
   const session = useSession();
   const { histories } = useSessionState();
   const [isListed, setListed] = useState(false);
@@ -46,7 +48,7 @@ export function HistoriesMenu({ short }: { readonly short: boolean }) {
           >
             <span className="histories-entry">
               <span className="ellipsis">{historyName(history)}</span>
-              <small className="ellipsis">{originWords(history)}</small>
+              <small className="ellipsis">{originWords(history, hidesLines)}</small>
             </span>
           </MenuItem>
         ))}

@@ -14,6 +14,7 @@ import { RowActions } from '../../kit/row-actions.tsx';
 import { noteDone } from '../../session/history-note.ts';
 import { useSession, useSessionState } from '../../session/live.ts';
 import { offerFile, saveHistory, say } from '../../session/say-done.ts';
+import { isCaseOpen, useScene } from '../../session/scene-store.ts';
 import { copyMoment } from '../share.tsx';
 
 interface Props {
@@ -65,6 +66,7 @@ export function HistoryRows(props: Props) {
 }
 
 function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history: History }) {
+  const hidesLines = useScene(isCaseOpen);
   const session = useSession();
   const state = useSessionState();
   const isHere = state.cluster?.id === cluster.id && state.histories.length > 0;
@@ -130,7 +132,9 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
           <strong>{name}</strong>
         )}
         <span className="history-facts">
-          {live ? `${originWords(history)}; you are here` : historyFacts(history)}
+          {live
+            ? `${originWords(history, hidesLines)}; you are here`
+            : historyFacts(history, hidesLines)}
         </span>
         {problem !== null && (
           <span className="dialog-problem" role="alert">

@@ -91,7 +91,7 @@ function Counts({ way, latency }: { way: ComparedWay; latency: number }) {
   const { answeredAt } = way;
   return (
     <div className="compare-counts" style={{ width: px(COUNTS) }}>
-      <h3>{WAYS[way.path]}</h3>
+      <h3>{WAYS[way.path]()}</h3>
       <p className="compare-trips">
         <strong>{trips}</strong>
         <span>
@@ -161,7 +161,7 @@ function PhoneView({ comparison, width }: { comparison: Comparison; width: numbe
         {ways.map((way, i) => (
           <button key={way.path} type="button" aria-pressed={i === place} onClick={() => show(i)}>
             <strong>{roundTrips(way)}</strong>
-            {SHORT_WAYS[way.path]}
+            {SHORT_WAYS[way.path]()}
           </button>
         ))}
         <Button look="bare" icon="close" aria-label="Close" onClick={closeComparison} />

@@ -90,12 +90,8 @@ const LONGEST_LABEL = 28;
 /** The lanes' heads and the marks say the term, so a vote needs only a word. */
 function shortLabel(item: Item): string {
   if (item.type === 'message' && item.kind.includes('vote'))
-    return item.kind.endsWith('answer')
-      ? item.label.includes('granted')
-        ? 'yes'
-        : 'no'
-      : `${item.kind}?`;
-  if (item.type === 'message' && item.label === 'am I still the leader?') return 'still leader?';
+    return item.kind.endsWith('answer') ? (item.sign === '+' ? 'yes' : 'no') : `${item.kind}?`;
+  if (item.type === 'message' && item.checksRead) return 'still leader?';
   const letters = Array.from(item.label);
   return letters.length > LONGEST_LABEL
     ? `${letters.slice(0, LONGEST_LABEL - 1).join('')}…`
