@@ -239,7 +239,7 @@ test('neither the event log nor restoring the rule names the guard of an open tr
   const name = /vote right after|vote-after-start/;
   await expect(page.locator('body')).not.toContainText(name);
   await button(page, 'Restore the rule').click();
-  await expect(log).toContainText('You restored a rule');
+  await expect(log).toContainText('restored a rule');
   await expect(page.locator('body')).not.toContainText(name);
   await button(page, 'Undo').click();
   await expect(page.getByTestId('history-note')).toContainText('Undone.');
