@@ -64,7 +64,7 @@ const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
   // The first picture's script in one request, not in seventy.
   { name: 'first', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
   // Each with all that it imports, so that a click waits for one or two requests.
-  { name: 'second', test: /(?:open-address|scene-address|story-list)\.tsx?$/ },
+  { name: 'second', test: /(?:open-address|scene-address|activity-list)\.tsx?$/ },
   { name: 'tools', test: /(?:full-screen|target-menu|link-editor|chosen-thing)\.tsx$/ },
   {
     name: 'lessons',

@@ -9,12 +9,12 @@ test('the guide keeps true times, tools say their cost, and a partition has two 
   const run = (line: string) =>
     page.evaluate((text) => window.lab.run(text).then(() => null), line);
   const guide = page.getByRole('complementary', { name: 'Guide' });
-  const history = page.getByRole('region', { name: 'What happened' });
+  const activity = page.getByRole('region', { name: 'What happened' });
   await openStopped(page, '?seed=7&host=one');
   await run("wait until {leader('r1')}");
   await run('put a 1');
   await run('wait 4s');
-  const write = history.getByRole('button', { name: /c1 wrote a = 1/ });
+  const write = activity.getByRole('button', { name: /c1 wrote a = 1/ });
   await expect(write).toContainText(/^[12]\.\d{3}/);
   const line = await write.textContent();
   await reload(page);
@@ -49,7 +49,7 @@ test('the guide keeps true times, tools say their cost, and a partition has two 
   await expect(sides).toBeHidden();
 
   await guide.getByRole('button', { name: 'Add a store' }).click();
-  await expect(history).toContainText('You added S4.');
+  await expect(activity).toContainText('You added S4.');
   await run('wait 1s');
   await guide.getByRole('button', { name: 'Retire a store' }).click();
   await page.getByRole('button', { name: /^S3, / }).click();

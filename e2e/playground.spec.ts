@@ -51,7 +51,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
   page,
   browser,
 }) => {
-  const { playground, client, close, histories } = await testPlayground();
+  const { playground, client, close, segments } = await testPlayground();
   const server = await servePage({ host: '127.0.0.1', port: 0, playground });
   const put = writerOf(client);
   try {
@@ -120,7 +120,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await server.close();
     await close();
   }
-  expect(histories.map(({ problem }) => problem)).toEqual([null]);
+  expect(segments.map(({ problem }) => problem)).toEqual([null]);
 });
 
 test('a short run opens from its link, and a long one from its file, with no playground', async ({
@@ -205,11 +205,11 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
   context,
   page,
 }) => {
-  const { playground, client, close, histories } = await testPlayground({ historySize: 20_000 });
+  const { playground, client, close, segments } = await testPlayground({ segmentSize: 20_000 });
   const server = await servePage({ host: '127.0.0.1', port: 0, playground });
   const put = writerOf(client);
   const rowOf = (tab: Page, key: string) => callRow(tab, `put ${key}`);
-  const rolledOver = (tab: Page) => tab.getByText('so a new history began');
+  const rolledOver = (tab: Page) => tab.getByText('so a new segment began');
   try {
     await context.addInitScript(drawFewerFrames);
     const past = await context.newPage();
@@ -222,7 +222,7 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
     const moment = await past.getByTestId('shown-at').textContent();
 
     await put('filler', 'x'.repeat(20_000));
-    await expect.poll(() => histories.length).toBe(1);
+    await expect.poll(() => segments.length).toBe(1);
     await put('after');
     await expect(rolledOver(page)).toBeVisible();
     await expect(rowOf(page, 'after')).toBeVisible();
@@ -250,5 +250,5 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
     await server.close();
     await close();
   }
-  expect(histories.map(({ problem }) => problem)).toEqual([null, null]);
+  expect(segments.map(({ problem }) => problem)).toEqual([null, null]);
 });

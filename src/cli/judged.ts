@@ -2,7 +2,7 @@
 // in which one could have told them.
 
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
-import { ClientHistory, historyText } from '../sim/judges/history.ts';
+import { OperationHistory, operationHistoryText } from '../sim/judges/operation-history.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { clock, plural } from '../projections/state/format.ts';
@@ -13,20 +13,20 @@ const OWN_FAULT =
 /** Looks at one journal, records as they come. */
 export class Judged {
   readonly #bench = new InvariantMonitor();
-  readonly #history = new ClientHistory();
+  readonly #operationHistory = new OperationHistory();
   #hasOutsideTransactions = false;
 
   take(records: readonly JournalRecord[]): void {
     this.#bench.observe(records);
-    this.#history.observe(records);
+    this.#operationHistory.observe(records);
     this.#hasOutsideTransactions ||= records.some(
       ({ event }) => event.type === 'client/outside-sent' && event.message.type === 'txn-request',
     );
   }
 
-  /** The history as a file: see README.md. */
-  history(): string {
-    return historyText(this.#history.entries());
+  /** The operation history as a file: see README.md. */
+  operationHistory(): string {
+    return operationHistoryText(this.#operationHistory.entries());
   }
 
   /**
@@ -47,10 +47,10 @@ export class Judged {
     if (isAboutTransactions && this.#hasOutsideTransactions) lines.push(OWN_FAULT);
     const holding = verdicts.filter((verdict) => verdict.holds).length;
     lines.push(`rules ${holding} of ${verdicts.length} hold`);
-    const order = checkLinearizable(this.#history.entries(), { fromEmpty });
-    const operations = plural(this.#history.entries().length, 'operation');
-    // Transactions have a history of another kind, which is not looked at here.
-    if (this.#history.entries().length === 0)
+    const order = checkLinearizable(this.#operationHistory.entries(), { fromEmpty });
+    const operations = plural(this.#operationHistory.entries().length, 'operation');
+    // Transactions have an operation history of another kind, which is not looked at here.
+    if (this.#operationHistory.entries().length === 0)
       lines.push('history no raw reads or writes, so there is nothing to check');
     else if (order.verdict === 'violated') lines.push(`history ${operations}: ${order.text}`);
     else if (order.verdict === 'undecided')

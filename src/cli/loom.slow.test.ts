@@ -173,7 +173,7 @@ test('a rule that is broken from the start is found out by the judges', async ()
   expect(cluster.broken).toEqual(['raft/commit-quorum', 'mut:M01']);
 });
 
-test('the history says what each client asked and was told', async () => {
+test('the operation history says what each client asked and was told', async () => {
   writeFileSync(file('d.loom'), SCRIPT);
   expect(await lab('run', file('d.loom'), '--quiet', '--history', file('d.history'))).toBe(0);
   const { format, entries } = JSON.parse(readFileSync(file('d.history'), 'utf8'));

@@ -9,7 +9,7 @@ import { durationOf } from '../lab/syntax/line-args.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { ExitError } from './exit-error.ts';
 import { PlaygroundConsole } from './playground-console.ts';
-import { PlaygroundHistories } from './playground-histories.ts';
+import { PlaygroundSegments } from './playground-segments.ts';
 import { GC_LIFE_TIME_MS, PLAYGROUND_SETTINGS } from './playground/limits.ts';
 import type { PageServer } from './playground/page-server.ts';
 import { Playground } from './playground/playground.ts';
@@ -101,13 +101,13 @@ function checkWritable(file: string): void {
   }
 }
 
-async function start(plan: Plan, histories: PlaygroundHistories): Promise<Playground> {
+async function start(plan: Plan, segments: PlaygroundSegments): Promise<Playground> {
   const { host, port } = plan;
   const playground = await Playground.start({
     ...plan,
     say,
-    onRecords: (records) => histories.take(records),
-    onHistoryEnd: (lab) => histories.end(lab),
+    onRecords: (records) => segments.take(records),
+    onSegmentEnd: (lab) => segments.end(lab),
   }).catch((error: NodeJS.ErrnoException) => {
     const another = 'Choose another with --port, or any free one with --port 0.';
     if (error.code === undefined) throw error;
@@ -160,8 +160,8 @@ async function readInput(console: PlaygroundConsole): Promise<void> {
 export async function runPlayground(args: string[]): Promise<number> {
   const plan = readPlan(args);
   if (plan.save !== undefined) checkWritable(plan.save);
-  const histories = new PlaygroundHistories(plan.save);
-  const playground = await start(plan, histories);
+  const segments = new PlaygroundSegments(plan.save);
+  const playground = await start(plan, segments);
   const page = plan.hasPage ? await startPage(plan, playground) : null;
   let scriptFailed = false;
   await new Promise<void>((quit) => {
@@ -173,7 +173,7 @@ export async function runPlayground(args: string[]): Promise<number> {
     say(`Ready. PD is at ${playground.status().pd}`);
     if (page !== null) say(typeof page === 'string' ? page : `Watch it at ${page.address}`);
     say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
-    const save = (file: string) => playground.live.inTurn(async (lab) => histories.save(lab, file));
+    const save = (file: string) => playground.live.inTurn(async (lab) => segments.save(lab, file));
     const console = new PlaygroundConsole(playground, { quit, save });
     void runScript(plan.script, console).then((isWhole) => (scriptFailed = !isWhole));
     void readInput(console);
@@ -181,5 +181,5 @@ export async function runPlayground(args: string[]): Promise<number> {
   await playground.close();
   if (typeof page === 'object') await page?.close();
   process.stdin.destroy();
-  return Math.max(histories.finish(playground.lab), Number(scriptFailed));
+  return Math.max(segments.finish(playground.lab), Number(scriptFailed));
 }

@@ -122,7 +122,8 @@ export function readSeed(text: string): number {
 export function readRules(text: string): string[] {
   return text.split(',').map((name) => {
     const rule = ruleIdOf(name.trim());
-    if (rule === null) throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${ruleNaming()}`);
+    if (rule === null)
+      throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${ruleNaming()}`);
     return rule;
   });
 }
@@ -350,7 +351,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
   try {
     const notices = await runSource(source, plan, running);
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
-    if (plan.history !== undefined) writeOut(plan.history, running.judged.history());
+    if (plan.history !== undefined) writeOut(plan.history, running.judged.operationHistory());
     const isFine = printResult(running);
     const { edition } = lab.conductor.recording();
     const lacks = editionWords(edition);

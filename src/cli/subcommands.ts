@@ -53,7 +53,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   --set n=v         changes a setting, such as --set network.latency=20
   --break RULES     breaks rules on every node from the start, such as M03,raft/vote-log
   --script FILE     runs console lines from FILE once the cluster is ready; wait takes real time
-  --save FILE       writes a recording to FILE at the end, and earlier histories beside it
+  --save FILE       writes a recording to FILE at the end, and earlier segments beside it
   --gc-life-time T  how long old versions stay readable (2m)
   --no-page         serves no page
 

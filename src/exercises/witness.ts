@@ -1,7 +1,7 @@
 // Watches one run on a learner's rule: where the rule answered wrongly, and what harm followed.
 
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
-import { ClientHistory } from '../sim/judges/history.ts';
+import { OperationHistory } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
@@ -50,7 +50,7 @@ export class Witness {
   asked = 0;
   records = 0;
   readonly #monitor = new InvariantMonitor();
-  readonly #history = new ClientHistory();
+  readonly #operationHistory = new OperationHistory();
   readonly #exercise: Exercise;
   readonly #right: ReturnType<typeof rightAnswers>;
   readonly #possible: FlatRule;
@@ -72,7 +72,7 @@ export class Witness {
     violations: readonly Violation[] = this.#monitor.observe(records),
   ): void {
     this.records += records.length;
-    this.#history.observe(records);
+    this.#operationHistory.observe(records);
     for (const record of records) {
       const { n: seq, at, id, event } = record;
       if (event.type === 'node/rule-asked') this.#hear(record, event);
@@ -108,7 +108,7 @@ export class Witness {
   /** Checks the clients' answers so far, which takes too long to do on every record. */
   wrongAnswers(): RuleHarm | null {
     if (!this.hasStrayed || this.#lastAnswer === null) return null;
-    const order = checkLinearizable(this.#history.entries());
+    const order = checkLinearizable(this.#operationHistory.entries());
     if (order.verdict !== 'violated') return null;
     const { n: seq, at, id } = this.#lastAnswer;
     return { name: 'history', text: order.text, node: id.node, at, seq };

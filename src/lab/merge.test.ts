@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { mergedOn, mergesInSight, regionsInSight } from '../projections/facts/merge.ts';
 import { mapRegions } from '../projections/facts/region-map.ts';
-import { historyLines } from '../projections/events/history-words.ts';
+import { activityLines } from '../projections/events/activity-words.ts';
 import { mergePhases, mergeSentence } from '../projections/words/merge-words.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 
@@ -32,7 +32,7 @@ test('a merged Region leaves the world at once, and does not come back with a st
     'done',
     '2 of 3 stores',
   ]);
-  expect(historyLines(world, [])[0]?.text).toBe('Region 1001 merged into Region 1.');
+  expect(activityLines(world, [])[0]?.text).toBe('Region 1001 merged into Region 1.');
   await runAll(lab, [`kill ${follower}`]);
   expect(ids(regionsInSight(lab.world))).toEqual([1]);
   await runAll(lab, [`restart ${follower}`, 'wait 3s']);
@@ -55,7 +55,7 @@ test('a merge whose target changes first is told as rolled back', async () => {
   expect(lab.world.timeline.merges.map(mergeSentence)).toEqual([
     'The merge was rolled back. R1001 is serving again.',
   ]);
-  expect(historyLines(lab.world, []).map(({ text }) => text)).toContain(
+  expect(activityLines(lab.world, []).map(({ text }) => text)).toContain(
     'The merge was rolled back. Region 1001 is serving again.',
   );
 });

@@ -1,4 +1,4 @@
-// The guide over a real cluster: what it leads with, and what its history lists. How the sentences read is in
+// The guide over a real cluster: what it leads with, and what its activity lists. How the sentences read is in
 // projections/testdata, and ui/stage/guide.test.ts checks them in free play.
 
 import { expect, test } from 'vitest';
@@ -6,7 +6,7 @@ import { narrate } from '../projections/events/narrate.ts';
 import { costOfLosing, shortfallsOf } from '../projections/facts/availability.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
 import { costWords } from '../projections/words/cost-words.ts';
-import { historyLines } from '../projections/events/history-words.ts';
+import { activityLines } from '../projections/events/activity-words.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
 
@@ -17,7 +17,7 @@ async function ready(): Promise<Lab> {
 }
 
 const told = (lab: Lab) => narrate(lab.world, lab.conductor.now);
-const listed = (lab: Lab) => historyLines(lab.world).map(({ text }) => text);
+const listed = (lab: Lab) => activityLines(lab.world).map(({ text }) => text);
 
 test('the guide leads with the worst fact about any Region, and a broken rule comes before that', async () => {
   const lab = await labOf(2, { clients: 1 });
@@ -44,12 +44,12 @@ test('the guide leads with the worst fact about any Region, and a broken rule co
   expect(narrate(lab.world, at - 1, broken).what).toBe('Four Regions have stopped.');
 });
 
-test('the history has each event once, at its own time, however late it is read', async () => {
+test('the activity has each event once, at its own time, however late it is read', async () => {
   const lab = await ready();
   const elected = lab.world.timeline.terms[1]?.at(-1)?.leaderFrom;
   await runAll(lab, ['put a 1', 'wait 1s', 'put a 1', 'wait 1s', 'put b 2', 'wait 10s']);
   const times = lab.world.timeline.writes.map(({ endedAt }) => endedAt);
-  expect(historyLines(lab.world)).toEqual([
+  expect(activityLines(lab.world)).toEqual([
     { at: times[2], text: 'c1 wrote b = 2.', why: null },
     { at: times[1], text: 'c1 wrote a = 1 (2 times).', why: expect.stringContaining('majority') },
     {

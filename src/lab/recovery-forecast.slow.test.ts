@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { valueIn } from '../projections/facts/unseen.ts';
 import { endedWords } from '../projections/words/outcome-words.ts';
-import { historyOf } from '../sim/judges/history.ts';
+import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
@@ -34,7 +34,7 @@ async function cluster(space: 'raw' | 'txn', broken: readonly string[] = []) {
     const answer = await lab.run(`${RECOVER} --dry-run`);
     return answer.ok && answer.kind === 'text' ? answer.text.split('\n') : [];
   };
-  const verdict = () => checkLinearizable(historyOf(records)).verdict;
+  const verdict = () => checkLinearizable(operationHistoryOf(records)).verdict;
   return { lab, run, read, forecast, verdict };
 }
 

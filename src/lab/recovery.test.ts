@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { valueIn } from '../projections/facts/unseen.ts';
 import { endedWords } from '../projections/words/outcome-words.ts';
-import { historyOf } from '../sim/judges/history.ts';
+import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { RecordOf } from '../sim/judges/record-of.ts';
@@ -40,7 +40,7 @@ async function cluster(stores = 3, more: SettingChanges = {}, broken: string[] =
   const roles = () =>
     lab.world.regions[1]?.region.peers.map(({ storeId, role }) => `s${storeId} ${role}`).join(', ');
   const problems = (journal = records) => {
-    const order = checkLinearizable(historyOf(journal));
+    const order = checkLinearizable(operationHistoryOf(journal));
     return [
       ...new InvariantMonitor().observe(journal).map(({ name }) => name),
       ...all('node/panicked').map(({ event }) => event.message),

@@ -4,7 +4,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { Lab } from '../lab/lab.ts';
 import { t } from '../language/translate.ts';
 import type { Conductor } from '../sim/conductor.ts';
-import { ClientHistory } from '../sim/judges/history.ts';
+import { OperationHistory } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import { rebase } from '../sim/rebase.ts';
@@ -76,20 +76,22 @@ export const violation =
   };
 
 /** Answers to raw reads and writes that no order of them explains. */
-export const impossibleHistory: Target = ({ base }) => {
-  const history = new ClientHistory();
+export const notLinearizable: Target = ({ base }) => {
+  const operationHistory = new OperationHistory();
   let ended = 0;
   let due = 1;
   return {
     take(records) {
-      history.observe(records);
+      operationHistory.observe(records);
       for (const { event } of records) if (event.type === 'client/op-ended') ended += 1;
     },
     look(_conductor, isEnd) {
       if (ended < due && !isEnd) return null;
-      // Each check reads the whole history, so a long one is checked less often.
+      // Each check reads the whole operation history, so a long one is checked less often.
       due = ended + 1 + Math.floor(ended / 8);
-      const order = checkLinearizable(history.entries(), { fromEmpty: base === undefined });
+      const order = checkLinearizable(operationHistory.entries(), {
+        fromEmpty: base === undefined,
+      });
       return order.verdict === 'violated' ? harmOf('history', 'linearizability', order.text) : null;
     },
   };
@@ -125,7 +127,7 @@ export const conditions =
 /** The same judge, for the same reason: a flaw that TiKV has too must not take the place of another one. */
 export const sameHarm = ({ id, knownCause }: Harm): Target =>
   id === 'history'
-    ? impossibleHistory
+    ? notLinearizable
     : violation((harm) => harm.id === id && harm.knownCause === knownCause);
 
 /** Ends a run early. */
@@ -174,7 +176,7 @@ export async function tryStory(
 /** The recording up to its first harm, or null if it does none. A harm with a known cause counts only if there is no other. */
 export async function firstHarm(recording: Recording): Promise<Story | null> {
   const unknown = violation(({ knownCause }) => knownCause === null);
-  for (const target of [unknown, violation(() => true), impossibleHistory]) {
+  for (const target of [unknown, violation(() => true), notLinearizable]) {
     const { story } = await tryStory(recording, target);
     if (story !== null) return story;
   }

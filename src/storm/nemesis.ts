@@ -39,7 +39,7 @@ export const newNemesis = (seed: number, profile: Profile): Nemesis => ({
 export const pauseBetween = ({ rng, profile }: Nemesis): number =>
   between(rng, 1, profile === 'leases' ? 60_000 : 250_000);
 
-/** Operations of all clients that may be open at once: a history with more has too many orders to check. */
+/** Operations of all clients that may be open at once: an operation history with more has too many orders to check. */
 export const OPEN_MAX = 12;
 
 /** What is done next: a fault, a request, or nothing. The cluster may refuse it; then nothing happens. */
@@ -88,7 +88,7 @@ export function request(
 }
 
 /**
- * Reads each key after the faults have ended. These reads are part of the history, so they must find what was
+ * Reads each key after the faults have ended. These reads are part of the operation history, so they must find what was
  * acknowledged.
  */
 export async function unreadable(storm: Storm, keys: readonly string[]): Promise<Breach[]> {

@@ -6,7 +6,7 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
 import { findStory } from './find-story.ts';
-import { conditions, firstHarm, impossibleHistory, tryStory, type Story } from './harm.ts';
+import { conditions, firstHarm, notLinearizable, tryStory, type Story } from './harm.ts';
 import { labOf, runAll } from './lab-of.ts';
 import { SHORT, shrink } from './shrink.ts';
 import { endOf, withAllRules } from './story-edits.ts';
@@ -61,7 +61,7 @@ test('a run that keeps every rule has no harm', async () => {
   expect(await firstHarm(await recordingOf('wait 2s; put a 1; wait 1s'))).toBeNull();
 });
 
-test('a stale read shrinks as a history that no order explains', async () => {
+test('a stale read shrinks as an operation history that no order explains', async () => {
   const lab = await labOf(7, {
     broken: ['mut:M13'],
     settings: { 'raftstore.check-quorum': false },
@@ -72,7 +72,7 @@ test('a stale read shrinks as a history that no order explains', async () => {
   const others = ['s1', 's2', 's3'].filter((store) => store !== leader).join(',');
   await runAll(lab, [`partition ${leader},c2|${others},c1,pd1`, 'wait 3s', 'put a 2', 'wait 8s']);
   await runAll(lab, ['c2: get a', 'wait 1s']);
-  const { story } = await tryStory(lab.conductor.recording(), impossibleHistory);
+  const { story } = await tryStory(lab.conductor.recording(), notLinearizable);
   const shrunk = await shrink(must(story, 'a stale read'), { limit: { runs: 30 } });
   expect(shrunk.harm.id).toBe('history');
   expect(linesOf(shrunk)).not.toContain('put b 1');

@@ -122,7 +122,7 @@ function remembered(
         await ask(READER, { type: 'scan', from, to: '', limit: 30 });
       if (luck(rng, roughness)) for (const command of faults(world)) await conductor.give(command);
     },
-    /** The history is judged with this scan: it reads each key, and so it has to find what was acknowledged. */
+    /** The operation history is judged with this scan: it reads each key, and so it has to find what was acknowledged. */
     async afterwards(storm) {
       const outcome = await storm.ask(READER, [{ type: 'scan', from: '', to: '', limit: 10_000 }]);
       if (outcome?.status !== 'ok' || outcome.result.type !== 'scan')

@@ -7,7 +7,7 @@ import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Conductor } from '../sim/conductor.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
-import { ClientHistory } from '../sim/judges/history.ts';
+import { OperationHistory } from '../sim/judges/operation-history.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
@@ -80,7 +80,7 @@ export class StormCounts {
   /** What PD has moved from store to store. */
   leaderMoves = 0;
   regionMoves = 0;
-  /** Histories of clients with too many possible orders to try them all: neither right nor wrong. */
+  /** Operation histories with too many possible orders to try them all: neither right nor wrong. */
   undecided = 0;
   ok = 0;
   failed = 0;
@@ -122,7 +122,7 @@ export class Storm {
   /** What every judge says, and bugs of ours. */
   readonly breaches: Breach[] = [];
   readonly #bench = new InvariantMonitor();
-  readonly #history = new ClientHistory();
+  readonly #operationHistory = new OperationHistory();
   /**
    * Replicas that the storm told to request a snapshot, and that still wait for it. They acknowledge nothing meanwhile, so a
    * leader that has restarted and needs them cannot make one. Only their restart ends that.
@@ -176,7 +176,7 @@ export class Storm {
   }
 
   #take(records: readonly JournalRecord[]): void {
-    this.#history.observe(records);
+    this.#operationHistory.observe(records);
     for (const violation of this.#bench.observe(records)) {
       const { judge, record, text } = violation;
       const cause = this.knownCause(violation);
@@ -284,9 +284,9 @@ export class Storm {
     );
   }
 
-  /** The violations so far, including a client history that is not linearizable. */
+  /** The violations so far, including an operation history that is not linearizable. */
   verdict(): readonly Breach[] {
-    const order = checkLinearizable(this.#history.entries());
+    const order = checkLinearizable(this.#operationHistory.entries());
     this.counts.undecided = Number(order.verdict === 'undecided');
     return order.verdict === 'violated' ? [...this.breaches, order.text] : this.breaches;
   }

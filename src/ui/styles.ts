@@ -42,7 +42,7 @@ import './views/weave/weave-foot.css';
 import './views/bank/transfer-panel.css';
 import './panel/weave-panel.css';
 import './views/weave/weave.css';
-import './stage/story.css';
+import './stage/activity.css';
 import './views/weave/weave-cost.css';
 import './views/merge/merge.css';
 import './shell/shell.css';

@@ -14,7 +14,7 @@ const loadPage = async () => ({
   ...(await import('./player/rule-work.ts')),
   ...(await import('./lessons/learn/progress.ts')),
   ...(await import('./lessons/teach/editor-store.ts')),
-  ...(await import('./controls/console/console-history.ts')),
+  ...(await import('./controls/console/console-recall.ts')),
   ...(await import('./session/page-notes.ts')),
   ...(await import('./session/viewer-store.ts')),
 });

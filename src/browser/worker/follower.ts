@@ -3,7 +3,7 @@
 
 import {
   TAB_MESSAGE_MAX,
-  type FeedHistory,
+  type FeedSegment,
   type FeedOrder,
   type FeedStretch,
   type FromPlayground,
@@ -57,7 +57,7 @@ export class Follower implements Upstream {
   /** Null once it is closed. What it delivered is still replayed. */
   #socket: FeedSocket | null = null;
   #copy: Running | null = null;
-  #queue: (FeedHistory | FeedStretch)[] = [];
+  #queue: (FeedSegment | FeedStretch)[] = [];
   #playback: Playback | null = null;
   #heldAt: number | null = null;
   #orders = 0;
@@ -70,7 +70,7 @@ export class Follower implements Upstream {
     this.#options = options;
   }
 
-  /** Connects, and opens the playground's history. False if there is no playground. */
+  /** Connects, and opens the playground's segment. False if there is no playground. */
   async join(): Promise<boolean> {
     const wasFollowing = this.#state !== FIRST;
     this.leave('connecting');
@@ -210,7 +210,7 @@ export class Follower implements Upstream {
     this.#set({ behind: Math.floor(behind / 1_000_000) });
   }
 
-  async #begin({ plan }: FeedHistory, rolledOver: Following['rolledOver']): Promise<void> {
+  async #begin({ plan }: FeedSegment, rolledOver: Following['rolledOver']): Promise<void> {
     const { cluster, open } = this.#options;
     this.#release();
     const done = await open({ format: RECORDING_FORMAT, ...planOf(plan), commands: [], end: null });

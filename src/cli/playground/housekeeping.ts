@@ -10,7 +10,7 @@ import { ServiceSafePoints } from './service-safe-points.ts';
 const MEASURE_LAG: Micros = 2_000_000;
 
 export class Housekeeping {
-  /** PD's safe points, which outlast a history. */
+  /** PD's safe points, which outlast a segment. */
   txnSafePoint = 0;
   gcSafePoint = 0;
   readonly services = new ServiceSafePoints();

@@ -21,11 +21,11 @@ export const SERVICES_MAX = 1024;
 /** How far a program's timestamp may be ahead of PD. (TiKV: storage.max-ts.max-drift) */
 export const DRIFT_MS_MAX = 60_000;
 
-/** A history ends when its commands have this many characters, or its journal this many records. */
-export const HISTORY_CHARACTERS_MAX = 8 * MIB;
-export const HISTORY_RECORDS_MAX = 1_000_000;
-/** Earlier histories that stay in memory. */
-export const HISTORIES_KEPT = 2;
+/** A segment ends when its commands have this many characters, or its journal this many records. */
+export const SEGMENT_CHARACTERS_MAX = 8 * MIB;
+export const SEGMENT_RECORDS_MAX = 1_000_000;
+/** Earlier segments that stay in memory. */
+export const SEGMENTS_KEPT = 2;
 /** Old versions stay readable for so long, unless `--gc-life-time` says otherwise. */
 export const GC_LIFE_TIME_MS = 120_000;
 

@@ -1,5 +1,5 @@
 // The playground's cluster. It runs at the speed of the wall clock, turns the programs' requests into commands, and
-// rolls over into a new history before its recording grows large.
+// rolls over into a new segment before its recording grows large.
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../../lab/lab.ts';
@@ -12,8 +12,8 @@ import {
   type OutsideRequest,
 } from '../../tikv/client/outside.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { getReady, nextHistory, startHistory, type History, type OnRecords } from './history.ts';
-import { HISTORY_CHARACTERS_MAX, HISTORY_RECORDS_MAX } from './limits.ts';
+import { getReady, nextSegment, startSegment, type Segment, type OnRecords } from './segment.ts';
+import { SEGMENT_CHARACTERS_MAX, SEGMENT_RECORDS_MAX } from './limits.ts';
 import { WallClock } from './wall-clock.ts';
 
 /** The client that stands for all programs. `c1` stays Loom's own, for the console. */
@@ -28,14 +28,14 @@ export interface Caller {
 }
 
 export interface LiveOptions {
-  /** Hears the records of each history, after the lab has. */
+  /** Hears the records of each segment, after the lab has. */
   readonly onRecords: OnRecords;
-  /** A history is complete. The next record is the first of the next one. */
-  readonly onHistoryEnd: (lab: Lab) => void;
+  /** A segment is complete. The next record is the first of the next one. */
+  readonly onSegmentEnd: (lab: Lab) => void;
   /** After every stretch of time, when the cluster stands still. */
   readonly onTick: () => Promise<void> | void;
-  /** Characters of commands after which a history ends. */
-  readonly historySize?: number;
+  /** Characters of commands after which a segment ends. */
+  readonly segmentSize?: number;
 }
 
 type Outcome = OutsideAnswer | 'unreachable' | 'timed-out';
@@ -56,7 +56,7 @@ const RETRY_MS = 100;
 
 export class LiveCluster {
   readonly #options: LiveOptions;
-  #history!: History;
+  #segment!: Segment;
   #clock!: WallClock;
   /** Requests that are not commands yet. */
   #queue: Asked[] = [];
@@ -77,14 +77,14 @@ export class LiveCluster {
   /** Time stands still until the first `wake`, and then catches up with the wall clock. */
   static async start(plan: Plan, options: LiveOptions): Promise<LiveCluster> {
     const live = new LiveCluster(options);
-    live.#history = await startHistory(plan, live.#take);
-    await getReady(live.#history);
+    live.#segment = await startSegment(plan, live.#take);
+    await getReady(live.#segment);
     live.#clock = new WallClock((Date.now() - (plan.cluster.program?.origin ?? 0)) * 1000);
     return live;
   }
 
   get lab(): Lab {
-    return this.#history.lab;
+    return this.#segment.lab;
   }
 
   get now(): Micros {
@@ -101,7 +101,7 @@ export class LiveCluster {
     this.wake();
   }
 
-  /** Does work with the current lab, never with one whose history has ended. */
+  /** Does work with the current lab, never with one whose segment has ended. */
   async inTurn<T>(work: (lab: Lab) => Promise<T>): Promise<T> {
     const turn = this.#turn.then(() => work(this.lab));
     this.#turn = turn.catch(() => undefined);
@@ -224,12 +224,12 @@ export class LiveCluster {
     return this.now < due;
   }
 
-  /** A rollover copies the disks, so a cluster with much data gets longer histories. */
+  /** A rollover copies the disks, so a cluster with much data gets longer segments. */
   #isFull(): boolean {
     const { conductor, world } = this.lab;
     const stored = Math.max(0, ...Object.values(world.pd.stats).map((each) => each.usedBytes));
-    const size = this.#options.historySize ?? Math.max(HISTORY_CHARACTERS_MAX, stored / 2);
-    return this.#characters >= size || conductor.records >= HISTORY_RECORDS_MAX;
+    const size = this.#options.segmentSize ?? Math.max(SEGMENT_CHARACTERS_MAX, stored / 2);
+    return this.#characters >= size || conductor.records >= SEGMENT_RECORDS_MAX;
   }
 
   async #rollOver(): Promise<void> {
@@ -239,8 +239,8 @@ export class LiveCluster {
     if (!isDrained()) await this.lab.conductor.advance(this.now + DRAIN, isDrained, 'window');
     const left = [...open.values()];
     open.clear();
-    this.#options.onHistoryEnd(this.lab);
-    this.#history = await nextHistory(this.#history, this.#take);
+    this.#options.onSegmentEnd(this.lab);
+    this.#segment = await nextSegment(this.#segment, this.#take);
     this.#characters = 0;
     this.#queue.unshift(...left.filter(waitsForLock));
     // Only a fault keeps a request this long, and it might have been lost to that fault anyway.

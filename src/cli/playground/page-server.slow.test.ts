@@ -89,7 +89,7 @@ test('tabs follow, give commands, pause, and make a private copy', async () => {
   expect(tab.following()?.link).toBe('following');
 });
 
-test('a tab that lags skips to the next history, and hears when the playground ends', async () => {
+test('a tab that lags skips to the next segment, and hears when the playground ends', async () => {
   const { state, server, openTab } = await start();
   const tab = await openTab();
   await tab.catchUp();

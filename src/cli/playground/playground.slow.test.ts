@@ -22,7 +22,7 @@ const soon = <T>(work: () => T | Promise<T>): Promise<T> =>
 
 afterEach(async () => {
   await running.close();
-  for (const { file, problem } of running.histories)
+  for (const { file, problem } of running.segments)
     expect([problem, await replayProblem(file)]).toEqual([null, null]);
 });
 
@@ -217,7 +217,7 @@ test('a dead store closes its port, a cut-off one is silent, and a new one gets 
 });
 
 test('a program notices no rollover, and its locks and the faults carry over', async () => {
-  const { client, playground, histories } = await start({ historySize: 4000 });
+  const { client, playground, segments } = await start({ segmentSize: 4000 });
   const { route, startVersion } = await prewrite(client, 'held', 'later');
   const follower = `s${((route.context.peer?.storeId ?? 0) % 3) + 1}`;
   await run(`kill ${follower}`);
@@ -228,7 +228,7 @@ test('a program notices no rollover, and its locks and the faults carry over', a
     );
     expect(answers.map(({ regionError }) => regionError.message).join('')).toBe('');
   }
-  expect(histories.length).toBeGreaterThanOrEqual(2);
+  expect(segments.length).toBeGreaterThanOrEqual(2);
   expect(playground.lab.conductor.nodes.get(follower)).toBe('down');
   const { pairs } = await client.store(route, 'RawBatchGet', { keys });
   expect(pairs.map(({ value }) => value).join('')).toBe('5'.repeat(12));

@@ -8,7 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { PD_NODE, type Micros } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
-import { getReady, startHistory } from './history.ts';
+import { getReady, startSegment } from './segment.ts';
 import { Housekeeping } from './housekeeping.ts';
 import { KeySpaces } from './key-spaces.ts';
 import { LiveCluster, PROGRAM, type LiveOptions } from './live-cluster.ts';
@@ -61,7 +61,7 @@ export class Playground implements Steering {
     const { edition = NEWEST_EDITION, seed, cluster } = options;
     const plan = { edition, seed, cluster };
     // The first election runs faster than the wall clock. A rehearsal tells by how much, so that PD's clock ends up right.
-    const rehearsal = await startHistory(plan, () => undefined);
+    const rehearsal = await startSegment(plan, () => undefined);
     if (!(await getReady(rehearsal))) return null;
     const origin = Date.now() - Math.ceil(rehearsal.lab.now());
     const housekeeping = new Housekeeping(options.gcLifeTime);

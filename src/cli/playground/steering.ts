@@ -16,7 +16,7 @@ export interface PlaygroundStatus {
 
 export interface Steering {
   /**
-   * The lab of the current history. After a rollover it is another object, whose recording begins with the disks. Read its
+   * The lab of the current segment. After a rollover it is another object, whose recording begins with the disks. Read its
    * conductor inside `serve`.
    */
   readonly lab: Lab;

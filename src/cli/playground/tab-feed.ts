@@ -27,9 +27,9 @@ export class TabFeed {
   readonly #socket: WebSocket;
   readonly #playground: Steering;
   readonly #mayCommand: boolean;
-  /** Weak, so that a frozen tab does not keep an old history in memory. */
-  #history: WeakRef<Conductor> | null = null;
-  /** Commands of that history: how many were sent, and how many it had when last seen. */
+  /** Weak, so that a frozen tab does not keep an old segment in memory. */
+  #segment: WeakRef<Conductor> | null = null;
+  /** Commands of that segment: how many were sent, and how many it had when last seen. */
   #sent = 0;
   #known = 0;
   #place = '';
@@ -55,7 +55,7 @@ export class TabFeed {
     const { lab } = this.#playground;
     await lab.serve(() => {
       const { conductor } = lab;
-      const isKnown = this.#history?.deref() === conductor;
+      const isKnown = this.#segment?.deref() === conductor;
       if (isKnown) this.#known = conductor.commands.length;
       if (!this.#asks && !(last && isKnown)) return;
       if (!isKnown) this.#begin(conductor);
@@ -80,7 +80,7 @@ export class TabFeed {
   #begin(conductor: Conductor): void {
     const skipped = this.#known - this.#sent;
     this.#send({ type: 'history', plan: planOf(conductor.recording()), skipped });
-    this.#history = new WeakRef(conductor);
+    this.#segment = new WeakRef(conductor);
     this.#sent = 0;
     this.#known = conductor.commands.length;
     this.#place = '';

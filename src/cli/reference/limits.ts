@@ -83,11 +83,11 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Regions that one call looks up': countText(playground.LOOKUPS_MAX),
     'How far a timestamp may be ahead of PD': durationText(playground.DRIFT_MS_MAX),
     'The age of a version that can be read, by default': durationText(playground.GC_LIFE_TIME_MS),
-    'Commands of one history, or half of a store’s data if that is more': characters(
-      playground.HISTORY_CHARACTERS_MAX,
+    'Commands of one segment, or half of a store’s data if that is more': characters(
+      playground.SEGMENT_CHARACTERS_MAX,
     ),
-    'Records of one history': countText(playground.HISTORY_RECORDS_MAX),
-    'Earlier histories in memory': countText(playground.HISTORIES_KEPT),
+    'Records of one segment': countText(playground.SEGMENT_RECORDS_MAX),
+    'Earlier segments in memory': countText(playground.SEGMENTS_KEPT),
   },
   Lessons: {
     'A scene file': bytesText(input.SCENE_BYTES_MAX),

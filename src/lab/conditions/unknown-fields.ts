@@ -37,7 +37,7 @@ function either(a: Shape, b: Shape): Shape {
   return { ...a, ...b, ...Object.fromEntries(both) };
 }
 
-const HISTORY: ReadonlySet<string> = new Set(['seen', 'count', 'first', 'last', 'ev']);
+const JOURNAL_FUNCTIONS: ReadonlySet<string> = new Set(['seen', 'count', 'first', 'last', 'ev']);
 const WITHOUT_FIELDS: ReadonlySet<string> = new Set([
   'leader',
   'leaders',
@@ -95,11 +95,13 @@ class Walk {
   }
 
   #call({ name, args }: Expression & { type: 'call' }, scope: Scope): Shape {
-    const event = HISTORY.has(name) ? this.#event(args[0]) : null;
+    const event = JOURNAL_FUNCTIONS.has(name) ? this.#event(args[0]) : null;
     this.#arguments(args, event, scope);
     if (name === 'first' || name === 'last') return event;
     if (name === 'ev') return [event];
-    return HISTORY.has(name) || WITHOUT_FIELDS.has(name) ? 0 : (FUNCTION_SHAPES[name] ?? null);
+    return JOURNAL_FUNCTIONS.has(name) || WITHOUT_FIELDS.has(name)
+      ? 0
+      : (FUNCTION_SHAPES[name] ?? null);
   }
 
   #event(type: Argument | undefined): Shape {

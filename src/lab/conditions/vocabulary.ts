@@ -1,4 +1,4 @@
-// The names and functions that conditions can use to ask about a cluster's state and history, in `wait until`,
+// The names and functions that conditions can use to ask about a cluster's state and journal, in `wait until`,
 // `lab.until`, scenes and goals.
 
 import { pdLeader, pdNode } from '../../projections/facts/pd-group.ts';
@@ -61,7 +61,7 @@ export interface Seen {
 export function vocabularyOf(seen: Seen): Vocabulary {
   return {
     names: { now: () => seen.now() / 1000 },
-    functions: { ...stateFunctions(seen), ...historyFunctions(seen) },
+    functions: { ...stateFunctions(seen), ...journalFunctions(seen) },
   };
 }
 
@@ -128,8 +128,8 @@ const messageView = ({ beads, ...flight }: Flight): Value => {
   return { id, from, to, kind, label, region, term, entries: beads };
 };
 
-function historyFunctions({ journal }: Seen): Record<string, VocabularyFunction> {
-  const history = (
+function journalFunctions({ journal }: Seen): Record<string, VocabularyFunction> {
+  const overJournal = (
     name: string,
     call: (type: string, predicate: Predicate | null) => Value,
   ): VocabularyFunction => ({
@@ -149,11 +149,11 @@ function historyFunctions({ journal }: Seen): Record<string, VocabularyFunction>
     instead: (type) => othersOf(journal, type),
   });
   return {
-    seen: history('seen', (type, predicate) => journal.matches(type, predicate).count > 0),
-    count: history('count', (type, predicate) => journal.matches(type, predicate).count),
-    first: history('first', (type, predicate) => journal.matches(type, predicate).first),
-    last: history('last', (type, predicate) => journal.matches(type, predicate).last),
-    ev: history('ev', (type, predicate) => {
+    seen: overJournal('seen', (type, predicate) => journal.matches(type, predicate).count > 0),
+    count: overJournal('count', (type, predicate) => journal.matches(type, predicate).count),
+    first: overJournal('first', (type, predicate) => journal.matches(type, predicate).first),
+    last: overJournal('last', (type, predicate) => journal.matches(type, predicate).last),
+    ev: overJournal('ev', (type, predicate) => {
       const views = journal.ofType(type).map((record): EventView => viewOf(record));
       return predicate === null ? views : views.filter((view) => Boolean(predicate.test(view)));
     }),

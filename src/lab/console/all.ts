@@ -17,7 +17,7 @@ import { MEMBER_VERBS } from '../verbs/pd-members.ts';
 import { UNSAFE } from '../verbs/pd-recovery.ts';
 import { PD_VERBS } from '../verbs/pd.ts';
 import { CALLS } from '../verbs/program.ts';
-import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
+import { OPERATION_HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
 import { LOOK_VERBS } from '../verbs/transactions.ts';
 import type { Verb } from '../verbs/verb.ts';
@@ -25,7 +25,7 @@ import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 
 const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
-  [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, HISTORY]],
+  [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, OPERATION_HISTORY]],
   [() => t('Transactions'), [...TXN_VERBS, ...LOOK_VERBS]],
   [() => t('Nodes'), NODE_VERBS],
   [() => t('PD'), [...PD_VERBS, ...MEMBER_VERBS, UNSAFE]],

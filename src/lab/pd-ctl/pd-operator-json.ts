@@ -88,7 +88,7 @@ const STATUSES: Readonly<Record<OperatorStatus, string>> = {
 };
 
 /** Those that have ended, with how long they took. */
-export const historyJson = ({ pd }: World): string =>
+export const operatorHistoryJson = ({ pd }: World): string =>
   print(
     pd.ended.map((ended) => {
       const at = ended.endedAt ?? ended.createdAt;

@@ -155,7 +155,7 @@ export function operatorText({ pd }: World, region: RegionId): string {
   return [...lines, ...(last === undefined ? [] : [endedLine(last)])].join('\n');
 }
 
-export const historyText = ({ pd }: World): string =>
+export const operatorHistoryText = ({ pd }: World): string =>
   pd.ended.length === 0 ? t('No operator has ended yet.') : pd.ended.map(endedLine).join('\n');
 
 function endedLine(state: OperatorState): string {

@@ -14,7 +14,7 @@ export interface PlaygroundStatus {
   readonly paused: boolean;
 }
 
-/** The next commands of a history, and the place up to which they are complete. */
+/** The next commands of a segment, and the place up to which they are complete. */
 export interface FeedStretch {
   readonly type: 'stretch';
   readonly commands: readonly TimedCommand[];
@@ -25,8 +25,9 @@ export interface FeedStretch {
   readonly ahead: number;
 }
 
-/** A history begins. `skipped` counts the commands of the last one that this tab never asked for. */
-export interface FeedHistory {
+/** A segment begins. `skipped` counts the commands of the last one that this tab never asked for. */
+export interface FeedSegment {
+  /** The name of a segment on the wire. */
   readonly type: 'history';
   readonly plan: Plan;
   readonly skipped: number;
@@ -34,7 +35,7 @@ export interface FeedHistory {
 
 export type FromPlayground =
   | { readonly type: 'status'; readonly status: PlaygroundStatus; readonly mayCommand: boolean }
-  | FeedHistory
+  | FeedSegment
   | FeedStretch
   /** The tab shows the answer once its copy has reached `records`. */
   | {

@@ -15,9 +15,18 @@ import {
 import { durationOf, notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { schedulerConfigJson, schedulersJson } from '../pd-ctl/pd-config-json.ts';
-import { historyJson, operatorsJson, operatorStatusJson } from '../pd-ctl/pd-operator-json.ts';
+import {
+  operatorHistoryJson,
+  operatorsJson,
+  operatorStatusJson,
+} from '../pd-ctl/pd-operator-json.ts';
 import { OPERATOR_WORDS, operatorsOf, type OperatorWord } from '../pd-ctl/pd-select.ts';
-import { historyText, operatorsText, operatorText, schedulersText } from '../pd-ctl/pd-text.ts';
+import {
+  operatorHistoryText,
+  operatorsText,
+  operatorText,
+  schedulersText,
+} from '../pd-ctl/pd-text.ts';
 import { asks, knows, numberOf, storeOf } from './pd-answers.ts';
 import type { Action } from './verb.ts';
 
@@ -36,7 +45,8 @@ const OPERATORS = [
 export function operator(args: Args): Action {
   const word = args.oneOf(['show', 'add', 'check', 'remove', 'history'], 'operator-command');
   if (word === 'remove') return asks({ type: 'remove-operator', region: args.region() });
-  if (word === 'history') return knows(args.isPdCtl ? historyJson : historyText, null);
+  if (word === 'history')
+    return knows(args.isPdCtl ? operatorHistoryJson : operatorHistoryText, null);
   if (word === 'show' || args.done) return shown(args);
   if (word === 'check')
     return knows(args.isPdCtl ? operatorStatusJson : operatorText, args.region());

@@ -1,8 +1,12 @@
-// Console queries about Raft groups, rules and the clients' history. Queries are not recorded and change nothing.
+// Console queries about Raft groups, rules and the operation history. Queries are not recorded and change nothing.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { MUTATION_NAMES, ruleIdOf } from '../../sim/broken-rules.ts';
-import { historyText, raftLogText, raftRegionText } from '../../projections/words/raft-text.ts';
+import {
+  operationHistoryText,
+  raftLogText,
+  raftRegionText,
+} from '../../projections/words/raft-text.ts';
 import { rulesText } from '../../projections/words/rules-text.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
@@ -46,9 +50,9 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
 ];
 
 /** This one is about the data, not about Raft. */
-export const HISTORY: Verb = {
+export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',
   what: () => t('Lists all operations of clients and how they ended, or those on one key.'),
   example: 'history ann',
-  read: (args) => looks(historyText, args.done ? null : args.optionalKey().bytes),
+  read: (args) => looks(operationHistoryText, args.done ? null : args.optionalKey().bytes),
 };

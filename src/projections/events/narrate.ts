@@ -12,12 +12,12 @@ import { mapRegions } from '../facts/region-map.ts';
 import { lastLeadership, regionStatus } from '../facts/region-status.ts';
 import { transactionsInSight } from '../facts/transaction.ts';
 import { capital, clock, commas, counted } from '../state/format.ts';
-import type { HistoryItem } from '../state/history.ts';
+import type { ActivityItem } from '../state/activity.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
 import { brokenWords } from '../words/broken-words.ts';
 import { electionWords, type Vacancy } from '../words/election-words.ts';
-import { explanationOf, itemText, type BrokenRule } from './history-words.ts';
+import { explanationOf, itemText, type BrokenRule } from './activity-words.ts';
 import { planWords, reasonWords } from '../words/operator-words.ts';
 import {
   forcedSentence,
@@ -39,8 +39,8 @@ interface Told {
 }
 
 interface News extends Told {
-  /** The item of the event history that it tells, if it tells one. */
-  readonly item?: HistoryItem;
+  /** The item of the activity that it tells, if it tells one. */
+  readonly item?: ActivityItem;
   /** What to say as an aside, if not `what`. */
   readonly brief?: string;
 }
@@ -85,7 +85,7 @@ export function narrate(
     if (found.length === 2 || !isLasting) break;
   }
   const [{ what, then } = quiet(), second] = found;
-  // The history is right below, so its newest item is not repeated.
+  // The activity is right below, so its newest item is not repeated.
   const isRepeated = second?.item !== undefined && second.item === world.history.at(-1);
   const aside = second === undefined || isRepeated ? null : (second.brief ?? second.what);
   return { what, then, aside };
@@ -278,7 +278,7 @@ const LASTING: ReadonlySet<Source> = new Set([stopped, forced, noSpare, pdOut, r
 /** Moves and splits take milliseconds, so they stay in the news for this long, or until the user does something. */
 const STILL_NEWS: Micros = 3_000_000;
 
-function recent(world: World, at: Micros, types: readonly HistoryItem['type'][]): News | null {
+function recent(world: World, at: Micros, types: readonly ActivityItem['type'][]): News | null {
   const item = world.history.findLast(({ type }) => type === 'single' || types.includes(type));
   if (item === undefined || item.type === 'single' || at - item.at > STILL_NEWS) return null;
   const isAskedSince = ownRequests(world).some(({ startedAt }) => startedAt >= item.at);

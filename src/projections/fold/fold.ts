@@ -23,7 +23,7 @@ import {
   noteMerge,
   notePd,
   noteSplit,
-} from './fold-history.ts';
+} from './fold-activity.ts';
 import { foldMerge, foldMergeOrder, isTakenOver } from './fold-merge.ts';
 import { foldHolds, foldNetwork } from './fold-network.ts';
 import {

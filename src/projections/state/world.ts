@@ -8,7 +8,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Hold } from '../../sim/network.ts';
 import type { ClientState } from './clients.ts';
 import type { LinkState, NodeState, RegionState } from './cluster.ts';
-import type { HistoryItem } from './history.ts';
+import type { ActivityItem } from './activity.ts';
 import { newTransactions, type Transactions } from './mvcc.ts';
 import { newPdState, type PdState } from './pd.ts';
 import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
@@ -55,7 +55,8 @@ export interface World {
   readonly program?: ProgramState;
   readonly timeline: Timeline;
   /** What the guide lists, oldest first. */
-  readonly history: readonly HistoryItem[];
+  /** The activity. Programs read this field through `state()`, so it keeps its released name. */
+  readonly history: readonly ActivityItem[];
   /** What can be taken back, the newest last. */
   readonly undo: readonly UndoStep[];
 }

@@ -136,7 +136,7 @@ function entryLines(world: World, replicas: readonly Replica[], index: number): 
 const OPERATIONS_LISTED = 20;
 
 /** The answer to `history [KEY]`: what clients asked for and got, in the order in which they asked. */
-export function historyText(world: World, key: Bytes | null): string {
+export function operationHistoryText(world: World, key: Bytes | null): string {
   const all = Object.values(world.clients)
     .flatMap(({ ended, open }) => [...ended, ...open])
     .filter(({ request }) => key === null || ('key' in request && request.key === key))

@@ -10,7 +10,7 @@ import { listRecord, newEventList, type EventList } from '../events/event-list.t
 import { doomWords } from './loss-words.ts';
 import { clock, commas, duration, listed, percent, shown } from '../state/format.ts';
 import { lineKey, lineText } from './line.ts';
-import { historyLines } from '../events/history-words.ts';
+import { activityLines } from '../events/activity-words.ts';
 import { momentOf } from './moment.ts';
 import { narrate } from '../events/narrate.ts';
 import { ruleWords } from './rule-words.ts';
@@ -89,7 +89,7 @@ describe('the picture "ring", in words', () => {
       const event = { type: 'command/given', command, op: null } as const;
       const id = { node: WORLD, n: 0 };
       foldRecord(after, { n: after.records, at: after.at, id, cause: null, event });
-      return historyLines(after)[0]?.text;
+      return activityLines(after)[0]?.text;
     };
     const split = { type: 'split-region', policy: 'approximate', keys: [], space: 'raw' } as const;
     expect(says({ type: 'pd', request: { ...split, region: 1 } })).toMatch(

@@ -3,7 +3,7 @@
 import { called, judgeOf, type Judge } from './judge.ts';
 import { onDisk } from './commits.ts';
 
-/** History counts: an entry that is applied again after a restart is compared as well. */
+/** The past counts: an entry that is applied again after a restart is compared as well. */
 export const stateMachineSafety = (): Judge =>
   judgeOf({
     id: 'inv:R5',

@@ -4,7 +4,7 @@
 import { isInRange, textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
-import type { RaftHistory } from './raft-history.ts';
+import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Judge } from './judge.ts';
 import { isLostKey } from './losses.ts';
 import { isData } from './txn-past.ts';
@@ -29,7 +29,7 @@ export function sameTotal(): Judge {
   const take = (key: Bytes, type: string, value: Bytes | null): void => {
     if (accounts.has(key) && isData({ type })) accounts.set(key, amountOf(value));
   };
-  const takeLocks = (past: RaftHistory, startTs: Ts): void => {
+  const takeLocks = (past: RaftPast, startTs: Ts): void => {
     for (const key of accounts.keys()) {
       const lock = past.txns.keys.get(key)?.lock;
       if (lock?.startTs === startTs) take(key, lock.type, lock.value);

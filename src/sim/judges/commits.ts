@@ -1,7 +1,7 @@
 // Invariants R6, R7, R8: when an entry counts as committed.
 
 import { NONE, pushed } from '../../base/lists.ts';
-import type { RaftHistory, RegionPast } from './raft-history.ts';
+import type { RaftPast, RegionPast } from './raft-past.ts';
 import { Indexed } from './indexed.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast, type Voters } from './peer-past.ts';
@@ -20,7 +20,7 @@ export const commitStable = (): Judge =>
     find: commitFinding,
   });
 
-function commitFinding(record: CommitRecord, past: RaftHistory): Finding | null {
+function commitFinding(record: CommitRecord, past: RaftPast): Finding | null {
   const { event, id } = record;
   if (event.type === 'raftstore/peer-started') {
     const region = past.region(event.region.id);

@@ -29,7 +29,7 @@ describe('R1 election safety', () => {
     });
   });
 
-  test('history counts: the first leader is dead by now', () => {
+  test('the past counts: the first leader is dead by now', () => {
     const journal = judgedJournal();
     journal.lead('s1', 6, 5);
     journal.kill('s1');

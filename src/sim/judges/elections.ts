@@ -1,12 +1,12 @@
 // Invariants R1, R9: who may lead, and who may vote.
 
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
-import { toldVote, type RaftHistory } from './raft-history.ts';
+import { toldVote, type RaftPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
 
-/** History counts, not only who leads now. */
+/** The past counts, not only who leads now. */
 export const electionSafety = (): Judge =>
   judgeOf({
     id: 'inv:R1',
@@ -58,7 +58,7 @@ export const termMonotonic = (): Judge =>
     },
   });
 
-function peerOf({ event, id }: TermRecord, past: RaftHistory): PeerPast | undefined {
+function peerOf({ event, id }: TermRecord, past: RaftPast): PeerPast | undefined {
   if (event.type === 'network/sent')
     return event.message.type === 'raft' ? past.peer(event.message.regionId, id.node) : undefined;
   const region = event.type === 'raftstore/peer-started' ? event.region.id : event.region;

@@ -6,7 +6,7 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
 import { newClock, readClock, setClock, setRate, steadyClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
-import type { RaftHistory } from './raft-history.ts';
+import type { RaftPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 import { isData, type KeyPast, type Told } from './txn-past.ts';
@@ -138,7 +138,7 @@ function disturbedReader(
 function leftLock(
   memory: Memory,
   { txnSafePoint, gcSafePoint }: Told<'pd/safe-point-moved'>,
-  past: RaftHistory,
+  past: RaftPast,
 ): Finding | null {
   const { keys } = past.txns;
   if (txnSafePoint > memory.txnSafePoint) {
@@ -167,7 +167,7 @@ function leftLock(
 /** Reads at the safe point and later find what they found before. Rollbacks also go where a newer one takes their place. */
 function neededVersion(
   event: Told<'mvcc/write-removed'>,
-  { txns: { keys, safePoint } }: RaftHistory,
+  { txns: { keys, safePoint } }: RaftPast,
   key: Bytes,
 ): Finding | null {
   const ts = tsOf(event.commitTs);

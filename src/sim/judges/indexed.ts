@@ -2,7 +2,7 @@
 
 import { newList } from '../../base/lists.ts';
 
-/** The fields are not #private, because a structured clone would leave those out (see RaftHistory.load). */
+/** The fields are not #private, because a structured clone would leave those out (see RaftPast.load). */
 export class Indexed<T> {
   private floor: number;
   private items: T[];

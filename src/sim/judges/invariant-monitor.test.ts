@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { judgedJournal, type HandJournal, type Row } from '../../testing/fixtures/hand-journal.ts';
 import { WORLD } from '../record-id.ts';
 import { allJudges, InvariantMonitor } from './invariant-monitor.ts';
-import { RaftHistory } from './raft-history.ts';
+import { RaftPast } from './raft-past.ts';
 import { Indexed } from './indexed.ts';
 
 const NOOP: Row = [6, 6, ''];
@@ -87,7 +87,7 @@ describe('the monitor', () => {
 
 describe('what judges remember', () => {
   const remember = (journal: HandJournal) => {
-    const past = new RaftHistory();
+    const past = new RaftPast();
     for (const record of journal.records) past.take(record);
     return past;
   };

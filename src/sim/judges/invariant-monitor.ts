@@ -6,7 +6,7 @@ import { isReplication } from '../../tikv/raft/message.ts';
 import type { JournalRecord } from '../record.ts';
 import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
 import { sameTotal } from './bank.ts';
-import { RaftHistory, type SavedRaftHistory } from './raft-history.ts';
+import { RaftPast, type SavedRaftPast } from './raft-past.ts';
 import { commitStable, currentTermCommit, quorumDurability } from './commits.ts';
 import { electionSafety, termMonotonic } from './elections.ts';
 import { epochMonotonic, noZombie, peerIdentity } from './identities.ts';
@@ -111,7 +111,7 @@ export interface Verdict {
 
 /** What all judges know, for a structured clone. */
 export interface SavedInvariantMonitor {
-  readonly past: SavedRaftHistory;
+  readonly past: SavedRaftPast;
   readonly memories: Readonly<Record<Judge['id'], Memory>>;
   readonly violations: readonly Violation[];
 }
@@ -126,7 +126,7 @@ const isReset = (type: EventType) =>
 
 export class InvariantMonitor {
   readonly #judges: readonly Judge[];
-  readonly #past = new RaftHistory();
+  readonly #past = new RaftPast();
   /** The judges that are still active, by event type. */
   readonly #listening = new Map<EventType, Judge[]>();
   readonly #ofReplication: readonly Judge[];

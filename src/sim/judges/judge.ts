@@ -7,7 +7,7 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Loss } from './losses.ts';
-import type { RaftHistory } from './raft-history.ts';
+import type { RaftPast } from './raft-past.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
 export interface Judge {
@@ -27,7 +27,7 @@ export interface Judge {
    * Returns null if nothing is wrong. `past` covers everything before this record, because the monitor adds the record
    * only after all judges have seen it. A judge may have its own memory, so each serves one journal.
    */
-  readonly find: (record: JournalRecord, past: RaftHistory) => Finding | null;
+  readonly find: (record: JournalRecord, past: RaftPast) => Finding | null;
 }
 
 export type Memory = Record<string, unknown>;
@@ -87,7 +87,7 @@ export function judgeOf<T extends EventType>(parts: {
   readonly skipsReplication?: true;
   readonly memory?: Memory;
   readonly forget?: Judge['forget'];
-  readonly find: (record: RecordOf<T>, past: RaftHistory) => Finding | null;
+  readonly find: (record: RecordOf<T>, past: RaftPast) => Finding | null;
 }): Judge {
   const { id, name, reads, skipsReplication, memory, forget, find } = parts;
   return { id, name, reads, skipsReplication, memory, forget, find } as unknown as Judge;
@@ -100,7 +100,7 @@ export const called = (node: string): string => (node.startsWith('c') ? node : n
 export const replicaKey = (region: RegionId, node: NodeId): number =>
   region * 10_000 + nodeRank(node);
 
-/** Four records in ten. No judge may ask for them, and RaftHistory does not get them. */
+/** Four records in ten. No judge may ask for them, and RaftPast does not get them. */
 export const isUnjudged = (type: EventType) =>
   type === 'network/delivered' ||
   type === 'raft/timeout-set' ||

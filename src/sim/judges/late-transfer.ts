@@ -4,7 +4,7 @@
 import type { NodeId } from '../../tikv/ids.ts';
 import { CAMPAIGN_TRANSFER } from '../../tikv/raft/campaign.ts';
 import type { RecordId } from '../record-id.ts';
-import type { RaftHistory } from './raft-history.ts';
+import type { RaftPast } from './raft-past.ts';
 import { called, replicaKey, type Finding } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
@@ -29,7 +29,7 @@ export const TRANSFER_EVENTS = [
 export function noteTransfer(
   transfers: Transfers,
   { event, id }: RecordOf<(typeof TRANSFER_EVENTS)[number]>,
-  past: RaftHistory,
+  past: RaftPast,
 ): void {
   if (event.type === 'network/sent') {
     if (event.message.type !== 'raft') return;

@@ -4,7 +4,7 @@ import { SETTINGS } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { newClock, readClock, setClock, type Clock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
-import type { RaftHistory } from './raft-history.ts';
+import type { RaftPast } from './raft-past.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import {
   noteTransfer,
@@ -110,7 +110,7 @@ export function leaseExclusivity(): Judge {
 function servedAlone(
   region: RegionId,
   node: NodeId,
-  past: RaftHistory,
+  past: RaftPast,
   transfers: Transfers,
 ): Finding | null {
   const reader = past.peer(region, node);
@@ -124,7 +124,7 @@ function servedAlone(
 }
 
 /** There is a leader in a later term than the lease holder's. */
-function overtaken(holder: PeerPast, past: RaftHistory, transfers: Transfers): Finding | null {
+function overtaken(holder: PeerPast, past: RaftPast, transfers: Transfers): Finding | null {
   const region = past.region(holder.region);
   for (const other of region?.peers ?? []) {
     if (!other.alive || other.role !== 'Leader' || other.term <= holder.term) continue;

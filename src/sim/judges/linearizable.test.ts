@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { HistoryEntry } from './history.ts';
+import type { OperationEntry } from './operation-history.ts';
 import { checkLinearizable } from './linearizable.ts';
 
 /**
@@ -10,12 +10,12 @@ import { checkLinearizable } from './linearizable.ts';
  *   c1 cas 1>2 ok 5 6        c1 cas 1>2 saw=3 5 6      c1 cas 1>2 5 ..
  *   c1 scan a=1,k=2 7 8      c1 scan/1 a=1  7 8        (from the start to the end, with a limit)
  */
-function history(text: string): HistoryEntry[] {
+function operationHistory(text: string): OperationEntry[] {
   const lines = text.trim().split('\n');
   return lines.map((line, i) => entryOf(line.trim().split(/\s+/), i + 1));
 }
 
-function entryOf(words: string[], op: number): HistoryEntry {
+function entryOf(words: string[], op: number): OperationEntry {
   const status = words.at(-1) === 'fail' ? 'fail' : words.at(-1) === '..' ? 'unknown' : 'ok';
   if (status === 'fail') words.pop();
   const end = words.pop() as string;
@@ -51,7 +51,7 @@ function entryOf(words: string[], op: number): HistoryEntry {
 
 const valueOf = (text: string): string | null => (text === '-' || text === '' ? null : text);
 
-describe('histories that one copy could have produced', () => {
+describe('operation histories that one copy could have produced', () => {
   test.each([
     ['nothing was ever written', 'c1 get - 0 1'],
     ['one after the other', 'c1 put 1 0 1\nc2 get 1 2 3\nc1 delete 4 5\nc2 get - 6 7'],
@@ -119,11 +119,11 @@ describe('histories that one copy could have produced', () => {
     ],
     ['an operation may end at the moment at which another is called', 'c1 put 1 0 3\nc2 get - 3 5'],
   ])('%s', (_name, text) => {
-    expect(checkLinearizable(history(text))).toEqual({ verdict: 'linearizable' });
+    expect(checkLinearizable(operationHistory(text))).toEqual({ verdict: 'linearizable' });
   });
 });
 
-describe('histories that no single copy could have produced', () => {
+describe('operation histories that no single copy could have produced', () => {
   test.each([
     ['stale read: the write had ended', 'c1 put 1 0 1\nc2 get - 2 3', 2],
     [
@@ -200,14 +200,14 @@ describe('histories that no single copy could have produced', () => {
       4,
     ],
   ])('%s', (_name, text, op) => {
-    const found = checkLinearizable(history(text));
+    const found = checkLinearizable(operationHistory(text));
     expect(found.verdict).toBe('violated');
     expect(found.verdict === 'violated' ? found.entry.op : null).toBe(op);
   });
 });
 
 test('a violation is said in words', () => {
-  const found = checkLinearizable(history('c1 put 1 0 1\nc1 put 2 2 9\nc2 get - 3 4'));
+  const found = checkLinearizable(operationHistory('c1 put 1 0 1\nc1 put 2 2 9\nc2 get - 3 4'));
   expect(found).toMatchObject({
     verdict: 'violated',
     key: 'k',
@@ -217,10 +217,10 @@ test('a violation is said in words', () => {
 });
 
 test('before a history that does not begin with empty disks a key may have held anything', () => {
-  const late = history('c1 get 7 0 1\nc1 put 1 2 3\nc2 get 1 4 5');
+  const late = operationHistory('c1 get 7 0 1\nc1 put 1 2 3\nc2 get 1 4 5');
   expect(checkLinearizable(late).verdict).toBe('violated');
   expect(checkLinearizable(late, { fromEmpty: false }).verdict).toBe('linearizable');
-  const torn = history('c1 get 7 0 1\nc2 get 8 2 3');
+  const torn = operationHistory('c1 get 7 0 1\nc2 get 8 2 3');
   expect(checkLinearizable(torn, { fromEmpty: false }).verdict).toBe('violated');
 });
 
@@ -232,7 +232,7 @@ test('a long history with many clients and lost answers is decided', () => {
     lines.push(`c1 put a${i} ${at} ${at + 9}`, `c2 put b${i} ${at + 1} ..`);
     lines.push(`c3 get a${i} ${at + 2} ${at + 8}`, `c4 get ${seen}${i} ${at + 3} ${at + 9}`);
   }
-  expect(checkLinearizable(history(lines.join('\n'))).verdict).toBe('linearizable');
+  expect(checkLinearizable(operationHistory(lines.join('\n'))).verdict).toBe('linearizable');
 });
 
 test('many lost answers of one kind are one case', () => {
@@ -242,14 +242,14 @@ test('many lost answers of one kind are one case', () => {
     const at = 10 + i * 10;
     lines.push(`c1 get - ${at} ${at + 1}`, `c1 get x${i} ${at + 2} ${at + 3}`);
   }
-  expect(checkLinearizable(history(lines.join('\n'))).verdict).toBe('linearizable');
+  expect(checkLinearizable(operationHistory(lines.join('\n'))).verdict).toBe('linearizable');
   lines.push('c1 get 1 900 901');
-  expect(checkLinearizable(history(lines.join('\n'))).verdict).toBe('violated');
+  expect(checkLinearizable(operationHistory(lines.join('\n'))).verdict).toBe('violated');
 });
 
 describe('against trying all orders', () => {
   const value = fc.constantFrom('1', '2');
-  const entry = (...statuses: HistoryEntry['status'][]) =>
+  const entry = (...statuses: OperationEntry['status'][]) =>
     fc.record({
       kind: fc.constantFrom('put', 'delete', 'get', 'cas', 'cas-fails'),
       value: fc.option(value, { freq: 3 }),
@@ -284,10 +284,10 @@ interface Drawn {
   readonly next: string;
   readonly call: number;
   readonly length: number;
-  readonly status: HistoryEntry['status'];
+  readonly status: OperationEntry['status'];
 }
 
-function made({ kind, value, next, call, length, status }: Drawn, op: number): HistoryEntry {
+function made({ kind, value, next, call, length, status }: Drawn, op: number): OperationEntry {
   const end = status === 'unknown' ? null : call + length;
   const times = { call, return: end, calledAt: call, returnedAt: end };
   const common = { op, client: `c${op}`, key: 'k', status, ...times };
@@ -300,7 +300,7 @@ function made({ kind, value, next, call, length, status }: Drawn, op: number): H
 }
 
 /** Tries every order that the times allow, with and without each operation that may not have happened. */
-function someOrder(rest: readonly HistoryEntry[], value: string | null): boolean {
+function someOrder(rest: readonly OperationEntry[], value: string | null): boolean {
   if (rest.every(({ status }) => status !== 'ok')) return true;
   return rest.some((entry) => {
     const others = rest.filter((other) => other !== entry);
@@ -313,7 +313,7 @@ function someOrder(rest: readonly HistoryEntry[], value: string | null): boolean
 }
 
 /** The value after it; undefined if its answer does not fit. */
-function done(entry: HistoryEntry, value: string | null): string | null | undefined {
+function done(entry: OperationEntry, value: string | null): string | null | undefined {
   const known = entry.status === 'ok';
   switch (entry.operation) {
     case 'put':

@@ -10,7 +10,7 @@
 // one read of each key that it covers; whether those reads are atomic is not checked.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { HistoryEntry } from './history.ts';
+import type { OperationEntry } from './operation-history.ts';
 import { lastUses, registerOps, type RegisterOp, type Step, type Value } from './register.ts';
 
 export type LinearizabilityVerdict =
@@ -19,7 +19,7 @@ export type LinearizabilityVerdict =
       readonly verdict: 'violated';
       readonly key: Bytes;
       /** The operation whose answer nothing explains. */
-      readonly entry: HistoryEntry;
+      readonly entry: OperationEntry;
       /** What the key could hold while that operation ran; null is no value. */
       readonly possible: readonly Value[];
       readonly text: string;
@@ -31,17 +31,17 @@ export type LinearizabilityVerdict =
 const STATES_MAX = 100_000;
 
 export interface CheckOptions {
-  /** False: keys may have held anything before the history began. */
+  /** False: keys may have held anything before the operation history began. */
   readonly fromEmpty?: boolean;
 }
 
-/** Checks every key that the history names, in order. */
+/** Checks every key that the operation history names, in order. */
 export function checkLinearizable(
-  history: readonly HistoryEntry[],
+  operationHistory: readonly OperationEntry[],
   { fromEmpty = true }: CheckOptions = {},
 ): LinearizabilityVerdict {
   let undecided: LinearizabilityVerdict | null = null;
-  for (const [key, ops] of registerOps(history)) {
+  for (const [key, ops] of registerOps(operationHistory)) {
     const found = checkRegister(ops, fromEmpty ? [null] : anyOf(ops));
     if (found === null) continue;
     if (found === 'too-many') {

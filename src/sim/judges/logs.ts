@@ -1,6 +1,6 @@
 // Invariants R2, R3, R4: what a log may do, and what two logs have in common.
 
-import type { RaftHistory, Leadership, RegionPast } from './raft-history.ts';
+import type { RaftPast, Leadership, RegionPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
@@ -98,7 +98,7 @@ export const leaderCompleteness = (): Judge =>
 
 function electedWithout(
   { event, id }: RecordOf<'raft/became-leader'>,
-  past: RaftHistory,
+  past: RaftPast,
 ): Finding | null {
   const region = past.region(event.region);
   const peer = region?.peerOn(id.node);
@@ -145,7 +145,7 @@ function incomplete(
 /** A new commit in a term that already has a later leader. */
 function committedBehind(
   { event, id }: RecordOf<'raft/committed'>,
-  past: RaftHistory,
+  past: RaftPast,
 ): Finding | null {
   const region = past.region(event.region);
   const peer = region?.peerOn(id.node);

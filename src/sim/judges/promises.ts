@@ -6,7 +6,7 @@ import { isRawWrite, type KvResponse, type RaftMessage } from '../../tikv/raftst
 import type { RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 import { notOnDisks, notOnSurvivors, onlySomeHave } from './commits.ts';
-import { toldTerm, toldVote, type RaftHistory, type RegionPast } from './raft-history.ts';
+import { toldTerm, toldVote, type RaftPast, type RegionPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
@@ -83,7 +83,7 @@ function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): F
 function lost(
   { region: told, firstIndex, log, peer: id }: RecordOf<'raftstore/peer-started'>['event'],
   { node }: RecordId,
-  past: RaftHistory,
+  past: RaftPast,
 ): Finding | null {
   const region = past.region(told.id);
   const peer = region?.peerOn(node);
@@ -165,7 +165,7 @@ function saysWritten({ result }: KvResponse): boolean {
 function ackedEarly(
   { region: id, index, term, by }: Proposal,
   { node, client }: { node: string; client: string },
-  past: RaftHistory,
+  past: RaftPast,
 ): Finding | null {
   const region = past.region(id);
   const peer = region?.peerOn(node);

@@ -6,7 +6,7 @@ import type { Message } from '../../tikv/node/message.ts';
 import { isBlindWrite } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
-import type { RegionPast } from './raft-history.ts';
+import type { RegionPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import {
   checkAnswer,

@@ -1,8 +1,8 @@
-// Turns a client history into operations on registers, one per key: the value that each must find, and the value that
+// Turns an operation history into operations on registers, one per key: the value that each must find, and the value that
 // it leaves.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
-import type { HistoryEntry } from './history.ts';
+import type { OperationEntry } from './operation-history.ts';
 
 /** Null: the key does not exist. */
 export type Value = Bytes | null;
@@ -17,29 +17,29 @@ export interface Step {
 }
 
 export interface RegisterOp {
-  readonly entry: HistoryEntry;
+  readonly entry: OperationEntry;
   readonly call: number;
   /** Null: it may take effect at any time after its call, or never. */
   readonly end: number | null;
   readonly step: Step;
 }
 
-/** The operations of each key that the history names, keys in order. */
+/** The operations of each key that the operation history names, keys in order. */
 export function registerOps(
-  history: readonly HistoryEntry[],
+  operationHistory: readonly OperationEntry[],
 ): (readonly [Bytes, readonly RegisterOp[]])[] {
   const keys = new Set<Bytes>();
-  for (const entry of history) {
+  for (const entry of operationHistory) {
     if (entry.operation !== 'scan') keys.add(entry.key);
     else for (const [key] of entry.value ?? []) keys.add(key);
   }
   const ordered = [...keys].toSorted();
-  return ordered.map((key) => [key, opsOf(key, history)] as const);
+  return ordered.map((key) => [key, opsOf(key, operationHistory)] as const);
 }
 
-function opsOf(key: Bytes, history: readonly HistoryEntry[]): RegisterOp[] {
+function opsOf(key: Bytes, operationHistory: readonly OperationEntry[]): RegisterOp[] {
   const ops: RegisterOp[] = [];
-  for (const entry of history) {
+  for (const entry of operationHistory) {
     const step = stepOf(key, entry);
     if (step === null) continue;
     const end = entry.status === 'ok' ? entry.return : null;
@@ -49,7 +49,7 @@ function opsOf(key: Bytes, history: readonly HistoryEntry[]): RegisterOp[] {
 }
 
 /** What the operation does to the key. Null if it neither changes nor reveals anything. */
-function stepOf(key: Bytes, entry: HistoryEntry): Step | null {
+function stepOf(key: Bytes, entry: OperationEntry): Step | null {
   if (entry.status === 'fail') return null;
   const known = entry.status === 'ok';
   switch (entry.operation) {
@@ -77,7 +77,7 @@ function stepOf(key: Bytes, entry: HistoryEntry): Step | null {
 }
 
 /** Has the scan said what the key holds? Where its limit is reached, it says nothing of what comes after. */
-function scanCovers(scan: Extract<HistoryEntry, { operation: 'scan' }>, key: Bytes): boolean {
+function scanCovers(scan: Extract<OperationEntry, { operation: 'scan' }>, key: Bytes): boolean {
   if (!isInRange(key, { from: scan.key, to: scan.to })) return false;
   const pairs = scan.value ?? [];
   const last = pairs.at(-1);

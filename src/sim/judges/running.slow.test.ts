@@ -11,7 +11,7 @@ import type { Command } from '../command.ts';
 import { Conductor } from '../conductor.ts';
 import { memoryHosts } from '../memory-hosts.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
-import { ClientHistory } from './history.ts';
+import { OperationHistory } from './operation-history.ts';
 import { checkLinearizable } from './linearizable.ts';
 
 interface Storm {
@@ -43,7 +43,7 @@ const THREE_OF_FIVE: SettingChanges = { ...QUICK, 'replication.max-replicas': 3 
 async function run(storm: Storm) {
   const { seed, stores = 3, rounds = 60, settings = QUICK } = storm;
   const bench = new InvariantMonitor();
-  const history = new ClientHistory();
+  const operationHistory = new OperationHistory();
   const objections: string[] = [];
   const told = { panics: [] as string[], elections: 0 };
   const conductor = await Conductor.start({
@@ -51,7 +51,7 @@ async function run(storm: Storm) {
     cluster: { stores, clients: 3, settings: { ...QUIET_PD, ...settings } },
     hosts: memoryHosts(),
     onRecords: (records) => {
-      history.observe(records);
+      operationHistory.observe(records);
       for (const { judge } of bench.observe(records)) objections.push(judge);
       for (const { event } of records) {
         if (event.type === 'node/panicked') told.panics.push(event.message);
@@ -83,7 +83,12 @@ async function run(storm: Storm) {
     }
     if (below(rng, 3) === 0) await wait(1_500_000);
   }
-  return { ...told, objections, verdicts: bench.verdicts(), history: history.entries() };
+  return {
+    ...told,
+    objections,
+    verdicts: bench.verdicts(),
+    operationHistory: operationHistory.entries(),
+  };
 }
 
 function* sides(rng: Rng, nodes: readonly NodeId[]): Generator<Command> {
@@ -177,12 +182,12 @@ describe('sound nodes', () => {
   ];
 
   test.each(storms)('%s', async (_name, storm) => {
-    const { verdicts, panics, elections, history } = await run(storm);
+    const { verdicts, panics, elections, operationHistory } = await run(storm);
     expect(verdicts.filter(({ holds }) => !holds)).toEqual([]);
     expect(panics).toEqual([]);
-    expect(checkLinearizable(history).verdict).toBe('linearizable');
+    expect(checkLinearizable(operationHistory).verdict).toBe('linearizable');
     expect(elections).toBeGreaterThan(2);
-    expect(history.filter(({ status }) => status === 'ok').length).toBeGreaterThan(20);
+    expect(operationHistory.filter(({ status }) => status === 'ok').length).toBeGreaterThan(20);
   });
 });
 
@@ -227,8 +232,8 @@ describe('a broken rule', () => {
 
   test('a stale read is also seen by the clients', async () => {
     for (let seed = 2; seed < 2 + TRIES; seed++) {
-      const { history } = await run({ seed, broken: 'mut:M13' });
-      if (checkLinearizable(history).verdict === 'violated') return;
+      const { operationHistory } = await run({ seed, broken: 'mut:M13' });
+      if (checkLinearizable(operationHistory).verdict === 'violated') return;
     }
     expect.fail('no client has seen anything');
   });

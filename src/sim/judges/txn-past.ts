@@ -158,7 +158,7 @@ function txnPast(past: TxnsPast, startTs: Ts): TxnPast {
   return known;
 }
 
-/** Records an event. A change to versions counts only on the replica that applies it first; RaftHistory ensures that. */
+/** Records an event. A change to versions counts only on the replica that applies it first; RaftPast ensures that. */
 export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): void {
   switch (event.type) {
     case 'mvcc/lock-written':

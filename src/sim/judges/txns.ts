@@ -3,7 +3,7 @@
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
-import type { RaftHistory } from './raft-history.ts';
+import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
 import type { KeyPast, Told, TxnPast } from './txn-past.ts';
 
@@ -31,7 +31,7 @@ export const judgeOfWrites = (
   parts: Pick<Judge, 'id' | 'name'> & {
     /** A commit record that is written again with a rollback in it is not a new commit: only judges of rollbacks see it. */
     readonly judgesRollbacks?: true;
-    readonly find: (write: Written, past: RaftHistory) => Finding | null;
+    readonly find: (write: Written, past: RaftPast) => Finding | null;
   },
 ): Judge =>
   judgeOf({
@@ -51,7 +51,7 @@ export const judgeOfWrites = (
   });
 
 /** `c1’s transaction t5`, or `T` and the start_ts if no client has named the transaction. */
-export const txnWords = (past: RaftHistory, startTs: Ts): string =>
+export const txnWords = (past: RaftPast, startTs: Ts): string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 
 /** The transaction that a record rolls back: its own, or the one whose rollback is folded into a commit. */

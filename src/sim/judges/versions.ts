@@ -3,7 +3,7 @@
 import { textOf } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
-import type { RaftHistory } from './raft-history.ts';
+import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Judge } from './judge.ts';
 import { isData, visibleAt, type LockPast, type Told } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
@@ -60,7 +60,7 @@ export const noLostUpdate = (): Judge =>
   });
 
 /** A lock that was read through, or whose transaction has committed by then, is the version that it will be. */
-function lockedVersion(past: RaftHistory, lock: LockPast | null, read: Told<'mvcc/key-read'>) {
+function lockedVersion(past: RaftPast, lock: LockPast | null, read: Told<'mvcc/key-read'>) {
   if (lock === null || !isData(lock)) return null;
   const { startTs, type, by } = lock;
   const txn = past.txns.txns.get(startTs);

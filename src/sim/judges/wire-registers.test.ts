@@ -6,7 +6,7 @@ import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RawRequest, RawResponse } from '../../tikv/raftstore/message.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { JournalRecord } from '../record.ts';
-import { historyOf } from './history.ts';
+import { operationHistoryOf } from './operation-history.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
 import { checkLinearizable } from './linearizable.ts';
 import {
@@ -123,10 +123,10 @@ test.each(Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) 
       if (i % 50 === 20) await program.run(faults[(i - 20) / 50]?.replace('L', victim) ?? '');
       await program.lab.pass(below(120_000));
     }
-    const history = historyOf(program.records);
-    expect(history.filter(({ status }) => status === 'ok').length).toBeGreaterThan(100);
+    const operationHistory = operationHistoryOf(program.records);
+    expect(operationHistory.filter(({ status }) => status === 'ok').length).toBeGreaterThan(100);
     expect(violations(program)).toEqual([]);
-    expect(checkLinearizable(history).verdict).toBe('linearizable');
+    expect(checkLinearizable(operationHistory).verdict).toBe('linearizable');
   },
 );
 
@@ -149,7 +149,7 @@ test.each([
     text.includes('told c2 that a was old'),
   );
   expect(ofAnswers.map(({ judge }) => judge)).toEqual(found);
-  const { verdict } = checkLinearizable(historyOf(program.records));
+  const { verdict } = checkLinearizable(operationHistoryOf(program.records));
   expect(verdict).toBe(found.length === 0 ? 'linearizable' : 'violated');
 });
 

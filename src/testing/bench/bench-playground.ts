@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { must } from '../../base/assert.ts';
 import { Judged } from '../../cli/judged.ts';
-import { PlaygroundHistories } from '../../cli/playground-histories.ts';
+import { PlaygroundSegments } from '../../cli/playground-segments.ts';
 import { GC_LIFE_TIME_MS, MIB, PLAYGROUND_SETTINGS } from '../../cli/playground/limits.ts';
 import { Playground } from '../../cli/playground/playground.ts';
 import { asOnlyField } from '../../cli/playground/wire/codec.ts';
@@ -143,8 +143,8 @@ export async function soakPlayground(): Promise<Figure[]> {
     LOOM_SOAK_RATE = '1000',
     LOOM_SOAK_PROGRAM: program,
   } = process.env;
-  const histories = new PlaygroundHistories(undefined);
-  const count = { rounds: 0, failed: 0, refused: 0, histories: 1 };
+  const segments = new PlaygroundSegments(undefined);
+  const count = { rounds: 0, failed: 0, refused: 0, segments: 1 };
   const started = await Playground.start({
     seed: 1,
     host: '127.0.0.1',
@@ -155,10 +155,10 @@ export async function soakPlayground(): Promise<Figure[]> {
       if (!text.startsWith('A program disconnected')) count.refused += 1;
       say(text);
     },
-    onRecords: (records) => histories.take(records),
-    onHistoryEnd: (lab) => {
-      count.histories += 1;
-      histories.end(lab);
+    onRecords: (records) => segments.take(records),
+    onSegmentEnd: (lab) => {
+      count.segments += 1;
+      segments.end(lab);
     },
   });
   const playground = must(started, 'a playground');
@@ -188,7 +188,7 @@ export async function soakPlayground(): Promise<Figure[]> {
   clearInterval(sampling);
   client.close();
   await playground.close();
-  const isFine = histories.finish(playground.lab) === 0;
+  const isFine = segments.finish(playground.lab) === 0;
   const quarter = (n: number): Figure => {
     const samples = memory.slice(((n - 1) * memory.length) / 4, (n * memory.length) / 4);
     return {
@@ -206,8 +206,8 @@ export async function soakPlayground(): Promise<Figure[]> {
     { name: 'of them failed', value: count.failed, unit: '' },
     { name: 'refusals that the playground reported', value: count.refused, unit: '' },
     {
-      name: `histories, in which ${isFine ? 'every rule held' : 'A RULE BROKE'}`,
-      value: count.histories,
+      name: `segments, in which ${isFine ? 'every rule held' : 'A RULE BROKE'}`,
+      value: count.segments,
       unit: '',
     },
     ...[1, 2, 3, 4].map(quarter),

@@ -4,7 +4,7 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { JournalFacts, Seen } from './journal-facts.ts';
 
-/** `at`: the present for a claim of "Now", the time shown for a line of the history. */
+/** `at`: the present for a claim of "Now", the time shown for a line of the activity. */
 export type Check = (facts: JournalFacts, found: string[], at: number) => boolean;
 export type Claims = readonly (readonly [RegExp, Check])[];
 

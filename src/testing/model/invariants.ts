@@ -1,4 +1,4 @@
-// What must be true of every history: M1 to M14. Judged from outside, by what is stored and what was answered; records
+// What must be true of every run: M1 to M14. Judged from outside, by what is stored and what was answered; records
 // that were collected are remembered.
 
 import { MvccReader } from '../../tikv/mvcc/reader.ts';
@@ -10,7 +10,7 @@ import { lettersOf } from './plan.ts';
 import type { Profile, TxnPlan } from './plan.ts';
 import { locksUpTo, settleLock } from './settle.ts';
 import { KEYS, oncePerPart } from './state.ts';
-import type { History, State } from './state.ts';
+import type { Past, State } from './state.ts';
 
 const ALL_KEYS = lettersOf(KEYS);
 
@@ -37,11 +37,11 @@ const decoded = oncePerPart((engine: State['engine']): readonly Stored[] => {
   }));
 });
 
-/** The state with its history brought up to date. */
+/** The state with its past brought up to date. */
 export function remember(state: State): State {
-  const commits = [...state.history.commits];
-  const rollbacks = [...state.history.rollbacks];
-  let { asyncMin } = state.history;
+  const commits = [...state.past.commits];
+  const rollbacks = [...state.past.rollbacks];
+  let { asyncMin } = state.past;
   const reader = new MvccReader(state.engine);
   for (const { key, lock, writes } of storedIn(state)) {
     for (const { commitTs, write } of writes) {
@@ -66,7 +66,7 @@ export function remember(state: State): State {
   }
   commits.sort((a, b) => a.commitTs - b.commitTs || (a.key < b.key ? -1 : 1));
   rollbacks.sort((a, b) => a.startTs - b.startTs || (a.key < b.key ? -1 : 1));
-  return { ...state, history: { ...state.history, commits, rollbacks, asyncMin } };
+  return { ...state, past: { ...state.past, commits, rollbacks, asyncMin } };
 }
 
 /** The first broken invariant of a step; null: all hold. */
@@ -143,7 +143,7 @@ const isCollapsible = ({ write }: WriteAt): boolean =>
 
 /** M3 to M6, M8 and M12: one outcome, at one time, everywhere. */
 function breachOfOutcomes(state: State, profile: Profile): Breach | null {
-  const { commits, rollbacks, asyncMin } = state.history;
+  const { commits, rollbacks, asyncMin } = state.past;
   for (const commit of commits) {
     const { key, startTs, commitTs } = commit;
     const plan = planOfTxn(state, profile, startTs);
@@ -183,7 +183,7 @@ function breachOfOutcomes(state: State, profile: Profile): Breach | null {
 /** M8: who writes over a version has seen it. (A pessimistic transaction has locked it instead.) */
 function breachOfOrder(state: State, profile: Profile): Breach | null {
   for (const key of ALL_KEYS) {
-    const versions = state.history.commits.filter((one) => one.key === key && one.type !== 'Lock');
+    const versions = state.past.commits.filter((one) => one.key === key && one.type !== 'Lock');
     for (const [i, version] of versions.entries()) {
       const older = versions[i - 1];
       if (older === undefined || older.commitTs <= version.startTs) continue;
@@ -202,15 +202,15 @@ function planOfTxn(state: State, profile: Profile, startTs: number): TxnPlan | u
   return profile.plans[state.clients.findIndex((client) => client.startTs === startTs)];
 }
 
-function visibleAt(history: History, key: string, ts: number) {
-  const data = history.commits.filter((one) => one.key === key && one.type !== 'Lock');
+function visibleAt(past: Past, key: string, ts: number) {
+  const data = past.commits.filter((one) => one.key === key && one.type !== 'Lock');
   return data.findLast(({ commitTs }) => commitTs <= ts) ?? null;
 }
 
 /** What was answered is true (M9), and stays true (M10). */
 function breachOfReads(state: State, invariant: 'M9' | 'M10'): Breach | null {
-  for (const { client, key, ts, value } of state.history.reads) {
-    const visible = visibleAt(state.history, key, ts);
+  for (const { client, key, ts, value } of state.past.reads) {
+    const visible = visibleAt(state.past, key, ts);
     if ((visible?.value ?? null) === value) continue;
     const what = `t${client + 1} read ${value} of ${key} at ${ts}; now it is ${visible?.value}`;
     return { invariant, what };
@@ -235,7 +235,7 @@ function breachOfEnd(state: State, profile: Profile): Breach | null {
   for (const [i, client] of settled.clients.entries()) {
     const plan = profile.plans[i] as TxnPlan;
     const written = lettersOf(plan.writes).filter((key) =>
-      settled.history.commits.some((one) => one.key === key && one.startTs === client.startTs),
+      settled.past.commits.some((one) => one.key === key && one.startTs === client.startTs),
     );
     if (client.told && written.length < plan.writes.length) {
       return {
@@ -252,13 +252,13 @@ function breachOfEnd(state: State, profile: Profile): Breach | null {
 
 /** M14: reads at or above the safe point find what they would have found. */
 function breachOfCollection(state: State): Breach | null {
-  const { safePoint } = state.history;
+  const { safePoint } = state.past;
   if (safePoint === 0) return null;
   const reader = new MvccReader(state.engine);
   for (const key of ALL_KEYS) {
     for (let ts = safePoint; ts <= state.tso + 1; ts++) {
       const value = reader.getValue(key, ts);
-      const visible = visibleAt(state.history, key, ts)?.value ?? null;
+      const visible = visibleAt(state.past, key, ts)?.value ?? null;
       if (value !== visible) {
         return { invariant: 'M14', what: `${key} at ${ts} is ${value}, and was ${visible}` };
       }

@@ -1,4 +1,4 @@
-// What the transactions of a small history set out to do, and which of the world's moves are allowed.
+// What the transactions of a small run set out to do, and which of the world's moves are allowed.
 
 /** The keys in a text of one-letter keys. */
 export const lettersOf = (keys: string): string[] => keys.split('');
@@ -39,7 +39,7 @@ const writer = (writes: string, reads = '', kind: Kind = 'two-phase'): TxnPlan =
   writes,
 });
 
-const history = (
+const smallRun = (
   name: string,
   plans: readonly TxnPlan[],
   more: Partial<Profile> = {},
@@ -51,19 +51,19 @@ const COLLECTED = { gc: true, deaths: true } as const;
 
 /** Small enough for every run of the tests. */
 export const SMALL: readonly Profile[] = [
-  history('paper: two writers', [writer('ab'), writer('ba')], PAPER),
-  history('paper: writer and reader', [writer('ab'), reader('ba')], PAPER),
-  history('paper: two that read and write one key', [writer('a', 'a'), writer('a', 'a')], PAPER),
-  history('pushed: writer and reader', [writer('ab'), reader('ba')], { pushable: true }),
-  history('async: writer and reader', [writer('ab', '', 'async'), reader('ba')]),
-  history('one-phase: writer and reader', [writer('ab', 'a', 'one-phase'), reader('ba')]),
-  history('pessimistic: two writers of one key', [
+  smallRun('paper: two writers', [writer('ab'), writer('ba')], PAPER),
+  smallRun('paper: writer and reader', [writer('ab'), reader('ba')], PAPER),
+  smallRun('paper: two that read and write one key', [writer('a', 'a'), writer('a', 'a')], PAPER),
+  smallRun('pushed: writer and reader', [writer('ab'), reader('ba')], { pushable: true }),
+  smallRun('async: writer and reader', [writer('ab', '', 'async'), reader('ba')]),
+  smallRun('one-phase: writer and reader', [writer('ab', 'a', 'one-phase'), reader('ba')]),
+  smallRun('pessimistic: two writers of one key', [
     writer('a', '', 'pessimistic'),
     writer('a', 'a'),
   ]),
-  history('gc: writer and reader', [writer('a'), reader('a')], COLLECTED),
-  history('skew: each reads both and writes one', [writer('a', 'ab'), writer('b', 'ab')]),
-  history(
+  smallRun('gc: writer and reader', [writer('a'), reader('a')], COLLECTED),
+  smallRun('skew: each reads both and writes one', [writer('a', 'ab'), writer('b', 'ab')]),
+  smallRun(
     'paper: two writers and a reader, up to a bound',
     [writer('ab'), writer('b', 'b'), reader('ab')],
     { ...PAPER, depth: 10 },
@@ -72,48 +72,52 @@ export const SMALL: readonly Profile[] = [
 
 /** By script: three transactions on two keys, to the end or as far as the bound on states allows. */
 export const LARGE: readonly Profile[] = [
-  history('paper: two writers and a reader', [writer('ab'), writer('b', 'b'), reader('ab')], PAPER),
-  history('paper: three writers', [writer('ab'), writer('ba'), writer('a', 'a')], PAPER),
-  history('pushed: two writers and a reader', [writer('ab'), writer('b', 'b'), reader('ba')], {
+  smallRun(
+    'paper: two writers and a reader',
+    [writer('ab'), writer('b', 'b'), reader('ab')],
+    PAPER,
+  ),
+  smallRun('paper: three writers', [writer('ab'), writer('ba'), writer('a', 'a')], PAPER),
+  smallRun('pushed: two writers and a reader', [writer('ab'), writer('b', 'b'), reader('ba')], {
     pushable: true,
   }),
-  history('async: two writers and a reader', [
+  smallRun('async: two writers and a reader', [
     writer('ab', '', 'async'),
     writer('b', 'b', 'async'),
     reader('ba'),
   ]),
-  history('mixed: async, two-phase, one-phase', [
+  smallRun('mixed: async, two-phase, one-phase', [
     writer('ab', '', 'async'),
     writer('ba'),
     writer('b', 'b', 'one-phase'),
   ]),
-  history('pessimistic: two writers of both keys, and a reader', [
+  smallRun('pessimistic: two writers of both keys, and a reader', [
     writer('ab', '', 'pessimistic'),
     writer('ba', '', 'pessimistic'),
     reader('ab'),
   ]),
-  history('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], COLLECTED),
+  smallRun('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], COLLECTED),
 ];
 
-/** For each mutation a history in which it is found, and the invariants that may be the first to break. */
+/** For each mutation a past in which it is found, and the invariants that may be the first to break. */
 export const MUTATED: readonly (readonly [string, readonly string[], Profile])[] = [
   [
     'mut:M19',
     ['M8'],
-    history('no write-conflict check', [writer('a', 'a'), writer('a', 'a')], { depth: 12 }),
+    smallRun('no write-conflict check', [writer('a', 'a'), writer('a', 'a')], { depth: 12 }),
   ],
-  ['mut:M20', ['M10'], history('readers ignore locks', [writer('a'), reader('a')], { depth: 10 })],
-  ['mut:M21', ['M4'], history('a secondary may commit first', [writer('ab')], { depth: 8 })],
-  ['mut:M22', ['M10'], history('an early commit_ts', [writer('a'), reader('a')], { depth: 10 })],
+  ['mut:M20', ['M10'], smallRun('readers ignore locks', [writer('a'), reader('a')], { depth: 10 })],
+  ['mut:M21', ['M4'], smallRun('a secondary may commit first', [writer('ab')], { depth: 8 })],
+  ['mut:M22', ['M10'], smallRun('an early commit_ts', [writer('a'), reader('a')], { depth: 10 })],
   [
     'mut:M23',
     ['M5'],
-    history('nobody asks the primary', [writer('ab'), reader('b')], { depth: 12 }),
+    smallRun('nobody asks the primary', [writer('ab'), reader('b')], { depth: 12 }),
   ],
   [
     'mut:M24',
     ['M3', 'M5'],
-    history('collecting before resolving', [writer('ab'), writer('a')], {
+    smallRun('collecting before resolving', [writer('ab'), writer('a')], {
       ...COLLECTED,
       depth: 14,
     }),
@@ -121,22 +125,22 @@ export const MUTATED: readonly (readonly [string, readonly string[], Profile])[]
   [
     'mut:M25',
     ['M3'],
-    history('a commit without its lock', [writer('a'), reader('a')], { depth: 10 }),
+    smallRun('a commit without its lock', [writer('a'), reader('a')], { depth: 10 }),
   ],
   [
     'mut:M26',
     ['M5'],
-    history('a rollback without a mark', [writer('ab'), reader('b')], { depth: 12 }),
+    smallRun('a rollback without a mark', [writer('ab'), reader('b')], { depth: 12 }),
   ],
   [
     'mut:M27',
     ['M10'],
-    history('commit_ts below a read', [writer('ab', '', 'async'), reader('a')], { depth: 12 }),
+    smallRun('commit_ts below a read', [writer('ab', '', 'async'), reader('a')], { depth: 12 }),
   ],
   [
     'mut:M28',
     ['M9'],
-    history('collecting under a reader', [writer('a'), reader('a'), writer('a')], {
+    smallRun('collecting under a reader', [writer('a'), reader('a'), writer('a')], {
       gc: true,
       depth: 13,
     }),

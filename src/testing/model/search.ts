@@ -14,7 +14,7 @@ export interface Found {
   readonly steps: number;
   /** States from which nothing more happens. */
   readonly ends: number;
-  /** Steps of the longest history that was looked at. */
+  /** Steps of the longest run that was looked at. */
   readonly depth: number;
   /** True if nothing was left out. */
   readonly complete: boolean;

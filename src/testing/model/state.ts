@@ -1,4 +1,4 @@
-// One moment of a small history: the store, the clients and all that was ever seen. Moments are never changed, only
+// One moment of a small run: the store, the clients and all that was ever seen. Moments are never changed, only
 // followed by others; two are the same where their keys are.
 
 import { KvEngine } from '../../tikv/kv/engine.ts';
@@ -49,7 +49,7 @@ export interface Client {
 }
 
 /** Everything that ever was, collected or not. */
-export interface History {
+export interface Past {
   readonly commits: readonly {
     readonly key: string;
     readonly commitTs: number;
@@ -76,7 +76,7 @@ export interface State {
   readonly tso: number;
   readonly clients: readonly Client[];
   readonly gc: { readonly safePoint: number; readonly done: boolean } | null;
-  readonly history: History;
+  readonly past: Past;
   readonly naive: Naive | null;
   /** Where the engine and the paper disagreed. */
   readonly mismatch: string | null;
@@ -105,7 +105,7 @@ export function initialState(profile: Profile): State {
     tso: 0,
     clients: profile.plans.map(() => NEW_CLIENT),
     gc: null,
-    history: { commits: [], rollbacks: [], reads: [], asyncMin: {}, safePoint: 0 },
+    past: { commits: [], rollbacks: [], reads: [], asyncMin: {}, safePoint: 0 },
     naive: profile.naive === true ? newNaive(KEYS) : null,
     mismatch: null,
   };
@@ -148,8 +148,8 @@ export function oncePerPart<Part extends object, T>(derive: (part: Part) => T): 
 
 /** The name of a state, short and practically never shared. */
 export function keyOfState(state: State): string {
-  const { engine, naive, maxTs, tso, clients, gc, history } = state;
-  const parts = [keyOfEngine(engine), keyOfPart(history), ...clients.map(keyOfPart)];
+  const { engine, naive, maxTs, tso, clients, gc, past } = state;
+  const parts = [keyOfEngine(engine), keyOfPart(past), ...clients.map(keyOfPart)];
   return fingerprint(JSON.stringify([parts, maxTs, tso, gc, naive]));
 }
 

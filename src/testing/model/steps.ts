@@ -26,7 +26,7 @@ function collectorStep(state: State, profile: Profile, { verb }: Move): State {
   if (verb === 'choose-safe-point') {
     const safePoint = safePointOf(state, profile.broken ?? []);
     const gc = { safePoint, done: false };
-    return { ...state, gc, history: { ...state.history, safePoint } };
+    return { ...state, gc, past: { ...state.past, safePoint } };
   }
   const gc = state.gc as { safePoint: number; done: boolean };
   if (verb === 'collect') {
@@ -122,8 +122,8 @@ class ClientStep {
     this.#compare(said, (naive) => naiveGet(naive, key, startTs));
     if (locked !== null) return this.#meet(locked);
     const read = { client: this.#move.client, key, ts: startTs, value };
-    const { history } = this.state;
-    this.state = { ...this.state, history: { ...history, reads: [...history.reads, read] } };
+    const { past } = this.state;
+    this.state = { ...this.state, past: { ...past, reads: [...past.reads, read] } };
     const reads = { ...this.#client.reads, [key]: value };
     const isDone = this.#plan.writes === '' && this.#plan.reads.endsWith(key);
     this.#set({ reads, phase: isDone ? 'over' : 'active' });

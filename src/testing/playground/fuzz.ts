@@ -135,8 +135,8 @@ export interface Fuzzed {
 
 export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
   const settings = { 'coprocessor.region-split-keys': 16, 'coprocessor.region-max-keys': 24 };
-  const running = await testPlayground({ seed, settings, historySize: 300_000 });
-  const { client, playground, histories } = running;
+  const running = await testPlayground({ seed, settings, segmentSize: 300_000 });
+  const { client, playground, segments } = running;
   const invent = new Inventor(seed, client);
   const ofStores = targetsOf(STORE_SERVICES);
   const ofPd = targetsOf(PD_SERVICES);
@@ -174,12 +174,12 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
   await playground.run('wait 2s');
   await running.close();
   let recorded = 0;
-  for (const { file, problem } of histories) {
+  for (const { file, problem } of segments) {
     recorded += file.split('"type":"outside"').length - 1;
     // These requests break the protocol, so a rule about transactions may break. No node may stop.
     problems.push(...(problem?.split('\n').filter((line) => line.includes('bug in Loom')) ?? []));
     const unread = await replayProblem(file);
     if (unread !== null) problems.push(unread);
   }
-  return { recorded, problems, files: histories.map(({ file }) => file) };
+  return { recorded, problems, files: segments.map(({ file }) => file) };
 }

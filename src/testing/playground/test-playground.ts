@@ -1,4 +1,4 @@
-// A playground in this process, on free ports, with the judges watching every history.
+// A playground in this process, on free ports, with the judges watching every segment.
 
 import { must } from '../../base/assert.ts';
 import { Judged } from '../../cli/judged.ts';
@@ -18,9 +18,9 @@ export interface TestPlayground {
   readonly client: DoorClient;
   /** The lines for the terminal. */
   readonly said: string[];
-  /** The histories that have ended: each as a file, with what the judges said if they found something. */
-  readonly histories: { readonly file: string; readonly problem: string | null }[];
-  /** Ends the last history too. */
+  /** The segments that have ended: each as a file, with what the judges said if they found something. */
+  readonly segments: { readonly file: string; readonly problem: string | null }[];
+  /** Ends the last segment too. */
   readonly close: () => Promise<void>;
 }
 
@@ -31,17 +31,17 @@ export async function testPlayground(
   options: {
     settings?: SettingChanges;
     gcLifeTime?: Micros;
-    historySize?: number;
+    segmentSize?: number;
     seed?: number;
   } = {},
 ): Promise<TestPlayground> {
   const { settings, ...rest } = options;
   const said: string[] = [];
-  const histories: TestPlayground['histories'] = [];
+  const segments: TestPlayground['segments'] = [];
   let judged = new Judged();
-  const onHistoryEnd = (lab: Lab): void => {
+  const onSegmentEnd = (lab: Lab): void => {
     const { verdict, isFine } = summaryOf(lab, judged);
-    histories.push({ file: lab.export(), problem: isFine ? null : verdict.join('\n') });
+    segments.push({ file: lab.export(), problem: isFine ? null : verdict.join('\n') });
     judged = new Judged();
   };
   const started = await Playground.start({
@@ -57,19 +57,19 @@ export async function testPlayground(
     },
     say: (text) => said.push(text),
     onRecords: (records) => judged.take(records),
-    onHistoryEnd,
+    onSegmentEnd,
   });
   const playground = must(started, 'a playground');
   const client = new DoorClient(playground.status());
   const close = async (): Promise<void> => {
     client.close();
     await playground.close();
-    onHistoryEnd(playground.lab);
+    onSegmentEnd(playground.lab);
   };
-  return { playground, client, said, histories, close };
+  return { playground, client, said, segments, close };
 }
 
-/** Why a saved history does not read back, or does not replay to its hash. Null if it does both. */
+/** Why a saved segment does not read back, or does not replay to its hash. Null if it does both. */
 export async function replayProblem(file: string): Promise<string | null> {
   const read = readRecording(file);
   if (!read.ok) return read.reason;

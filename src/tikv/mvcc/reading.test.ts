@@ -27,8 +27,8 @@ const steps: fc.Arbitrary<Step[]> = fc.array(
   { maxLength: 60 },
 );
 
-/** A store with a history, and what every key was at every time. */
-class History {
+/** A store with a past, and what every key was at every time. */
+class StoreWithPast {
   readonly store = new MustStore();
   readonly commits: { key: string; commitTs: number; value: string | null }[] = [];
   readonly locked = new Map<string, number>();
@@ -81,13 +81,13 @@ class History {
 test('a point read is what the list of commits says, or names the lock', () => {
   fc.assert(
     fc.property(steps, fc.nat({ max: 260 }), (list, ts) => {
-      const history = new History();
-      for (const step of list) history.apply(step);
+      const past = new StoreWithPast();
+      for (const step of list) past.apply(step);
       for (const key of KEYS) {
-        const lockTs = history.locked.get(key);
+        const lockTs = past.locked.get(key);
         if (lockTs !== undefined && lockTs <= ts) {
-          expect(history.store.mustBeLockedFor(key, ts).lockVersion).toBe(lockTs);
-        } else expect(history.store.mustGet(key, ts)).toBe(history.at(key, ts));
+          expect(past.store.mustBeLockedFor(key, ts).lockVersion).toBe(lockTs);
+        } else expect(past.store.mustGet(key, ts)).toBe(past.at(key, ts));
       }
     }),
   );
@@ -101,10 +101,10 @@ test('a scan says of every key what a point read says, forward and in reverse', 
       fc.constantFrom(...KEYS),
       fc.constantFrom(...KEYS, null),
       (list, ts, startKey, endKey) => {
-        const history = new History();
-        for (const step of list) history.apply(step);
-        const { store } = history;
-        const all = history.all(ts);
+        const past = new StoreWithPast();
+        for (const step of list) past.apply(step);
+        const { store } = past;
+        const all = past.all(ts);
         expect(store.scanned(ts)).toEqual(all);
         const inside = all.filter(([key]) => key >= startKey && (endKey === null || key < endKey));
         expect(store.scanned(ts, { startKey, endKey })).toEqual(inside);
@@ -121,13 +121,13 @@ test('a scan says of every key what a point read says, forward and in reverse', 
 test('GC changes no answer at or above the safe point, and leaves nothing that nobody can see', () => {
   fc.assert(
     fc.property(steps, fc.nat({ max: 130 }), (list, half) => {
-      const history = new History();
-      for (const step of list) history.apply(step);
-      const { store } = history;
+      const past = new StoreWithPast();
+      for (const step of list) past.apply(step);
+      const { store } = past;
       const safePoint = half * 2;
       store.collect(safePoint);
-      for (let ts = safePoint; ts <= history.ts + 2; ts += 2) {
-        expect(store.scanned(ts)).toEqual(history.all(ts));
+      for (let ts = safePoint; ts <= past.ts + 2; ts += 2) {
+        expect(store.scanned(ts)).toEqual(past.all(ts));
       }
       for (const key of KEYS) {
         const info = store.must<'mvcc-get-by-key'>({ type: 'mvcc-get-by-key', key });

@@ -76,7 +76,7 @@ function WhileFollowing(following: Following) {
       )}
       {rolledOver !== null && !closed.rollOver && (
         <Box
-          head="The playground’s recording was full, so a new history began."
+          head="The playground’s recording was full, so a new segment began."
           text={`Your data is intact, and your program was not disturbed. Earlier calls are no longer listed.${
             missed === 0 ? '' : ` This tab was behind, and skipped ${plural(missed, 'command')}.`
           }`}

@@ -43,7 +43,7 @@ const ProgramStory = later(() => import('./learn/program-column.tsx'), 'ProgramS
 const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
 const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
 const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
-const StoryList = later(() => import('../stage/story-list.tsx'), 'StoryList');
+const ActivityList = later(() => import('../stage/activity-list.tsx'), 'ActivityList');
 const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 'TimelineDeck');
 
 /** The visitor's cluster has no leader, but will elect one. */
@@ -149,7 +149,7 @@ function Events() {
       {selection === null ? (
         <>
           <CloseButton closes="Close the panel" onClose={() => setViewer({ panelOpen: false })} />
-          <StoryList />
+          <ActivityList />
         </>
       ) : (
         <ChosenThing selection={selection} />

@@ -7,7 +7,7 @@ import { forgottenPromise } from '../../lessons/stories/forgotten-promise.ts';
 import { commandLine } from '../../projections/commands/all.ts';
 import { givenAlone } from '../../projections/commands/given.ts';
 import { listRecord, newEventList } from '../../projections/events/event-list.ts';
-import { historyLines } from '../../projections/events/history-words.ts';
+import { activityLines } from '../../projections/events/activity-words.ts';
 import { narrate } from '../../projections/events/narrate.ts';
 import type { World } from '../../projections/state/world.ts';
 import { stepInVoice } from '../../projections/why/acts.ts';
@@ -56,7 +56,7 @@ function toldIn(state: SceneState) {
   const voice = (at: number) => voiceAt(state, at);
   const recording = played.lab.conductor.recording();
   return {
-    history: historyLines(played.lab.world, [], voice).map(({ text }) => text),
+    activity: activityLines(played.lab.world, [], voice).map(({ text }) => text),
     guide: [narrate(justBroken, justBroken.at, [], voice).what],
     events: linesInSceneVoice(state, list.lines).map(lineText),
     why: recording.commands.map(({ at, command }) =>
@@ -88,11 +88,11 @@ test('the rule is named only after the answer, in any language', async () => {
   const check = () => {
     expect(toolsThatTell(open)).toEqual([]);
     expect(toolsThatTell({ ...open, touched: true, steps: [] })).toEqual([]);
-    expect(toolsThatTell(answered)).toEqual(['history', 'guide', 'events', 'why', 'whatIf']);
+    expect(toolsThatTell(answered)).toEqual(['activity', 'guide', 'events', 'why', 'whatIf']);
   };
   check();
   await inScrambled(check);
-  expect(toldIn(open).history).toContain(secretRuleWords());
+  expect(toldIn(open).activity).toContain(secretRuleWords());
 });
 
 test('restoring the rule does not name it either', () => {
@@ -111,7 +111,7 @@ test('restoring the rule does not name it either', () => {
 
 test('“you” is only the visitor', () => {
   const told = toldIn(open);
-  expect(told.history).toContain('The lesson killed S3.');
+  expect(told.activity).toContain('The lesson killed S3.');
   expect(told.whatIf).toEqual(
     expect.arrayContaining([
       'What if the lesson had not killed S3?',

@@ -31,7 +31,7 @@ import { SceneColumn } from '../lessons/learn-screen.tsx';
 import { useInScene, useVisitorActs } from '../session/scene-store.ts';
 import { TimelineDeck } from '../views/timeline/timeline-deck.tsx';
 import { TryNext, useNarration } from '../stage/guide.tsx';
-import { StoryList } from '../stage/story-list.tsx';
+import { ActivityList } from '../stage/activity-list.tsx';
 import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
 import { CostSheet } from '../controls/faults/cost-panel.tsx';
 import { Notices } from '../controls/notices.tsx';
@@ -182,7 +182,7 @@ function SheetContent({ sheet }: { sheet: Sheet }) {
       <LinkSquares />
       <h2 className="panel-heading">Try next</h2>
       <TryNext />
-      <StoryList brief />
+      <ActivityList brief />
     </div>
   );
 }

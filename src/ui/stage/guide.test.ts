@@ -8,12 +8,12 @@ import { narrate } from '../../projections/events/narrate.ts';
 import { pdMembers } from '../../projections/facts/pd-group.ts';
 import { withPds } from '../../sim/cluster-config.ts';
 import { storesOf } from '../../projections/facts/questions.ts';
-import { historyLines } from '../../projections/events/history-words.ts';
+import { activityLines } from '../../projections/events/activity-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import { headlineOf, wrongSentences } from '../../testing/harness/guide-oracle.ts';
-import { isTrueLine } from '../../testing/harness/history-oracle.ts';
+import { isTrueLine } from '../../testing/harness/activity-oracle.ts';
 import { JournalFacts } from '../../testing/harness/journal-facts.ts';
 import { mendAll } from '../../projections/facts/broken.ts';
 import { clusterActions } from '../controls/faults/cluster-actions.ts';
@@ -109,7 +109,7 @@ test(
     let sentences = 0;
     const read = () => {
       const at = lab.conductor.now;
-      const lines = historyLines(lab.world).filter((line) => line.at > begin);
+      const lines = activityLines(lab.world).filter((line) => line.at > begin);
       for (const line of lines) {
         const key = `${line.at} ${line.text}`;
         if (!checked.has(key) && !isTrueLine(facts, line.text, line.at)) wrong.add(key);
@@ -135,7 +135,7 @@ test(
       for (const command of click(lab, gesture, a, b)) {
         if (!(await lab.give(command)).ok || command.type === 'request') continue;
         given += 1;
-        expect(historyLines(lab.world)[0]?.at, `${command.type} is listed at once`).toBe(
+        expect(activityLines(lab.world)[0]?.at, `${command.type} is listed at once`).toBe(
           lab.conductor.now,
         );
       }
@@ -146,7 +146,7 @@ test(
     }
     if (MINUTES > 1)
       process.stdout.write(
-        `${given} commands, ${facts.regions.size} Regions, ${sentences} sentences of Now, ${checked.size} lines of history\n`,
+        `${given} commands, ${facts.regions.size} Regions, ${sentences} sentences of Now, ${checked.size} lines of activity\n`,
       );
     expect([...wrong].slice(0, 25)).toEqual([]);
     expect(lab.conductor.now).toBeGreaterThan(MINUTES * 60e6);

@@ -14,8 +14,8 @@ import { useLive, useModel } from '../session/live.ts';
 import { useScene } from '../session/scene-store.ts';
 import { voiceAt } from '../session/scene-voice.ts';
 import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
-import { useBrokenRules } from './story.ts';
-import { StoryList } from './story-list.tsx';
+import { useBrokenRules } from './use-violations.ts';
+import { ActivityList } from './activity-list.tsx';
 import { act } from '../session/tools.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { Hint } from '../kit/hint.tsx';
@@ -65,7 +65,7 @@ export const Guide = memo(function Guide() {
         <TryNext most={2} />
       </section>
       <ClusterButtons />
-      <StoryList brief />
+      <ActivityList brief />
     </aside>
   );
 });

@@ -14,7 +14,7 @@ import { useLive, useSessionState, type Live } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
 import { setViewer } from '../../session/viewer-store.ts';
 import type { EditorWishes } from './console-editor.ts';
-import { addLine, linesOf } from './console-history.ts';
+import { addLine, linesOf } from './console-recall.ts';
 import { closeEntry, openEntry, showLog, useLog } from './console-log.ts';
 import { quotesNote } from '../../../lab/syntax/curly-quotes.ts';
 import { showNote } from '../../session/page-notes.ts';

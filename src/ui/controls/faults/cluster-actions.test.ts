@@ -7,7 +7,7 @@ import { membersIn, storesOf } from '../../../projections/facts/questions.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
 import { isJoint } from '../../../projections/state/membership.ts';
 import { costWords } from '../../../projections/words/cost-words.ts';
-import { historyLines } from '../../../projections/events/history-words.ts';
+import { activityLines } from '../../../projections/events/activity-words.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { clusterActions } from './cluster-actions.ts';
 import { commandsOf, lossOf } from './tool-work.ts';
@@ -33,7 +33,7 @@ test('each button works, or says why it would not', async () => {
     if (command === null || command === 'retire') throw new Error(`${key} is not a command`);
     expect((await lab.give(command)).ok).toBe(true);
     await runAll(lab, [`wait ${then}`]);
-    return historyLines(lab.world)
+    return activityLines(lab.world)
       .map(({ text }) => text)
       .join(' ');
   };

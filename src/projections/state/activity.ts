@@ -1,4 +1,4 @@
-// What happened, for the guide: each event once and at its own time, with repeats merged into one item.
+// The activity that the guide lists: each event once and at its own time, with repeats merged into one item.
 
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
@@ -50,7 +50,7 @@ export type Single =
   | { readonly type: 'store-down'; readonly store: NodeId }
   | { readonly type: 'store-empty'; readonly store: NodeId };
 
-export type HistoryFacts =
+export type ActivityFacts =
   | { readonly type: 'single'; readonly topic: Topic; readonly single: Single }
   | {
       readonly type: 'elections';
@@ -90,7 +90,7 @@ export type HistoryFacts =
     }
   | { readonly type: 'load'; readonly client: NodeId; readonly failed: number };
 
-export type HistoryItem = HistoryFacts & {
+export type ActivityItem = ActivityFacts & {
   /** The instant of the newest event that it stands for. */
   readonly at: Micros;
   /** How many events it stands for. */
@@ -98,4 +98,4 @@ export type HistoryItem = HistoryFacts & {
 };
 
 /** Beyond this many items, the oldest goes. */
-export const HISTORY_KEPT = 100;
+export const ACTIVITY_KEPT = 100;

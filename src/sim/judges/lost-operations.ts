@@ -1,12 +1,12 @@
-// Applies a recovery's loss to the history that clients saw.
+// Applies a recovery's loss to the operation history that clients saw.
 
 import { isInRange } from '../../base/bytes.ts';
 import { decodeRawKey, encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
-import type { HistoryEntry } from './history-entry.ts';
+import type { OperationEntry } from './operation-entry.ts';
 import { isLostKey, type Loss } from './losses.ts';
 
 /** Whether the operation names a key of the Region. */
-function touches(entry: HistoryEntry, loss: Loss): boolean {
+function touches(entry: OperationEntry, loss: Loss): boolean {
   if (!('to' in entry)) return isLostKey(loss, 'raw', entry.key);
   const first = loss.region.startKey < encodeRawKey('') ? '' : decodeRawKey(loss.region.startKey);
   if (isLostKey(loss, 'raw', entry.key)) return true;
@@ -14,11 +14,14 @@ function touches(entry: HistoryEntry, loss: Loss): boolean {
 }
 
 /**
- * The client history as it stands after a loss. A confirmed write that began and ended inside the loss is taken out, so
+ * The operation history as it stands after a loss. A confirmed write that began and ended inside the loss is taken out, so
  * nobody may see it later. A write that only overlaps it may have survived, and a read there proves nothing anymore.
  */
-export function withoutLost(history: readonly HistoryEntry[], loss: Loss): HistoryEntry[] {
-  return history.flatMap((entry): HistoryEntry[] => {
+export function withoutLost(
+  operationHistory: readonly OperationEntry[],
+  loss: Loss,
+): OperationEntry[] {
+  return operationHistory.flatMap((entry): OperationEntry[] => {
     const end = entry.return ?? Infinity;
     if (end <= loss.since || entry.call >= loss.until || !touches(entry, loss)) return [entry];
     if (entry.operation === 'get' || entry.operation === 'scan') return [];

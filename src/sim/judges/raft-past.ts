@@ -177,15 +177,15 @@ const ROLES = {
   'raft/became-leader': 'Leader',
 } as const satisfies Record<string, StateRole>;
 
-/** A RaftHistory after a structured clone: the same objects, without their classes. */
-export interface SavedRaftHistory {
+/** A RaftPast after a structured clone: the same objects, without their classes. */
+export interface SavedRaftPast {
   readonly regions: ReadonlyMap<RegionId, RegionPast>;
   readonly onNode: ReadonlyMap<NodeId, PeerPast[]>;
   readonly txns: TxnsPast;
   readonly order: AppliedOrder;
 }
 
-export class RaftHistory {
+export class RaftPast {
   txns: TxnsPast = newTxnsPast();
   /** What the newest step of a recovery has lost. It is read right after that step, so it is not saved. */
   losses: readonly Loss[] = NONE;
@@ -195,12 +195,12 @@ export class RaftHistory {
   /** The last one that was asked for: several judges ask for the same at each record. */
   #lastRegion: RegionPast | undefined;
 
-  save(): SavedRaftHistory {
+  save(): SavedRaftPast {
     return { regions: this.#regions, onNode: this.#onNode, txns: this.txns, order: this.#order };
   }
 
   /** Takes over what `save` gave, after a structured clone: every object gets its class back. */
-  load({ regions, onNode, txns, order }: SavedRaftHistory): void {
+  load({ regions, onNode, txns, order }: SavedRaftPast): void {
     this.#order = order;
     this.txns = txns;
     this.#lastRegion = undefined;

@@ -1,4 +1,4 @@
-// Translates the raw requests of outside programs into the operations of Loom's own client, so that one history holds both.
+// Translates the raw requests of outside programs into the operations of Loom's own client, so that one operation history holds both.
 
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import type { ClientResult, RawClientRequest } from '../../tikv/client/request.ts';

@@ -1,4 +1,4 @@
-// Judges each history of a playground, and saves or keeps those that have ended.
+// Judges each segment of a playground, and saves or keeps those that have ended.
 
 import { writeFileSync } from 'node:fs';
 import { format, parse } from 'node:path';
@@ -8,7 +8,7 @@ import { clock } from '../projections/state/format.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
 import { Judged } from './judged.ts';
-import { HISTORIES_KEPT } from './playground/limits.ts';
+import { SEGMENTS_KEPT } from './playground/limits.ts';
 import { say } from './program.ts';
 import { summaryOf } from './summary.ts';
 
@@ -38,7 +38,7 @@ function write(file: string, { recording, hash }: Omit<Ended, 'number'>): boolea
 
 const stateOf = (lab: Lab) => ({ recording: lab.conductor.recording(), hash: lab.hash() });
 
-export class PlaygroundHistories {
+export class PlaygroundSegments {
   /** Where `--save` writes. */
   readonly #file: string | undefined;
   readonly #kept: Ended[] = [];
@@ -58,7 +58,7 @@ export class PlaygroundHistories {
     const ended = { number: this.#number++, ...stateOf(lab) };
     const { verdict, isFine } = summaryOf(lab, this.#judged);
     this.#judged = new Judged();
-    const at = `History ${ended.number} ended at ${clock(lab.conductor.now)} s`;
+    const at = `Segment ${ended.number} ended at ${clock(lab.conductor.now)} s`;
     say(`${at}, and the cluster goes on from its disks.${isFine ? ' Every rule held.' : ''}`);
     if (!isFine) {
       this.#brokenIn.push(ended.number);
@@ -66,11 +66,11 @@ export class PlaygroundHistories {
     }
     if (this.#file !== undefined && write(numbered(this.#file, ended.number), ended)) return;
     this.#kept.push(ended);
-    if (this.#kept.length > HISTORIES_KEPT)
-      say(`History ${this.#kept.shift()?.number} was dropped. To keep them all, use --save.`);
+    if (this.#kept.length > SEGMENTS_KEPT)
+      say(`Segment ${this.#kept.shift()?.number} was dropped. To keep them all, use --save.`);
   }
 
-  /** Writes the live history to the file, and those that are still in memory beside it. */
+  /** Writes the live segment to the file, and those that are still in memory beside it. */
   save(lab: Lab, file: string): boolean {
     const earlier = this.#kept.map((each) => write(numbered(file, each.number), each));
     return write(file, stateOf(lab)) && !earlier.includes(false);
@@ -80,7 +80,7 @@ export class PlaygroundHistories {
   finish(lab: Lab): number {
     const isSaved = this.#file === undefined || this.save(lab, this.#file);
     const { regions, verdict, isFine } = summaryOf(lab, this.#judged);
-    const earlier = this.#brokenIn.map((number) => `A rule was broken in history ${number}.`);
+    const earlier = this.#brokenIn.map((number) => `A rule was broken in segment ${number}.`);
     say(['', ...regions, ...earlier, ...verdict].join('\n'));
     return isSaved && isFine && earlier.length === 0 ? 0 : 1;
   }

@@ -1,5 +1,5 @@
 // The lines that the console's Up key recalls. Each cluster has its own key, because only one tab at a time runs a cluster.
-// Like a shell's history, it forgets the oldest lines.
+// Like a shell, it forgets the oldest lines.
 
 import { forget, itemsOf, recall, remember } from '../../session/memory.ts';
 
@@ -7,7 +7,7 @@ const KIND = 'console';
 const LINES_MAX = 100;
 const CLUSTERS_MAX = 12;
 
-/** Histories that storage refused. They last until the page closes. */
+/** Recall lists that storage refused. They last until the page closes. */
 const unstored = new Map<string, readonly string[]>();
 
 /** Newest last. */

@@ -1,25 +1,25 @@
-// What the judges say of a history that begins in the middle of transactions.
+// What the judges say of a segment that begins in the middle of transactions.
 
 import { expect, test } from 'vitest';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
-import { getReady, nextHistory, startHistory } from './history.ts';
+import { getReady, nextSegment, startSegment } from './segment.ts';
 import { PLAYGROUND_SETTINGS } from './limits.ts';
 
-test('a transaction that began in an earlier history raises no alarm, and a later one still does', async () => {
+test('a transaction that began in an earlier segment raises no alarm, and a later one still does', async () => {
   const cluster = { stores: 3, clients: 2, settings: PLAYGROUND_SETTINGS };
-  let history = await startHistory({ edition: NEWEST_EDITION, seed: 1, cluster }, () => {});
+  let segment = await startSegment({ edition: NEWEST_EDITION, seed: 1, cluster }, () => {});
   const run = async (...lines: string[]) => {
-    for (const line of lines) expect(await history.lab.run(line), line).toMatchObject({ ok: true });
+    for (const line of lines) expect(await segment.lab.run(line), line).toMatchObject({ ok: true });
   };
-  await getReady(history);
+  await getReady(segment);
   await run('split m --txn', 'wait 1s');
   const found: Violation[] = [];
   for (const begin of ['begin', 'begin async']) {
     await run(begin, 'put a 1', 'put z 1', 'commit', 'wait 20ms');
     const monitor = new InvariantMonitor();
-    history = await nextHistory(history, (records) => found.push(...monitor.observe(records)));
+    segment = await nextSegment(segment, (records) => found.push(...monitor.observe(records)));
   }
   expect(found.map(({ text }) => text)).toEqual([]);
   await run('mutate txn/write-conflict on', 'begin', 'put a 2');

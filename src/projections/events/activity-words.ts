@@ -7,7 +7,7 @@ import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import { commandText } from '../commands/all.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import { listed, nameIn, nodeName, nodeNames } from '../state/format.ts';
-import type { HistoryItem, Single, Topic } from '../state/history.ts';
+import type { ActivityItem, Single, Topic } from '../state/activity.ts';
 import type { World } from '../state/world.ts';
 import { brokenWords } from '../words/broken-words.ts';
 import { commitMoment } from '../words/commit-step-words.ts';
@@ -21,7 +21,7 @@ export interface BrokenRule {
   readonly at: Micros;
 }
 
-export interface HistoryLine {
+export interface ActivityLine {
   readonly at: Micros;
   readonly text: string;
   /** Null where an earlier line has explained it, or nothing needs explaining. */
@@ -29,13 +29,13 @@ export interface HistoryLine {
 }
 
 /** Newest first. */
-export function historyLines(
+export function activityLines(
   world: World,
   broken: readonly BrokenRule[] = [],
   voiceAt: VoiceAt = () => OWN_VOICE,
-): HistoryLine[] {
+): ActivityLine[] {
   const explained = new Set<string>();
-  const lines = world.history.map((item): HistoryLine => {
+  const lines = world.history.map((item): ActivityLine => {
     const isNew = !explained.has(kindOf(item));
     explained.add(kindOf(item));
     const why = isNew ? explanationOf(world, item) : null;
@@ -49,7 +49,7 @@ export function historyLines(
   return [...lines, ...rules].toSorted((a, b) => a.at - b.at).toReversed();
 }
 
-export function itemText(item: HistoryItem, voice: Voice = OWN_VOICE): string {
+export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
   const { count } = item;
   switch (item.type) {
     case 'single': {
@@ -143,7 +143,7 @@ function commandSentence(
   return asSentence(commandText(given, voice) ?? '');
 }
 
-function electionsText(item: HistoryItem & { readonly type: 'elections' }): string {
+function electionsText(item: ActivityItem & { readonly type: 'elections' }): string {
   const { count, regions, stores, term, isOnlyRegion } = item;
   const [region = 0] = regions;
   const winner = nodeName(item.store);
@@ -174,9 +174,9 @@ function moveText({ regionId: region, steps }: OperatorPlan): string {
   return t('PD gave Region {region} a new leader.', { region });
 }
 
-type Kind = Topic | Exclude<HistoryItem['type'], 'single'>;
+type Kind = Topic | Exclude<ActivityItem['type'], 'single'>;
 
-const kindOf = (item: HistoryItem): Kind => (item.type === 'single' ? item.topic : item.type);
+const kindOf = (item: ActivityItem): Kind => (item.type === 'single' ? item.topic : item.type);
 
 const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
   kill: () => t('A killed node loses its memory and keeps its disk.'),
@@ -218,7 +218,7 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
 };
 
 /** With a rule turned off, what a write or a commit normally promises may not hold. */
-export function explanationOf(world: World, item: HistoryItem): string | null {
+export function explanationOf(world: World, item: ActivityItem): string | null {
   const kind = kindOf(item);
   const isPromise = kind === 'write' || kind === 'commit' || kind === 'gc';
   return isPromise && world.broken.length > 0 ? null : (EXPLANATIONS[kind]?.() ?? null);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { judgedJournal, type HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import { WORLD } from '../record-id.ts';
-import { ClientHistory, historyOf, historyText } from './history.ts';
+import { OperationHistory, operationHistoryOf, operationHistoryText } from './operation-history.ts';
 
 const start = (journal: HandJournal, client: string, op: number, request: ClientRequest) =>
   journal.tell(client, { type: 'client/op-started', op, request });
@@ -24,7 +24,7 @@ test('calls and ends are places in the journal, answers are there where they wer
   end(journal, 'c1', { op: 1, request: put, outcome: { status: 'ok', result: { type: 'put' } } });
   const result = { type: 'get', value: '1' } as const;
   end(journal, 'c2', { op: 2, request: get, outcome: { status: 'ok', result } });
-  expect(historyOf(journal.records)).toMatchObject([
+  expect(operationHistoryOf(journal.records)).toMatchObject([
     {
       op: 1,
       client: 'c1',
@@ -53,7 +53,7 @@ test('a definite failure, a lost answer and an operation that still runs', () =>
     outcome: { status: 'undetermined', why: { type: 'timed-out', node: 's1' } },
   });
   start(journal, 'c1', 3, put);
-  const entries = historyOf(journal.records);
+  const entries = operationHistoryOf(journal.records);
   expect(entries.map(({ status }) => status)).toEqual(['fail', 'unknown', 'unknown']);
   expect(entries.map((entry) => entry.return !== null)).toEqual([true, true, false]);
 });
@@ -64,7 +64,7 @@ test('a client that dies leaves its operation undetermined; the others go on', (
   start(journal, 'c2', 2, put);
   journal.tell(WORLD, { type: 'node/killed', node: 'c1', why: 'command' });
   end(journal, 'c2', { op: 2, request: put, outcome: { status: 'ok', result: { type: 'put' } } });
-  expect(historyOf(journal.records).map(({ op, status }) => [op, status])).toEqual([
+  expect(operationHistoryOf(journal.records).map(({ op, status }) => [op, status])).toEqual([
     [1, 'unknown'],
     [2, 'ok'],
   ]);
@@ -84,7 +84,7 @@ test('comparisons and scans keep what they asked and what they found', () => {
     request: scan,
     outcome: { status: 'ok', result: { type: 'scan', pairs } },
   });
-  expect(historyOf(journal.records)).toMatchObject([
+  expect(operationHistoryOf(journal.records)).toMatchObject([
     { operation: 'cas', expected: null, value: '2', succeeded: false, found: '1' },
     { operation: 'scan', key: 'a', to: '', limit: 10, value: [['k', '1']] },
   ]);
@@ -94,9 +94,9 @@ test('records may come in pieces; the file holds the same entries', () => {
   const journal = judgedJournal();
   start(journal, 'c1', 1, put);
   end(journal, 'c1', { op: 1, request: put, outcome: { status: 'ok', result: { type: 'put' } } });
-  const pieces = new ClientHistory();
+  const pieces = new OperationHistory();
   for (const record of journal.records) pieces.observe([record]);
-  expect(pieces.entries()).toEqual(historyOf(journal.records));
-  const file: unknown = JSON.parse(historyText(pieces.entries()));
+  expect(pieces.entries()).toEqual(operationHistoryOf(journal.records));
+  const file: unknown = JSON.parse(operationHistoryText(pieces.entries()));
   expect(file).toEqual({ format: 'loom-history/1', entries: pieces.entries() });
 });

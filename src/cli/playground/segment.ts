@@ -1,4 +1,4 @@
-// One history of a playground, and how the next one begins from its disks with the same faults and the same leaders.
+// One segment of a playground, and how the next one begins from its disks with the same faults and the same leaders.
 
 import { Lab } from '../../lab/lab.ts';
 import { pdLeader } from '../../projections/facts/pd-group.ts';
@@ -13,7 +13,7 @@ import { planOf, type Plan } from '../../sim/recording.ts';
 import { standingFaults } from '../../sim/standing-faults.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
-export interface History {
+export interface Segment {
   readonly lab: Lab;
   readonly hosts: MemoryHosts;
 }
@@ -24,7 +24,7 @@ export type OnRecords = (records: readonly JournalRecord[]) => void;
 const FIRST_ELECTIONS: Micros = 600_000_000;
 const REELECTIONS: Micros = 5_000_000;
 
-export async function startHistory(plan: Plan, onRecords: OnRecords): Promise<History> {
+export async function startSegment(plan: Plan, onRecords: OnRecords): Promise<Segment> {
   const lab = new Lab({ loom: 'playground', build: __BUILD_ID__, edition: plan.edition });
   const hosts = memoryHosts({ images: plan.base ?? [] });
   if (plan.base !== undefined) lab.begin(plan.base);
@@ -43,7 +43,7 @@ function pdKnowsLeader(world: World, region: RegionId): boolean {
 }
 
 /** Runs a new cluster, as fast as it goes, until PD knows every store and every leader. False if that never happens. */
-export function getReady({ lab: { conductor, world } }: History): Promise<boolean> {
+export function getReady({ lab: { conductor, world } }: Segment): Promise<boolean> {
   const isReady = (): boolean =>
     Object.keys(world.pd.stores).length >= world.cluster.stores &&
     Object.keys(world.regions).length > 0 &&
@@ -55,7 +55,7 @@ export function getReady({ lab: { conductor, world } }: History): Promise<boolea
  * Every node restarts from its disk, and the old leaders campaign at once. This runs faster than the wall clock while
  * the programs' requests wait, so they meet no election.
  */
-export async function nextHistory({ lab, hosts }: History, onRecords: OnRecords): Promise<History> {
+export async function nextSegment({ lab, hosts }: Segment, onRecords: OnRecords): Promise<Segment> {
   const recording = lab.conductor.recording();
   const leaders = Object.keys(lab.world.regions).flatMap((id): [RegionId, NodeId][] => {
     const leader = leaderOf(lab.world, Number(id));
@@ -67,7 +67,7 @@ export async function nextHistory({ lab, hosts }: History, onRecords: OnRecords)
     ...clusterAfter(recording.cluster, recording.commands),
     begins: lab.conductor.now,
   };
-  const next = await startHistory(
+  const next = await startSegment(
     { ...planOf(recording), cluster, base: hosts.images() },
     onRecords,
   );

@@ -1,26 +1,26 @@
-// What happened, newest first. A click on a line leads to its moment.
+// The activity, titled "What happened", newest first. A click on a line leads to its moment.
 
 import { clock } from '../../projections/state/format.ts';
-import { historyLines } from '../../projections/events/history-words.ts';
+import { activityLines } from '../../projections/events/activity-words.ts';
 import { useLive, useLiveModel, useLooking } from '../session/live.ts';
 import { leadTo } from '../session/lead-to.ts';
 import { useScene } from '../session/scene-store.ts';
 import { voiceAt } from '../session/scene-voice.ts';
-import { useBrokenRules } from './story.ts';
+import { useBrokenRules } from './use-violations.ts';
 
 /** `brief`: without the explanations, for where "Now" gives them. */
-export function StoryList({ brief = false }: { readonly brief?: boolean }) {
+export function ActivityList({ brief = false }: { readonly brief?: boolean }) {
   const live = useLive();
   const broken = useBrokenRules();
   const scene = useScene();
   const lines = useLiveModel(
-    (world) => historyLines(world, broken, (at) => voiceAt(scene, at)),
+    (world) => activityLines(world, broken, (at) => voiceAt(scene, at)),
     [broken, scene],
   );
   const looking = useLooking();
   const shown = looking === null ? undefined : lines.find(({ at }) => at <= looking.at);
   return (
-    <section className="story" aria-label="What happened">
+    <section className="activity" aria-label="What happened">
       <h2 className="panel-heading">What happened</h2>
       {lines.length === 0 && <p className="panel-empty">Nothing yet.</p>}
       <ol aria-label="Newest first">

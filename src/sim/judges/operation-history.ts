@@ -1,16 +1,16 @@
-// The history that clients saw, in the form that a linearizability checker needs: each operation with its call, its end
+// The operation history that clients saw, in the form that a linearizability checker needs: each operation with its call, its end
 // and its answer. An operation without an answer may or may not have happened.
 
 import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
 import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { JournalRecord } from '../record.ts';
-import type { HistoryEntry, Timed } from './history-entry.ts';
-import { withoutLost } from './history-loss.ts';
+import type { OperationEntry, Timed } from './operation-entry.ts';
+import { withoutLost } from './lost-operations.ts';
 import { newAppliedOrder, noteApplied, noteLosses, type Loss } from './losses.ts';
 import type { RecordOf } from './record-of.ts';
-import { operationOf, resultOf } from './outside-history.ts';
+import { operationOf, resultOf } from './outside-operations.ts';
 
-export type { HistoryEntry } from './history-entry.ts';
+export type { OperationEntry } from './operation-entry.ts';
 
 interface Open {
   readonly timed: Pick<Timed, 'op' | 'client' | 'call' | 'calledAt'>;
@@ -19,9 +19,9 @@ interface Open {
   readonly message?: OutsideMessage;
 }
 
-/** Collects a history from the records as they come. */
-export class ClientHistory {
-  readonly #entries: HistoryEntry[] = [];
+/** Collects an operation history from the records as they come. */
+export class OperationHistory {
+  readonly #entries: OperationEntry[] = [];
   /** By client and operation. */
   readonly #open = new Map<string, Open>();
   readonly #order = newAppliedOrder();
@@ -105,7 +105,7 @@ export class ClientHistory {
   }
 
   /** In the order of their calls; what is still open is unknown so far. What an unsafe recovery lost is left out. */
-  entries(): HistoryEntry[] {
+  entries(): OperationEntry[] {
     const open = [...this.#open.values()].flatMap((each) => entriesOf(each, NO_END, null));
     const all = [...this.#entries, ...open].toSorted((a, b) => a.call - b.call);
     return this.#losses.reduce(withoutLost, all);
@@ -114,10 +114,10 @@ export class ClientHistory {
 
 const NO_END = { return: null, returnedAt: null, status: 'unknown' } as const;
 
-export function historyOf(records: readonly JournalRecord[]): HistoryEntry[] {
-  const history = new ClientHistory();
-  history.observe(records);
-  return history.entries();
+export function operationHistoryOf(records: readonly JournalRecord[]): OperationEntry[] {
+  const operationHistory = new OperationHistory();
+  operationHistory.observe(records);
+  return operationHistory.entries();
 }
 
 /** A batch has an entry for each key. A scan for keys only has none, because it does not say what a key holds. */
@@ -125,7 +125,7 @@ function entriesOf(
   { timed, request }: Open,
   end: Pick<Timed, 'return' | 'returnedAt' | 'status'>,
   result: ClientResult | null,
-): HistoryEntry[] {
+): OperationEntry[] {
   const common = { ...timed, ...end };
   switch (request.type) {
     case 'put':
@@ -179,10 +179,11 @@ function entriesOf(
   }
 }
 
-export const HISTORY_FORMAT = 'loom-history/1';
+/** Saved files carry this name, so it goes without the word "operation". */
+export const OPERATION_HISTORY_FORMAT = 'loom-history/1';
 
 /** As a file: an object with the format and the entries, one a line. */
-export function historyText(entries: readonly HistoryEntry[]): string {
+export function operationHistoryText(entries: readonly OperationEntry[]): string {
   const lines = entries.map((entry) => `  ${JSON.stringify(entry)}`).join(',\n');
-  return `{ "format": "${HISTORY_FORMAT}", "entries": [\n${lines}\n] }\n`;
+  return `{ "format": "${OPERATION_HISTORY_FORMAT}", "entries": [\n${lines}\n] }\n`;
 }

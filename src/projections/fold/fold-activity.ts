@@ -1,4 +1,4 @@
-// The guide's history. What the cluster does by itself is merged by kind, but never across something that the user did, so
+// The guide's activity. What the cluster does by itself is merged by kind, but never across something that the user did, so
 // that causes stay before their effects.
 
 import { equalPlain } from '../../base/plain.ts';
@@ -16,33 +16,33 @@ import { mapped } from '../facts/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import {
-  HISTORY_KEPT,
-  type HistoryFacts,
-  type HistoryItem,
+  ACTIVITY_KEPT,
+  type ActivityFacts,
+  type ActivityItem,
   type Single,
   type Topic,
-} from '../state/history.ts';
+} from '../state/activity.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { isNewer } from './fold-region.ts';
 
-type Item<Type> = HistoryItem & { readonly type: Type };
+type Item<Type> = ActivityItem & { readonly type: Type };
 
 /** Puts an item on top, in place of the earlier one that it continues. */
-function put(world: World, at: Micros, facts: HistoryFacts, earlier?: HistoryItem): void {
-  const history: Own<World['history']> = own(world, world, 'history');
-  if (earlier !== undefined) history.splice(history.lastIndexOf(earlier), 1);
-  history.push({ ...facts, at, count: (earlier?.count ?? 0) + 1 });
-  if (history.length > HISTORY_KEPT) history.shift();
+function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
+  const activity: Own<World['history']> = own(world, world, 'history');
+  if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
+  activity.push({ ...facts, at, count: (earlier?.count ?? 0) + 1 });
+  if (activity.length > ACTIVITY_KEPT) activity.shift();
 }
 
 /** The item of this kind that a new event continues. */
-function openItem<Type extends HistoryItem['type']>(
-  { history }: World,
+function openItem<Type extends ActivityItem['type']>(
+  { history: activity }: World,
   type: Type,
   fits: (item: Item<Type>) => boolean = () => true,
 ): Item<Type> | undefined {
-  const found = history.findLast(
+  const found = activity.findLast(
     (item) => item.type === 'single' || (item.type === type && fits(item as Item<Type>)),
   );
   return found?.type === type ? (found as Item<Type>) : undefined;

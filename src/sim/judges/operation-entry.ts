@@ -1,4 +1,4 @@
-// One operation of the history that clients saw.
+// One operation of the operation history that clients saw.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -23,7 +23,7 @@ export interface Timed {
 }
 
 /** Keys and values are byte strings; null is no value. Answers are null unless the status is `ok`. */
-export type HistoryEntry = Timed &
+export type OperationEntry = Timed &
   (
     | { readonly operation: 'put'; readonly key: Bytes; readonly value: Bytes }
     | { readonly operation: 'delete'; readonly key: Bytes; readonly value: null }
