@@ -1,13 +1,13 @@
 // No serious finding of axe, in both themes, on every part of the screen that opens.
 
 import { expect, test, type Page } from './support/test.ts';
-import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { openStand } from './support/action-table.ts';
 import { card, press } from './support/gestures.ts';
 import { run } from './support/live-page.ts';
 import { axeFindings, showStaticPage } from './support/screen-page.ts';
 
-const still = { records: ringStory().records, at: 13_705_000 };
+const still = { records: ringFixture().records, at: 13_705_000 };
 
 interface State {
   readonly name: string;

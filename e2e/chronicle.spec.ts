@@ -5,15 +5,15 @@ import { expect, test } from './support/test.ts';
 import {
   CHRONICLE_CLUSTER,
   CHRONICLE_SEED,
-  CHRONICLE_STORY,
-} from '../src/testing/fixtures/chronicle-story.ts';
+  CHRONICLE_FIXTURE,
+} from '../src/testing/fixtures/chronicle-fixture.ts';
 import { recorded } from '../src/storm/lab-of.ts';
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 
 test('one line reads every key at one timestamp', async ({ page }) => {
-  const records = await recorded(CHRONICLE_SEED, CHRONICLE_CLUSTER, CHRONICLE_STORY);
+  const records = await recorded(CHRONICLE_SEED, CHRONICLE_CLUSTER, CHRONICLE_FIXTURE);
   await showStaticPage(page, { records, at: records.at(-1)?.at ?? 0 });
   await page.keyboard.press('Alt+3');
   const line = page.getByRole('slider', { name: 'Read at timestamp' });

@@ -48,7 +48,7 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(page.getByRole('heading', { name: 'Store 2, Region 1' })).toBeHidden();
 
-  // Without a chosen store R is the whole story: the leader dies, and comes back.
+  // Without a chosen store R is the whole sequence: the leader dies, and comes back.
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await page.keyboard.press('r');
   await expect(line(page)).toContainText(/kill s\d/);

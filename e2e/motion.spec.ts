@@ -1,10 +1,10 @@
 // Without motion nothing glides: messages are arrows with a stroke at their progress, and changes are at once.
 
 import { expect, test } from './support/test.ts';
-import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { showStaticPage, textsInTheWay } from './support/screen-page.ts';
 
-const still = { records: ringStory().records, at: 13_705_000 };
+const still = { records: ringFixture().records, at: 13_705_000 };
 
 test('messages are arrows, and nothing takes time', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

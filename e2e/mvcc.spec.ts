@@ -2,7 +2,7 @@
 // lock and a rollback.
 
 import { expect, test, type Page } from './support/test.ts';
-import { mvccStory } from '../src/testing/fixtures/mvcc-story.ts';
+import { mvccFixture } from '../src/testing/fixtures/mvcc-fixture.ts';
 import { openLoom } from './support/live-page.ts';
 import { scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
@@ -58,7 +58,7 @@ test('begin, put, put, commit: the inspector shows both keys', async ({ page }) 
 });
 
 test('ten versions, a lock and a rollback', async ({ page }) => {
-  await showStaticPage(page, { records: mvccStory().records, at: 13_500_000 });
+  await showStaticPage(page, { records: mvccFixture().records, at: 13_500_000 });
   await page.getByRole('button', { name: 'Versions of ann, locked' }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   const says = inspector.locator('.mvcc-sentence');

@@ -54,7 +54,9 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   expect(again).toEqual(found);
 });
 
-test('storms find a short story for a broken rule, and it opens at its harm', async ({ page }) => {
+test('storms find a short reproduction for a broken rule, and it opens at its harm', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const chip = page.locator('.rules-chip');
   await chip.click();
@@ -63,7 +65,7 @@ test('storms find a short story for a broken rule, and it opens at its harm', as
   const status = dialog.getByRole('status');
   const search = async (rule: string) => {
     await dialog.getByLabel('Rule to break').selectOption(rule);
-    await dialog.getByRole('button', { name: 'Find a story' }).press('Enter');
+    await dialog.getByRole('button', { name: 'Find a reproduction' }).press('Enter');
   };
   await search('mut:M03');
   await expect(dialog.getByRole('progressbar')).toBeVisible();
@@ -72,7 +74,9 @@ test('storms find a short story for a broken rule, and it opens at its harm', as
   await search('raft/vote-priority');
   await expect(status).toContainText('does no harm. All peers have the same priority.');
   await search('mut:M19');
-  await expect(status).toHaveText(/^Found a story with \d+ commands\.$/, { timeout: 40_000 });
+  await expect(status).toHaveText(/^Found a reproduction with \d+ commands\.$/, {
+    timeout: 40_000,
+  });
   await expect(dialog.getByRole('listitem').last()).toContainText('has not seen what');
   expect(await axeFindings(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Open' }).click();

@@ -1,11 +1,11 @@
 // What stands in place of the picture, or beside it, when something is not as usual: always a page, always a way on.
 
 import { expect, test, type Page } from './support/test.ts';
-import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { axeFindings, showStaticPage, smallTexts, sendStaticPage } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 
-const { records } = ringStory();
+const { records } = ringFixture();
 const at = 13_705_000;
 
 /** Opens a still in another state of the session. */

@@ -1,10 +1,10 @@
 // The first picture of the design, drawn from its journal, at every size: complete, readable, without a scrollbar.
 
 import { expect, test } from './support/test.ts';
-import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
-const still = { records: ringStory().records, at: 13_705_000 };
+const still = { records: ringFixture().records, at: 13_705_000 };
 
 test('the picture fits every size', async ({ page }) => {
   await showStaticPage(page, still);

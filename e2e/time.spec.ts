@@ -12,7 +12,7 @@ const clockOf = async (page: Page): Promise<number> =>
 const line = (page: Page) => page.getByTestId('console-line');
 
 /** A leader, a write, the leader's death, the next leader; time stands. */
-async function story(page: Page): Promise<number> {
+async function playScript(page: Page): Promise<number> {
   await openStopped(page, '?seed=7&storage=memory');
   await until(page, "leader('r1') != null");
   await page.evaluate(() => window.lab.run('put a 1'));
@@ -25,7 +25,7 @@ async function story(page: Page): Promise<number> {
 test('dragging the timeline shows any past instant as it was, and End leads back', async ({
   page,
 }) => {
-  const now = await story(page);
+  const now = await playScript(page);
   const hash = await page.evaluate(() => window.lab.hash());
   await expect(page.getByRole('button', { name: /^S3, down/ })).toBeVisible();
   const timeline = await page.getByTestId('timeline').boundingBox();
@@ -55,7 +55,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
 test('keys move through time: by 100 ms, by a second, by an event, to the beginning', async ({
   page,
 }) => {
-  const now = (await story(page)) / 1000;
+  const now = (await playScript(page)) / 1000;
   await page.keyboard.press('ArrowLeft');
   await expect.poll(() => clockOf(page)).toBeCloseTo(now - 0.1, 2);
   await page.keyboard.press('Shift+ArrowLeft');
@@ -79,7 +79,7 @@ test('keys move through time: by 100 ms, by a second, by an event, to the beginn
 test('the cluster goes on while one looks back, and the past can be played up to now', async ({
   page,
 }) => {
-  await story(page);
+  await playScript(page);
   await page.keyboard.press('Shift+ArrowLeft');
   await expect(page.getByTestId('shown-at')).toBeVisible();
   const shown = await page.getByTestId('shown-at').textContent();
@@ -147,7 +147,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
 });
 
 test('Undo takes a fault out of the history, by key and by button', async ({ page }) => {
-  await story(page);
+  await playScript(page);
   await page.keyboard.press('3');
   await page.keyboard.press('r');
   await expect(page.getByRole('button', { name: /^S3, (follower|starting)/ })).toBeVisible();

@@ -2,31 +2,31 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import {
-  bigStory,
-  deadlockStory,
-  partitionStory,
-  splitStory,
-  txnStory,
-  weaveStory,
-} from '../src/testing/fixtures/weave-stories.ts';
+  bigFixture,
+  deadlockFixture,
+  partitionFixture,
+  splitFixture,
+  txnFixture,
+  weaveFixture,
+} from '../src/testing/fixtures/weave-fixtures.ts';
 import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
 import { axeFindings, fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
-async function show(page: Page, story: HandJournal | Promise<HandJournal>): Promise<void> {
-  const { records, at } = await story;
+async function show(page: Page, fixture: HandJournal | Promise<HandJournal>): Promise<void> {
+  const { records, at } = await fixture;
   await showStaticPage(page, { records, at });
 }
 
-const STORIES = {
-  weave: weaveStory,
-  partition: partitionStory,
-  split: splitStory,
-  '300 Regions': bigStory,
+const FIXTURES = {
+  weave: weaveFixture,
+  partition: partitionFixture,
+  split: splitFixture,
+  '300 Regions': bigFixture,
 } as const;
 
-for (const [title, story] of Object.entries(STORIES))
+for (const [title, fixture] of Object.entries(FIXTURES))
   test(`${title} fits every size`, async ({ page }) => {
-    await show(page, story());
+    await show(page, fixture());
     await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
     await fitsEverySize(page, title);
     // The last size is a phone's.
@@ -35,7 +35,7 @@ for (const [title, story] of Object.entries(STORIES))
 
 for (const title of ['weave', '300 Regions'] as const)
   test(`axe: ${title}`, async ({ page }) => {
-    await show(page, STORIES[title]());
+    await show(page, FIXTURES[title]());
     expect(await axeFindings(page)).toEqual([]);
     await page.locator('[data-cell]').first().dispatchEvent('click');
     await page.getByRole('region', { name: 'Inspector' }).waitFor();
@@ -43,7 +43,7 @@ for (const title of ['weave', '300 Regions'] as const)
   });
 
 test('every replica has its name, and the arrows lead from one to the next', async ({ page }) => {
-  await show(page, weaveStory());
+  await show(page, weaveFixture());
   const grid = page.getByRole('grid', { name: /^Replicas/ });
   await expect(grid.getByRole('gridcell')).toHaveCount(24);
   const candidate = grid.getByRole('gridcell', {
@@ -65,7 +65,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
 });
 
 test('a Region is looked at, opened as its ring, and the way leads back', async ({ page }) => {
-  await show(page, weaveStory());
+  await show(page, weaveFixture());
   await page.getByRole('button', { name: 'Region 1009', exact: true }).click();
   const card = page.getByRole('region', { name: 'Region 1009' });
   await expect(card).toContainText('d to h');
@@ -81,7 +81,7 @@ test('a Region is looked at, opened as its ring, and the way leads back', async 
 test('of 300 Regions those that need attention are named, and one can be chosen', async ({
   page,
 }) => {
-  await show(page, bigStory());
+  await show(page, bigFixture());
   await expect(page.getByText('297 of 300 Regions are quiet. Three need attention.')).toBeVisible();
   const list = page.getByRole('region', { name: 'Regions that need attention' });
   await expect(list.getByRole('listitem')).toHaveCount(3);
@@ -95,7 +95,7 @@ test('of 300 Regions those that need attention are named, and one can be chosen'
 });
 
 test('a torn network says which side can write', async ({ page }) => {
-  await show(page, partitionStory());
+  await show(page, partitionFixture());
   await expect(page.getByText('S1 and S4 reach each other, but no other store.')).toBeVisible();
   await expect(page.locator('.weave-writer')).toHaveText([
     'below',
@@ -111,14 +111,14 @@ test('a torn network says which side can write', async ({ page }) => {
 });
 
 test('a split says who has applied it', async ({ page }) => {
-  await show(page, splitStory());
+  await show(page, splitFixture());
   await expect(page.getByText(/S1 and S2 have applied the split/)).toBeVisible();
 });
 
 test('clients and PD stand below the cloth, and the timeline counts what all Regions do', async ({
   page,
 }) => {
-  await show(page, weaveStory());
+  await show(page, weaveFixture());
   const sides = page.getByRole('group', { name: 'Clients and the placement driver' });
   await expect(sides.getByRole('button')).toHaveCount(2);
   const timeline = page.getByRole('img', { name: /^Timeline:/ });
@@ -133,7 +133,7 @@ test('clients and PD stand below the cloth, and the timeline counts what all Reg
 test('transactions run across the Weave: by pointer, by keyboard, and by time', async ({
   page,
 }) => {
-  await show(page, txnStory());
+  await show(page, txnFixture());
   await fitsEverySize(page, 'transactions');
   await page.setViewportSize({ width: 1440, height: 900 });
   await expect(page.getByText('A is committed. C waits for B, which is about')).toBeVisible();
@@ -173,7 +173,7 @@ test('transactions run across the Weave: by pointer, by keyboard, and by time', 
 });
 
 test('two transactions that wait for each other are a circle', async ({ page }) => {
-  await show(page, deadlockStory());
+  await show(page, deadlockFixture());
   await expect(page.getByText('B closed the circle, so B has to give way.')).toBeVisible();
   await fitsEverySize(page, 'deadlock');
 });

@@ -19,7 +19,7 @@ async function judge(page: Page, text: string, verdict: string | RegExp): Promis
   await expect(headline(page)).toHaveText(verdict, { timeout: 150_000 });
 }
 
-test('a wrong rule is written, refuted by its story, and kept across a reload', async ({
+test('a wrong rule is written, refuted by its reproduction, and kept across a reload', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&rule=1`);
@@ -47,7 +47,7 @@ test('a wrong rule is written, refuted by its story, and kept across a reload', 
 
   await editor(page).press('Control+Enter');
   await expect(headline(page)).toHaveText('Your rule lost a confirmed write.');
-  const steps = page.getByRole('region', { name: 'The story' });
+  const steps = page.getByRole('region', { name: 'The reproduction' });
   await expect(steps.locator('[aria-current]')).toContainText('Your rule says yes');
   const clipped = (all: Element[]) => all.filter((e) => e.scrollHeight > e.clientHeight + 1).length;
   expect(await steps.locator('li > button > :last-child').evaluateAll(clipped)).toBe(0);
@@ -55,7 +55,7 @@ test('a wrong rule is written, refuted by its story, and kept across a reload', 
   await expect(page.getByRole('group', { name: 'S3' })).toContainText('joe = 30');
   const asked = await page.locator('.rule-row .rule-tag').allTextContents();
   expect(asked).toHaveLength(4);
-  await button(page, 'Play the story').click();
+  await button(page, 'Play the reproduction').click();
   await expect(button(page, 'Pause')).toBeVisible();
   await button(page, 'Fix the rule').click();
   await expect(editor(page)).toBeFocused();

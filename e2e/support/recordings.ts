@@ -24,11 +24,11 @@ export async function eventfulRecording(seed: number): Promise<Recorded> {
   const conductor = await Conductor.start({ seed, cluster, hosts: memoryHosts() });
   const rng = newRng(seed, 'eventful');
   await conductor.advance(1_800_000);
-  const story = troubles(rng);
+  const script = troubles(rng);
   for (let write = 0; write < 50; write++) {
     const request = { type: 'put', key: `k${write % 17}`, value: `v${write}` } as const;
     await conductor.give({ type: 'request', client: 'c1', request });
-    if (write % 4 === 1) for (const command of story.shift() ?? []) await conductor.give(command);
+    if (write % 4 === 1) for (const command of script.shift() ?? []) await conductor.give(command);
     if (write % 3 === 0) for (let i = between(rng, 1, 6); i > 0; i--) await conductor.step();
     else await conductor.advance(conductor.now + between(rng, 20_000, 220_000));
   }
@@ -44,7 +44,7 @@ export async function growingRecording(seed: number): Promise<Recorded> {
     cluster: { stores: 4, clients: 1, settings },
     hosts: memoryHosts(),
   });
-  const story: [ms: number, Command][] = [
+  const script: [ms: number, Command][] = [
     [2000, { type: 'load', client: 'c1', load: { kind: 'append', rate: 60, duration: 2_000_000 } }],
     [2500, { type: 'join', node: 's5', labels: [{ key: 'zone', value: 'z5' }] }],
     [500, { type: 'kill', node: 's2' }],
@@ -53,7 +53,7 @@ export async function growingRecording(seed: number): Promise<Recorded> {
     [3000, { type: 'kill', node: 's5' }],
     [500, { type: 'restart', node: 's5' }],
   ];
-  for (const [after, command] of story) {
+  for (const [after, command] of script) {
     await conductor.advance(conductor.now + after * 1000);
     await conductor.give(command);
   }
@@ -107,13 +107,13 @@ export async function membersRecording(seed: number): Promise<Recorded> {
   });
   const rng = newRng(seed, 'members');
   await conductor.advance(3_500_000);
-  const story = members(rng);
-  for (let write = 0; story.length > 0; write++) {
+  const script = members(rng);
+  for (let write = 0; script.length > 0; write++) {
     for (const request of requests(rng, write))
       await conductor.give({ type: 'request', client: 'c1', request });
     if (write % 3 === 0) for (let i = between(rng, 1, 6); i > 0; i--) await conductor.step();
     else await conductor.advance(conductor.now + between(rng, 20_000, 220_000));
-    if (write % 3 === 2) for (const command of story.shift() ?? []) await conductor.give(command);
+    if (write % 3 === 2) for (const command of script.shift() ?? []) await conductor.give(command);
   }
   await conductor.advance(conductor.now + 2_000_000);
   return { recording: conductor.recording(), hash: conductor.hash() };

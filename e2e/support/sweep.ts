@@ -128,7 +128,7 @@ export async function sweep(
   return found;
 }
 
-/** The same for an exercise: its editor with the right rule, and the story of an unsafe one. Neither shows a cluster. */
+/** The same for an exercise: its editor with the right rule, and the reproduction of an unsafe one. Neither shows a cluster. */
 export async function sweepRule(page: Page, { name, answer }: Exercise): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`/?host=one&storage=memory&${new URLSearchParams({ rule: name, answer })}`);

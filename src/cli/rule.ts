@@ -26,7 +26,7 @@ export const RULE_USAGE = `loom rule [EXERCISE ['EXPRESSION']] [--save FILE] [--
 
   EXERCISE     a name, a number from 1 to 10, or a YAML file. Without one, lists the exercises.
   EXPRESSION   your rule, in single quotes. Without one, shows the exercise and its facts.
-  --save FILE  writes the story of an unsafe or stuck rule to FILE, for loom run or the page
+  --save FILE  writes the reproduction of an unsafe or stuck rule to FILE, for loom run or the page
   --json       prints the verdict and its evidence as JSON, before the last line
 
   The last line begins with right, differs, stuck or unsafe. The exit code is 0 only for right.`;
@@ -105,21 +105,24 @@ function underlined(text: string, { from, to, mistake }: ExpressionProblem): str
 }
 
 function progressWords({ stage, scenes, storms }: RefereeProgress): string {
-  if (stage === 'shrinking') return 'Shortening the story';
+  if (stage === 'shrinking') return 'Shortening the reproduction';
   if (stage === 'storms') return `Storms: ${tally(storms)}`;
   return `Scenes: ${tally(scenes.map(({ outcome }) => outcome))}`;
 }
 
-function printEvidence(exercise: Exercise, { progress, story, text, think }: RuleVerdict): void {
+function printEvidence(
+  exercise: Exercise,
+  { progress, story: reproduction, text, think }: RuleVerdict,
+): void {
   const { cases, scenes, storms } = progress;
   say(`${exercise.title}\n`);
   const unit = hasKinds(exercise) ? 'kinds' : 'cases';
   say(`Cases   ${cases.differing} of ${cases.total} ${unit} differ from ${exercise.source}`);
   say(`Scenes  ${tally(scenes.map(({ outcome }) => outcome))}`);
   say(`Storms  ${tally(storms)}\n`);
-  if (story !== null) {
-    say(story.title);
-    for (const step of story.steps) say(`${clock(step.at).padStart(9)}  ${step.text}`);
+  if (reproduction !== null) {
+    say(reproduction.title);
+    for (const step of reproduction.steps) say(`${clock(step.at).padStart(9)}  ${step.text}`);
     say('');
   }
   say(think === null ? text : `${text}\nThink about it: ${think}`);
@@ -142,13 +145,17 @@ export async function judgeAnswer(args: string[]): Promise<number> {
   progress.clear();
   if (!judged.ok) throw new ExitError(2, underlined(text, judged.problem));
   const { verdict } = judged;
-  const { story } = verdict;
+  const { story: reproduction } = verdict;
   if (json === true) say(JSON.stringify(verdict));
   else printEvidence(exercise, verdict);
-  if (save !== undefined && story !== null)
-    writeOut(save, `${writeRecording(story.recording, story.hash)}\n`);
+  if (save !== undefined && reproduction !== null)
+    writeOut(save, `${writeRecording(reproduction.recording, reproduction.hash)}\n`);
   if (save !== undefined && json !== true)
-    say(story === null ? 'There is no story to save.' : `The story is in ${save}.`);
+    say(
+      reproduction === null
+        ? 'There is no reproduction to save.'
+        : `The reproduction is in ${save}.`,
+    );
   say(`${json === true ? '' : '\n'}${verdict.kind}: ${verdict.headline}`);
   return verdict.kind === 'right' ? 0 : 1;
 }

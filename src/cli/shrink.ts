@@ -7,10 +7,10 @@ import type { Lab } from '../lab/lab.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock, plural } from '../projections/state/format.ts';
 import type { Recording } from '../sim/recording.ts';
-import { conditions, firstHarm, tryStory } from '../storm/harm.ts';
+import { conditions, firstHarm, tryRecording } from '../storm/harm.ts';
 import { shrink, SHRINK_LIMIT } from '../storm/shrink.ts';
-import { endOf } from '../storm/story-edits.ts';
-import { storyText } from '../storm/story-words.ts';
+import { endOf } from '../storm/shrink-edits.ts';
+import { reproductionText } from '../storm/reproduction-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
@@ -61,14 +61,15 @@ export async function shrinkFile(args: string[]): Promise<void> {
   for (const text of expect) checkTrue(lab, text);
   const whole = lab.conductor.recording();
   const target = expect.length === 0 ? null : conditions(expect);
-  const story = target === null ? await firstHarm(whole) : (await tryStory(whole, target)).story;
-  if (story === null)
+  const reproduction =
+    target === null ? await firstHarm(whole) : (await tryRecording(whole, target)).reproduction;
+  if (reproduction === null)
     throw new ExitError(
       1,
       `No rule is broken in this run, so there is nothing to keep. Say what must stay true, as in --expect "term('r1') >= 3".`,
     );
   const progress = new Progress();
-  const shrunk = await shrink(story, {
+  const shrunk = await shrink(reproduction, {
     ...(target && { target }),
     limit,
     onProgress: (best, done) =>
@@ -76,7 +77,7 @@ export async function shrinkFile(args: string[]): Promise<void> {
   });
   progress.clear();
   if (save !== undefined) writeOut(save, `${writeRecording(shrunk.recording, shrunk.hash)}\n`);
-  say(`${storyText(shrunk)}\n`);
+  say(`${reproductionText(shrunk)}\n`);
   say(
     `Shrunk from ${sizeWords(whole)} to ${sizeWords(shrunk.recording)}, with ${plural(shrunk.runs, 'run')}.`,
   );

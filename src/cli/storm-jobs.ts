@@ -1,8 +1,13 @@
 // The work of `loom storm`, in pieces that any thread can do. Jobs and their results are plain data.
 
 import { isMainThread } from 'node:worker_threads';
-import { findFailure, findStory, type Found, type Search } from '../storm/find-story.ts';
-import { firstHarm, type Story } from '../storm/harm.ts';
+import {
+  findFailure,
+  findReproduction,
+  type Found,
+  type Search,
+} from '../storm/find-reproduction.ts';
+import { firstHarm, type Reproduction } from '../storm/harm.ts';
 import { runLostMajority } from '../storm/lost-majority.ts';
 import { shrink } from '../storm/shrink.ts';
 import { runStorm, type StormPlan } from '../storm/storm-kinds.ts';
@@ -40,14 +45,16 @@ function play(job: StormJob): Promise<StormResult> {
   return runStorm({ seed, profile, broken, seconds: 60, clients: 3, stores, ...given });
 }
 
-async function storm(job: StormJob): Promise<StormResult & { readonly story: Story | null }> {
+async function storm(
+  job: StormJob,
+): Promise<StormResult & { readonly reproduction: Reproduction | null }> {
   const { profile, shrinks } = job;
   const result = await play(job);
   const harm = shrinks && result.breaches.length > 0 ? await firstHarm(result.recording) : null;
   // A harm with a known cause is not what failed a mixed storm.
   const isCause = harm !== null && (profile !== 'swarm' || harm.harm.knownCause === null);
-  const story = isCause ? await shrink(harm, { limit: { records: SHRINK_RECORDS } }) : null;
-  return { ...result, story };
+  const reproduction = isCause ? await shrink(harm, { limit: { records: SHRINK_RECORDS } }) : null;
+  return { ...result, reproduction };
 }
 
 /** Starts to measure. Older versions of Node cannot tell one thread's processor time, and then the clock has to do. */
@@ -64,11 +71,11 @@ function stopwatch(): () => string {
 async function rule(job: RuleJob): Promise<(Found & { readonly took: string }) | null> {
   if (whyHarmless(job.rule) !== null) return null;
   const took = stopwatch();
-  const { storms, first, story } = await (job.shrinks ? findStory : findFailure)(
+  const { storms, first, reproduction } = await (job.shrinks ? findReproduction : findFailure)(
     job.rule,
     job.search,
   );
-  return { storms, first, story, took: took() };
+  return { storms, first, reproduction, took: took() };
 }
 
 export const JOBS = { storm, rule };

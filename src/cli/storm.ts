@@ -8,13 +8,13 @@ import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { plural } from '../projections/state/format.ts';
 import { RULE_NAMES, ruleIdOf } from '../sim/broken-rules.ts';
-import type { Search } from '../storm/find-story.ts';
-import type { Story } from '../storm/harm.ts';
+import type { Search } from '../storm/find-reproduction.ts';
+import type { Reproduction } from '../storm/harm.ts';
 import { drawLoss, lossText } from '../storm/lost-majority-plan.ts';
 import { BANKS, PROFILES } from '../storm/storm-profiles.ts';
 import { profileFor, rulesToTry, whyHarmless } from '../storm/storm-rules.ts';
 import { KNOWN_CAUSES, StormCounts } from '../storm/storm-run.ts';
-import { storyText } from '../storm/story-words.ts';
+import { reproductionText } from '../storm/reproduction-words.ts';
 import { mixText } from '../storm/swarm-mix.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { ExitError } from './exit-error.ts';
@@ -61,7 +61,11 @@ function ruleOf(name: string): string {
   return rule;
 }
 
-function save(folder: string, name: string, { recording, hash }: Omit<Story, 'harm'>): string {
+function save(
+  folder: string,
+  name: string,
+  { recording, hash }: Omit<Reproduction, 'harm'>,
+): string {
   const file = join(folder, `${name}.json`);
   mkdirSync(folder, { recursive: true });
   writeFileSync(file, `${writeRecording(recording, hash)}\n`);
@@ -71,7 +75,8 @@ function save(folder: string, name: string, { recording, hash }: Omit<Story, 'ha
 const NOT_SHRUNK =
   '  not shrunk: only the storm itself can check this, not the judges of a recording';
 
-const lengthOf = ({ recording }: Story): string => plural(recording.commands.length, 'command');
+const lengthOf = ({ recording }: Reproduction): string =>
+  plural(recording.commands.length, 'command');
 
 interface Way {
   readonly threads: number;
@@ -90,14 +95,14 @@ async function breakEach(names: readonly string[], search: Search, way: Way): Pr
       say(`${name.padEnd(31)} does no harm alone: ${whyHarmless(rule)}`);
       continue;
     }
-    const { first, storms, story, took } = found;
+    const { first, storms, reproduction, took } = found;
     const outcome = first ? `seed ${first.seed}: ${first.breach}` : `not found by ${storms} storms`;
     say(`${name.padEnd(31)} ${profileFor(rule).padEnd(13)} ${outcome}`);
     if (first === null) missed += 1;
-    else if (story !== null) {
+    else if (reproduction !== null) {
       const cost = `${plural(storms, 'storm')}, ${took}`;
-      const file = way.folder && save(way.folder, `story-${name.replace('/', '-')}`, story);
-      say(`  shrunk to ${lengthOf(story)} (${cost})${file ? `; recording in ${file}` : ''}`);
+      const file = way.folder && save(way.folder, `story-${name.replace('/', '-')}`, reproduction);
+      say(`  shrunk to ${lengthOf(reproduction)} (${cost})${file ? `; recording in ${file}` : ''}`);
     } else if (way.shrinks) say(NOT_SHRUNK);
   }
   return missed === 0 ? 0 : 1;
@@ -151,7 +156,7 @@ export async function runStorms(args: string[]): Promise<number> {
   let failed = 0;
   for await (const [job, result] of inOrder('storm', seeds, jobs, threads)) {
     const { seed, profile } = job;
-    const { breaches, recording, counts, story } = result;
+    const { breaches, recording, counts, reproduction } = result;
     if (profile === 'swarm') say(`seed ${seed}: ${mixText(mixOf(job))}`);
     for (const name of Object.keys(totals) as (keyof StormCounts)[]) totals[name] += counts[name];
     for (const cause of KNOWN_CAUSES) if (counts[cause] > 0) say(`  known cause: ${cause}`);
@@ -163,9 +168,11 @@ export async function runStorms(args: string[]): Promise<number> {
     say(`${name}: ${breaches.length} broken promises; recording in ${file}`);
     if (profile === 'lost-majority') say(`  ${lossText(drawLoss(seed, given.stores))}`);
     for (const breach of breaches.slice(0, 5)) say(`  ${breach}`);
-    if (story !== null) {
-      say(`  shrunk to ${lengthOf(story)}, in ${save(folder, `storm-${name}.shrunk`, story)}`);
-      say(storyText(story).replace(/^/gm, '    '));
+    if (reproduction !== null) {
+      say(
+        `  shrunk to ${lengthOf(reproduction)}, in ${save(folder, `storm-${name}.shrunk`, reproduction)}`,
+      );
+      say(reproductionText(reproduction).replace(/^/gm, '    '));
     } else if (shrinks) say(NOT_SHRUNK);
   }
   const wall = ((performance.now() - began) / 1000).toFixed(1);

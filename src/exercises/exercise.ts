@@ -92,7 +92,7 @@ export interface Exercise {
   readonly scenes?: readonly RuleScene[];
 }
 
-/** A story built to trip a wrong rule. */
+/** A script built to trip a wrong rule. */
 export interface RuleScene {
   readonly title: string;
   readonly stores: number;

@@ -17,17 +17,17 @@ async function verdictOn(name: string, text: string): Promise<RuleVerdict> {
   return judged.verdict;
 }
 
-const factsOf = ({ kind, wrongCase, story, progress }: RuleVerdict) => ({
+const factsOf = ({ kind, wrongCase, story: reproduction, progress }: RuleVerdict) => ({
   kind,
   wrongCase,
   cases: progress.cases,
   scenes: progress.scenes.map(({ outcome }) => outcome),
   storms: progress.storms,
-  story: story && {
-    recording: story.recording,
-    hash: story.hash,
-    decisions: story.decisions,
-    steps: story.steps.map(({ at, records, kind }) => ({ at, records, kind })),
+  reproduction: reproduction && {
+    recording: reproduction.recording,
+    hash: reproduction.hash,
+    decisions: reproduction.decisions,
+    steps: reproduction.steps.map(({ at, records, kind }) => ({ at, records, kind })),
   },
 });
 

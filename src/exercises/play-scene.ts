@@ -10,7 +10,7 @@ import { labOf } from '../storm/lab-of.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Exercise, RuleScene } from './exercise.ts';
 import { isAboutTransactions } from './scenes.ts';
-import type { RuleStoryStep } from './verdict.ts';
+import type { RuleReproductionStep } from './verdict.ts';
 import { Witness, type RuleHarm } from './witness.ts';
 
 /** What stopped. */
@@ -22,7 +22,7 @@ export type Stall =
 export interface Take {
   readonly recording: Recording;
   readonly hash: string;
-  readonly steps: readonly RuleStoryStep[];
+  readonly steps: readonly RuleReproductionStep[];
 }
 
 export interface Played extends Take {
@@ -95,7 +95,7 @@ class Play {
   brokeOff: Played['brokeOff'] = null;
   readonly #lab: Lab;
   readonly #witness: Witness;
-  readonly #steps: RuleStoryStep[] = [];
+  readonly #steps: RuleReproductionStep[] = [];
 
   constructor(lab: Lab, witness: Witness) {
     this.#lab = lab;

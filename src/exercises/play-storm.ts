@@ -1,4 +1,4 @@
-// Runs one short storm on a learner's rule, and shrinks it to a story if it does harm.
+// Runs one short storm on a learner's rule, and shrinks it to a reproduction if it does harm.
 
 import { t } from '../language/translate.ts';
 import { replay } from '../sim/replay.ts';
@@ -6,13 +6,13 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
-import { tryStory, type Target } from '../storm/harm.ts';
+import { tryRecording, type Target } from '../storm/harm.ts';
 import { shrink } from '../storm/shrink.ts';
 import { kindOf } from '../storm/storm-kinds.ts';
 import type { Profile } from '../storm/storm-profiles.ts';
 import { profileFor } from '../storm/storm-rules.ts';
 import { Storm } from '../storm/storm-run.ts';
-import { storySteps } from '../storm/story-words.ts';
+import { reproductionSteps } from '../storm/reproduction-words.ts';
 import type { Exercise } from './exercise.ts';
 import type { Played } from './play-scene.ts';
 import { isAboutTransactions } from './scenes.ts';
@@ -88,14 +88,15 @@ export async function shrinkStorm(
   onRun: () => Promise<void>,
 ): Promise<Played> {
   const target = sameHarm(exercise, failed.harm.name);
-  const { story } = await tryStory(failed.recording, target);
+  const { reproduction } = await tryRecording(failed.recording, target);
   const shrunk =
-    story && (await shrink(story, { target, limit: { records: WORK }, onProgress: onRun }));
+    reproduction &&
+    (await shrink(reproduction, { target, limit: { records: WORK }, onProgress: onRun }));
   const { recording } = shrunk ?? failed;
   const witness = new Witness(exercise);
   const onRecords = (records: readonly JournalRecord[]) => witness.take(records);
   const hash = (await replay(recording, { hosts: memoryHosts(), onRecords })).hash();
-  const told = await storySteps({ recording });
+  const told = await reproductionSteps({ recording });
   const steps = told
     .filter(({ command }) => command !== 'write-rule')
     .map(({ at, records, words }) => ({

@@ -96,15 +96,15 @@ test('the longest rule still answers', () => {
 });
 
 describe('the referee', () => {
-  test('shows the vote that lost a confirmed write, in a story that replays', async () => {
+  test('shows the vote that lost a confirmed write, in a reproduction that replays', async () => {
     const steps = referee(vote, ownRule(vote, 'index >= myIndex'));
     let next = await steps.next();
     expect(next.value).toMatchObject({ stage: 'scenes', cases: { total: 9, differing: 3 } });
     while (next.done !== true) next = await steps.next();
-    const { kind, headline, story, progress } = next.value;
+    const { kind, headline, story: reproduction, progress } = next.value;
     expect([kind, headline]).toEqual(['unsafe', 'Your rule lost a confirmed write.']);
     expect(progress.storms.every((each) => each === 'skipped')).toBe(true);
-    const { decision, recording, hash, steps: told } = must(story, 'a story');
+    const { decision, recording, hash, steps: told } = must(reproduction, 'a reproduction');
     expect(decision).toMatchObject({ node: 's3', from: 's1', said: true, filledIn: '10 >= 9' });
     expect(told.map((step) => step.kind).join(' ')).toMatch(/^(step )+decision harm step harm$/);
     expect(await replayProblem(recording, hash)).toBeNull();
@@ -134,9 +134,14 @@ describe('the referee', () => {
   test('shows both refusals of a rule that elects nobody', async () => {
     const rule = ownRule(vote, 'term >= myTerm && index >= myIndex');
     const played = await playScene(vote, rule.text, must(scenesOf(vote)[2], 'the old leader'));
-    const { headline, story } = stuck(vote, rule, played, must(played.stall, 'a stall'));
+    const { headline, story: reproduction } = stuck(
+      vote,
+      rule,
+      played,
+      must(played.stall, 'a stall'),
+    );
     expect(headline).toBe('Your rule is safe, but nobody can win.');
-    expect(story?.decisions).toMatchObject([{ node: 's1', said: false }]);
+    expect(reproduction?.decisions).toMatchObject([{ node: 's1', said: false }]);
   });
 
   test('a replica that never catches up is a stall, even if its leader is stopped first', async () => {

@@ -1,5 +1,5 @@
 // Which scenes the referee plays for each rule. There is one for each kind of case in which a wrong answer does harm or
-// stops the cluster. If several fail, the first one is shown, so the plainest story of each harm comes first.
+// stops the cluster. If several fail, the first one is shown, so the plainest scene of each harm comes first.
 
 import { t } from '../language/translate.ts';
 import type { Exercise, RuleScene } from './exercise.ts';

@@ -1,11 +1,11 @@
-// Turns what the referee found into a verdict: its sentences, and the story with the moment of the wrong answer.
+// Turns what the referee found into a verdict: its sentences, and the reproduction with the moment of the wrong answer.
 
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { capital, nodeName, series } from '../projections/state/format.ts';
 import { brokenWords } from '../projections/words/broken-words.ts';
 import { yesOrNo } from '../projections/words/written-words.ts';
-import { endOf } from '../storm/story-edits.ts';
+import { endOf } from '../storm/shrink-edits.ts';
 import { mistakeAt } from './cases.ts';
 import type { Exercise } from './exercise.ts';
 import { PATIENCE, type Played, type Stall } from './play-scene.ts';
@@ -13,8 +13,8 @@ import { isAboutTransactions } from './scenes.ts';
 import type {
   Decision,
   RefereeProgress,
-  RuleStory,
-  RuleStoryStep,
+  RuleReproduction,
+  RuleReproductionStep,
   RuleVerdict,
   WrongCase,
 } from './verdict.ts';
@@ -146,8 +146,12 @@ function suspects(exercise: Exercise, wrong: readonly Decision[], unsafe: boolea
   return fitting.length > 0 ? fitting : recent;
 }
 
-function storyOf(played: Played, decisions: Decision[], ends: RuleStoryStep[]): RuleStory {
-  const said = decisions.map(({ at, seq, node, said, filledIn }): RuleStoryStep => {
+function reproductionOf(
+  played: Played,
+  decisions: Decision[],
+  ends: RuleReproductionStep[],
+): RuleReproduction {
+  const said = decisions.map(({ at, seq, node, said, filledIn }): RuleReproductionStep => {
     const text = t('Your rule says {answer} on {store}: {filledIn}.', {
       answer: yesOrNo(said),
       store: nodeName(node),
@@ -176,8 +180,13 @@ function storyOf(played: Played, decisions: Decision[], ends: RuleStoryStep[]): 
   };
 }
 
-function withEvidence(exercise: Exercise, story: RuleStory, text: string, sequel = '') {
-  const { decision } = story;
+function withEvidence(
+  exercise: Exercise,
+  reproduction: RuleReproduction,
+  text: string,
+  sequel = '',
+) {
+  const { decision } = reproduction;
   const mistake = decision && mistakeAt(exercise, decision.facts);
   return {
     text: mistake === null ? text : paragraph([mistake.cost, sequel]),
@@ -187,7 +196,7 @@ function withEvidence(exercise: Exercise, story: RuleStory, text: string, sequel
       said: decision.said,
       filledIn: decision.filledIn,
     },
-    story,
+    story: reproduction,
   };
 }
 
@@ -195,7 +204,7 @@ export function unsafe(exercise: Exercise, rule: FlatRule, played: Played): Find
   const { harms, witness } = played;
   const before = witness.wrong.filter(({ seq }) => seq <= (harms[0]?.seq ?? Infinity));
   const decisions = suspects(exercise, before, true).slice(-1);
-  const ends = harms.map((harm): RuleStoryStep => ({
+  const ends = harms.map((harm): RuleReproductionStep => ({
     at: harm.at,
     records: harm.seq + 1,
     text: harmText(harm),
@@ -208,7 +217,7 @@ export function unsafe(exercise: Exercise, rule: FlatRule, played: Played): Find
     kind: 'unsafe',
     headline,
     label,
-    ...withEvidence(exercise, storyOf(played, shown, ends), text),
+    ...withEvidence(exercise, reproductionOf(played, shown, ends), text),
   };
 }
 
@@ -220,8 +229,8 @@ export function stuck(exercise: Exercise, rule: FlatRule, played: Played, stall:
     .map((decision) => readable(exercise, rule, decision));
   const [headline, label, text] = stallWords(stall);
   const end = { at: endOf(played.recording), records: played.witness.records, text };
-  const story = storyOf(played, decisions, [{ ...end, kind: 'harm' }]);
-  return { kind: 'stuck', headline, label, ...withEvidence(exercise, story, text, text) };
+  const reproduction = reproductionOf(played, decisions, [{ ...end, kind: 'harm' }]);
+  return { kind: 'stuck', headline, label, ...withEvidence(exercise, reproduction, text, text) };
 }
 
 export function differs(exercise: Exercise, rule: FlatRule, wrong: WrongCase): Finding {

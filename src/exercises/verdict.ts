@@ -42,10 +42,10 @@ export interface WrongCase {
   readonly filledIn: string;
 }
 
-/** A moment of a story at which the learner's rule gave the wrong answer. */
+/** A moment of a reproduction at which the learner's rule gave the wrong answer. */
 export interface Decision extends WrongCase {
   readonly at: Micros;
-  /** The number of its record in the story's journal. */
+  /** The number of its record in the reproduction's journal. */
   readonly seq: number;
   /** The store that asked the rule, such as `s3`. */
   readonly node: string;
@@ -53,7 +53,7 @@ export interface Decision extends WrongCase {
   readonly from: string | null;
 }
 
-export interface RuleStoryStep {
+export interface RuleReproductionStep {
   /** When the step is over. */
   readonly at: Micros;
   /** How many records the journal has by then. */
@@ -63,12 +63,12 @@ export interface RuleStoryStep {
 }
 
 /** A run on the learner's rule, up to the harm. The recording holds the rule, and replays to `hash`. */
-export interface RuleStory {
+export interface RuleReproduction {
   /** The scene's title, or such as "Storm 7". */
   readonly title: string;
   readonly recording: Recording;
   readonly hash: string;
-  readonly steps: readonly RuleStoryStep[];
+  readonly steps: readonly RuleReproductionStep[];
   /** The wrong answer that led to the harm. */
   readonly decision: Decision | null;
   /** For `stuck`, the last wrong answer of each store. Otherwise just `decision`. */
@@ -85,9 +85,9 @@ export interface RuleVerdict {
   readonly text: string;
   /** A question to think about. Null for `right`. */
   readonly think: string | null;
-  /** The case to show in the picture: the story's decision, or else the simplest case that differs. Null for `right`. */
+  /** The case to show in the picture: the reproduction's decision, or else the simplest case that differs. Null for `right`. */
   readonly wrongCase: WrongCase | null;
-  /** For `unsafe` and `stuck`. */
-  readonly story: RuleStory | null;
+  /** For `unsafe` and `stuck`. `loom rule --json` prints this field, so it keeps its released name. */
+  readonly story: RuleReproduction | null;
   readonly progress: RefereeProgress;
 }

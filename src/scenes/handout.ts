@@ -9,7 +9,7 @@ import { sayText } from './scene-words.ts';
 
 export interface HandoutQuestion {
   /** What happened since the question before. */
-  readonly story: readonly string[];
+  readonly narration: readonly string[];
   readonly text: string;
   readonly options: readonly {
     readonly text: string;
@@ -32,19 +32,19 @@ export interface Handout {
 export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: Handout }>> {
   const { steps } = await playScene(scene);
   const questions: HandoutQuestion[] = [];
-  let story: string[] = [];
+  let narration: string[] = [];
   for (const [i, step] of steps.entries()) {
     if (!step.ok) return refuse(failureWords(step));
     const ask = scene.script[i]?.ask ?? null;
     if (ask === null) {
-      story.push(step.say);
+      narration.push(step.say);
       continue;
     }
     const { lab } = await playScene(scene, { steps: i });
     const before = steps[i - 1] as StepDone;
     const say = (text: string) => sayText(text, before.bound);
     questions.push({
-      story,
+      narration,
       text: say(ask.question),
       options: ask.options.map(({ id, text, note }) => ({
         text: say(text),
@@ -55,7 +55,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       rule: ask.rule === null ? null : say(ask.rule),
       world: lab.world,
     });
-    story = [];
+    narration = [];
   }
-  return { ok: true, handout: { questions, end: story } };
+  return { ok: true, handout: { questions, end: narration } };
 }

@@ -1,4 +1,4 @@
-// A scene: a short story that a cluster plays, as data. Version loom/1, first part: what is done, what is waited for, what
+// A scene: a lesson or challenge that a cluster plays, as data. Version loom/1, first part: what is done, what is waited for, what
 // must be true, and one sentence for each step. Randomness is steered, not searched: timeouts, latencies and holds are
 // commands, recorded like any other. There is no code in a scene, so it may come from a stranger.
 //

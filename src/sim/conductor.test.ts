@@ -297,30 +297,30 @@ describe.each(['start', 'boot'] as const)('a host that dies at its %s', (at) => 
       missed: ['s1', 'pd1'],
       ok: true,
     },
-  ])('is down again, and the recording says so: $command.type', async (story) => {
+  ])('is down again, and the recording says so: $command.type', async (example) => {
     const memory = memoryHosts({ create: createToyNode });
-    const hosts = stillborn(memory, story.dies, at);
+    const hosts = stillborn(memory, example.dies, at);
     const told: [string, number][] = [];
     const beforeCommand = (timed: TimedCommand, index: number) =>
       void told.push([timed.command.type, index]);
     const live = await Conductor.start({ seed: 6, cluster, hosts, beforeCommand });
     await live.advance(1_000_000);
-    for (const command of story.before) await live.give(command);
+    for (const command of example.before) await live.give(command);
     await live.advance(1_500_000);
-    expect(await live.give(story.command)).toMatchObject({ ok: story.ok });
-    for (const node of story.missed) expect(live.nodes.get(node)).toBe('down');
+    expect(await live.give(example.command)).toMatchObject({ ok: example.ok });
+    for (const node of example.missed) expect(live.nodes.get(node)).toBe('down');
     expect(live.recording().commands.at(-1)?.command).toEqual({
-      ...story.command,
-      missed: story.missed,
+      ...example.command,
+      missed: example.missed,
     });
     // The database holds the same commands as the recording.
-    const index = story.before.length;
-    expect(told.filter(([, n]) => n === index)).toHaveLength(1 + story.missed.length);
+    const index = example.before.length;
+    expect(told.filter(([, n]) => n === index)).toHaveLength(1 + example.missed.length);
     await live.advance(2_000_000);
-    for (const node of story.missed)
+    for (const node of example.missed)
       expect(await live.give({ type: 'restart', node })).toMatchObject({ ok: true });
     await live.advance(3_000_000);
-    for (const node of story.missed) expect(live.nodes.get(node)).toBe('up');
+    for (const node of example.missed) expect(live.nodes.get(node)).toBe('up');
     const again = memoryHosts({ create: createToyNode });
     const second = await replay(live.recording(), { hosts: again });
     expect(second.hash()).toBe(live.hash());

@@ -1,4 +1,4 @@
-// What a story must keep while it shrinks, and a run of a recording that stops as soon as it shows that.
+// What a reproduction must keep while it shrinks, and a run of a recording that stops as soon as it shows that.
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import { Lab } from '../lab/lab.ts';
@@ -22,7 +22,7 @@ export interface Harm {
 }
 
 /** A recording that ends where its harm shows. It replays to `hash`. */
-export interface Story {
+export interface Reproduction {
   readonly recording: Recording;
   readonly hash: string;
   readonly harm: Harm;
@@ -137,25 +137,25 @@ class Stopped extends Error {
 
 export interface Trial {
   /** Null if the run did not show the harm. */
-  readonly story: Story | null;
+  readonly reproduction: Reproduction | null;
   /** What the run cost. */
   readonly records: number;
 }
 
 /** Gives the recording's commands at their times, until the target shows or the journal has `recordsMax` records. */
-export async function tryStory(
+export async function tryRecording(
   recording: Recording,
   target: Target,
   recordsMax = Infinity,
 ): Promise<Trial> {
   const watch = target(recording);
-  let trial: Trial = { story: null, records: 0 };
+  let trial: Trial = { reproduction: null, records: 0 };
   const isOver = (conductor: Conductor, isEnd: boolean): boolean => {
     const harm = watch.look(conductor, isEnd);
     const { records } = conductor;
     if (harm === null && !isEnd && records < recordsMax) return false;
-    const story = harm && { recording: conductor.recording(), hash: conductor.hash(), harm };
-    trial = { story, records };
+    const reproduction = harm && { recording: conductor.recording(), hash: conductor.hash(), harm };
+    trial = { reproduction, records };
     return true;
   };
   try {
@@ -174,11 +174,11 @@ export async function tryStory(
 }
 
 /** The recording up to its first harm, or null if it does none. A harm with a known cause counts only if there is no other. */
-export async function firstHarm(recording: Recording): Promise<Story | null> {
+export async function firstHarm(recording: Recording): Promise<Reproduction | null> {
   const unknown = violation(({ knownCause }) => knownCause === null);
   for (const target of [unknown, violation(() => true), notLinearizable]) {
-    const { story } = await tryStory(recording, target);
-    if (story !== null) return story;
+    const { reproduction } = await tryRecording(recording, target);
+    if (reproduction !== null) return reproduction;
   }
   return null;
 }

@@ -5,12 +5,12 @@ import { readRecording, writeRecording } from '../lab/recording/recording-format
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
-import { findStory } from './find-story.ts';
-import { conditions, firstHarm, notLinearizable, tryStory, type Story } from './harm.ts';
+import { findReproduction } from './find-reproduction.ts';
+import { conditions, firstHarm, notLinearizable, tryRecording, type Reproduction } from './harm.ts';
 import { labOf, runAll } from './lab-of.ts';
 import { SHORT, shrink } from './shrink.ts';
-import { endOf, withAllRules } from './story-edits.ts';
-import { storySteps } from './story-words.ts';
+import { endOf, withAllRules } from './shrink-edits.ts';
+import { reproductionSteps } from './reproduction-words.ts';
 
 async function recordingOf(script: string, cluster = {}): Promise<Recording> {
   const lab = await labOf(7, cluster);
@@ -18,10 +18,10 @@ async function recordingOf(script: string, cluster = {}): Promise<Recording> {
   return lab.conductor.recording();
 }
 
-const linesOf = ({ recording }: Story) =>
+const linesOf = ({ recording }: Reproduction) =>
   recording.commands.map(({ command }) => printCommand(command));
 
-async function expectReplays({ recording, hash }: Story): Promise<void> {
+async function expectReplays({ recording, hash }: Reproduction): Promise<void> {
   const read = readRecording(writeRecording(recording, hash));
   if (!read.ok) throw new Error(read.reason);
   expect((await replay(read.recording, { hosts: memoryHosts() })).hash()).toBe(hash);
@@ -33,18 +33,21 @@ const NOISY =
 test('a condition keeps only the command, the nodes and the time that it needs', async () => {
   const cluster = { stores: 5, clients: 3, settings: { 'network.latency': 20 } };
   const target = conditions(["key('ann').value == '43'"]);
-  const story = must((await tryStory(await recordingOf(NOISY, cluster), target)).story, 'a story');
-  const shrunk = await shrink(story, { target });
+  const reproduction = must(
+    (await tryRecording(await recordingOf(NOISY, cluster), target)).reproduction,
+    'a reproduction',
+  );
+  const shrunk = await shrink(reproduction, { target });
   expect(linesOf(shrunk)).toEqual(['put ann 43']);
   expect(shrunk.recording.cluster).toEqual({ stores: 3, clients: 1, settings: {} });
   expect(endOf(shrunk.recording)).toBeLessThan(3_000_000);
   expect(shrunk.isFinished).toBe(true);
   await expectReplays(shrunk);
-  expect(await shrink(story, { target })).toEqual(shrunk);
+  expect(await shrink(reproduction, { target })).toEqual(shrunk);
 
-  const limited = await shrink(story, { target, limit: { runs: 2 } });
+  const limited = await shrink(reproduction, { target, limit: { runs: 2 } });
   expect([limited.runs, limited.isFinished]).toEqual([2, false]);
-  const stopped = await shrink(story, { target, onProgress: () => 'stop' });
+  const stopped = await shrink(reproduction, { target, onProgress: () => 'stop' });
   expect([stopped.runs, stopped.isFinished]).toEqual([1, false]);
   await expectReplays(stopped);
 });
@@ -52,8 +55,8 @@ test('a condition keeps only the command, the nodes and the time that it needs',
 test('long pauses go first, so that the other runs are quick', async () => {
   const target = conditions(["key('ann').value == '43'"]);
   const recording = await recordingOf('wait 40s; put ann 43; wait 1s');
-  const story = must((await tryStory(recording, target)).story, 'a story');
-  const shrunk = await shrink(story, { target, limit: { runs: 1 } });
+  const reproduction = must((await tryRecording(recording, target)).reproduction, 'a reproduction');
+  const shrunk = await shrink(reproduction, { target, limit: { runs: 1 } });
   expect(endOf(shrunk.recording)).toBeLessThan(11_000_000);
 });
 
@@ -72,27 +75,27 @@ test('a stale read shrinks as an operation history that no order explains', asyn
   const others = ['s1', 's2', 's3'].filter((store) => store !== leader).join(',');
   await runAll(lab, [`partition ${leader},c2|${others},c1,pd1`, 'wait 3s', 'put a 2', 'wait 8s']);
   await runAll(lab, ['c2: get a', 'wait 1s']);
-  const { story } = await tryStory(lab.conductor.recording(), notLinearizable);
-  const shrunk = await shrink(must(story, 'a stale read'), { limit: { runs: 30 } });
+  const { reproduction } = await tryRecording(lab.conductor.recording(), notLinearizable);
+  const shrunk = await shrink(must(reproduction, 'a stale read'), { limit: { runs: 30 } });
   expect(shrunk.harm.id).toBe('history');
   expect(linesOf(shrunk)).not.toContain('put b 1');
   await expectReplays(shrunk);
 });
 
-test('storms find a short story that does harm only with the rule off', async () => {
-  const found = await findStory('mut:M19', { from: 1, seeds: 1, seconds: 10 });
-  const story = must(found.story, 'a story');
-  expect(found.first?.breach).toContain(`${story.harm.id} at record`);
-  expect(story.recording.commands.length).toBeLessThanOrEqual(SHORT);
-  expect((await firstHarm(story.recording))?.harm).toEqual(story.harm);
-  expect(await firstHarm(withAllRules(story.recording))).toBeNull();
-  await expectReplays(story);
-  const steps = await storySteps(story);
-  expect(steps.flatMap(({ line }) => line ?? [])).toEqual(linesOf(story));
+test('storms find a short reproduction that does harm only with the rule off', async () => {
+  const found = await findReproduction('mut:M19', { from: 1, seeds: 1, seconds: 10 });
+  const reproduction = must(found.reproduction, 'a reproduction');
+  expect(found.first?.breach).toContain(`${reproduction.harm.id} at record`);
+  expect(reproduction.recording.commands.length).toBeLessThanOrEqual(SHORT);
+  expect((await firstHarm(reproduction.recording))?.harm).toEqual(reproduction.harm);
+  expect(await firstHarm(withAllRules(reproduction.recording))).toBeNull();
+  await expectReplays(reproduction);
+  const steps = await reproductionSteps(reproduction);
+  expect(steps.flatMap(({ line }) => line ?? [])).toEqual(linesOf(reproduction));
   expect(steps.map(({ words }) => words).join('\n')).toMatch(/c\d asked to write/);
 });
 
 test('a search that finds nothing says how many storms it ran', async () => {
-  const found = await findStory('mut:M03', { from: 1, seeds: 2, seconds: 1 });
-  expect(found).toEqual({ storms: 2, first: null, story: null });
+  const found = await findReproduction('mut:M03', { from: 1, seeds: 2, seconds: 1 });
+  expect(found).toEqual({ storms: 2, first: null, reproduction: null });
 });

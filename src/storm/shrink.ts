@@ -1,4 +1,4 @@
-// Shrinks a story: it tries one change after another, and keeps each one after which the harm still shows. The work is
+// Shrinks a reproduction: it tries one change after another, and keeps each one after which the harm still shows. The work is
 // counted in runs and records, never by the clock, so the result is the same on every machine.
 //
 // Any change shifts the random delays of all later messages. A removal that fails once may therefore work after another
@@ -8,7 +8,7 @@ import { below, between, luck, newRng } from '../base/rng.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
-import { sameHarm, tryStory, type Story, type Target } from './harm.ts';
+import { sameHarm, tryRecording, type Reproduction, type Target } from './harm.ts';
 import {
   changesRule,
   endingAt,
@@ -22,7 +22,7 @@ import {
   timeOf,
   withAllRules,
   without,
-} from './story-edits.ts';
+} from './shrink-edits.ts';
 
 export interface Work {
   readonly runs: number;
@@ -30,41 +30,41 @@ export interface Work {
 }
 
 export interface ShrinkOptions {
-  /** What must stay true. The default is the story's own harm. */
+  /** What must stay true. The default is the reproduction's own harm. */
   readonly target?: Target;
   readonly limit?: Partial<Work>;
-  /** Called after each run. It may yield the thread. Returning `stop` ends the work with the best story so far. */
-  readonly onProgress?: (best: Story, done: Work) => void | 'stop' | Promise<void | 'stop'>;
+  /** Called after each run. It may yield the thread. Returning `stop` ends the work with the best reproduction so far. */
+  readonly onProgress?: (best: Reproduction, done: Work) => void | 'stop' | Promise<void | 'stop'>;
 }
 
-export interface Shrunk extends Story, Work {
+export interface Shrunk extends Reproduction, Work {
   /** False if the work ended before the shrinker had run out of changes to try. */
   readonly isFinished: boolean;
 }
 
 export const SHRINK_LIMIT: Work = { runs: 2000, records: 20_000_000 };
 
-/** A story of at most this many commands is short enough to follow. */
+/** A reproduction of at most this many commands is short enough to follow. */
 export const SHORT = 12;
 
 /** After a change the harm may come later, for example by one more election. */
 const SLACK: Micros = 3_000_000;
-/** Every pair is tried only in a story of at most this many commands. */
+/** Every pair is tried only in a reproduction of at most this many commands. */
 const PAIRS_MAX = 16;
-/** How often a long story is shaken in vain before the shrinker gives up, and how far commands move. */
+/** How often a long reproduction is shaken in vain before the shrinker gives up, and how far commands move. */
 const SHAKES = 200;
 const NUDGE: Micros = 300_000;
 /** Times are rounded to the first of these that works. */
 const GRAINS: readonly Micros[] = [100_000, 10_000, 1000];
-/** A pause that few stories need in full. */
+/** A pause that few reproductions need in full. */
 const LONG_PAUSE: Micros = 30_000_000;
 const IDLE_MIN: Micros = 200_000;
 
-export const shrink = (story: Story, options: ShrinkOptions = {}): Promise<Shrunk> =>
-  new Shrinker(story, options).run();
+export const shrink = (reproduction: Reproduction, options: ShrinkOptions = {}): Promise<Shrunk> =>
+  new Shrinker(reproduction, options).run();
 
 class Shrinker {
-  #best: Story;
+  #best: Reproduction;
   readonly #target: Target;
   readonly #limit: Work;
   readonly #onProgress: ShrinkOptions['onProgress'];
@@ -72,11 +72,14 @@ class Shrinker {
   #isStopped = false;
   /** Whether the harm comes from a rule that is off. If so, it must go on doing so. */
   #blamesRule = false;
-  /** The records of the best story's run. */
+  /** The records of the best reproduction's run. */
   #cost = Infinity;
 
-  constructor(story: Story, { target = sameHarm(story.harm), limit, onProgress }: ShrinkOptions) {
-    this.#best = story;
+  constructor(
+    reproduction: Reproduction,
+    { target = sameHarm(reproduction.harm), limit, onProgress }: ShrinkOptions,
+  ) {
+    this.#best = reproduction;
     this.#target = target;
     this.#limit = { ...SHRINK_LIMIT, ...limit };
     this.#onProgress = onProgress;
@@ -118,8 +121,8 @@ class Shrinker {
   }
 
   async #play(recording: Recording) {
-    // A change can set off a flood of messages, and such a run is no shorter story.
-    const trial = await tryStory(recording, this.#target, 2 * this.#cost + 50_000);
+    // A change can set off a flood of messages, and such a run is no shorter reproduction.
+    const trial = await tryRecording(recording, this.#target, 2 * this.#cost + 50_000);
     this.#done.runs += 1;
     this.#done.records += trial.records;
     if ((await this.#onProgress?.(this.#best, { ...this.#done })) === 'stop')
@@ -129,17 +132,17 @@ class Shrinker {
 
   async #needsRuleOff(recording: Recording): Promise<boolean> {
     const control = withAllRules(endingAt(recording, endOf(recording) + 1));
-    return (await this.#play(control)).story === null;
+    return (await this.#play(control)).reproduction === null;
   }
 
   /** Keeps the candidate if its harm shows before `until`. */
   async #try(candidate: Recording, until = endOf(candidate) + SLACK): Promise<boolean> {
     if (this.#isSpent) return false;
     const last = candidate.commands.at(-1)?.at ?? 0;
-    const { story, records } = await this.#play(endingAt(candidate, Math.max(last, until)));
-    if (story === null) return false;
-    if (this.#blamesRule && !(await this.#needsRuleOff(story.recording))) return false;
-    this.#best = story;
+    const { reproduction, records } = await this.#play(endingAt(candidate, Math.max(last, until)));
+    if (reproduction === null) return false;
+    if (this.#blamesRule && !(await this.#needsRuleOff(reproduction.recording))) return false;
+    this.#best = reproduction;
     this.#cost = records;
     return true;
   }
@@ -228,7 +231,7 @@ class Shrinker {
       const kept = [IDLE_MIN / 2, 2_500_000, pause / 2].filter((left) => pause - left >= IDLE_MIN);
       for (const left of kept.toSorted((a, b) => a - b)) {
         const sooner = hastened(this.#now, index, Math.floor(pause - left));
-        // The story as a whole must get shorter, or the rounds would never end.
+        // The reproduction as a whole must get shorter, or the rounds would never end.
         if (await this.#try(sooner, Math.min(endOf(sooner) + SLACK, endOf(this.#now) - 1))) break;
       }
     }

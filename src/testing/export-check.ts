@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
-import { AWKWARD_KEYS, EXPORT_STORY } from './fixtures/export-story.ts';
+import { AWKWARD_KEYS, EXPORT_FIXTURE } from './fixtures/export-fixture.ts';
 
 /** Both versions of Mermaid must accept a diagram. Only the older one also hands out the messages that it read. */
 const PARSERS =
@@ -48,8 +48,8 @@ interface Readers {
   }>;
 }
 
-const STORIES: Readonly<Record<string, readonly string[]>> = {
-  'faults and awkward keys': EXPORT_STORY,
+const FIXTURES: Readonly<Record<string, readonly string[]>> = {
+  'faults and awkward keys': EXPORT_FIXTURE,
   'a busy cluster': ['stores 5', 'wait 3s', 'split k3', 'wait 1s', 'load uniform 100/s', 'wait 3s'],
   'a cluster that has just started': ['wait 100ms'],
 };
@@ -73,7 +73,7 @@ try {
   await check('Mermaid rejects an unescaped key', () =>
     assert.rejects(readMermaid(`sequenceDiagram\n  c1->>s1: put ${AWKWARD_KEYS[0]}\n`)),
   );
-  for (const [name, lines] of Object.entries(STORIES)) {
+  for (const [name, lines] of Object.entries(FIXTURES)) {
     writeFileSync(script, `seed 7\n${lines.join('\n')}\n`);
     const files = `--mermaid "${mermaid}" --perfetto "${trace}" --trace "${journal}"`;
     execSync(`npm run --silent lab -- run "${script}" --quiet ${files}`, { cwd: root });
@@ -87,7 +87,7 @@ try {
         );
       const read = (await readMermaid(text)).map(({ message }) => decoded(message));
       assert.deepEqual(read, written);
-      for (const key of lines === EXPORT_STORY ? AWKWARD_KEYS : [])
+      for (const key of lines === EXPORT_FIXTURE ? AWKWARD_KEYS : [])
         assert(read.includes(`put ${key.replace('\n', '\ufffd')}`), key);
     });
 

@@ -1,4 +1,4 @@
-// Judges every answer of fixtures/rule-answers.ts, or those of the exercises that the arguments name. Each story must
+// Judges every answer of fixtures/rule-answers.ts, or those of the exercises that the arguments name. Each reproduction must
 // replay to its hash from a file, and show the wrong answer that it blames.
 
 import { readFileSync } from 'node:fs';
@@ -14,11 +14,13 @@ import { timed } from './bench/figures.ts';
 import { RULE_ANSWERS, type RuleAnswerRow } from './fixtures/rule-answers.ts';
 
 async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise<string | null> {
-  const { story, wrongCase } = verdict;
+  const { story: reproduction, wrongCase } = verdict;
   if (verdict.kind !== kind) return `it should be ${kind}`;
   if (kind !== 'right' && wrongCase === null) return 'it shows no wrong answer';
   if (kind === 'right' || kind === 'differs') return null;
-  return story === null ? 'it has no story' : replayProblem(story.recording, story.hash);
+  return reproduction === null
+    ? 'it has no reproduction'
+    : replayProblem(reproduction.recording, reproduction.hash);
 }
 
 /** The teacher's exercise in rules.md. Only a storm refutes its wrong answer, so this runs the shrinker too. */

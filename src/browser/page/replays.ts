@@ -1,13 +1,13 @@
 // Replays runs for the page, in threads that have no cluster: a run that becomes a lesson, handouts, and storms
-// in search of a story.
+// in search of a reproduction.
 
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { RefereeProgress } from '../../exercises/verdict.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
-import type { SearchProgress } from '../../storm/find-story.ts';
-import type { StoryAnswer } from '../../storm/tell-story.ts';
+import type { SearchProgress } from '../../storm/find-reproduction.ts';
+import type { ReproductionAnswer } from '../../storm/tell-reproduction.ts';
 import { startConductor } from '../worker/conductor-thread.ts';
 import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
@@ -46,7 +46,7 @@ export async function handOut(
   }
 }
 
-export type { SearchProgress, StoryAnswer, Tested };
+export type { SearchProgress, ReproductionAnswer, Tested };
 
 const PROGRESS_MS = 250;
 
@@ -73,25 +73,25 @@ async function watched<Answer, Progress>(
     isOver = true;
     clearInterval(timer);
     // Without workers the work runs in the page's own thread, which `end` cannot stop.
-    call.stopStory().catch(() => undefined);
+    call.stopReproduction().catch(() => undefined);
     end();
   }
 }
 
-/** As in storm/tell-story.ts. */
-export const searchStory = (
+/** As in storm/tell-reproduction.ts. */
+export const searchReproduction = (
   { rule, from }: { readonly rule: string; readonly from: number },
   onProgress: (progress: SearchProgress) => void,
   signal: AbortSignal,
-): Promise<StoryAnswer | null> =>
+): Promise<ReproductionAnswer | null> =>
   watched(
-    (call) => call.findStory(rule, from),
-    (call) => call.storyProgress(),
+    (call) => call.findReproduction(rule, from),
+    (call) => call.reproductionProgress(),
     onProgress,
     signal,
   );
 
-/** As in exercises/referee.ts, with the pictures of the story. */
+/** As in exercises/referee.ts, with the pictures of the reproduction. */
 export const testRule = (
   exercise: Exercise,
   text: string,

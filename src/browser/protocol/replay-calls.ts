@@ -1,9 +1,9 @@
 // Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson, or
-// they search for a story.
+// they search for a reproduction.
 
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { checkTask } from '../../grading/judges.ts';
-import type { StepPicture } from '../../exercises/story-pictures.ts';
+import type { StepPicture } from '../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import type { Judges } from '../../grading/marks.ts';
 import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
@@ -15,13 +15,13 @@ import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
-import type { SearchProgress } from '../../storm/find-story.ts';
-import type { StoryAnswer } from '../../storm/tell-story.ts';
+import type { SearchProgress } from '../../storm/find-reproduction.ts';
+import type { ReproductionAnswer } from '../../storm/tell-reproduction.ts';
 import type { Answering } from './rpc.ts';
 
 export interface Tested {
   readonly verdict: RuleVerdict;
-  /** Of the verdict's story, if it has one. */
+  /** Of the verdict's reproduction, if it has one. */
   readonly pictures: readonly StepPicture[] | null;
 }
 
@@ -35,10 +35,10 @@ export interface ReplayCalls {
   handoutOf: typeof handoutOf;
   runTrial: typeof runTrial;
   /** Runs storms with the rule off, from this seed on. */
-  findStory(rule: string, from: number): StoryAnswer;
-  storyProgress(): SearchProgress | null;
-  /** Ends a search for a story, or the test of a rule. */
-  stopStory(): void;
+  findReproduction(rule: string, from: number): ReproductionAnswer;
+  reproductionProgress(): SearchProgress | null;
+  /** Ends a search for a reproduction, or the test of a rule. */
+  stopReproduction(): void;
   testRule(exercise: Exercise, text: string): Tested;
   ruleProgress(): RefereeProgress | null;
   /** A later call makes one that is still running fail. */
@@ -74,18 +74,18 @@ export function replayTable(): Answering<ReplayCalls> {
   let isStopped = false;
   let comparing = { done: 0 };
   return {
-    async findStory(rule, from) {
-      const { tellStory } = await import('../../storm/tell-story.ts');
-      return tellStory(rule, from, __BUILD_ID__, async (now) => {
+    async findReproduction(rule, from) {
+      const { tellReproduction } = await import('../../storm/tell-reproduction.ts');
+      return tellReproduction(rule, from, __BUILD_ID__, async (now) => {
         progress = now;
         await breathe();
         return isStopped ? 'stop' : undefined;
       });
     },
     async testRule(exercise, text) {
-      const [{ judgeRule }, { storyPictures }] = await Promise.all([
+      const [{ judgeRule }, { reproductionPictures }] = await Promise.all([
         import('../../exercises/referee.ts'),
-        import('../../exercises/story-pictures.ts'),
+        import('../../exercises/reproduction-pictures.ts'),
       ]);
       const judged = await judgeRule(exercise, text, async (now) => {
         testing = now;
@@ -94,11 +94,14 @@ export function replayTable(): Answering<ReplayCalls> {
       });
       if (!judged.ok) throw new Error(mistakeWords(judged.problem.mistake));
       const { verdict } = judged;
-      return { verdict, pictures: verdict.story && (await storyPictures(exercise, verdict.story)) };
+      return {
+        verdict,
+        pictures: verdict.story && (await reproductionPictures(exercise, verdict.story)),
+      };
     },
     ruleProgress: () => testing,
-    storyProgress: () => progress,
-    stopStory: () => void (isStopped = true),
+    reproductionProgress: () => progress,
+    stopReproduction: () => void (isStopped = true),
     gradeRun: async (...args) => (await judges()).run(...args),
     markRule: async (...args) => (await judges()).rule(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),

@@ -11,7 +11,7 @@ export async function film(demo) {
   await demo.say('joe = 55 has just arrived everywhere.');
 
   await demo.chapter('The leader loses its power');
-  // Timeouts that are far apart: a split vote is another story.
+  // Timeouts that are far apart: a split vote is another subject.
   await demo.run('set-timer s1 1200ms s2 1900ms s3 1900ms');
   await demo.run("kill {leader('r1')}");
   await demo.say('Nobody takes writes now. The store whose timer ends first asks for votes.');

@@ -13,7 +13,7 @@ function logOf(records: readonly JournalRecord[]): CallLog {
   return log;
 }
 
-function lastStory({ records, lab }: OutsideProgram, isRecorded = false): string {
+function lastExplanation({ records, lab }: OutsideProgram, isRecorded = false): string {
   const log = logOf(records);
   const { head, say } = explainCall(
     lab.world,
@@ -59,7 +59,7 @@ test('a transfer that meets a new leader', async () => {
       "KvCommit ann, bob to S2: both new values are visible",
     ]
   `);
-  expect(lastStory(program)).toMatchInlineSnapshot(
+  expect(lastExplanation(program)).toMatchInlineSnapshot(
     `"One commit, four requests. The leader moved while your transaction was open. S1 answered NotLeader, so the client tried again at S2. Your program saw no error. It waited 58 ms longer."`,
   );
   expect(rows(await program.run('calls bob --errors'))).toHaveLength(6);
@@ -77,8 +77,8 @@ test('a transfer that meets a new leader', async () => {
 test('a run that was saved in the middle of a commit does not blame the program', async () => {
   const program = await OutsideProgram.start();
   await program.ask('s1', prewriteOf(await program.tso(), { ann: '70' }));
-  expect(lastStory(program)).toContain('the client has not sent the commit');
-  expect(lastStory(program, true)).toContain('The recording ends before this commit does');
+  expect(lastExplanation(program)).toContain('the client has not sent the commit');
+  expect(lastExplanation(program, true)).toContain('The recording ends before this commit does');
 });
 
 test('a put that meets a dead leader', async () => {
@@ -102,7 +102,7 @@ test('a put that meets a dead leader', async () => {
       "S2 became the leader.",
     ]
   `);
-  expect(lastStory(program)).toMatchInlineSnapshot(
+  expect(lastExplanation(program)).toMatchInlineSnapshot(
     `"One put, three requests. S1 was killed at 2.110 s. It could not be reached, so the client tried two more times, last at S2. Electing S2 took 1.3 s of that time. Your program waited 1.5 s longer."`,
   );
 });
@@ -129,7 +129,7 @@ test('a client that cannot connect to a dead leader shows only its lookups, and 
       "S2 became the leader. The client doesn’t know yet.",
     ]
   `);
-  expect(lastStory(program)).toMatchInlineSnapshot(
+  expect(lastExplanation(program)).toMatchInlineSnapshot(
     `"One get, four requests. S1 was killed at 2.154 s. PD still named it as the leader, so the client kept asking until it found S2. Electing S2 took 1.2 s of that time. Your program waited 1.8 s longer."`,
   );
 });

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
-  bigStory,
-  partitionStory,
-  splitStory,
-  weaveStory,
-} from '../../testing/fixtures/weave-stories.ts';
+  bigFixture,
+  partitionFixture,
+  splitFixture,
+  weaveFixture,
+} from '../../testing/fixtures/weave-fixtures.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
@@ -23,13 +23,13 @@ import { membersIn } from './questions.ts';
 import { own, ownEntry } from '../state/copy-on-write.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 
-const weave = await weaveStory();
-const torn = await partitionStory();
-const split = await splitStory();
+const weave = await weaveFixture();
+const torn = await partitionFixture();
+const split = await splitFixture();
 
-const alarmsIn = (story: HandJournal) => {
-  const world = worldOf(story);
-  return alarmsOf(world, story.at).map((alarm) => {
+const alarmsIn = (fixture: HandJournal) => {
+  const world = worldOf(fixture);
+  return alarmsOf(world, fixture.at).map((alarm) => {
     const { title, line } = alarmWords(world, alarm);
     expect(title).toContain(`R${alarm.region}`);
     return [alarm.region, alarm.kind, numbersIn(`${title} ${line}`)];
@@ -134,16 +134,16 @@ test('a split under way is said, and which stores have still to apply it', () =>
 });
 
 test('nothing is called quiet while a client works, PD moves something or a Region is hot', () => {
-  const story = new HandJournal({
+  const fixture = new HandJournal({
     regions: [
       { id: 1, from: null, to: 'm', stores: [1, 2, 3], leader: 1, term: 6, last: 9 },
       { id: 2, from: 'm', to: null, stores: [1, 2, 3], leader: 2, term: 6, last: 9 },
     ],
   }).go(2);
   const says = (...events: LoomEvent[]) => {
-    for (const event of events) story.tell(event.type.startsWith('pd') ? 'pd1' : 'c1', event);
-    const world = worldOf(story);
-    return weaveSentence(world, alarmsOf(world, story.at));
+    for (const event of events) fixture.tell(event.type.startsWith('pd') ? 'pd1' : 'c1', event);
+    const world = worldOf(fixture);
+    return weaveSentence(world, alarmsOf(world, fixture.at));
   };
   expect(says()).toMatch(/quiet/);
   const load = { kind: 'hot', rate: 20, duration: null } as const;
@@ -163,7 +163,7 @@ test('nothing is called quiet while a client works, PD moves something or a Regi
 });
 
 test('of 300 Regions three ask for attention, the most urgent first', () => {
-  expect(alarmsIn(bigStory())).toEqual([
+  expect(alarmsIn(bigFixture())).toEqual([
     [117, 'electing', 'S1 9'],
     [203, 'old-lock', '3.1'],
     [271, 'lag', 'S2 40 S3 400'],

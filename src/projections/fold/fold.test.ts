@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
-import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
 import { dataAt } from '../state/region-data.ts';
 import { foldRecord } from './fold.ts';
 import type { Replica } from '../state/raft.ts';
@@ -15,7 +15,7 @@ import { messageLabel } from '../words/message-label.ts';
 const replica = (world: World, store: string): Replica => must(world.replicas[store]?.[1], store);
 
 describe('the picture "ring"', () => {
-  const world = worldOf(ringStory());
+  const world = worldOf(ringFixture());
 
   test('the dead leader: what its disk holds, and what it last knew', () => {
     expect(world.nodes['s1']).toMatchObject({ status: 'down', since: 12_528_578, writes: [] });
@@ -109,10 +109,10 @@ describe('the picture "ring"', () => {
   });
 
   test('a restart lifts the forecast', () => {
-    const story = ringStory();
-    story.go(13.7).boot('s1', 2);
-    story.start('s1', { term: 6, vote: 101, lastIndex: 11 });
-    const after = worldOf(story);
+    const fixture = ringFixture();
+    fixture.go(13.7).boot('s1', 2);
+    fixture.start('s1', { term: 6, vote: 101, lastIndex: 11 });
+    const after = worldOf(fixture);
     expect(after.flights.every((flight) => flight.doomed === null)).toBe(true);
     expect(replica(after, 's1')).toMatchObject({
       role: 'follower',
@@ -125,16 +125,16 @@ describe('the picture "ring"', () => {
 });
 
 test('a leader that was killed does not lead when it starts, even before it has read its disk', () => {
-  const story = ringStory();
-  story.go(13.7).boot('s1', 2);
-  const world = worldOf(story);
+  const fixture = ringFixture();
+  fixture.go(13.7).boot('s1', 2);
+  const world = worldOf(fixture);
   expect(world.nodes['s1']?.status).toBe('up');
   expect(replica(world, 's1')).toMatchObject({ role: 'follower', leader: null, progress: [] });
 });
 
 describe('folding', () => {
   test('a keyframe goes on as the world it was made from', () => {
-    const { records } = ringStory();
+    const { records } = ringFixture();
     const whole = newWorld();
     let branch = newWorld();
     for (const [i, record] of records.entries()) {
@@ -146,15 +146,15 @@ describe('folding', () => {
   });
 
   test('a record is never changed', () => {
-    const story = ringStory();
-    const before = JSON.stringify(story.records);
-    worldOf(story);
-    expect(JSON.stringify(story.records)).toBe(before);
+    const fixture = ringFixture();
+    const before = JSON.stringify(fixture.records);
+    worldOf(fixture);
+    expect(JSON.stringify(fixture.records)).toBe(before);
   });
 
   test('a record out of its place is a bug', () => {
     const world = newWorld();
-    expect(() => foldRecord(world, must(ringStory().records[1], 'record'))).toThrow(
+    expect(() => foldRecord(world, must(ringFixture().records[1], 'record'))).toThrow(
       /record 1 is folded where 0/,
     );
   });
@@ -162,29 +162,29 @@ describe('folding', () => {
 
 describe('messages', () => {
   test('what arrives at a paused store waits, and is heard on resume', () => {
-    const story = new HandJournal();
-    story.go(1).raft('s1', { type: 'raft/became-follower', term: 6, leader: 0 });
-    story.tell('world', { type: 'node/paused', node: 's1' });
-    story.deliver(story.send('s2', 's1', { term: 6 }), 's1');
-    const world = worldOf(story);
+    const fixture = new HandJournal();
+    fixture.go(1).raft('s1', { type: 'raft/became-follower', term: 6, leader: 0 });
+    fixture.tell('world', { type: 'node/paused', node: 's1' });
+    fixture.deliver(fixture.send('s2', 's1', { term: 6 }), 's1');
+    const world = worldOf(fixture);
     expect(world.nodes['s1']?.waiting).toHaveLength(1);
     expect(replica(world, 's1').heardAt).toBeNull();
-    story.go(2).tell('world', { type: 'node/resumed', node: 's1' });
-    worldOf(story, world);
+    fixture.go(2).tell('world', { type: 'node/resumed', node: 's1' });
+    worldOf(fixture, world);
     expect(world.nodes['s1']?.waiting).toEqual([]);
     expect(replica(world, 's1')).toMatchObject({ heardAt: 2_000_000, leader: 's2' });
   });
 
   test('a message that was lost stays readable, with its reason', () => {
-    const story = new HandJournal();
-    story.go(1).tell('world', { type: 'network/cut', from: 's1', to: 's2' });
-    const sent = story.send('s1', 's2', { msgType: 'MsgRequestVote', term: 6 }, null);
-    expect(flightById(worldOf(story), `s1#${sent.n}`)?.doomed).toEqual({
+    const fixture = new HandJournal();
+    fixture.go(1).tell('world', { type: 'network/cut', from: 's1', to: 's2' });
+    const sent = fixture.send('s1', 's2', { msgType: 'MsgRequestVote', term: 6 }, null);
+    expect(flightById(worldOf(fixture), `s1#${sent.n}`)?.doomed).toEqual({
       reason: 'cut',
       since: 1_000_000,
     });
-    story.go(1.015).tell('world', { type: 'network/lost', sent, to: 's2', reason: 'cut' }, sent);
-    const world = worldOf(story);
+    fixture.go(1.015).tell('world', { type: 'network/lost', sent, to: 's2', reason: 'cut' }, sent);
+    const world = worldOf(fixture);
     expect(world.flights).toEqual([]);
     expect(world.losses).toMatchObject([
       { at: 1_015_000, reason: 'cut', flight: { kind: 'vote', term: 6 } },
@@ -195,29 +195,29 @@ describe('messages', () => {
 
 describe('disks', () => {
   test('a power loss leaves what was durable, not what was under way', () => {
-    const story = new HandJournal();
-    story.go(1).append('s1', [6, 5, 'a=1']);
-    story.tell('s1', {
+    const fixture = new HandJournal();
+    fixture.go(1).append('s1', [6, 5, 'a=1']);
+    fixture.tell('s1', {
       type: 'disk/write-started',
       queue: 'raft',
       write: 1,
       ops: 2,
       durableAt: 1_010_000,
     });
-    story.go(1.01).tell('s1', { type: 'disk/durable', queue: 'raft', write: 1 });
-    story.tell('s1', { type: 'raftstore/persisted', region: 1, index: 6, term: 5 });
-    story.append('s1', [7, 5, 'a=2']);
-    story.tell('s1', {
+    fixture.go(1.01).tell('s1', { type: 'disk/durable', queue: 'raft', write: 1 });
+    fixture.tell('s1', { type: 'raftstore/persisted', region: 1, index: 6, term: 5 });
+    fixture.append('s1', [7, 5, 'a=2']);
+    fixture.tell('s1', {
       type: 'disk/write-started',
       queue: 'raft',
       write: 2,
       ops: 2,
       durableAt: 1_020_000,
     });
-    const world = worldOf(story);
+    const world = worldOf(fixture);
     expect(world.nodes['s1']?.writes).toMatchObject([{ write: 2, durableAt: 1_020_000 }]);
-    story.go(1.015).tell('world', { type: 'node/killed', node: 's1', why: 'command' });
-    worldOf(story, world);
+    fixture.go(1.015).tell('world', { type: 'node/killed', node: 's1', why: 'command' });
+    worldOf(fixture, world);
     expect(replica(world, 's1').disk).toEqual({ term: 5, vote: 0, lastIndex: 6, lastTerm: 5 });
     expect(world.nodes['s1']?.writes).toEqual([]);
   });
@@ -225,11 +225,11 @@ describe('disks', () => {
 
 describe('logs', () => {
   test('a conflict takes entries out, and they can still be shown', () => {
-    const story = new HandJournal();
-    story.go(1).append('s1', [6, 6, 'x=1'], [7, 6, 'x=2'], [8, 6, 'x=3']);
-    story.go(2).raft('s1', { type: 'raft/truncated', from: 7 });
-    story.append('s1', [7, 7, 'no-op']);
-    const { log } = replica(worldOf(story), 's1');
+    const fixture = new HandJournal();
+    fixture.go(1).append('s1', [6, 6, 'x=1'], [7, 6, 'x=2'], [8, 6, 'x=3']);
+    fixture.go(2).raft('s1', { type: 'raft/truncated', from: 7 });
+    fixture.append('s1', [7, 7, 'no-op']);
+    const { log } = replica(worldOf(fixture), 's1');
     expect(log.entries.map(({ index, term }) => [index, term])).toEqual([
       [6, 6],
       [7, 7],
@@ -239,10 +239,10 @@ describe('logs', () => {
   });
 
   test('a long log keeps its newest entries', () => {
-    const story = new HandJournal();
-    story.go(1);
-    for (let index = 6; index < 2006; index++) story.append('s1', [index, 5, `k=${index}`]);
-    const { log } = replica(worldOf(story), 's1');
+    const fixture = new HandJournal();
+    fixture.go(1);
+    for (let index = 6; index < 2006; index++) fixture.append('s1', [index, 5, `k=${index}`]);
+    const { log } = replica(worldOf(fixture), 's1');
     expect(log).toMatchObject({ firstIndex: 6, lastIndex: 2005, firstKept: 1494 });
     expect(log.entries).toHaveLength(512);
     expect(log.entries[0]?.content).toEqual({ type: 'put', key: 'k', value: '1494' });
@@ -250,9 +250,9 @@ describe('logs', () => {
 });
 
 test('a client that loses its power abandons its operations', () => {
-  const story = ringStory();
-  story.go(14).tell('world', { type: 'node/killed', node: 'c1', why: 'command' });
-  const world = worldOf(story);
+  const fixture = ringFixture();
+  fixture.go(14).tell('world', { type: 'node/killed', node: 'c1', why: 'command' });
+  const world = worldOf(fixture);
   expect(world.clients['c1']?.open).toEqual([]);
   expect(world.clients['c1']?.ended.at(-1)).toMatchObject({
     op: 6,
@@ -263,15 +263,15 @@ test('a client that loses its power abandons its operations', () => {
 });
 
 test('a replica that no disk knew is gone after a power loss', () => {
-  const story = new HandJournal({ stores: 4 });
+  const fixture = new HandJournal({ stores: 4 });
   const verdict = { rule: 'raftstore/creates-peer', holds: true, facts: {} } as const;
-  story.tell('s4', { type: 'raftstore/peer-destroyed', region: 1, peer: 104, reason: 'removed' });
-  story.tell('s4', { type: 'raftstore/peer-created', region: 1, peer: 1001, verdict });
-  expect(replica(worldOf(story), 's4')).toMatchObject({ peer: 1001, initialized: false });
+  fixture.tell('s4', { type: 'raftstore/peer-destroyed', region: 1, peer: 104, reason: 'removed' });
+  fixture.tell('s4', { type: 'raftstore/peer-created', region: 1, peer: 1001, verdict });
+  expect(replica(worldOf(fixture), 's4')).toMatchObject({ peer: 1001, initialized: false });
   const started = { type: 'raftstore/store-started', firstTickIn: 1 } as const;
-  story.tell('s4', { ...started, store: 4, regions: [] });
-  story.tell('s3', { ...started, store: 3, regions: [1] });
-  const world = worldOf(story);
+  fixture.tell('s4', { ...started, store: 4, regions: [] });
+  fixture.tell('s3', { ...started, store: 3, regions: [1] });
+  const world = worldOf(fixture);
   expect(world.replicas['s4']).toEqual({});
   expect(replica(world, 's3').peer).toBe(103);
 });

@@ -3,14 +3,14 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { recorded } from '../../storm/lab-of.ts';
-import { AWKWARD_KEYS, EXPORT_STORY } from '../../testing/fixtures/export-story.ts';
+import { AWKWARD_KEYS, EXPORT_FIXTURE } from '../../testing/fixtures/export-fixture.ts';
 import { Diagram } from './diagram.ts';
 import { mermaidOf } from './mermaid.ts';
 import { TraceWriter } from './perfetto.ts';
 
 let records: JournalRecord[];
 beforeAll(async () => {
-  records = await recorded(7, {}, EXPORT_STORY);
+  records = await recorded(7, {}, EXPORT_FIXTURE);
 });
 
 const LINE =

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
-import { weaveStory } from '../../testing/fixtures/weave-stories.ts';
+import { weaveFixture } from '../../testing/fixtures/weave-fixtures.ts';
 import { alarmsOf } from '../facts/alarms.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { keepWorld } from './copy-on-write.ts';
 import { changeMark } from './until-change.ts';
 import { newWorld, type World } from './world.ts';
 
-const { records } = await weaveStory();
+const { records } = await weaveFixture();
 
 const blank = <T extends object>(parts: Readonly<Record<string, T>>, fields: object) =>
   Object.values(parts).map((part) => ({ ...part, ...fields }));

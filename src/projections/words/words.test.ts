@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
-import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
 import type { Command } from '../../sim/command.ts';
 import { WORLD } from '../../sim/record.ts';
 import { foldRecord } from '../fold/fold.ts';
@@ -16,10 +16,10 @@ import { narrate } from '../events/narrate.ts';
 import { ruleWords } from './rule-words.ts';
 import { RULE_IDS } from '../../tikv/raft/rules.ts';
 
-function read(story: HandJournal): { world: World; list: EventList } {
+function read(fixture: HandJournal): { world: World; list: EventList } {
   const world = newWorld();
   const list = newEventList();
-  for (const record of story.records) {
+  for (const record of fixture.records) {
     listRecord(list, world, record);
     foldRecord(world, record);
   }
@@ -34,12 +34,12 @@ const linesOf = (list: EventList) =>
 const plain = (text: string) => text.replaceAll('\u00a0', ' ');
 
 describe('the picture "ring", in words', () => {
-  const { world, list } = read(ringStory());
+  const { world, list } = read(ringFixture());
 
   test('every line has a name of its own', () => {
     expect(new Set(list.lines.map(lineKey)).size).toBe(list.lines.length);
     const [line] = list.lines;
-    if (line === undefined) throw new Error('the story has lines');
+    if (line === undefined) throw new Error('the fixture has lines');
     expect(lineKey({ ...line, glyph: 'overdue' })).not.toBe(lineKey(line));
   });
 
@@ -109,43 +109,43 @@ describe('the picture "ring", in words', () => {
 
 describe('moments', () => {
   test('a leader with nothing to do, a lagging follower, an uncommitted entry', () => {
-    const story = new HandJournal();
-    story.go(1).raft('s2', { type: 'raft/became-candidate', term: 6 });
-    story.raft('s2', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
-    expect(momentOf(read(story).world, 1, 7_400_000)).toMatchObject({
+    const fixture = new HandJournal();
+    fixture.go(1).raft('s2', { type: 'raft/became-candidate', term: 6 });
+    fixture.raft('s2', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
+    expect(momentOf(read(fixture).world, 1, 7_400_000)).toMatchObject({
       title: 'Term 6',
       lines: [expect.stringContaining('S2'), expect.stringMatching(/\b5\b/)],
       chip: expect.stringMatching(/^S2 .*6 .*6\.4\u00a0s$/),
       tone: 'calm',
     });
-    story.append('s2', [6, 6, 'no-op']);
-    expect(momentOf(read(story).world, 1, 7_400_000)).toMatchObject({
+    fixture.append('s2', [6, 6, 'no-op']);
+    expect(momentOf(read(fixture).world, 1, 7_400_000)).toMatchObject({
       lines: [expect.stringContaining('S2'), expect.stringMatching(/^Entry 6 .*no disk.*2/)],
       tone: 'replication',
     });
-    story.raft('s2', { type: 'raft/committed', index: 6, term: 6, by: 'quorum', verdicts: [] });
-    expect(momentOf(read(story).world, 1, 7_400_000).lines[1]).toMatch(/S1 .*1.*S3 .*1/);
+    fixture.raft('s2', { type: 'raft/committed', index: 6, term: 6, by: 'quorum', verdicts: [] });
+    expect(momentOf(read(fixture).world, 1, 7_400_000).lines[1]).toMatch(/S1 .*1.*S3 .*1/);
   });
 
   test('two who believe they lead', () => {
-    const story = new HandJournal();
+    const fixture = new HandJournal();
     for (const [node, term] of [
       ['s1', 6],
       ['s2', 7],
     ] as const) {
-      story.go(term).raft(node, { type: 'raft/became-candidate', term });
-      story.raft(node, { type: 'raft/became-leader', term, lastIndex: 5 });
+      fixture.go(term).raft(node, { type: 'raft/became-candidate', term });
+      fixture.raft(node, { type: 'raft/became-leader', term, lastIndex: 5 });
     }
-    const { lines, tone } = momentOf(read(story).world, 1, 8_000_000);
+    const { lines, tone } = momentOf(read(fixture).world, 1, 8_000_000);
     expect(lines).toEqual([expect.stringMatching(/^S2/), expect.stringMatching(/^S1 still/)]);
     expect(tone).toBe('fault');
   });
 
   test('no majority is up', () => {
-    const story = new HandJournal();
+    const fixture = new HandJournal();
     for (const node of ['s1', 's3'])
-      story.go(1).tell('world', { type: 'node/killed', node, why: 'command' });
-    expect(momentOf(read(story).world, 1, 2_000_000)).toMatchObject({
+      fixture.go(1).tell('world', { type: 'node/killed', node, why: 'command' });
+    expect(momentOf(read(fixture).world, 1, 2_000_000)).toMatchObject({
       title: 'No majority',
       lines: [expect.stringMatching(/^1 of 3 .* 2/), expect.any(String)],
       tone: 'fault',
@@ -153,39 +153,39 @@ describe('moments', () => {
   });
 
   test('nobody asks yet: who will be first', () => {
-    const story = new HandJournal();
-    story.go(1);
+    const fixture = new HandJournal();
+    fixture.go(1);
     for (const [node, ticks] of [
       ['s1', 15],
       ['s2', 12],
       ['s3', 19],
     ] as const)
-      story.raft(node, {
+      fixture.raft(node, {
         type: 'raft/timeout-set',
         randomizedElectionTimeout: ticks,
         electionElapsed: 0,
       });
-    const { lines } = momentOf(read(story).world, 1, 1_100_000);
+    const { lines } = momentOf(read(fixture).world, 1, 1_100_000);
     expect(plain(lines.join(' '))).toMatch(/S2 .*1\.1 s\.$/);
   });
 });
 
 describe('the list', () => {
   test('a run of heartbeats is one line with a count; a lost one is said', () => {
-    const story = new HandJournal();
+    const fixture = new HandJournal();
     for (let i = 0; i < 116; i++)
-      story.go(1 + i / 10).send('s1', 's2', { term: 6 }, i === 50 ? null : 30);
-    const { lines } = read(story).list;
+      fixture.go(1 + i / 10).send('s1', 's2', { term: 6 }, i === 50 ? null : 30);
+    const { lines } = read(fixture).list;
     expect(lines.map(lineText)).toEqual(['116 heartbeats, 1 lost']);
   });
 
   test('a refused vote says why', () => {
-    const story = new HandJournal();
+    const fixture = new HandJournal();
     const verdicts = [
       { rule: 'raft/vote-once', holds: true, facts: {} },
       { rule: 'raft/vote-log', holds: false, facts: { term: 6, index: 9, myTerm: 6, myIndex: 12 } },
     ];
-    story.go(2).raft('s3', {
+    fixture.go(2).raft('s3', {
       type: 'raft/voted',
       candidate: 102,
       term: 7,
@@ -193,32 +193,32 @@ describe('the list', () => {
       granted: false,
       verdicts,
     });
-    const [line] = read(story).list.lines.map(lineText);
+    const [line] = read(fixture).list.lines.map(lineText);
     expect(line).toMatch(/^S3 refused .*S2 .*term 7: .*entry 9 of term 6.*entry 12 of term 6/);
   });
 
   test('a Region falls asleep, and wakes for a reason', () => {
-    const story = new HandJournal();
-    story.go(3).tell('s2', { type: 'raftstore/hibernated', region: 1 });
+    const fixture = new HandJournal();
+    fixture.go(3).tell('s2', { type: 'raftstore/hibernated', region: 1 });
     for (const why of ['message', 'request', 'doubt'] as const)
-      story.go(4).tell('s2', { type: 'raftstore/woken', region: 1, why });
-    const lines = read(story).list.lines.map(lineText);
+      fixture.go(4).tell('s2', { type: 'raftstore/woken', region: 1, why });
+    const lines = read(fixture).list.lines.map(lineText);
     expect(new Set(lines).size).toBe(4);
     for (const line of lines) expect(line).toMatch(/^S2 .*Region 1: ./);
   });
 
   test('keys that look like markup stay what they are', () => {
-    const story = new HandJournal();
+    const fixture = new HandJournal();
     const request = { type: 'put', key: '*a*', value: '(b)' } as const;
-    story.go(1).tell('c1', { type: 'client/op-started', op: 1, request });
-    expect(read(story).list.lines.map(lineText)).toEqual([expect.stringContaining('*a* = (b)')]);
+    fixture.go(1).tell('c1', { type: 'client/op-started', op: 1, request });
+    expect(read(fixture).list.lines.map(lineText)).toEqual([expect.stringContaining('*a* = (b)')]);
   });
 
   test('it keeps the newest lines', () => {
-    const story = new HandJournal();
+    const fixture = new HandJournal();
     for (let op = 1; op <= 26_000; op++)
-      story.tell('c1', { type: 'client/op-started', op, request: { type: 'get', key: `${op}` } });
-    const { list } = read(story);
+      fixture.tell('c1', { type: 'client/op-started', op, request: { type: 'get', key: `${op}` } });
+    const { list } = read(fixture);
     expect(list.lines).toHaveLength(20_999);
     expect(list.dropped).toBe(5001);
     expect(lineText(list.lines.at(-1) as (typeof list.lines)[0])).toContain('26000');

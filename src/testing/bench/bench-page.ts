@@ -6,7 +6,7 @@ import type { Browser, chromium as Chromium } from 'playwright';
 import { findChromium } from '../../package/find-chromium.mjs';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { medians, percentile, type Figure } from './figures.ts';
-import { busyStory } from '../fixtures/weave-stories.ts';
+import { busyFixture } from '../fixtures/weave-fixtures.ts';
 
 const PORT = 4197;
 export const PAGE_ADDRESS = `http://127.0.0.1:${PORT}/`;
@@ -152,8 +152,8 @@ export const measureWeave = (): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const state = { playing: true, speed: SPEED, autoPace: false };
     const stills = [0, TRANSACTIONS].map((paying) => {
-      const story = busyStory(MESSAGES, (2 * WATCHED_MS * SPEED) / 1e9, paying);
-      return { records: story.records, at: 44_200_000, runs: true, state };
+      const fixture = busyFixture(MESSAGES, (2 * WATCHED_MS * SPEED) / 1e9, paying);
+      return { records: fixture.records, at: 44_200_000, runs: true, state };
     });
     const figures: Figure[] = [];
     const cases = ['nothing', 'a Region'].flatMap((chosen) =>

@@ -20,7 +20,7 @@ async function judge(name: string, text: string) {
   });
   assert(judged.ok, 'every answer of the table is a rule');
   const whole = processorMs() - began;
-  return { first: Math.min(first, whole), whole, hasStory: judged.verdict.story !== null };
+  return { first: Math.min(first, whole), whole, hasReproduction: judged.verdict.story !== null };
 }
 
 const spread = (name: string, times: readonly number[]): Figure[] => [
@@ -34,11 +34,16 @@ export async function measureRules(): Promise<Figure[]> {
     if (kind !== 'right') wrong.push(await judge(exercise, text));
   const right = [];
   for (const { name, answer } of builtInExercises()) right.push((await judge(name, answer)).whole);
-  const stories = wrong.filter(({ hasStory }) => hasStory).map(({ whole }) => whole);
+  const reproductions = wrong
+    .filter(({ hasReproduction }) => hasReproduction)
+    .map(({ whole }) => whole);
   const firsts = wrong.map(({ first }) => first);
   return [
     ...spread(`first counterexample, ${wrong.length} wrong answers`, firsts),
-    ...spread(`playable story, ${stories.length} unsafe or stuck answers`, stories),
+    ...spread(
+      `playable reproduction, ${reproductions.length} unsafe or stuck answers`,
+      reproductions,
+    ),
     ...spread('verdict on a right answer', right),
   ];
 }

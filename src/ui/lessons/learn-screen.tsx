@@ -39,7 +39,7 @@ const PastBanner = later(() => import('../views/timeline/past-banner.tsx'), 'Pas
 const ProgramBar = later(() => import('./learn/program-column.tsx'), 'ProgramBar');
 const ProgramColumn = later(() => import('./learn/program-column.tsx'), 'ProgramColumn');
 const ProgramStage = later(() => import('../views/program/program-stage.tsx'), 'ProgramStage');
-const ProgramStory = later(() => import('./learn/program-column.tsx'), 'ProgramStory');
+const ProgramExplanation = later(() => import('./learn/program-column.tsx'), 'ProgramExplanation');
 const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
 const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
 const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
@@ -84,7 +84,7 @@ function ProgramScreen() {
       {scene ? <SceneColumn /> : <ProgramColumn />}
       <main className="learn-picture" aria-label="Cluster">
         <Notices />
-        <ProgramStage parts={<Parts />} story={<ProgramStory />} />
+        <ProgramStage parts={<Parts />} explanation={<ProgramExplanation />} />
       </main>
       {events && <Events />}
       {phone && <Parts />}

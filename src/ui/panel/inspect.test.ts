@@ -3,12 +3,12 @@ import { foldRecord } from '../../projections/fold/fold.ts';
 import { leaderOf, replicasOf } from '../../projections/facts/questions.ts';
 import { clock, nodeName } from '../../projections/state/format.ts';
 import { newWorld } from '../../projections/state/world.ts';
-import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import { inspect } from './inspect.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 
-const world = worldOf(ringStory());
+const world = worldOf(ringFixture());
 const now = 13_705_000;
 const values = (found: ReturnType<typeof inspect>) =>
   Object.fromEntries(found?.fields.map((field) => [field.name, field.value]) ?? []);

@@ -3,14 +3,14 @@ import { destroyReplica } from '../../projections/fold/fold-region.ts';
 import { ownReplica } from '../../projections/state/copy-on-write.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
-import { splitStory } from '../../testing/fixtures/weave-stories.ts';
+import { splitFixture } from '../../testing/fixtures/weave-fixtures.ts';
 import { splitCard } from './split-card.ts';
 import { weaveShape } from '../views/weave/weave-shape.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 
-const story = await splitStory();
-const world = worldOf(story);
-const card = (of: World, region: number | null = null) => splitCard(of, story.at, region);
+const fixture = await splitFixture();
+const world = worldOf(fixture);
+const card = (of: World, region: number | null = null) => splitCard(of, fixture.at, region);
 
 test('the Region before, its two parts, and how far each store is', () => {
   expect(card(world)).toEqual({
@@ -42,15 +42,15 @@ test('a moment after the last store has applied it, it is no news any more', () 
   if (late === undefined) throw new Error('no replica');
   late.applied = 11;
   expect(card(after)?.line).toBe('log entry 10 of term 7, applied on 3 of 3 stores');
-  expect(splitCard(after, story.at + 5_000_000, null)).toBeNull();
-  expect(splitCard(world, story.at + 5_000_000, null)).not.toBeNull();
+  expect(splitCard(after, fixture.at + 5_000_000, null)).toBeNull();
+  expect(splitCard(world, fixture.at + 5_000_000, null)).not.toBeNull();
 });
 
 test('a store that holds the Region no more keeps no split in the news', () => {
   const after = structuredClone(world);
   destroyReplica(after, 's3', 1001);
   expect(card(after)?.stores.at(-1)).toEqual(['S3', 'no longer has this Region']);
-  expect(splitCard(after, story.at + 5_000_000, null)).toBeNull();
+  expect(splitCard(after, fixture.at + 5_000_000, null)).toBeNull();
 });
 
 test('keys stand in the part that holds them, whoever has still to apply the split', () => {
@@ -73,12 +73,12 @@ test('keys stand in the part that holds them, whoever has still to apply the spl
         shortValue: '9',
       },
     });
-  const split = story.records.find(
+  const split = fixture.records.find(
     ({ event }) => event.type === 'raftstore/region-split' && event.region === 1001,
   );
   if (split === undefined) throw new Error('no split');
   const before = newWorld();
-  for (const record of story.records) {
+  for (const record of fixture.records) {
     if (record === split) break;
     foldRecord(before, record);
   }
@@ -86,7 +86,7 @@ test('keys stand in the part that holds them, whoever has still to apply the spl
   foldRecord(before, { ...split, n: before.records });
   const regionOn = (store: string) => before.transactions.versions[store]?.[0]?.region;
   expect([regionOn('s2'), regionOn('s3')]).toEqual([1013, 1001]);
-  const { keys } = weaveShape(before, story.at);
+  const { keys } = weaveShape(before, fixture.at);
   expect(keys.slice(0, 16).map(({ region }) => region)).toEqual(
     Array.from({ length: 16 }, (_, i) => (i < 8 ? 1013 : 1001)),
   );

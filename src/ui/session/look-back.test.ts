@@ -2,14 +2,14 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { listRecord, newEventList } from '../../projections/events/event-list.ts';
 import { newWorld } from '../../projections/state/world.ts';
-import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
 import { staticSession } from '../static-page/static-page.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 const { LookBack, newestLines } = await import('./look-back.ts');
 
-const { records } = ringStory();
+const { records } = ringFixture();
 const NOW = 13_705_000;
 
 function lookingAt(state: Partial<SessionState> = {}) {

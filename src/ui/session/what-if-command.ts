@@ -22,7 +22,7 @@ export function indexOf({ commands }: Recording, { at, command }: WhatIfSubject)
     // A client that dies at a step of its commit is marked where it dies, not where you planned it.
     ({ command: each }) =>
       command?.type === 'kill' && each.type === 'kill-at' && each.node === command.node,
-    // A story knows which command it means, but not when it was given.
+    // A true story knows which command it means, but not when it was given.
     (timed) => equalPlain(timed.command, command),
     ({ command: each }) =>
       each.type !== 'power-cut' && (commandMark(each).kind === 'fault' || stepOf(each) !== null),

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
-import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
 import { tryNext } from './try-next.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 
@@ -14,7 +14,7 @@ describe('what is worth trying', () => {
   });
 
   test('the dead leader can be restarted; a read can be tried without one; who does not ask yet can ask', () => {
-    expect(words(worldOf(ringStory()))).toEqual([
+    expect(words(worldOf(ringFixture()))).toEqual([
       'Restart S1',
       'Read a without a leader',
       'Let S3 start an election',
@@ -22,10 +22,10 @@ describe('what is worth trying', () => {
   });
 
   test('a fresh leader is given something to write first', () => {
-    const story = new HandJournal();
-    story.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
-    story.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
-    expect(words(worldOf(story)).slice(0, 2)).toEqual([
+    const fixture = new HandJournal();
+    fixture.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
+    fixture.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
+    expect(words(worldOf(fixture)).slice(0, 2)).toEqual([
       'Write a = 1',
       'Move money between two accounts',
     ]);
@@ -57,9 +57,9 @@ describe('what is worth trying', () => {
   });
 
   test('a paused store can go on, a cut can be healed', () => {
-    const story = new HandJournal();
-    story.go(1).tell('world', { type: 'node/paused', node: 's3' });
-    story.tell('world', { type: 'network/cut', from: 's1', to: 's2' });
-    expect(words(worldOf(story)).slice(0, 2)).toEqual(['Resume S3', 'Heal the network']);
+    const fixture = new HandJournal();
+    fixture.go(1).tell('world', { type: 'node/paused', node: 's3' });
+    fixture.tell('world', { type: 'network/cut', from: 's1', to: 's2' });
+    expect(words(worldOf(fixture)).slice(0, 2)).toEqual(['Resume S3', 'Heal the network']);
   });
 });

@@ -30,7 +30,7 @@ function showMessages({ session }: Live): void {
   setViewer({ messagesOpen: true, panelOpen: true });
 }
 
-/** The whole story by one key: see stop-start.ts. */
+/** The whole sequence by one key: see stop-start.ts. */
 function stopStart(live: Live): void {
   const { session, source } = live;
   const { world } = source;

@@ -1,4 +1,4 @@
-// One key for the whole story: the leader dies, and comes back. It is RaftScope's R, which stops its leader and starts it.
+// One key for the whole sequence: the leader dies, and comes back. It is RaftScope's R, which stops its leader and starts it.
 
 import { leaderOf, replicasOf } from '../../../projections/facts/questions.ts';
 import type { World } from '../../../projections/state/world.ts';

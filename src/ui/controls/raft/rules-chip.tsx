@@ -13,7 +13,7 @@ import { useSessionState } from '../../session/live.ts';
 import { BreakMenu } from './break-menu.tsx';
 import { Witnesses } from './witnesses.tsx';
 
-const StoryDialog = later(() => import('./story-dialog.tsx'), 'StoryDialog');
+const ReproductionDialog = later(() => import('./reproduction-dialog.tsx'), 'ReproductionDialog');
 
 /** `quorum-durability` → `Quorum durability` */
 export const nameWords = (name: string): string => capital(name).replaceAll('-', ' ');
@@ -31,13 +31,13 @@ export function RulesChip({ short }: { short: boolean }) {
   const word = broken === 0 ? 'all hold' : `${broken} broken`;
   const says = `${RULES.length} rules watched, ${word}`;
   const chip = useRef<HTMLButtonElement>(null);
-  // Null until it is first opened. After that it stays mounted, and keeps its story.
+  // Null until it is first opened. After that it stays mounted, and keeps its reproduction.
   const [isFinding, setFinding] = useState<boolean | null>(null);
   return (
     <Popover.Root>
       {isFinding !== null && (
         <Suspense>
-          <StoryDialog
+          <ReproductionDialog
             open={isFinding}
             onClose={() => setFinding(false)}
             onCloseAutoFocus={() => chip.current?.focus()}

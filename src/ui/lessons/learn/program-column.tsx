@@ -1,4 +1,4 @@
-// The words beside a program's calls: whether it is connected, the story of one call, and a first program to copy.
+// The words beside a program's calls: whether it is connected, the explanation of one call, and a first program to copy.
 
 import { memo, useState } from 'react';
 import type { Following } from '../../../browser/protocol/session-types.ts';
@@ -104,7 +104,7 @@ export function ProgramColumn() {
       ) : phone ? (
         <h1 className="unseen">Your program</h1>
       ) : (
-        <ProgramStory />
+        <ProgramExplanation />
       )}
       {!phone && playground !== null && (
         <details
@@ -160,7 +160,7 @@ const Primary = ({
 );
 
 /** What the chosen call did, or the most notable one. Like the list, it renders only at the pace of `useCallLog`. */
-export const ProgramStory = memo(function ProgramStory() {
+export const ProgramExplanation = memo(function ProgramExplanation() {
   const live = useLive();
   const log = useCallLog();
   const { chosen } = useChosen();
@@ -179,7 +179,7 @@ export const ProgramStory = memo(function ProgramStory() {
         </p>
       </div>
     );
-  if (call !== null) return <CallStory log={log} call={call} onSlowest={showSlowest} />;
+  if (call !== null) return <CallExplanation log={log} call={call} onSlowest={showSlowest} />;
   return (
     <div className="lesson-words">
       <h1 className="lesson-head">Your program is busy.</h1>
@@ -192,7 +192,15 @@ export const ProgramStory = memo(function ProgramStory() {
   );
 });
 
-function CallStory({ log, call, onSlowest }: { log: CallLog; call: Call; onSlowest: () => void }) {
+function CallExplanation({
+  log,
+  call,
+  onSlowest,
+}: {
+  log: CallLog;
+  call: Call;
+  onSlowest: () => void;
+}) {
   const live = useLive();
   const request = useChosen(({ chosen }) => chosen?.request ?? null);
   const isRecorded = live.session.state().playground?.link !== 'following';

@@ -31,7 +31,7 @@ function Pick({ word, values, look, label, onPick }: PickProps) {
   );
 }
 
-/** The small cases' values, moved up far enough to include those that a story brought. */
+/** The small cases' values, moved up far enough to include those that a reproduction brought. */
 function valuesFor({ exercise, facts }: PictureProps, names: readonly string[], most: number) {
   const small = exercise.facts.find(({ name }) => name === names[0])?.values ?? [];
   const shown = names.map((name) => facts[name]).filter((value) => typeof value === 'number');

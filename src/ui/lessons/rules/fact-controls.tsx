@@ -74,7 +74,7 @@ export function FactControl({
         {tag}
       </label>
     );
-  // A story's facts may lie outside the small cases.
+  // A reproduction's facts may lie outside the small cases.
   const near = typeof value === 'number' && value > 1 && value < 12 ? [value - 1, value] : [value];
   const values = [...new Set([...fact.values, ...near])].toSorted((a, b) => order(a) - order(b));
   const step = (by: number) => {

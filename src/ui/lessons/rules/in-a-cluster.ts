@@ -1,8 +1,8 @@
-// Takes a written rule, or the story that refutes it, into a cluster of its own, where all tools work.
+// Takes a written rule, or the reproduction that refutes it, into a cluster of its own, where all tools work.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
-import type { RuleStory } from '../../../exercises/verdict.ts';
+import type { RuleReproduction } from '../../../exercises/verdict.ts';
 import { writeLink } from '../../../lab/recording/moment-link.ts';
 import { askWhy } from '../../controls/console/ask-why.tsx';
 import { chooseScreen } from '../../session/cluster-screen.ts';
@@ -31,10 +31,10 @@ export async function runLive({ session }: Live, { rule }: Exercise, text: strin
     session.play();
 }
 
-/** Opens the story at its end, with the reasons for the rule's wrong answer. */
+/** Opens the reproduction at its end, with the reasons for the rule's wrong answer. */
 export async function askAbout(
   live: Live,
-  { recording, hash, decision }: RuleStory,
+  { recording, hash, decision }: RuleReproduction,
 ): Promise<void> {
   const link = writeLink({ recording, hash, build: __BUILD_ID__ });
   if (!enter(link.ok ? await live.session.openLink(link.fragment) : link) || decision === null)

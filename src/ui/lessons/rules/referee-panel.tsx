@@ -20,8 +20,8 @@ const STAGES: Readonly<Record<RefereeProgress['stage'], string>> = {
   cases: 'Comparing the cases…',
   scenes: 'Playing the scenes…',
   storms: 'Running the storms…',
-  shrinking: 'Found harm. Shortening the story…',
-  done: 'Drawing the story…',
+  shrinking: 'Found harm. Shortening the reproduction…',
+  done: 'Drawing the reproduction…',
 };
 
 function statusOf(test: Test): string {
@@ -93,7 +93,7 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
           </div>
           <div>
             <h3 data-number="2">Scenes</h3>
-            <p>Stories built to trip a wrong rule.</p>
+            <p>Scripts built to trip a wrong rule.</p>
             <ul className="rule-scenes">
               {scenes.map(({ title, outcome }, i) => (
                 <li key={i}>

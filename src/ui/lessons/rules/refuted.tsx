@@ -1,10 +1,10 @@
-// The story that refutes a rule. It opens paused at the moment at which the rule decided wrongly.
+// The reproduction that refutes a rule. It opens paused at the moment at which the rule decided wrongly.
 
 import { Fragment, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Facts } from '../../../base/flat-rule.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
-import type { StepPicture } from '../../../exercises/story-pictures.ts';
-import type { Row } from '../../../exercises/story-rows.ts';
+import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
+import type { Row } from '../../../exercises/reproduction-rows.ts';
 import {
   tally,
   type Decision,
@@ -18,7 +18,7 @@ import { Ticked } from '../../kit/ticked.tsx';
 import { useLive } from '../../session/live.ts';
 import { askAbout } from './in-a-cluster.ts';
 import { Exchange, RuleCount, RuleSays, Tag, Think } from './rule-parts.tsx';
-import { StoryStrip } from './story-strip.tsx';
+import { ReproductionStrip } from './reproduction-strip.tsx';
 import type { Attempt, Refutation } from './use-attempt.ts';
 
 /** Wall time for reading one step's caption. */
@@ -47,7 +47,7 @@ export function Refuted({
   pictures: steps,
 }: Refutation & { attempt: Attempt }) {
   const { exercise } = attempt;
-  const { story } = verdict;
+  const { story: reproduction } = verdict;
   const live = useLive();
   const deciding = steps.findLastIndex(({ decision }) => decision !== null);
   const stop = deciding < 0 ? steps.length - 1 : deciding;
@@ -91,14 +91,14 @@ export function Refuted({
             </button>
             <button type="button" className="big-button" onClick={toggle}>
               <Icon name={playing ? 'pause' : 'play'} />
-              <strong>{playing ? 'Pause' : 'Play the story'}</strong>
+              <strong>{playing ? 'Pause' : 'Play the reproduction'}</strong>
             </button>
           </div>
-          {story !== null && (
+          {reproduction !== null && (
             <button
               type="button"
               className="lesson-link"
-              onClick={() => void askAbout(live, story)}
+              onClick={() => void askAbout(live, reproduction)}
             >
               Open it in a cluster, and ask why
             </button>
@@ -106,7 +106,11 @@ export function Refuted({
           <p className="lesson-foot">You can try your fix on this same case.</p>
         </div>
       </section>
-      <section className="rule-picture" aria-label={`Step ${at + 1} of the story`} tabIndex={0}>
+      <section
+        className="rule-picture"
+        aria-label={`Step ${at + 1} of the reproduction`}
+        tabIndex={0}
+      >
         <header className="rule-score">
           <span className="rule-pill">
             <Icon name="close" /> {verdict.label}
@@ -119,7 +123,7 @@ export function Refuted({
           </Rows>
         )}
       </section>
-      <StoryStrip steps={steps} at={at} show={show} />
+      <ReproductionStrip steps={steps} at={at} show={show} />
     </main>
   );
 }
@@ -175,7 +179,7 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
       {asker === undefined && children}
       {rows.map((row) => (
         <Fragment key={row.id}>
-          <StoryRow
+          <ReproductionRow
             row={row}
             facts={facts}
             names={factsOf(row)}
@@ -206,7 +210,7 @@ const INDEX_OF_TERM: Readonly<Record<string, string>> = {
   myTermThere: 'prevIndex',
 };
 
-interface StoryRowProps {
+interface ReproductionRowProps {
   readonly row: Row;
   readonly facts: Facts;
   /** The facts that are about this row. */
@@ -219,7 +223,15 @@ interface StoryRowProps {
   readonly shows: boolean;
 }
 
-function StoryRow({ row, facts, names, judged, theirs, small, shows }: StoryRowProps) {
+function ReproductionRow({
+  row,
+  facts,
+  names,
+  judged,
+  theirs,
+  small,
+  shows,
+}: ReproductionRowProps) {
   const { phone } = useScreenKind();
   const at = (index: number | null, indexOf: (name: string) => string | undefined): string[] =>
     phone || index === null ? [] : names.filter((name) => facts[indexOf(name) ?? ''] === index);

@@ -1,4 +1,4 @@
-// The page of a rule exercise: it finds the exercise, keeps it in the address, and shows either the editor or the story
+// The page of a rule exercise: it finds the exercise, keeps it in the address, and shows either the editor or the reproduction
 // that refutes the rule.
 
 import { useEffect, useState } from 'react';

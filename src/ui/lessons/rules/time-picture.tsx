@@ -32,7 +32,7 @@ const PARTIES: Readonly<Record<TimePicture, readonly [Party, Party]>> = {
 
 const TIMES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-/** A story's timestamps may not fit on the line. They are then replaced by smaller ones in the same order. */
+/** A reproduction's timestamps may not fit on the line. They are then replaced by smaller ones in the same order. */
 export function onTheLine(facts: Facts): Facts {
   const times = [...new Set(Object.values(facts).filter((value) => typeof value === 'number'))];
   if (times.every((time) => TIMES.includes(time))) return facts;

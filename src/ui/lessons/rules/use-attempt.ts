@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Compiled, Facts, FlatRule } from '../../../base/flat-rule.ts';
 import { testRule, type Tested } from '../../../browser/page/replays.ts';
 import { checkAnswer, type Exercise } from '../../../exercises/exercise.ts';
-import type { StepPicture } from '../../../exercises/story-pictures.ts';
+import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../../exercises/verdict.ts';
 import { noteWork, useRuleWork, workOn, type RuleWork } from '../../player/rule-work.ts';
 
@@ -31,9 +31,9 @@ export interface Attempt {
   readonly loads: number;
   /** Of the text as it is now. */
   readonly test: Test;
-  /** Set while the story is on the screen. */
+  /** Set while the reproduction is on the screen. */
   readonly refuted: Refutation | null;
-  /** The learner has just come back from the story. */
+  /** The learner has just come back from the reproduction. */
   readonly isFixing: boolean;
   write(text: string): void;
   dismissOffer(): void;
@@ -41,7 +41,7 @@ export interface Attempt {
   load(facts: Facts): void;
   start(): void;
   cancel(): void;
-  showStory(): void;
+  showReproduction(): void;
   fix(): void;
 }
 
@@ -57,10 +57,10 @@ function useOffer(name: string, given: string | null) {
 interface Visit {
   readonly picture: Pick<Attempt, 'facts' | 'loads'>;
   readonly last: { readonly text: string; readonly test: Test } | null;
-  readonly screen: 'write' | 'story' | 'fix';
+  readonly screen: 'write' | 'reproduction' | 'fix';
 }
 
-/** Whoever returns from a cluster finds the verdict and its story as they were. */
+/** Whoever returns from a cluster finds the verdict and its reproduction as they were. */
 const visits = new WeakMap<Exercise, Visit>();
 
 export function useAttempt(exercise: Exercise, given: string | null): Attempt {
@@ -110,14 +110,14 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
       const wrongCase =
         pictures?.findLast(({ decision }) => decision)?.decision ?? verdict.wrongCase;
       if (wrongCase !== null) load(wrongCase.facts);
-      if (pictures !== null) setScreen('story');
+      if (pictures !== null) setScreen('reproduction');
     } catch (error) {
       if (!signal.aborted) show({ type: 'crashed', reason: (error as Error).message });
     }
   }
 
   const test: Test = last?.text === text ? last.test : { type: 'none' };
-  const isShown = screen === 'story' && test.type === 'done' && compiled.ok;
+  const isShown = screen === 'reproduction' && test.type === 'done' && compiled.ok;
   return {
     exercise,
     work,
@@ -135,7 +135,7 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
     change: (facts) => setPicture(({ loads }) => ({ facts, loads })),
     start: () => void (compiled.ok && start()),
     cancel: () => running.current?.abort(),
-    showStory: () => setScreen('story'),
+    showReproduction: () => setScreen('reproduction'),
     fix: () => setScreen('fix'),
   };
 }

@@ -244,7 +244,7 @@ function Actions({ attempt }: { attempt: Attempt }) {
           )}
         {test.type === 'done' &&
           test.pictures !== null &&
-          link('See the story again', () => attempt.showStory())}
+          link('See the reproduction again', () => attempt.showReproduction())}
         {compiled.ok && link('Run it in a cluster', () => void runLive(live, exercise, work.text))}
         {solved !== null &&
           solved !== work.text &&

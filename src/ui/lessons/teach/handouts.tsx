@@ -152,10 +152,10 @@ interface QuestionProps {
 }
 
 function Question({ number, question, scene, answers }: QuestionProps) {
-  const { story, text, options, answer, rule, world } = question;
+  const { narration, text, options, answer, rule, world } = question;
   return (
     <section>
-      {story.length > 0 && <p>{story.join(' ')}</p>}
+      {narration.length > 0 && <p>{narration.join(' ')}</p>}
       <HandoutPicture world={world} scene={scene} />
       <h2>
         {number}. {text}

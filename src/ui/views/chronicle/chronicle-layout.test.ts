@@ -24,7 +24,7 @@ const axisOf = (more: Partial<Parameters<typeof newAxis>[0]> = {}) =>
   });
 
 describe('the axis', () => {
-  test('a short story has room as a whole, of a long one the newest part is shown', () => {
+  test('a short run has room as a whole, of a long one the newest part is shown', () => {
     const short = axisOf();
     expect(short.range).toEqual({ from: 7, to: 33 });
     expect(short.x(33)).toBeLessThan(short.right - 60);

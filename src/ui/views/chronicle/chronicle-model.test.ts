@@ -1,4 +1,4 @@
-// The Chronicle over the story of its picture, as the real engine plays it.
+// The Chronicle over the fixture of its picture, as the real engine plays it.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { totalAt, transferOf } from '../../../projections/facts/accounts.ts';
@@ -7,8 +7,8 @@ import type { World } from '../../../projections/state/world.ts';
 import {
   CHRONICLE_CLUSTER,
   CHRONICLE_SEED,
-  CHRONICLE_STORY,
-} from '../../../testing/fixtures/chronicle-story.ts';
+  CHRONICLE_FIXTURE,
+} from '../../../testing/fixtures/chronicle-fixture.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import type { Lab } from '../../../lab/lab.ts';
 import { chronicleShape, commitsIn, rowModel, type RowModel } from './chronicle-model.ts';
@@ -20,7 +20,7 @@ const ALL = { from: 0, to: 100 };
 
 beforeAll(async () => {
   lab = await labOf(CHRONICLE_SEED, CHRONICLE_CLUSTER);
-  await runAll(lab, CHRONICLE_STORY);
+  await runAll(lab, CHRONICLE_FIXTURE);
   world = lab.world;
 });
 

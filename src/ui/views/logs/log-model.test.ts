@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { ringStory } from '../../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { logModel } from './log-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the logs of the first picture', () => {
-  const model = logModel(worldOf(ringStory()), 1, 5, 14);
+  const model = logModel(worldOf(ringFixture()), 1, 5, 14);
   const row = (store: string) => model.rows.find((each) => each.store === store);
   const states = (store: string) => row(store)?.cells.map((cell) => cell.state);
 

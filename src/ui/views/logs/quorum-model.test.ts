@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
-import { ringStory } from '../../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { quorumModel } from './quorum-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the commit rule', () => {
   test('nobody leads: nobody counts', () => {
-    expect(quorumModel(worldOf(ringStory()), 1, null)).toBeNull();
+    expect(quorumModel(worldOf(ringFixture()), 1, null)).toBeNull();
   });
 
   test('the second highest of three decides', () => {
-    const story = new HandJournal();
-    story.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
-    story.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
-    story.append('s1', [6, 6, 'no-op']);
-    story.raft('s1', { type: 'raft/persisted', index: 6, term: 6 });
-    const model = quorumModel(worldOf(story), 1, 6);
+    const fixture = new HandJournal();
+    fixture.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
+    fixture.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
+    fixture.append('s1', [6, 6, 'no-op']);
+    fixture.raft('s1', { type: 'raft/persisted', index: 6, term: 6 });
+    const model = quorumModel(worldOf(fixture), 1, 6);
     expect(model?.sets[0]?.boxes.map((box) => [box.name, box.index, box.decides])).toEqual([
       ['S1', 6, false],
       ['S2', expect.any(Number), true],
@@ -35,27 +35,27 @@ describe('the commit rule', () => {
   });
 
   test('entries of an older term are not counted, and another entry at their place is another entry', () => {
-    const story = new HandJournal();
-    story.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
-    story.store('s1', [6, 5, 'a=1']);
-    story.store('s2', [6, 5, 'a=1']);
-    story.store('s3', [6, 4, 'a=2']);
-    story.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 6 });
+    const fixture = new HandJournal();
+    fixture.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
+    fixture.store('s1', [6, 5, 'a=1']);
+    fixture.store('s2', [6, 5, 'a=1']);
+    fixture.store('s3', [6, 4, 'a=2']);
+    fixture.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 6 });
     const progress = { type: 'raft/progress-changed', nextIdx: 7, state: 'Replicate' } as const;
     const quiet = { paused: false, inflight: 0, pendingSnapshot: 0, recentActive: true };
-    story.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
-    const model = quorumModel(worldOf(story), 1, 6);
+    fixture.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
+    const model = quorumModel(worldOf(fixture), 1, 6);
     expect(model?.text).toMatch(/^It is on two of three disks: S1, S2\. .* of term 5/);
     expect(model?.sets[0]?.rule).toBe('second of three = 6, of term 5: commit stays 5');
   });
 
   test('while the configuration is joint there are two rows, and both have to allow it', () => {
-    const story = new HandJournal();
-    story.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
-    story.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
-    story.append('s1', [6, 6, 'no-op']);
-    story.raft('s1', { type: 'raft/persisted', index: 6, term: 6 });
-    story.raft('s1', {
+    const fixture = new HandJournal();
+    fixture.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
+    fixture.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
+    fixture.append('s1', [6, 6, 'no-op']);
+    fixture.raft('s1', { type: 'raft/persisted', index: 6, term: 6 });
+    fixture.raft('s1', {
       type: 'raft/conf-changed',
       confState: {
         voters: [101, 102],
@@ -67,9 +67,9 @@ describe('the commit rule', () => {
     });
     const progress = { type: 'raft/progress-changed', nextIdx: 7, state: 'Replicate' } as const;
     const quiet = { paused: false, inflight: 0, pendingSnapshot: 0, recentActive: true };
-    story.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
-    story.raft('s1', { ...progress, ...quiet, peer: 103, matched: 5 });
-    const model = quorumModel(worldOf(story), 1, 6);
+    fixture.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
+    fixture.raft('s1', { ...progress, ...quiet, peer: 103, matched: 5 });
+    const model = quorumModel(worldOf(fixture), 1, 6);
     expect(model?.sets.map(({ side, rule }) => [side, rule])).toEqual([
       ['old', 'second of two = 5'],
       ['new', 'second of two = 6'],

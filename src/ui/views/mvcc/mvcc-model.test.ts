@@ -6,7 +6,7 @@ import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { must } from '../../../base/assert.ts';
 import { equalPlain } from '../../../base/plain.ts';
-import { mvccStory, nth, putOf } from '../../../testing/fixtures/mvcc-story.ts';
+import { mvccFixture, nth, putOf } from '../../../testing/fixtures/mvcc-fixture.ts';
 import { mvccModel, txnKeys, type MvccModel } from './mvcc-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
@@ -17,7 +17,7 @@ const sentence = ({ read }: MvccModel) =>
   read === null ? null : paragraph([read.answer, read.reason]);
 
 describe('the key of the picture', () => {
-  const world = worldOf(mvccStory());
+  const world = worldOf(mvccFixture());
 
   test('its rows, newest on top', () => {
     const { rows, under, more } = at(world, 410);
@@ -75,11 +75,11 @@ describe('the key of the picture', () => {
   });
 
   test('a lock that a reader has pushed does not block what reads before its commit', () => {
-    const story = mvccStory();
-    const pushed = story.records.findLast(({ event }) => event.type === 'mvcc/lock-written');
+    const fixture = mvccFixture();
+    const pushed = fixture.records.findLast(({ event }) => event.type === 'mvcc/lock-written');
     if (pushed?.event.type !== 'mvcc/lock-written') throw new Error('no lock');
-    story.tell('s1', { ...pushed.event, minCommitTs: nth(416) });
-    const { read } = at(worldOf(story), 414);
+    fixture.tell('s1', { ...pushed.event, minCommitTs: nth(416) });
+    const { read } = at(worldOf(fixture), 414);
     expect(read?.blocked).toBe(false);
     expect(read?.answer).toBe('A read at 414 finds 50.');
     expect(read?.lock).toContain('after 414');
@@ -87,7 +87,7 @@ describe('the key of the picture', () => {
 
   test('the primary is named where it is another key', () => {
     expect(at(world, null).primary).toBeNull();
-    expect(at(worldOf(mvccStory('joe')), null).primary).toBe('joe');
+    expect(at(worldOf(mvccFixture('joe')), null).primary).toBe('joe');
   });
 
   test('a key that was never written says so', () => {
@@ -99,9 +99,9 @@ describe('the key of the picture', () => {
   });
 
   test('another store shows what it has applied itself', () => {
-    const story = mvccStory();
-    story.tell('s1', { type: 'mvcc/lock-removed', region: 1, key: 'ann' });
-    const after = worldOf(story);
+    const fixture = mvccFixture();
+    fixture.tell('s1', { type: 'mvcc/lock-removed', region: 1, key: 'ann' });
+    const after = worldOf(fixture);
     expect(at(after, null).rows[0]?.lock).toBeNull();
     expect(mvccModel(after, { key: 'ann', store: 's2', n: null }).rows[0]?.lock).not.toBeNull();
     const keys = [{ key: 'ann', locked: false, value: '50' }];
@@ -111,11 +111,11 @@ describe('the key of the picture', () => {
 });
 
 test('versions of a store go with its disk, a keyframe goes on', () => {
-  const story = mvccStory();
-  const world = worldOf(story);
+  const fixture = mvccFixture();
+  const world = worldOf(fixture);
   const copy = keepWorld(world);
-  story.tell('world', { type: 'node/destroyed', node: 's2' });
-  const last = story.records.at(-1);
+  fixture.tell('world', { type: 'node/destroyed', node: 's2' });
+  const last = fixture.records.at(-1);
   if (last === undefined) throw new Error('no record');
   foldRecord(world, last);
   foldRecord(copy, last);
@@ -124,24 +124,24 @@ test('versions of a store go with its disk, a keyframe goes on', () => {
 });
 
 test('a snapshot brings a store what the others have', () => {
-  const story = mvccStory();
-  story.tell('world', { type: 'node/destroyed', node: 's2' });
-  const to = must(story.regions.get(1), 'Region 1');
+  const fixture = mvccFixture();
+  fixture.tell('world', { type: 'node/destroyed', node: 's2' });
+  const to = must(fixture.regions.get(1), 'Region 1');
   const installed = { region: 1, to, index: 5, term: 5, state: 0 } as const;
-  story.tell('s2', { type: 'raftstore/snapshot-installed', ...installed });
-  const { versions } = worldOf(story).transactions;
+  fixture.tell('s2', { type: 'raftstore/snapshot-installed', ...installed });
+  const { versions } = worldOf(fixture).transactions;
   expect(versions['s2']).toEqual(versions['s1']);
   expect(versions['s2']).not.toBe(versions['s1']);
 });
 
 test('what is kept is bounded, and says what it has dropped', () => {
-  const story = mvccStory();
+  const fixture = mvccFixture();
   for (let n = 0; n < 60; n++) {
     const key = `k${n}`;
     for (let version = 0; version < (n === 59 ? 60 : 1); version++)
-      story.tell('s1', putOf(key, [nth(301) + 2 * version, nth(300) + 2 * version], 'v'));
+      fixture.tell('s1', putOf(key, [nth(301) + 2 * version, nth(300) + 2 * version], 'v'));
   }
-  const model = at(worldOf(story), null, 'k59');
+  const model = at(worldOf(fixture), null, 'k59');
   expect(model.rows).toHaveLength(12);
   expect(model.more).toBe(48);
 });

@@ -24,10 +24,10 @@ interface Props {
   /** Buttons at the end of the first line. */
   readonly parts?: ReactNode;
   /** On a phone, what the sheet says about the chosen row. */
-  readonly story?: ReactNode;
+  readonly explanation?: ReactNode;
 }
 
-export function ProgramStage({ parts, story }: Props) {
+export function ProgramStage({ parts, explanation }: Props) {
   const { phone } = useScreenKind();
   const { source } = useLive();
   const inScene = useInScene();
@@ -54,7 +54,7 @@ export function ProgramStage({ parts, story }: Props) {
           className="program-sheet"
         >
           <ProgramPicture />
-          {story}
+          {explanation}
         </Window>
       </div>
     );

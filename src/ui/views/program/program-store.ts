@@ -64,7 +64,7 @@ const REFRESH_MS = 250;
 const CATCHING_UP_MS = 4000;
 
 const useSeen = create<{ readonly seen: string }>()(() => ({ seen: '' }));
-/** All readers of the log share one timer, so that the story and the list show the same moment. */
+/** All readers of the log share one timer, so that the explanation and the list show the same moment. */
 const watch = { readers: 0, stop: (): void => undefined };
 
 function watchLog(live: Live): () => void {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { World } from '../../../projections/state/world.ts';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
-import { ringStory } from '../../../testing/fixtures/ring-story.ts';
+import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { ringModel, type StoreCardModel } from './ring-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
@@ -12,7 +12,7 @@ const card = (world: World, node: string): StoreCardModel => {
 };
 
 describe('the ring of the first picture', () => {
-  const world = worldOf(ringStory());
+  const world = worldOf(ringFixture());
 
   test('the dead leader is down, and only its disk speaks', () => {
     expect(card(world, 's1')).toMatchObject({ look: 'down', term: null, timer: null, votes: null });
@@ -46,9 +46,9 @@ describe('the ring of the first picture', () => {
 
 describe('links', () => {
   test('a cut is seen in the direction in which it is', () => {
-    const story = new HandJournal();
-    story.go(1).tell('world', { type: 'network/cut', from: 's1', to: 's2' });
-    const { links } = ringModel(worldOf(story), 1);
+    const fixture = new HandJournal();
+    fixture.go(1).tell('world', { type: 'network/cut', from: 's1', to: 's2' });
+    const { links } = ringModel(worldOf(fixture), 1);
     expect(links.find((link) => link.a === 's1' && link.b === 's2')).toMatchObject({
       cutThere: true,
       cutBack: false,
@@ -58,7 +58,7 @@ describe('links', () => {
 });
 
 test('PD’s card names the leader of the Region that the ring shows', () => {
-  const story = ringStory();
+  const fixture = ringFixture();
   for (const [id, storeId] of [
     [1, 3],
     [1001, 1],
@@ -71,8 +71,8 @@ test('PD’s card names the leader of the Region that the ring shows', () => {
       epoch: { confVer: 1, version: 2 },
       peers: [leader],
     };
-    story.tell('pd1', { type: 'pd/region-learned', region, leader, term: 6 });
+    fixture.tell('pd1', { type: 'pd/region-learned', region, leader, term: 6 });
   }
-  const lines = [1, 1001, 1005].map((region) => ringModel(worldOf(story), region).pd?.line);
+  const lines = [1, 1001, 1005].map((region) => ringModel(worldOf(fixture), region).pd?.line);
   expect(lines).toEqual(['routes to S3', 'routes to S1', 'leader: unknown']);
 });

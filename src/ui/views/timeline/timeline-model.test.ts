@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { ringStory } from '../../../testing/fixtures/ring-story.ts';
-import { splitStory } from '../../../testing/fixtures/weave-stories.ts';
+import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
+import { splitFixture } from '../../../testing/fixtures/weave-fixtures.ts';
 import { markAt, timelineModel } from './timeline-model.ts';
 import { commandMark } from '../../../projections/commands/all.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the timeline of the first picture', () => {
-  const world = worldOf(ringStory());
+  const world = worldOf(ringFixture());
   const model = timelineModel(world, 1, { from: 0, to: 16_000_000 });
 
   test('nobody, then S1, then nobody', () => {
@@ -53,7 +53,7 @@ describe('the timeline of the first picture', () => {
   });
 });
 
-const { records } = await splitStory();
+const { records } = await splitFixture();
 
 describe('the timeline of many Regions', () => {
   const world = worldOf({ records });

@@ -5,7 +5,7 @@ import { foldRecord } from '../../../projections/fold/fold.ts';
 import { mapped } from '../../../projections/facts/region-map.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
-import { partitionStory, weaveStory } from '../../../testing/fixtures/weave-stories.ts';
+import { partitionFixture, weaveFixture } from '../../../testing/fixtures/weave-fixtures.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { cellModel, sightOf } from './cell-model.ts';
 import { signColumn, storeSight } from './cell-sign.ts';
@@ -34,14 +34,14 @@ function signs(world: World, ids: readonly RegionId[]): number[] {
 }
 
 describe.each([
-  ['elections and a dead store', weaveStory],
-  ['a torn network', partitionStory],
-])('%s', (_, story) => {
+  ['elections and a dead store', weaveFixture],
+  ['a torn network', partitionFixture],
+])('%s', (_, fixture) => {
   test('a cell that is to be painted otherwise has another number', async () => {
     const world = newWorld();
     const known = new Map<RegionId, { looks: string[]; signs: number[] }>();
     let changes = 0;
-    const { records, at } = await story();
+    const { records, at } = await fixture();
     for (const record of records) {
       foldRecord(world, record);
       // Until then PD spreads the Regions, one much like the other.
@@ -63,7 +63,7 @@ describe.each([
 });
 
 test('neighbours that share a stripe have another number when a leader or a replica is lost', async () => {
-  const world = worldOf(await weaveStory());
+  const world = worldOf(await weaveFixture());
   const before = signs(world, [1005, 1009]);
   const replica = ownReplica(world, 's2', 1005);
   if (replica === undefined) throw new Error('s2 holds Region 1005');

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { weaveStory } from '../../../testing/fixtures/weave-stories.ts';
+import { weaveFixture } from '../../../testing/fixtures/weave-fixtures.ts';
 import { cutAt, dragWords, wishOfDrag } from './drag-to-pd.ts';
 import { layoutWeave } from './weave-layout.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
-const world = worldOf(await weaveStory());
+const world = worldOf(await weaveFixture());
 const wish = (store: string, region: number, to: string) =>
   wishOfDrag(world, { store, region }, to);
 

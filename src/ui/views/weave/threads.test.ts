@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { txnSpans } from '../../../projections/facts/txn-spans.ts';
 import { txnSpanWords } from '../../../projections/words/txn-span-words.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { deadlockStory, txnStory } from '../../../testing/fixtures/weave-stories.ts';
+import { deadlockFixture, txnFixture } from '../../../testing/fixtures/weave-fixtures.ts';
 import { txnTimes, waitChains } from '../mvcc/txn-times-model.ts';
 import { threadFlights } from './thread-flights.ts';
 import { placeThreads } from './thread-layout.ts';
@@ -28,7 +28,7 @@ const placed = (world: World, at: number) => {
 };
 
 test('three transactions: what ties their keys, who waits for whom, and the message that commits', async () => {
-  const { records, at } = await txnStory();
+  const { records, at } = await txnFixture();
   const world = worldOf({ records });
   const shape = weaveShape(world, at);
   expect(shape.sentence).toBe('A is committed. C waits for B, which is about to commit.');
@@ -64,7 +64,7 @@ test('three transactions: what ties their keys, who waits for whom, and the mess
 });
 
 test('a deadlock: both waits are shown, and who closed the circle has to give way', async () => {
-  const { records, at } = await deadlockStory();
+  const { records, at } = await deadlockFixture();
   const world = worldOf({ records });
   expect(weaveShape(world, at).sentence).toBe(
     'A and B wait for each other. B closed the circle, so B has to give way.',

@@ -9,7 +9,7 @@ import { storesOf } from '../../../projections/facts/questions.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import { newWorld, type StableWorld, type World } from '../../../projections/state/world.ts';
-import { bigStory, weaveStory } from '../../../testing/fixtures/weave-stories.ts';
+import { bigFixture, weaveFixture } from '../../../testing/fixtures/weave-fixtures.ts';
 import { twinModel } from './accessible-grid-model.ts';
 import { Cloth } from './cell-canvas.ts';
 import { Heat } from './paint-heat.ts';
@@ -23,7 +23,7 @@ const modelsOf = (world: World) => [weaveShape(world, world.at), twinOf(world)];
 
 test('shape and grid follow splits, moves, a kill and an election', async () => {
   const world = newWorld();
-  for (const record of (await weaveStory()).records) {
+  for (const record of (await weaveFixture()).records) {
     foldRecord(world, record);
     if (record.n % 47 !== 0) continue;
     expect(equalPlain(modelsOf(world), modelsOf(keepWorld(world))), `${record.n}`).toBe(true);
@@ -31,13 +31,13 @@ test('shape and grid follow splits, moves, a kill and an election', async () => 
 });
 
 test('stripes and heat are painted again after a change, and for another world', () => {
-  const story = bigStory();
+  const fixture = bigFixture();
   const world = newWorld();
   let calls = 0;
   const ctx = new Proxy({}, { get: () => () => void calls++ });
   const pen = { ctx, ink: {}, hatch: '' } as Pen;
   const catchUp = () => {
-    for (const record of story.records.slice(world.records)) foldRecord(world, record);
+    for (const record of fixture.records.slice(world.records)) foldRecord(world, record);
     return world;
   };
   const past = keepWorld(catchUp());
@@ -52,12 +52,12 @@ test('stripes and heat are painted again after a change, and for another world',
       return calls > 0;
     });
   expect(paints(world)).toEqual([true, true]);
-  story.deliver(story.send('s1', 's2', {}, 1), 's2');
+  fixture.deliver(fixture.send('s1', 's2', {}, 1), 's2');
   expect(paints(catchUp())).toEqual([false, false]);
-  story.raft('s1', { region: 1, type: 'raft/became-follower', term: 9, leader: 0 });
+  fixture.raft('s1', { region: 1, type: 'raft/became-follower', term: 9, leader: 0 });
   expect(paints(catchUp())).toEqual([true, false]);
   const flow = { ...must(world.pd.flow[1], 'a flow'), writtenBytesRate: 5000 };
-  story.tell('pd1', { type: 'pd/region-measured', regionId: 1, flow });
+  fixture.tell('pd1', { type: 'pd/region-measured', regionId: 1, flow });
   expect(paints(catchUp())).toEqual([false, true]);
   expect(paints(past)).toEqual([true, true]);
 });

@@ -1,11 +1,11 @@
-// Finds a short story in which switching off one rule does harm: storms until one fails, then the shrinker. If that
-// story stays long, other storms may give a shorter one, so the search goes on until its work is used up.
+// Finds a short reproduction in which switching off one rule does harm: storms until one fails, then the shrinker. If that
+// reproduction stays long, other storms may give a shorter one, so the search goes on until its work is used up.
 
-import { firstHarm, type Story } from './harm.ts';
+import { firstHarm, type Reproduction } from './harm.ts';
 import { SHORT, shrink } from './shrink.ts';
 import { profileFor, stormWithout } from './storm-rules.ts';
 import type { Breach, StormResult } from './storm-run.ts';
-import { endOf } from './story-edits.ts';
+import { endOf } from './shrink-edits.ts';
 
 export interface Search {
   /** The first seed. */
@@ -20,7 +20,7 @@ export interface SearchProgress {
   readonly storms: number;
   /** Runs of the shrinker. */
   readonly runs: number;
-  /** The length of the shortest story so far; null while there is none. */
+  /** The length of the shortest reproduction so far; null while there is none. */
   readonly commands: number | null;
 }
 
@@ -29,7 +29,7 @@ export interface Found {
   /** The first storm that failed. */
   readonly first: { readonly seed: number; readonly breach: Breach } | null;
   /** Null if no storm failed, or if no judge can see the failure in a recording, as with a lack of progress. */
-  readonly story: Story | null;
+  readonly reproduction: Reproduction | null;
 }
 
 /** These storms aim at no rule in particular, so they get at least `BROAD_SEEDS` seeds. */
@@ -55,16 +55,18 @@ export async function findFailure(
     const seed = from + storms++;
     const failed = await stormWithout(rule, seed, seconds);
     const [breach] = failed.breaches;
-    if (breach !== undefined) return { storms, first: { seed, breach }, story: null, failed };
+    if (breach !== undefined)
+      return { storms, first: { seed, breach }, reproduction: null, failed };
     if ((await onStorm(storms)) === 'stop') break;
   }
-  return { storms, first: null, story: null, failed: null };
+  return { storms, first: null, reproduction: null, failed: null };
 }
 
-const sizeOf = ({ recording }: Pick<Story, 'recording'>): number => recording.commands.length;
+const sizeOf = ({ recording }: Pick<Reproduction, 'recording'>): number =>
+  recording.commands.length;
 
 /** `onProgress` may yield the thread. Returning `stop` ends the search with what it has. */
-export async function findStory(
+export async function findReproduction(
   rule: string,
   search: Search,
   onProgress: Listener = () => undefined,
@@ -80,10 +82,10 @@ export async function findStory(
     return report();
   });
   progress.storms = storms;
-  if (failed === null) return { storms, first, story: null };
+  if (failed === null) return { storms, first, reproduction: null };
   const failures = [failed];
   const isSpent = (until = WORK): boolean => state.isStopped || state.work >= until;
-  let best: Story | null = null;
+  let best: Reproduction | null = null;
   while (!isSpent() && (best === null || sizeOf(best) > SHORT)) {
     const until = Math.min(WORK, state.work + WORK_TO_LOOK);
     while (!isSpent(until) && !failures.some((each) => sizeOf(each) <= 2 * SHORT)) {
@@ -96,12 +98,12 @@ export async function findStory(
     }
     failures.sort((a, b) => a.counts.records - b.counts.records);
     const next = failures.shift();
-    const story = next === undefined ? null : await firstHarm(next.recording);
-    if (story === null) {
+    const reproduction = next === undefined ? null : await firstHarm(next.recording);
+    if (reproduction === null) {
       if (best === null && failures.length === 0) break;
       continue;
     }
-    const shrunk = await shrink(story, {
+    const shrunk = await shrink(reproduction, {
       limit: { records: Math.min(WORK_TO_SHRINK, WORK - state.work) },
       onProgress(shortest) {
         progress.runs += 1;
@@ -112,5 +114,5 @@ export async function findStory(
     state.work += shrunk.records;
     if (best === null || sizeOf(shrunk) < sizeOf(best)) best = shrunk;
   }
-  return { storms: progress.storms, first, story: best };
+  return { storms: progress.storms, first, reproduction: best };
 }

@@ -136,7 +136,7 @@ export function smallerClusters(recording: Recording): Recording[] {
   const found: Recording[] = [];
   // Disks from an earlier history belong to its nodes.
   if (base === undefined) {
-    // Fewer than three stores survive no failure, which makes for another story.
+    // Fewer than three stores survive no failure, which makes for another harm.
     for (let count = 3; count < stores; count++) {
       const gone = Array.from({ length: stores - count }, (_, i) => `s${count + i + 1}`);
       found.push(on({ ...cluster, stores: count }, (command) => gone.reduce(withoutNode, command)));

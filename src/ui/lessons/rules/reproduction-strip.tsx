@@ -1,8 +1,8 @@
-// The steps of a refuting story, side by side, each with a small picture. A phone shows one at a time.
+// The steps of a refuting reproduction, side by side, each with a small picture. A phone shows one at a time.
 
 import { useEffect, useRef, type CSSProperties } from 'react';
-import type { StepPicture } from '../../../exercises/story-pictures.ts';
-import type { Cell } from '../../../exercises/story-rows.ts';
+import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
+import type { Cell } from '../../../exercises/reproduction-rows.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
@@ -22,7 +22,7 @@ const LEGEND: readonly (readonly [Cell['look'], string])[] = [
 const captionOf = ({ decision, text }: StepPicture): string =>
   decision === null ? text : `On ${nodeName(decision.node)}: ${decision.filledIn}`;
 
-export function StoryStrip({ steps, at, show }: Props) {
+export function ReproductionStrip({ steps, at, show }: Props) {
   const { phone } = useScreenKind();
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
@@ -43,10 +43,10 @@ export function StoryStrip({ steps, at, show }: Props) {
     />
   );
   return (
-    <section className="rule-story" aria-label="The story">
+    <section className="rule-reproduction" aria-label="The reproduction">
       <header>
         <h2 className="rule-caption">
-          <strong>The shortest story that breaks your rule.</strong>{' '}
+          <strong>The shortest reproduction that breaks your rule.</strong>{' '}
           {!phone && <span>Click a step to see it above.</span>}
         </h2>
         <p className="rule-legend">

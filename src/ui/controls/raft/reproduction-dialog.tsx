@@ -1,10 +1,10 @@
-// Pick a rule, and storms search for a short story in which breaking it does harm. (storms.md#find-the-harm-of-a-rule)
+// Pick a rule, and storms search for a short reproduction in which breaking it does harm. (storms.md#find-the-harm-of-a-rule)
 
 import { useEffect, useId, useRef, useState } from 'react';
 import {
-  searchStory,
+  searchReproduction,
   type SearchProgress,
-  type StoryAnswer,
+  type ReproductionAnswer,
 } from '../../../browser/page/replays.ts';
 import { clock, commas, plural } from '../../../projections/state/format.ts';
 import { brokenName, brokenWords, mutations } from '../../../projections/words/mutation-words.ts';
@@ -16,16 +16,16 @@ import { useSession } from '../../session/live.ts';
 import { addressOf } from '../../session/page-link.ts';
 
 type State =
-  | StoryAnswer
+  | ReproductionAnswer
   | { readonly type: 'idle' | 'canceled' }
   | { readonly type: 'crashed'; readonly reason: string }
   | { readonly type: 'searching'; readonly progress: SearchProgress | null };
 
-type Story = Extract<StoryAnswer, { readonly type: 'story' }>;
+type Reproduction = Extract<ReproductionAnswer, { readonly type: 'reproduction' }>;
 
 const NAMED_RULES = RULE_NAMES.filter((rule) => !rule.startsWith('mut:')).toSorted();
 
-interface StoryDialogProps {
+interface ReproductionDialogProps {
   readonly open: boolean;
   readonly onClose: () => void;
   readonly onCloseAutoFocus: () => void;
@@ -43,7 +43,7 @@ function useSearch() {
       setState({ type: 'searching', progress });
     onProgress(null);
     try {
-      const answer = await searchStory({ rule, from: from.current }, onProgress, signal);
+      const answer = await searchReproduction({ rule, from: from.current }, onProgress, signal);
       if (answer === null || signal.aborted) return;
       if ('storms' in answer) from.current += answer.storms;
       setState(answer);
@@ -63,7 +63,7 @@ function useSearch() {
   return { state, start, cancel, reset };
 }
 
-export function StoryDialog({ open, onClose, onCloseAutoFocus }: StoryDialogProps) {
+export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: ReproductionDialogProps) {
   const [rule, setRule] = useState('mut:M01');
   const { state, start, cancel, reset } = useSearch();
   const about = useId();
@@ -108,10 +108,10 @@ export function StoryDialog({ open, onClose, onCloseAutoFocus }: StoryDialogProp
         </label>
         {/* One button in all its roles, so that the focus stays on it. */}
         <Button
-          look={isSearching || state.type === 'story' ? '' : 'primary'}
+          look={isSearching || state.type === 'reproduction' ? '' : 'primary'}
           onClick={() => (isSearching ? cancel() : void start(rule))}
         >
-          {BUTTONS[state.type] ?? 'Find a story'}
+          {BUTTONS[state.type] ?? 'Find a reproduction'}
         </Button>
       </div>
       <p id={about} className="harm-aside">
@@ -126,14 +126,14 @@ export function StoryDialog({ open, onClose, onCloseAutoFocus }: StoryDialogProp
           {state.progress && progressWords(state.progress)}
         </p>
       )}
-      {state.type === 'story' && <Steps story={state} onOpen={close} />}
+      {state.type === 'reproduction' && <Steps reproduction={state} onOpen={close} />}
     </Window>
   );
 }
 
 const BUTTONS: Partial<Record<State['type'], string>> = {
   searching: 'Cancel',
-  story: 'Find another',
+  reproduction: 'Find another',
   none: 'Keep looking',
 };
 
@@ -160,28 +160,36 @@ function statusWords(state: State): string {
     case 'none':
       return state.failure === null
         ? `${plural(state.storms, 'storm')} found no harm. It may take a rare order of events.`
-        : `A storm failed, but violated no invariant, so there is no story to shrink: ${state.failure}`;
-    case 'story': {
+        : `A storm failed, but violated no invariant, so there is no reproduction to shrink: ${state.failure}`;
+    case 'reproduction': {
       const count = state.steps.filter(({ line }) => line !== null).length;
       return count === 0
         ? 'This does harm without a single command.'
-        : `Found a story with ${plural(count, 'command')}.`;
+        : `Found a reproduction with ${plural(count, 'command')}.`;
     }
   }
 }
 
-function Steps({ story, onOpen }: { readonly story: Story; readonly onOpen: () => void }) {
+function Steps({
+  reproduction,
+  onOpen,
+}: {
+  readonly reproduction: Reproduction;
+  readonly onOpen: () => void;
+}) {
   const session = useSession();
   const [isCopied, setCopied] = useState(false);
-  const { cluster, steps, harm, link } = story;
+  const { cluster, steps, harm, link } = reproduction;
   const copyLink = async (fragment: string): Promise<void> => {
     const text = addressOf(fragment);
-    setCopied(await copy({ text, title: 'Link to this story', link: {}, feedback: 'caller' }));
+    setCopied(
+      await copy({ text, title: 'Link to this reproduction', link: {}, feedback: 'caller' }),
+    );
   };
   return (
     <>
       <p className="harm-aside">{cluster}</p>
-      <ol className="harm-steps" aria-label="The story">
+      <ol className="harm-steps" aria-label="The reproduction">
         {steps.map(({ at, words, line }, index) => (
           <li key={index} className={line === null ? 'harm-meanwhile' : undefined}>
             <span className="harm-time">{clock(at)} s</span>
@@ -212,7 +220,7 @@ function Steps({ story, onOpen }: { readonly story: Story; readonly onOpen: () =
           </Button>
         </div>
       ) : (
-        <p className="harm-aside">This story is too long for a link. Try to find another.</p>
+        <p className="harm-aside">This reproduction is too long for a link. Try to find another.</p>
       )}
     </>
   );

@@ -1,4 +1,4 @@
-// The picture at a story's deciding step shows the very facts that the rule was asked about.
+// The picture at a reproduction's deciding step shows the very facts that the rule was asked about.
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
@@ -11,18 +11,18 @@ import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';
 import { findExercise } from './catalog.ts';
 import { judgeRule } from './referee.ts';
-import { storyPictures } from './story-pictures.ts';
+import { reproductionPictures } from './reproduction-pictures.ts';
 
 async function picturesOf(name: string, text: string) {
   const exercise = must(findExercise(name), 'an exercise');
   const tested = await judgeRule(exercise, text);
-  const story = must(tested.ok ? tested.verdict.story : null, 'a story');
-  const steps = await storyPictures(exercise, story);
+  const reproduction = must(tested.ok ? tested.verdict.story : null, 'a reproduction');
+  const steps = await reproductionPictures(exercise, reproduction);
   const { rows, decision, judged } = must(
     steps.findLast((step) => step.decision),
     'a deciding step',
   );
-  return { story, rows, judged, facts: must(decision, 'a decision').facts };
+  return { reproduction, rows, judged, facts: must(decision, 'a decision').facts };
 }
 
 test('a wrong vote is shown between the candidate’s log and the voter’s', async () => {
@@ -44,7 +44,7 @@ test('a wrong vote is shown between the candidate’s log and the voter’s', as
 });
 
 test('a wrong commit names the entry that was judged, and “why” follows that entry', async () => {
-  const { story, rows, facts, judged } = await picturesOf('commit', 'copies > voters / 2');
+  const { reproduction, rows, facts, judged } = await picturesOf('commit', 'copies > voters / 2');
   const holders = rows.filter(({ cells }) =>
     cells.some(({ index, when }) => index === judged && when === `term ${facts['entryTerm']}`),
   );
@@ -54,9 +54,9 @@ test('a wrong commit names the entry that was judged, and “why” follows that
   const world = newWorld();
   const records: JournalRecord[] = [];
   const onRecords = (more: readonly JournalRecord[]): void => void records.push(...more);
-  await replay(story.recording, { hosts: memoryHosts(), onRecords });
+  await replay(reproduction.recording, { hosts: memoryHosts(), onRecords });
   for (const record of records) foldRecord(world, record);
-  const n = story.decision?.seq ?? 0;
+  const n = reproduction.decision?.seq ?? 0;
   const { chain } = why({ world, records: recordsOf(records) }, { type: 'event', n });
   expect(chain.map(({ sentence }) => sentence).join(' ')).toContain(
     `S1 appended entry ${judged} for`,

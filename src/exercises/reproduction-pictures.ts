@@ -1,4 +1,4 @@
-// A refuting story as one picture for each step. The recording is replayed, and each picture is read from the world at the
+// A refuting reproduction as one picture for each step. The recording is replayed, and each picture is read from the world at the
 // end of its step: the stores' logs for a rule of Raft, the keys' versions for a rule of transactions.
 
 import { filledIn, type Facts } from '../base/flat-rule.ts';
@@ -11,12 +11,12 @@ import { replay } from '../sim/replay.ts';
 import type { Micros, RegionId } from '../tikv/ids.ts';
 import type { Exercise } from './exercise.ts';
 import { isAboutTransactions } from './scenes.ts';
-import { keyRows, logRows, type Row } from './story-rows.ts';
-import type { Decision, RuleStory, RuleStoryStep } from './verdict.ts';
+import { keyRows, logRows, type Row } from './reproduction-rows.ts';
+import type { Decision, RuleReproduction, RuleReproductionStep } from './verdict.ts';
 
 type Refusal = Pick<Decision, 'node' | 'facts' | 'said'>;
 
-export interface StepPicture extends RuleStoryStep {
+export interface StepPicture extends RuleReproductionStep {
   readonly rows: readonly Row[];
   /** Of a step at which the rule answered wrongly. Its timestamps are positions, as in the rows and on every other screen. */
   readonly decision: Decision | null;
@@ -50,8 +50,11 @@ function judgedEntry(world: World, region: RegionId, { node, facts }: Decision):
   return entry?.index ?? null;
 }
 
-export async function storyPictures(exercise: Exercise, story: RuleStory): Promise<StepPicture[]> {
-  const { steps, decisions, recording } = story;
+export async function reproductionPictures(
+  exercise: Exercise,
+  reproduction: RuleReproduction,
+): Promise<StepPicture[]> {
+  const { steps, decisions, recording } = reproduction;
   const world = newWorld();
   const worlds: World[] = [];
   const asked = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
@@ -91,7 +94,9 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
   });
   judgeBefore(Infinity);
   while (worlds.length < steps.length) worlds.push(world);
-  const first = [story.decision?.from, story.decision?.node].flatMap((node) => node ?? []);
+  const first = [reproduction.decision?.from, reproduction.decision?.node].flatMap(
+    (node) => node ?? [],
+  );
   const rows = isAboutTransactions(exercise.rule)
     ? worlds.map(keyRows)
     : logRows(worlds, region ?? 1, first);

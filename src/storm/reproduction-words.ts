@@ -1,4 +1,4 @@
-// A story for people: as console lines with their times, and as plain sentences.
+// A reproduction for people: as console lines with their times, and as plain sentences.
 
 import { printCommand } from '../lab/commands/print-command.ts';
 import { t } from '../language/translate.ts';
@@ -14,8 +14,8 @@ import type { Command } from '../sim/command.ts';
 import { rebase } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
-import type { Harm, Story } from './harm.ts';
-import { endOf } from './story-edits.ts';
+import type { Harm, Reproduction } from './harm.ts';
+import { endOf } from './shrink-edits.ts';
 
 export function clusterWords({ seed, cluster }: Recording): string {
   const { stores, clients, settings, broken = [] } = cluster;
@@ -42,7 +42,7 @@ function harmLine({ id, name, text }: Harm): string {
   return id.startsWith('inv:') ? `${id} ${name} is broken: ${text}` : text;
 }
 
-export function storyText({ recording, harm }: Story): string {
+export function reproductionText({ recording, harm }: Reproduction): string {
   const line = (at: Micros, text: string) => `${clock(at).padStart(9)}  ${text}`;
   return [
     clusterWords(recording),
@@ -51,12 +51,12 @@ export function storyText({ recording, harm }: Story): string {
   ].join('\n');
 }
 
-export interface StoryStep {
+export interface ReproductionStep {
   readonly at: Micros;
   /** How many records the journal has with this step. */
   readonly records: number;
   readonly words: string;
-  /** The console line. Null for an election, which nobody commands but without which few stories make sense. */
+  /** The console line. Null for an election, which nobody commands but without which few reproductions make sense. */
   readonly line: string | null;
   readonly command: Command['type'] | null;
 }
@@ -70,10 +70,12 @@ function stepWords(command: Command, world: World): string {
   return commandText(givenIn(world, command)) ?? capital(commandMark(command).text);
 }
 
-/** Runs the story, because the words for a command depend on the cluster at its moment. */
-export async function storySteps({ recording }: Pick<Story, 'recording'>): Promise<StoryStep[]> {
+/** Runs the reproduction, because the words for a command depend on the cluster at its moment. */
+export async function reproductionSteps({
+  recording,
+}: Pick<Reproduction, 'recording'>): Promise<ReproductionStep[]> {
   const world = newWorld();
-  const steps: StoryStep[] = [];
+  const steps: ReproductionStep[] = [];
   await rebase(recording, null, {
     onRecords(records) {
       for (const record of records) {

@@ -1,4 +1,4 @@
-// What the picture of a story's step shows: a row of cells for each store's log, or for each key.
+// What the picture of a reproduction's step shows: a row of cells for each store's log, or for each key.
 
 import { t } from '../language/translate.ts';
 import { lastIndexOf } from '../projections/facts/entry.ts';
