@@ -104,22 +104,22 @@ function underlined(text: string, { from, to, mistake }: ExpressionProblem): str
   return `  ${shown}\n  ${' '.repeat(from - start)}${marks}\nCharacter ${from + 1}: ${mistakeWords(mistake)}`;
 }
 
-function progressWords({ stage, scenes, storms }: RefereeProgress): string {
+function progressWords({ stage, scenes: scenarios, storms }: RefereeProgress): string {
   if (stage === 'shrinking') return 'Shortening the reproduction';
   if (stage === 'storms') return `Storms: ${tally(storms)}`;
-  return `Scenes: ${tally(scenes.map(({ outcome }) => outcome))}`;
+  return `Scenarios: ${tally(scenarios.map(({ outcome }) => outcome))}`;
 }
 
 function printEvidence(
   exercise: Exercise,
   { progress, story: reproduction, text, think }: RuleVerdict,
 ): void {
-  const { cases, scenes, storms } = progress;
+  const { cases, scenes: scenarios, storms } = progress;
   say(`${exercise.title}\n`);
   const unit = hasKinds(exercise) ? 'kinds' : 'cases';
-  say(`Cases   ${cases.differing} of ${cases.total} ${unit} differ from ${exercise.source}`);
-  say(`Scenes  ${tally(scenes.map(({ outcome }) => outcome))}`);
-  say(`Storms  ${tally(storms)}\n`);
+  say(`Cases      ${cases.differing} of ${cases.total} ${unit} differ from ${exercise.source}`);
+  say(`Scenarios  ${tally(scenarios.map(({ outcome }) => outcome))}`);
+  say(`Storms     ${tally(storms)}\n`);
   if (reproduction !== null) {
     say(reproduction.title);
     for (const step of reproduction.steps) say(`${clock(step.at).padStart(9)}  ${step.text}`);

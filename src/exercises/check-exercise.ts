@@ -6,10 +6,10 @@ import { yesOrNo } from '../projections/words/written-words.ts';
 import { studentsCopyWords } from '../scenes/for-students.ts';
 import type { ExerciseFile } from './exercise-file.ts';
 import type { Exercise } from './exercise.ts';
-import { playScene } from './play-scene.ts';
+import { playScenario } from './play-scenario.ts';
 import { playStorm } from './play-storm.ts';
 import { judgeRule } from './referee.ts';
-import { scenesOf } from './scenes.ts';
+import { scenariosOf } from './scenarios.ts';
 import type { VerdictKind } from './verdict.ts';
 import type { Witness } from './witness.ts';
 
@@ -52,21 +52,21 @@ export async function checkExercise(
   return checks;
 }
 
-/** The scenes must play, and the answer must be TiKV's own wherever a run asks. */
+/** The scenarios must play, and the answer must be TiKV's own wherever a run asks. */
 async function checkRuns(exercise: Exercise): Promise<Check[]> {
   const checks: Check[] = [];
   const witnesses: Witness[] = [];
-  for (const scene of scenesOf(exercise)) {
-    const { witness, brokeOff } = await playScene(exercise, exercise.answer, scene);
+  for (const scenario of scenariosOf(exercise)) {
+    const { witness, brokeOff } = await playScenario(exercise, exercise.answer, scenario);
     witnesses.push(witness);
-    if (exercise.scenes?.includes(scene) !== true) continue;
-    // A scene may wait in vain for what only a wrong rule allows.
+    if (exercise.scenes?.includes(scenario) !== true) continue;
+    // A scenario may wait in vain for what only a wrong rule allows.
     const ok = brokeOff === null || brokeOff.kind === 'timed-out';
-    const { title } = scene;
+    const { title } = scenario;
     const says =
       brokeOff === null
-        ? t('The scene “{title}” plays to its end', { title })
-        : t('The scene “{title}” ends at {line}: {reason}', {
+        ? t('The scenario “{title}” plays to its end', { title })
+        : t('The scenario “{title}” ends at {line}: {reason}', {
             title,
             line: brokeOff.line,
             reason: brokeOff.reason,
@@ -78,7 +78,7 @@ async function checkRuns(exercise: Exercise): Promise<Check[]> {
   const asked = witnesses.reduce((sum, witness) => sum + witness.asked, 0);
   const other = witnesses.find(({ departure }) => departure !== null)?.departure;
   if (asked === 0)
-    checks.push({ ok: false, says: t('No run asks this rule. Add a scene that does.') });
+    checks.push({ ok: false, says: t('No run asks this rule. Add a scenario that does.') });
   else if (!other)
     checks.push({ ok: true, says: t('The answer agrees with TiKV all {asked} times', { asked }) });
   else {

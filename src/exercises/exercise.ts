@@ -88,12 +88,12 @@ export interface Exercise {
   };
   /** The first one that fits is used. */
   readonly mistakes: readonly Mistake[];
-  /** A teacher's own scenes. The referee also plays those that it has for `rule`. */
-  readonly scenes?: readonly RuleScene[];
+  /** A teacher's own scenarios, under their name in `loom-rule/1`. The referee also plays those that it has for `rule`. */
+  readonly scenes?: readonly RuleScenario[];
 }
 
 /** A script built to trip a wrong rule. */
-export interface RuleScene {
+export interface RuleScenario {
   readonly title: string;
   readonly stores: number;
   readonly settings?: SettingChanges;

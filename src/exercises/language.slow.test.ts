@@ -21,7 +21,7 @@ const factsOf = ({ kind, wrongCase, story: reproduction, progress }: RuleVerdict
   kind,
   wrongCase,
   cases: progress.cases,
-  scenes: progress.scenes.map(({ outcome }) => outcome),
+  scenarios: progress.scenes.map(({ outcome }) => outcome),
   storms: progress.storms,
   reproduction: reproduction && {
     recording: reproduction.recording,
@@ -51,7 +51,7 @@ test.each(answers)(
   120_000,
 );
 
-test('a teacher’s scene may wait in vain in any language, but may not hold a bad line', async () => {
+test('a teacher’s scenario may wait in vain in any language, but may not hold a bad line', async () => {
   const text = `format: loom-rule/1
 name: mine
 title: Mine

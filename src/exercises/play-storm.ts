@@ -14,8 +14,8 @@ import { profileFor } from '../storm/storm-rules.ts';
 import { Storm } from '../storm/storm-run.ts';
 import { reproductionSteps } from '../storm/reproduction-words.ts';
 import type { Exercise } from './exercise.ts';
-import type { Played } from './play-scene.ts';
-import { isAboutTransactions } from './scenes.ts';
+import type { Played } from './play-scenario.ts';
+import { isAboutTransactions } from './scenarios.ts';
 import { Witness, type RuleHarm } from './witness.ts';
 
 const RECORDS_MAX = 30_000;
@@ -108,7 +108,7 @@ export async function shrinkStorm(
   const harms = [witness.harm, witness.wrongAnswers()].filter((harm) => harm !== null);
   return {
     title,
-    isScene: false,
+    isScenario: false,
     recording,
     hash,
     steps,

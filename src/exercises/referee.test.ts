@@ -9,9 +9,9 @@ import { canOccur, caseTable, compareOnCases, mistakeAt, ownRule, smallCases } f
 import { builtInExercises, findExercise } from './catalog.ts';
 import { readExerciseText } from './exercise-text.ts';
 import { checkAnswer } from './exercise.ts';
-import { playScene } from './play-scene.ts';
+import { playScenario } from './play-scenario.ts';
 import { judgeRule, referee } from './referee.ts';
-import { scenesOf } from './scenes.ts';
+import { scenariosOf } from './scenarios.ts';
 import { stuck } from './verdict-words.ts';
 import { tally } from './verdict.ts';
 
@@ -99,7 +99,7 @@ describe('the referee', () => {
   test('shows the vote that lost a confirmed write, in a reproduction that replays', async () => {
     const steps = referee(vote, ownRule(vote, 'index >= myIndex'));
     let next = await steps.next();
-    expect(next.value).toMatchObject({ stage: 'scenes', cases: { total: 9, differing: 3 } });
+    expect(next.value).toMatchObject({ stage: 'scenarios', cases: { total: 9, differing: 3 } });
     while (next.done !== true) next = await steps.next();
     const { kind, headline, story: reproduction, progress } = next.value;
     expect([kind, headline]).toEqual(['unsafe', 'Your rule lost a confirmed write.']);
@@ -122,18 +122,22 @@ describe('the referee', () => {
     ['commit-key', 'lockStart != null', 'Under a newer lock', 'one-outcome'],
   ])('%s: %s does harm where the right rule does none', async (name, text, title, harm) => {
     const exercise = named(name);
-    const scene = must(
-      scenesOf(exercise).find((each) => each.title === title),
+    const scenario = must(
+      scenariosOf(exercise).find((each) => each.title === title),
       title,
     );
-    expect((await playScene(exercise, text, scene)).harms[0]?.name).toBe(harm);
-    const { harms, stall, witness } = await playScene(exercise, exercise.answer, scene);
+    expect((await playScenario(exercise, text, scenario)).harms[0]?.name).toBe(harm);
+    const { harms, stall, witness } = await playScenario(exercise, exercise.answer, scenario);
     expect([harms, stall, witness.departure, witness.asked > 0]).toEqual([[], null, null, true]);
   });
 
   test('shows both refusals of a rule that elects nobody', async () => {
     const rule = ownRule(vote, 'term >= myTerm && index >= myIndex');
-    const played = await playScene(vote, rule.text, must(scenesOf(vote)[2], 'the old leader'));
+    const played = await playScenario(
+      vote,
+      rule.text,
+      must(scenariosOf(vote)[2], 'the old leader'),
+    );
     const { headline, story: reproduction } = stuck(
       vote,
       rule,
@@ -147,13 +151,21 @@ describe('the referee', () => {
   test('a replica that never catches up is a stall, even if its leader is stopped first', async () => {
     const fit = named('fit');
     const text = 'prevIndex == myLastIndex && prevTerm == myTermThere';
-    const { stall, witness } = await playScene(fit, text, must(scenesOf(fit)[1], 'the old leader'));
+    const { stall, witness } = await playScenario(
+      fit,
+      text,
+      must(scenariosOf(fit)[1], 'the old leader'),
+    );
     expect([stall, witness.talker]).toEqual([{ what: 'replica', store: 's1' }, 's2']);
   });
 
   test('a rollback record does not hide the newest commit from a rule on conflicts', async () => {
     const conflict = named('conflict');
-    const { stall } = await playScene(conflict, 'true', must(scenesOf(conflict)[0], 'a scene'));
+    const { stall } = await playScenario(
+      conflict,
+      'true',
+      must(scenariosOf(conflict)[0], 'a scenario'),
+    );
     expect(stall).toEqual({ what: 'transaction' });
   });
 

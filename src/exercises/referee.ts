@@ -1,4 +1,4 @@
-// Judges a learner's rule in three stages: small cases, prepared scenes, and storms. Only harm in a run makes a rule
+// Judges a learner's rule in three stages: small cases, prepared scenarios, and storms. Only harm in a run makes a rule
 // unsafe, and only a run that gets nowhere makes it stuck. All work is counted in records, so every machine agrees.
 
 import type { ExpressionProblem } from '../base/expression.ts';
@@ -6,13 +6,13 @@ import { oneLine, type FlatRule } from '../base/flat-rule.ts';
 import { t } from '../language/translate.ts';
 import { compareOnCases, ownRule } from './cases.ts';
 import { checkAnswer, type Exercise } from './exercise.ts';
-import { playScene, type Played } from './play-scene.ts';
+import { playScenario, type Played } from './play-scenario.ts';
 import { playStorm, shrinkStorm } from './play-storm.ts';
-import { scenesOf, STORMS } from './scenes.ts';
+import { scenariosOf, STORMS } from './scenarios.ts';
 import { differs, right, stuck, unsafe, type Finding } from './verdict-words.ts';
 import type { Outcome, RefereeProgress, RuleVerdict, WrongCase } from './verdict.ts';
 
-/** Called after each scene, storm and run of the shrinker. The referee waits for it, so it may yield the thread. */
+/** Called after each scenario, storm and run of the shrinker. The referee waits for it, so it may yield the thread. */
 export type OnProgress = (progress: RefereeProgress) => void | Promise<void>;
 
 export type Judged =
@@ -69,26 +69,26 @@ class Trial {
     this.#progress = {
       stage: 'cases',
       cases,
-      scenes: scenesOf(exercise).map(({ title }) => ({ title, outcome: 'waiting' })),
+      scenes: scenariosOf(exercise).map(({ title }) => ({ title, outcome: 'waiting' })),
       storms: Array.from({ length: STORMS }, () => 'waiting'),
     };
   }
 
   async verdict(): Promise<RuleVerdict> {
     const finding = await this.#find();
-    const { cases, scenes } = this.#progress;
+    const { cases, scenes: scenarios } = this.#progress;
     const storms = this.#progress.storms.map((each) => (each === 'waiting' ? 'skipped' : each));
-    return { ...finding, progress: { stage: 'done', cases, scenes, storms } };
+    return { ...finding, progress: { stage: 'done', cases, scenes: scenarios, storms } };
   }
 
   async #find(): Promise<Finding> {
     const exercise = this.#exercise;
     const rule = this.#rule;
-    await this.#report({ stage: 'scenes' });
-    const scenes = await this.#playScenes();
-    const harmed = scenes.find(({ harms }) => harms.length > 0) ?? (await this.#playStorms());
+    await this.#report({ stage: 'scenarios' });
+    const scenarios = await this.#playScenarios();
+    const harmed = scenarios.find(({ harms }) => harms.length > 0) ?? (await this.#playStorms());
     if (harmed !== null) return unsafe(exercise, rule, harmed);
-    for (const played of scenes)
+    for (const played of scenarios)
       if (played.stall !== null) return stuck(exercise, rule, played, played.stall);
     if (this.#wrongCase !== null) return differs(exercise, rule, this.#wrongCase);
     return right(this.#progress);
@@ -99,15 +99,15 @@ class Trial {
     await this.#onProgress(this.#progress);
   }
 
-  async #playScenes(): Promise<Played[]> {
+  async #playScenarios(): Promise<Played[]> {
     const all: Played[] = [];
-    for (const [i, scene] of scenesOf(this.#exercise).entries()) {
-      const played = await playScene(this.#exercise, this.#rule.text, scene);
+    for (const [i, scenario] of scenariosOf(this.#exercise).entries()) {
+      const played = await playScenario(this.#exercise, this.#rule.text, scenario);
       all.push(played);
       this.#wrongCase ??= played.witness.wrong[0] ?? null;
       const outcome: Outcome = played.harms.length > 0 || played.stall ? 'failed' : 'passed';
       await this.#report({
-        scenes: this.#progress.scenes.with(i, { title: scene.title, outcome }),
+        scenes: this.#progress.scenes.with(i, { title: scenario.title, outcome }),
       });
     }
     return all;

@@ -10,7 +10,7 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import type { Micros, RegionId } from '../tikv/ids.ts';
 import type { Exercise } from './exercise.ts';
-import { isAboutTransactions } from './scenes.ts';
+import { isAboutTransactions } from './scenarios.ts';
 import { keyRows, logRows, type Row } from './reproduction-rows.ts';
 import type { Decision, RuleReproduction, RuleReproductionStep } from './verdict.ts';
 

@@ -8,8 +8,8 @@ import { yesOrNo } from '../projections/words/written-words.ts';
 import { endOf } from '../storm/shrink-edits.ts';
 import { mistakeAt } from './cases.ts';
 import type { Exercise } from './exercise.ts';
-import { PATIENCE, type Played, type Stall } from './play-scene.ts';
-import { isAboutTransactions } from './scenes.ts';
+import { PATIENCE, type Played, type Stall } from './play-scenario.ts';
+import { isAboutTransactions } from './scenarios.ts';
 import type {
   Decision,
   RefereeProgress,
@@ -164,7 +164,7 @@ function reproductionOf(
     const later = steps.findIndex(({ records }) => records > step.records);
     const start = played.steps.findLast(({ records }) => records <= step.records);
     const next = played.steps[start === undefined ? 0 : played.steps.indexOf(start) + 1];
-    const around = played.isScene && next === steps[later] ? next : undefined;
+    const around = played.isScenario && next === steps[later] ? next : undefined;
     // The step during which it happened is its cause, so that one ends just before.
     if (around === undefined) steps.splice(later < 0 ? steps.length : later, 0, step);
     else steps.splice(later, 1, { ...around, at: step.at, records: step.records - 1 }, step);
@@ -255,13 +255,13 @@ export function differs(exercise: Exercise, rule: FlatRule, wrong: WrongCase): F
   };
 }
 
-export const right = ({ scenes, storms }: RefereeProgress): Finding => ({
+export const right = ({ scenes: scenarios, storms }: RefereeProgress): Finding => ({
   kind: 'right',
   headline: t('Your rule holds.'),
   label: t('Solved'),
   text: t(
-    'It passed {scenes, plural, one {# scene} other {# scenes}} and {storms, plural, one {# storm} other {# storms}}.',
-    { scenes: scenes.length, storms: storms.length },
+    'It passed {scenarios, plural, one {# scenario} other {# scenarios}} and {storms, plural, one {# storm} other {# storms}}.',
+    { scenarios: scenarios.length, storms: storms.length },
   ),
   think: null,
   wrongCase: null,

@@ -10,7 +10,7 @@ export type VerdictKind = 'unsafe' | 'stuck' | 'differs' | 'right';
 
 export type Outcome = 'waiting' | 'passed' | 'failed' | 'skipped';
 
-/** How the scenes or the storms went. The storms stop at the first that fails. */
+/** How the scenarios or the storms went. The storms stop at the first that fails. */
 export function tally(outcomes: readonly Outcome[]): string {
   const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
   const passed = count('passed');
@@ -26,9 +26,10 @@ export function tally(outcomes: readonly Outcome[]): string {
 }
 
 export interface RefereeProgress {
-  readonly stage: 'cases' | 'scenes' | 'storms' | 'shrinking' | 'done';
+  readonly stage: 'cases' | 'scenarios' | 'storms' | 'shrinking' | 'done';
   /** Cells of the exercise's table, or its cases if it has none, and in how many of them the rule differs from the right one. */
   readonly cases: { readonly total: number; readonly differing: number };
+  /** The scenarios. `loom rule --json` prints this field, so it keeps its released name. */
   readonly scenes: readonly { readonly title: string; readonly outcome: Outcome }[];
   readonly storms: readonly Outcome[];
 }
@@ -64,7 +65,7 @@ export interface RuleReproductionStep {
 
 /** A run on the learner's rule, up to the harm. The recording holds the rule, and replays to `hash`. */
 export interface RuleReproduction {
-  /** The scene's title, or such as "Storm 7". */
+  /** The scenario's title, or such as "Storm 7". */
   readonly title: string;
   readonly recording: Recording;
   readonly hash: string;

@@ -9,8 +9,8 @@ import { isStudentsCopy, type Library, type RuleTask } from './assignment.ts';
 import { compareOnCases, mistakeAt, ownRule } from '../exercises/cases.ts';
 import { checkTask } from './judges.ts';
 import { exerciseOfTask, ownFile, readOwnRule } from './own-rule.ts';
-import { playScene } from '../exercises/play-scene.ts';
-import { scenesOf } from '../exercises/scenes.ts';
+import { playScenario } from '../exercises/play-scenario.ts';
+import { scenariosOf } from '../exercises/scenarios.ts';
 
 const ANSWER = 'myTerm <= senderTerm';
 const FILE = `format: loom-rule/1
@@ -80,9 +80,9 @@ test('beyond its cases, a run on the students’ copy is judged by TiKV’s answ
   const facts =
     'facts: { senderTerm: { about: a, values: [90, 91] }, myTerm: { about: b, values: [91] } }';
   const far = exerciseOfTask(copiesOf(`${FILE}${facts}`).task);
-  const scene = must(scenesOf(far)[2], 'the late leader');
-  expect((await playScene(far, ANSWER, scene)).witness.wrong).toEqual([]);
-  const { witness, harms } = await playScene(far, 'true', scene);
+  const scenario = must(scenariosOf(far)[2], 'the late leader');
+  expect((await playScenario(far, ANSWER, scenario)).witness.wrong).toEqual([]);
+  const { witness, harms } = await playScenario(far, 'true', scenario);
   expect([witness.wrong[0]?.said, harms.length > 0]).toEqual([true, true]);
 });
 

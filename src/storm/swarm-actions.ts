@@ -25,13 +25,13 @@ import type { Action, IngredientName } from './swarm-mix.ts';
 import { handOver, skewPd, somePd, splitPd, stopPdLeader } from './swarm-pd-group.ts';
 
 /** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
-export const forceRetry = ({ client, region }: Scene): readonly Command[] => [
+export const forceRetry = ({ client, region }: FaultContext): readonly Command[] => [
   { type: 'drop-kind', kind: null, from: null, to: client },
   ...pd({ type: 'split-region', region, policy: 'scan', keys: [], space: 'txn' })[0],
 ];
 
 /** What an action knows, and what it aims at. */
-export interface Scene {
+export interface FaultContext {
   readonly world: World;
   readonly rng: Rng;
   readonly has: (name: IngredientName) => boolean;
@@ -54,29 +54,29 @@ const NOTHING: Blow = [[]];
 const REGIONS_MAX = 6;
 const STORES_MAX = 7;
 
-export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
-  'store-crashes': (scene) => (canSpare(scene) ? crash(scene.store) : NOTHING),
-  'pd-crashes': (scene) => crash(somePd(scene)),
+export const BLOWS: Readonly<Record<Action, (context: FaultContext) => Blow>> = {
+  'store-crashes': (context) => (canSpare(context) ? crash(context.store) : NOTHING),
+  'pd-crashes': (context) => crash(somePd(context)),
   'pd-handovers': handOver,
   'pd-partitions': splitPd,
   'pd-leader-faults': stopPdLeader,
   'pd-clocks': skewPd,
   'client-crashes': ({ rng, client: node }) =>
     luck(rng, 400_000) ? crash(node) : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
-  pauses(scene) {
-    const node = pick(scene.rng, [
-      scene.client,
-      somePd(scene),
-      ...(canSpare(scene) ? [scene.store] : []),
+  pauses(context) {
+    const node = pick(context.rng, [
+      context.client,
+      somePd(context),
+      ...(canSpare(context) ? [context.store] : []),
     ]);
     return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
   },
-  partitions: (scene) => [[borrowed(scene, 'network', 'cut')], [{ type: 'heal', node: null }]],
-  'cut-links'(scene) {
-    const a = leaderIn(scene);
-    const b = storeNode(memberOf(scene));
+  partitions: (context) => [[borrowed(context, 'network', 'cut')], [{ type: 'heal', node: null }]],
+  'cut-links'(context) {
+    const a = leaderIn(context);
+    const b = storeNode(memberOf(context));
     return cut(
-      pick(scene.rng, [
+      pick(context.rng, [
         [[a, b]],
         [[b, a]],
         [
@@ -91,12 +91,12 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
     );
   },
   // Half of the time the leader is only deaf, and the others still hear it.
-  'cut-off-leaders'(scene) {
-    const leader = leaderIn(scene);
-    const stores = storesOf(scene.world);
+  'cut-off-leaders'(context) {
+    const leader = leaderIn(context);
+    const stores = storesOf(context.world);
     const inward = stores.map((store) => [store, leader] as const);
     const outward = stores.map((store) => [leader, store] as const);
-    return cut(luck(scene.rng, 500_000) ? inward : [...inward, ...outward]);
+    return cut(luck(context.rng, 500_000) ? inward : [...inward, ...outward]);
   },
   'cut-off-pd': ({ world, rng, store }) =>
     cut(
@@ -110,11 +110,11 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
     luck(rng, 700_000)
       ? cut(storesOf(world).map((store) => [store, client]))
       : [[{ type: 'drop-kind', kind: null, from: null, to: client }]],
-  'bad-links'(scene) {
-    const link = borrowed(scene, pick(scene.rng, ['network', 'routes', 'elections']), 'link');
+  'bad-links'(context) {
+    const link = borrowed(context, pick(context.rng, ['network', 'routes', 'elections']), 'link');
     return link.type === 'link' ? [[link], [usualLink(link.from, link.to)]] : NOTHING;
   },
-  'stray-messages': (scene) => [[1, 2, 3].map(() => borrowed(scene, 'messages', 'message'))],
+  'stray-messages': (context) => [[1, 2, 3].map(() => borrowed(context, 'messages', 'message'))],
   'late-calls': ({ rng, client }) => hold(pick(rng, [...HELD_CALLS, ...MORE_CALLS]), client),
   'late-raft'({ world, rng, store }) {
     const inFlight = world.flights.map(({ message }) => kindOf(message));
@@ -137,20 +137,20 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   },
   'clock-jumps': jump,
   // A lease counts on followers that wait out their election timeout.
-  campaigns: (scene) =>
-    scene.has('lease-reads')
+  campaigns: (context) =>
+    context.has('lease-reads')
       ? NOTHING
-      : [[{ type: 'campaign', node: storeNode(memberOf(scene)), region: scene.region }]],
-  transfers(scene) {
-    const others = membersOf(scene).filter((store) => storeNode(store) !== leaderIn(scene));
+      : [[{ type: 'campaign', node: storeNode(memberOf(context)), region: context.region }]],
+  transfers(context) {
+    const others = membersOf(context).filter((store) => storeNode(store) !== leaderIn(context));
     if (others.length === 0) return NOTHING;
-    const request = { type: 'transfer-leader', to: pick(scene.rng, others) } as const;
-    return [[{ type: 'admin', node: leaderIn(scene), region: scene.region, request }]];
+    const request = { type: 'transfer-leader', to: pick(context.rng, others) } as const;
+    return [[{ type: 'admin', node: leaderIn(context), region: context.region, request }]];
   },
   // The leader gives a transfer up after one election timeout.
-  'stalled-transfers'(scene) {
-    const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(scene));
-    return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.rng, 8, 30) * 100_000];
+  'stalled-transfers'(context) {
+    const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(context));
+    return [[...begin, ...BLOWS.transfers(context)[0]], end, between(context.rng, 8, 30) * 100_000];
   },
   splits({ world, rng, keys, spaces }) {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
@@ -158,19 +158,19 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
     const space = pick(rng, spaces);
     return pd({ type: 'split-region', region: null, policy: 'usekey', keys: [key], space });
   },
-  merges(scene) {
-    const { world, rng } = scene;
+  merges(context) {
+    const { world, rng } = context;
     const map = mapRegions(world);
     const place = Math.max(
       0,
-      map.findIndex(({ id }) => id === scene.region),
+      map.findIndex(({ id }) => id === context.region),
     );
     const beside = [map[place - 1], map[place + 1]].flatMap((each) => each?.id ?? []);
-    if (beside.length === 0) return BLOWS.splits(scene);
+    if (beside.length === 0) return BLOWS.splits(context);
     return pd({ type: 'merge-region', region: map[place]?.id ?? 1, target: pick(rng, beside) });
   },
-  members: (scene) => [[admin(nemesisOf(scene, 'raft'), scene.world, scene.region)]],
-  operators: (scene) => pd(operator(scene)),
+  members: (context) => [[admin(nemesisOf(context, 'raft'), context.world, context.region)]],
+  operators: (context) => pd(operator(context)),
   schedulers: scheduler,
   'placement-rules': placementRules,
   'replica-counts': ({ rng }) => [
@@ -179,12 +179,12 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   joins: ({ world, rng }) =>
     storesOf(world).length < STORES_MAX && luck(rng, 300_000) ? [[joining(world)]] : NOTHING,
   // Half of the time the administrator has begun to replace the store's replica by hand.
-  'deleted-stores'(scene) {
-    const { world, rng, lost, region } = scene;
-    const store = world.nodes[pick(rng, [...lost, ...lost, scene.store])]?.number ?? 0;
+  'deleted-stores'(context) {
+    const { world, rng, lost, region } = context;
+    const store = world.nodes[pick(rng, [...lost, ...lost, context.store])]?.number ?? 0;
     if (luck(rng, 150_000)) return pd({ type: 'cancel-delete-store', store });
     const [learner] = luck(rng, 500_000)
-      ? pd({ type: 'add-learner', region, store: freeStore(scene) })
+      ? pd({ type: 'add-learner', region, store: freeStore(context) })
       : NOTHING;
     return [[...learner, ...pd({ type: 'delete-store', store })[0]]];
   },
@@ -216,7 +216,7 @@ const RAFT_KINDS = [
 const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
 
 /** The profiles' faults draw from the mixed storm's stream. */
-const nemesisOf = ({ rng, keys }: Scene, profile: Profile): Nemesis => ({
+const nemesisOf = ({ rng, keys }: FaultContext, profile: Profile): Nemesis => ({
   rng,
   profile,
   keys,
@@ -224,19 +224,19 @@ const nemesisOf = ({ rng, keys }: Scene, profile: Profile): Nemesis => ({
   destroyed: 0,
 });
 
-const borrowed = (scene: Scene, profile: Profile, kind: FaultKind): Command =>
-  faultOfKind(kind, nemesisOf(scene, profile), scene.world);
+const borrowed = (context: FaultContext, profile: Profile, kind: FaultKind): Command =>
+  faultOfKind(kind, nemesisOf(context, profile), context.world);
 
-const leaderIn = ({ world, region, store }: Scene): NodeId =>
+const leaderIn = ({ world, region, store }: FaultContext): NodeId =>
   leaderOf(world, region)?.store ?? store;
 
-const membersOf = ({ world, region }: Scene): StoreId[] =>
+const membersOf = ({ world, region }: FaultContext): StoreId[] =>
   world.regions[region]?.region.peers.map(({ storeId }) => storeId) ?? [1];
 
-const memberOf = (scene: Scene): StoreId => pick(scene.rng, membersOf(scene));
+const memberOf = (context: FaultContext): StoreId => pick(context.rng, membersOf(context));
 
 /** Mostly only one store is away at a time, because a cluster without a majority shows little. */
-const canSpare = ({ world, rng }: Scene): boolean =>
+const canSpare = ({ world, rng }: FaultContext): boolean =>
   storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(rng, 300_000);
 
 const crash = (node: NodeId): Blow => [[{ type: 'kill', node }]];
@@ -260,7 +260,7 @@ const disk = (node: NodeId, fault: DiskFault): Blow => [
 ];
 
 /** A disk is slow or hung for long enough that PD evicts its store. */
-function evictedStore({ rng, store }: Scene): Blow {
+function evictedStore({ rng, store }: FaultContext): Blow {
   const [watch] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
   const [begin, end = []] = disk(
     store,
@@ -270,7 +270,7 @@ function evictedStore({ rng, store }: Scene): Blow {
 }
 
 /** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
-function jump({ world, rng, has, store, client }: Scene): Blow {
+function jump({ world, rng, has, store, client }: FaultContext): Blow {
   const member = somePd({ world, rng });
   const node = pick(rng, [member, member, client, ...(has('lease-reads') ? [] : [store])]);
   const by = luck(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
@@ -293,18 +293,18 @@ export function joining(world: World): Command {
 }
 
 /** A store without a replica of the Region, if there is one. */
-function freeStore(scene: Scene): StoreId {
-  const members = membersOf(scene);
-  const all = Object.values(scene.world.pd.stores).map(({ id }) => id);
+function freeStore(context: FaultContext): StoreId {
+  const members = membersOf(context);
+  const all = Object.values(context.world.pd.stores).map(({ id }) => id);
   const free = all.filter((id) => !members.includes(id));
-  return pick(scene.rng, free.length > 0 ? free : members);
+  return pick(context.rng, free.length > 0 ? free : members);
 }
 
-function operator(scene: Scene): PdCommand {
-  const { world, rng, region } = scene;
-  const members = membersOf(scene);
-  const member = memberOf(scene);
-  const other = freeStore(scene);
+function operator(context: FaultContext): PdCommand {
+  const { world, rng, region } = context;
+  const members = membersOf(context);
+  const member = memberOf(context);
+  const other = freeStore(context);
   switch (below(rng, 10)) {
     case 0:
       return { type: 'transfer-leader', region, store: member };
@@ -320,7 +320,7 @@ function operator(scene: Scene): PdCommand {
       return { type: pick(rng, ['scatter-region', 'remove-operator']), region };
     default: {
       const stores = [...new Set(luck(rng, 300_000) ? [...members, other] : members)];
-      const demoted = luck(rng, 500_000) ? world.nodes[leaderIn(scene)]?.number : member;
+      const demoted = luck(rng, 500_000) ? world.nodes[leaderIn(context)]?.number : member;
       const target = (store: StoreId): RegionTarget => ({
         store,
         role: store === demoted ? 'learner' : 'voter',
@@ -333,7 +333,7 @@ function operator(scene: Scene): PdCommand {
 /** A longer list would change what the pinned seeds pick. */
 const PAUSED = SCHEDULER_NAMES.slice(0, 5);
 
-function scheduler({ world, rng, store: node }: Scene): Blow {
+function scheduler({ world, rng, store: node }: FaultContext): Blow {
   const store = world.nodes[node]?.number ?? 0;
   if (luck(rng, 200_000)) {
     const duration = between(rng, 1, 5) * 1_000_000;
@@ -346,7 +346,7 @@ function scheduler({ world, rng, store: node }: Scene): Blow {
 }
 
 /** Rules may overlap, and may ask for more than the stores can give. */
-function placementRules({ rng, keys, spaces }: Scene): Blow {
+function placementRules({ rng, keys, spaces }: FaultContext): Blow {
   const group = `g${between(rng, 1, 2)}`;
   if (luck(rng, 250_000)) return pd({ type: 'remove-rules', group });
   const zone = (op: 'in' | 'notIn') => zoneOf(below(rng, 3)).map((label) => ({ ...label, op }));

@@ -9,7 +9,7 @@ import type { JournalRecord } from '../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../tikv/ids.ts';
 import { boundOf } from '../tikv/raftstore/key-space.ts';
 import type { Step } from './storm-strikes.ts';
-import { BLOWS, type Scene } from './swarm-actions.ts';
+import { BLOWS, type FaultContext } from './swarm-actions.ts';
 
 /** The storm strikes right after these. */
 export const MERGE_STEPS: readonly Step[] = [
@@ -40,13 +40,14 @@ export class Merges {
   }
 
   /** What to give now. */
-  due(now: Micros, sceneOf: () => Scene): readonly Command[] {
+  due(now: Micros, contextOf: () => FaultContext): readonly Command[] {
     const rng = this.#rng;
     const begun = this.#begun;
     this.#begun = null;
-    if (begun !== null && luck(rng, 250_000)) return changeOf({ ...sceneOf(), rng }, begun.target);
+    if (begun !== null && luck(rng, 250_000))
+      return changeOf({ ...contextOf(), rng }, begun.target);
     // The others finish the merge, while the source's leader cannot apply even its first step.
-    if (begun !== null && sceneOf().has('lease-reads')) {
+    if (begun !== null && contextOf().has('lease-reads')) {
       const { node } = begun;
       this.#nextAt = now + 1_000_000;
       this.#ending.push({ type: 'disk', node, fault: { type: 'none' } });
@@ -55,24 +56,24 @@ export class Merges {
     if (now < this.#nextAt) return [];
     this.#nextAt = now + between(rng, 200_000, 900_000);
     if (this.#delayed.length > 0) return this.#delayed.splice(0);
-    const scene = { ...sceneOf(), rng };
-    if (scene.has('merges-under-commits')) return this.#underCommits(scene);
-    return [...this.#ending.splice(0), ...splitOrMerge(scene)];
+    const context = { ...contextOf(), rng };
+    if (context.has('merges-under-commits')) return this.#underCommits(context);
+    return [...this.#ending.splice(0), ...splitOrMerge(context)];
   }
 
   /**
    * Prewrites are held from before a merge until after it, so their timestamps are older than the source's last reads.
    * They then go on client by client. The target's leader changes first, so that another store has served those reads.
    */
-  #underCommits(scene: Scene): readonly Command[] {
-    const { world, rng } = scene;
+  #underCommits(context: FaultContext): readonly Command[] {
+    const { world, rng } = context;
     if (this.#ending.length > 0) return this.#ending.splice(below(rng, this.#ending.length), 1);
-    const commands = splitOrMerge(scene);
+    const commands = splitOrMerge(context);
     const [first] = commands;
     if (first?.type !== 'pd' || first.request.type !== 'merge-region') return commands;
     const { region, target } = first.request;
     if (leaderOf(world, region)?.store === leaderOf(world, target)?.store)
-      return BLOWS.transfers({ ...scene, region: target })[0];
+      return BLOWS.transfers({ ...context, region: target })[0];
     const prewrites = Object.keys(world.clients).map((from) => ({
       kind: 'kv-prewrite',
       from,
@@ -84,13 +85,13 @@ export class Merges {
   }
 }
 
-function splitOrMerge(scene: Scene): readonly Command[] {
-  const isFew = Object.keys(scene.world.regions).length <= between(scene.rng, 1, 3);
-  return BLOWS[isFew ? 'splits' : 'merges'](scene)[0];
+function splitOrMerge(context: FaultContext): readonly Command[] {
+  const isFew = Object.keys(context.world.regions).length <= between(context.rng, 1, 3);
+  return BLOWS[isFew ? 'splits' : 'merges'](context)[0];
 }
 
 /** Splits the target behind PD's back, which races with CommitMerge. */
-function changeOf({ world, rng, keys, spaces, store }: Scene, region: RegionId): Command[] {
+function changeOf({ world, rng, keys, spaces, store }: FaultContext, region: RegionId): Command[] {
   const space = pick(rng, spaces);
   const bounds = keys.map((key) => boundOf(space, key)).filter(() => luck(rng, 500_000));
   if (bounds.length === 0) return [];

@@ -21,7 +21,7 @@ import {
 } from './storm-run.ts';
 import { Strikes, type Step } from './storm-strikes.ts';
 import { newNemesis, OPEN_MAX, request, unreadable, type Nemesis } from './nemesis.ts';
-import { BLOWS, forceRetry, zoneOf, type Scene } from './swarm-actions.ts';
+import { BLOWS, forceRetry, zoneOf, type FaultContext } from './swarm-actions.ts';
 import { ALMOST_FULL, comeToRest, makeProgressPossible } from './swarm-calm.ts';
 import {
   actionsOf,
@@ -134,9 +134,12 @@ class SwarmStorm implements StormKind {
   #endsAt: Micros | null = null;
   #strikeAt: Micros = 0;
   #struckAt: Micros = 0;
-  #encores: { readonly at: Micros; readonly scene: Scene; readonly actions: readonly Action[] }[] =
-    [];
-  #hounded: { readonly scene: Scene; readonly until: Micros } | null = null;
+  #encores: {
+    readonly at: Micros;
+    readonly context: FaultContext;
+    readonly actions: readonly Action[];
+  }[] = [];
+  #hounded: { readonly context: FaultContext; readonly until: Micros } | null = null;
   /** The faults against a hounded client may outlast its patience. */
   #noEndBefore: Micros = 0;
   #calmSince: Micros = 0;
@@ -207,7 +210,8 @@ class SwarmStorm implements StormKind {
     await shrinks?.act(storm);
     await this.#replacement?.act(storm, strikes);
     await this.#disaster?.act(storm);
-    for (const command of this.#merges?.due(conductor.now, () => this.#sceneAt(world, null)) ?? [])
+    for (const command of this.#merges?.due(conductor.now, () => this.#contextAt(world, null)) ??
+      [])
       await conductor.give(command);
     for (const command of this.#comebacks?.due(conductor.now, world) ?? [])
       await conductor.give(command);
@@ -230,10 +234,10 @@ class SwarmStorm implements StormKind {
     const strikes = this.#strikes;
     // A strike that is due waits a while for a step, and comes anyway if none is taken.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
-      await this.#strike(storm, this.#sceneAt(world, reached));
+      await this.#strike(storm, this.#contextAt(world, reached));
     const due = this.#encores.filter(({ at }) => conductor.now >= at - ENCORE_BEFORE);
     this.#encores = this.#encores.filter((encore) => !due.includes(encore));
-    for (const { scene, actions } of due) await this.#strike(storm, scene, actions);
+    for (const { context, actions } of due) await this.#strike(storm, context, actions);
     const { frequent, rare } = STEPS[this.#mix.chapter];
     strikes.wanted = [
       ...(conductor.now >= this.#strikeAt ? [pick(rng, frequent)] : []),
@@ -250,13 +254,13 @@ class SwarmStorm implements StormKind {
       if (!this.#has('hounded-retries') || reached?.event.type !== 'txn/prewritten') return false;
       if (Object.keys(world.regions).length >= KEYS.length || luck(this.#rng, 300_000))
         return false;
-      const scene = this.#sceneAt(world, reached);
-      for (const command of forceRetry(scene)) await conductor.give(command);
-      this.#hounded = { scene, until: conductor.now + RETRY_WITHIN };
-    } else if (reached?.id.node === hounded.scene.client) {
+      const context = this.#contextAt(world, reached);
+      for (const command of forceRetry(context)) await conductor.give(command);
+      this.#hounded = { context, until: conductor.now + RETRY_WITHIN };
+    } else if (reached?.id.node === hounded.context.client) {
       this.#hounded = null;
       this.#noEndBefore = conductor.now + between(this.#rng, 1, 5) * 1_000_000;
-      await this.#strike(storm, hounded.scene, actionsOf(this.#mix).filter(stopsClient));
+      await this.#strike(storm, hounded.context, actionsOf(this.#mix).filter(stopsClient));
     } else if (conductor.now >= hounded.until) this.#hounded = null;
     this.#strikes.wanted =
       this.#hounded === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
@@ -282,7 +286,7 @@ class SwarmStorm implements StormKind {
   /** One to three actions at once, all at the same target. */
   async #strike(
     storm: Storm,
-    scene: Scene,
+    context: FaultContext,
     actions: readonly Action[] = actionsOf(this.#mix),
   ): Promise<void> {
     const { conductor } = storm;
@@ -290,7 +294,7 @@ class SwarmStorm implements StormKind {
     this.#struckAt = conductor.now;
     this.#strikeAt = conductor.now + between(rng, 0, this.#mix.pace);
     for (let left = actions.length === 0 ? 0 : between(rng, 1, 3); left > 0; left--) {
-      const [begin, end = [], lasts] = BLOWS[pick(rng, actions)](scene);
+      const [begin, end = [], lasts] = BLOWS[pick(rng, actions)](context);
       for (const command of begin)
         if ((await conductor.give(command)).ok && command.type === 'kill-at')
           this.#tellers?.trapped.add(command.node);
@@ -298,11 +302,11 @@ class SwarmStorm implements StormKind {
       for (const command of end) this.#strikes.endAt(at, null, command);
       if (lasts !== undefined) {
         // Other faults would end the stall early, so the next strike is the one at its end.
-        this.#encores.push({ at, scene, actions: actions.filter(isCut) });
+        this.#encores.push({ at, context, actions: actions.filter(isCut) });
         this.#strikeAt = this.#struckAt = at;
         return;
       }
-      if (end.length > 0 && luck(rng, 150_000)) this.#encores.push({ at, scene, actions });
+      if (end.length > 0 && luck(rng, 150_000)) this.#encores.push({ at, context, actions });
     }
   }
 
@@ -313,7 +317,7 @@ class SwarmStorm implements StormKind {
   }
 
   /** Aims at the node that took the step, at its Region, and at a client that is waiting for that node. */
-  #sceneAt(world: World, step: JournalRecord | null): Scene {
+  #contextAt(world: World, step: JournalRecord | null): FaultContext {
     const rng = this.#rng;
     const stores = storesOf(world);
     const node = step?.id.node ?? '';

@@ -1,8 +1,8 @@
-// The referee's three stages: what the rule says to each kind of case, the prepared scenes, and the storms.
+// The referee's three stages: what the rule says to each kind of case, the prepared scenarios, and the storms.
 
 import { useMemo, useState } from 'react';
 import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/cases.ts';
-import { scenesOf, STORMS } from '../../../exercises/scenes.ts';
+import { scenariosOf, STORMS } from '../../../exercises/scenarios.ts';
 import { tally, type Outcome, type RefereeProgress } from '../../../exercises/verdict.ts';
 import { plural } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
@@ -18,7 +18,7 @@ const OUTCOMES: Readonly<Record<Outcome, string>> = {
 
 const STAGES: Readonly<Record<RefereeProgress['stage'], string>> = {
   cases: 'Comparing the cases…',
-  scenes: 'Playing the scenes…',
+  scenarios: 'Playing the scenarios…',
   storms: 'Running the storms…',
   shrinking: 'Found harm. Shortening the reproduction…',
   done: 'Drawing the reproduction…',
@@ -51,9 +51,9 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
   const folds = lowPanel && !phone;
   const isOpen = !folds || (chosen ?? (test.type === 'running' || test.type === 'done'));
   const progress = progressOf(test);
-  const scenes =
+  const scenarios =
     progress?.scenes ??
-    scenesOf(exercise).map(({ title }) => ({ title, outcome: 'waiting' as const }));
+    scenariosOf(exercise).map(({ title }) => ({ title, outcome: 'waiting' as const }));
   const storms = progress?.storms ?? Array.from({ length: STORMS }, () => 'waiting' as const);
   const passed = storms.filter((outcome) => outcome === 'passed').length;
   return (
@@ -92,10 +92,10 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
             )}
           </div>
           <div>
-            <h3 data-number="2">Scenes</h3>
+            <h3 data-number="2">Scenarios</h3>
             <p>Scripts built to trip a wrong rule.</p>
-            <ul className="rule-scenes">
-              {scenes.map(({ title, outcome }, i) => (
+            <ul className="rule-scenarios">
+              {scenarios.map(({ title, outcome }, i) => (
                 <li key={i}>
                   <i data-outcome={outcome}>
                     {outcome === 'passed' && <Icon name="check" />}

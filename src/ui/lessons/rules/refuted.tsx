@@ -141,7 +141,7 @@ const Score = ({ exercise, progress }: { exercise: Exercise; progress: RefereePr
       {exercise.source}
     </span>
     <span>
-      <strong>Scenes</strong> {summary(progress.scenes.map(({ outcome }) => outcome))}
+      <strong>Scenarios</strong> {summary(progress.scenes.map(({ outcome }) => outcome))}
     </span>
     <span>
       <strong>Storms</strong> {summary(progress.storms)}

@@ -1,8 +1,8 @@
-// Scenes that trip wrong rules of transactions. Keys start without a version, so the first write asks no rule.
+// Scenarios that trip wrong rules of transactions. Keys start without a version, so the first write asks no rule.
 // Untranslated file: a script is console lines, and only its captions are messages.
 
 import { t } from '../language/translate.ts';
-import { caption, type RuleScene } from './exercise.ts';
+import { caption, type RuleScenario } from './exercise.ts';
 
 /** Lines of one client, each after the answer to the one before. */
 const by = (client: string, ...lines: string[]): string =>
@@ -10,14 +10,14 @@ const by = (client: string, ...lines: string[]): string =>
     .map((line) => `${client}: ${line}\nwait until {client('${client}').last.ended} within 8s`)
     .join('\n');
 
-const scene = (title: string, script: string): RuleScene => ({
+const scenario = (title: string, script: string): RuleScenario => ({
   title,
   stores: 3,
   script: `set-timer s1 300ms\nwait until {leader('r1')} within 5s\n${script}`,
 });
 
-export const oneAfterAnother = (title: string): RuleScene =>
-  scene(
+export const oneAfterAnother = (title: string): RuleScenario =>
+  scenario(
     title,
     `${caption(t('Transaction A writes ann = 1, and asks to commit.'))}
 ${by('c1', 'begin as A', 'put ann 1', 'commit')}
@@ -25,10 +25,10 @@ ${caption(t('Then B writes ann = 2, and asks to commit.'))}
 ${by('c2', 'begin as B', 'put ann 2', 'commit')}`,
   );
 
-export function overlapping(title: string, first: 'A' | 'B'): RuleScene {
+export function overlapping(title: string, first: 'A' | 'B'): RuleScenario {
   const second = first === 'A' ? 'B' : 'A';
   const begins = [by('c1', 'begin as A', 'get ann'), by('c2', 'begin as B', 'get ann')];
-  return scene(
+  return scenario(
     title,
     `${caption(t('Transaction {first} starts, and then {second}. Both find ann empty.', { first, second }))}
 ${(first === 'A' ? begins : begins.toReversed()).join('\n')}
@@ -43,8 +43,8 @@ ${by('c1', 'put ann 5', 'commit')}`,
 const expires = (key: string): string =>
   `wait until {lock('${key}').expired} within 30s\nwait 300ms`;
 
-export const halfCommitted = (title: string, isExpired: boolean): RuleScene =>
-  scene(
+export const halfCommitted = (title: string, isExpired: boolean): RuleScenario =>
+  scenario(
     title,
     `${caption(t('ann and bob are in two Regions.'))}
 wait 1s\nsplit bob --txn
@@ -59,8 +59,8 @@ ${caption(t('c2 reads both keys.'))}
 ${by('c2', 'read ann bob')}`,
   );
 
-export const laterLock = (title: string): RuleScene =>
-  scene(
+export const laterLock = (title: string): RuleScenario =>
+  scenario(
     title,
     `${caption(t('Transaction B starts.'))}
 ${by('c2', 'begin as B')}
@@ -74,9 +74,9 @@ ${by('c2', 'get ann', 'rollback')}`,
   );
 
 /** `other` says whose lock is on the key when A's commit arrives. */
-export function lateCommit(title: string, other: 'none' | 'older' | 'newer'): RuleScene {
+export function lateCommit(title: string, other: 'none' | 'older' | 'newer'): RuleScenario {
   const begin = by('c2', 'begin pessimistic as B');
-  return scene(
+  return scenario(
     title,
     `${other === 'older' ? `${caption(t('Transaction B starts.'))}\n${begin}` : ''}
 ${caption(t('Transaction A locks ann. Its commit is delayed, and its client freezes.'))}

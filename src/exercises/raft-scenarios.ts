@@ -1,11 +1,11 @@
-// Scenes that trip wrong rules of Raft. The learner's rule decides from the first election on, so each scene reaches its
+// Scenarios that trip wrong rules of Raft. The learner's rule decides from the first election on, so each scenario reaches its
 // trap by the most ordinary decisions, and waits for states. Entry 6 is the first leader's own, and 7 is ann = 1.
 // Untranslated file: a script is console lines, and only its captions are messages.
 
 import { t } from '../language/translate.ts';
 import { counted, nodeName, nodeNames } from '../projections/state/format.ts';
 import type { SettingChanges } from '../tikv/config.ts';
-import { caption, type RuleScene } from './exercise.ts';
+import { caption, type RuleScenario } from './exercise.ts';
 
 /** Without check-quorum, an old leader does not step down by itself, and an election can be called at any time. */
 const STAGED: SettingChanges = {
@@ -76,26 +76,26 @@ campaign s2
 ${leads('s2')}
 cut s2 s3`;
 
-const scene = (title: string, script: string, stores = 3, settings = STAGED): RuleScene => ({
+const scenario = (title: string, script: string, stores = 3, settings = STAGED): RuleScenario => ({
   title,
   stores,
   settings,
   script,
 });
 
-/** The referee's own check of progress follows every scene, and here it is all that matters. */
-export const storesFail = (title: string, stores: number): RuleScene => {
+/** The referee's own check of progress follows every scenario, and here it is all that matters. */
+export const storesFail = (title: string, stores: number): RuleScenario => {
   const gone = range(1, (stores - 1) / 2);
   const failure = t('{stores} {count, plural, one {loses} other {lose}} power.', {
     stores: nodeNames(gone),
     count: gone.length,
   });
   const kills = gone.map((store) => `kill ${store}`).join('\n');
-  return scene(title, `${start()}\n${caption(failure)}\n${kills}`, stores);
+  return scenario(title, `${start()}\n${caption(failure)}\n${kills}`, stores);
 };
 
-export const missedWrite = (title: string): RuleScene =>
-  scene(
+export const missedWrite = (title: string): RuleScenario =>
+  scenario(
     title,
     `${start()}
 ${caption(t('c1 writes joe = 30, and gets OK. S3 misses the write.'))}
@@ -114,8 +114,8 @@ ${read('c2', 'joe')}`,
   );
 
 /** S1's log ends in an older term than S3's. With two writes it is just as long. */
-export const oldLeaderRuns = (title: string, writes: number): RuleScene =>
-  scene(
+export const oldLeaderRuns = (title: string, writes: number): RuleScenario =>
+  scenario(
     title,
     `${start()}${cutOff(writes)}${s2Wins()}${joeOnS3()}
 ${caption(t('S2 loses power. S1 is reachable again, and runs for leader.'))}
@@ -130,13 +130,13 @@ ${read('c2', 'joe')}`,
   );
 
 /** The old leader runs in a term that S2 has already won. */
-export function twoCandidates(title: string, old: string, isLonger: boolean): RuleScene {
+export function twoCandidates(title: string, old: string, isLonger: boolean): RuleScenario {
   const voter = old === 's1' ? 's3' : 's1';
   const store = nodeName(old);
   const restarts = isLonger
     ? t('{store} is cut off, takes one more write, and restarts.', { store })
     : t('{store} is cut off and restarts.', { store });
-  return scene(
+  return scenario(
     title,
     `${start(old)}
 ${caption(restarts)}
@@ -158,8 +158,8 @@ wait 100ms`,
   );
 }
 
-export const lateLeader = (title: string, terms: number): RuleScene =>
-  scene(
+export const lateLeader = (title: string, terms: number): RuleScenario =>
+  scenario(
     title,
     `${start()}
 ${caption(t('S1 takes bob = 2. Its message to S3 is delayed, and it cannot reach S2.'))}
@@ -185,8 +185,8 @@ ${read('c2', 'joe')}`,
   );
 
 /** After one election, the leader's first message to S1 fits. After two, it names an entry that S1 lacks. */
-export const oldLeaderFollows = (title: string, writes: number, elections: 1 | 2): RuleScene =>
-  scene(
+export const oldLeaderFollows = (title: string, writes: number, elections: 1 | 2): RuleScenario =>
+  scenario(
     title,
     `${start()}${cutOff(writes)}
 ${caption(t('S2 wins the next term, and c2 writes joe = 30.'))}
@@ -202,8 +202,8 @@ wait 500ms`,
   );
 
 /** S1 leads again, and names an entry at whose index S2 has one of a newer term. */
-export const newerEntry = (title: string, goesOn: boolean): RuleScene =>
-  scene(
+export const newerEntry = (title: string, goesOn: boolean): RuleScenario =>
+  scenario(
     title,
     `${start()}${cutOff(1)}
 ${caption(t('S2 wins the next term, but its entries reach nobody.'))}
@@ -227,8 +227,8 @@ const resendWords = (hasMoreWrites: boolean): string =>
     : t('S1 takes joe = 30, and sends everything again. S3 acknowledges it.');
 
 /** The late message ends `writes` entries before S3's log does. */
-export const lateAppend = (title: string, writes: number): RuleScene =>
-  scene(
+export const lateAppend = (title: string, writes: number): RuleScenario =>
+  scenario(
     title,
     `${start()}
 ${caption(t('S1 cannot reach S2. It takes bob = 2, and its message to S3 is delayed.'))}
@@ -269,9 +269,9 @@ partition ${these.join(',')},c1|${others.join(',')},c2,c3,pd`;
   return { script, last: `s${stores}` };
 }
 
-export function minorityWrites(title: string, stores: number, few: number): RuleScene {
+export function minorityWrites(title: string, stores: number, few: number): RuleScenario {
   const { script, last } = split(stores, few);
-  return scene(
+  return scenario(
     title,
     `${script}
 ${caption(t('c1 sends joe = 30 to S1.'))}
@@ -285,9 +285,9 @@ ${read('c2', 'joe')}`,
   );
 }
 
-export function minorityReads(title: string, stores: number, few: number): RuleScene {
+export function minorityReads(title: string, stores: number, few: number): RuleScenario {
   const { script, last } = split(stores, few);
-  return scene(
+  return scenario(
     title,
     `${script}
 ${caption(t('The others elect {store}. c2 writes ann = 2, and gets OK.', { store: nodeName(last) }))}
@@ -303,12 +303,12 @@ wait until {client('c1').last.ended} within 300ms`,
 }
 
 /** Figure 8 of the Raft paper: `copies` stores get an entry of an earlier term, and the last store overwrites it. */
-export function figure8(title: string, stores: number, copies: number): RuleScene {
+export function figure8(title: string, stores: number, copies: number): RuleScenario {
   const rival = `s${stores}`;
   const holders = range(2, copies);
   const store = nodeName(rival);
   const spared = range(copies + 1, stores - 1).map((each) => `hold MsgAppend from s1 to ${each}`);
-  return scene(
+  return scenario(
     title,
     `${start()}
 ${caption(t('S1 takes bob = 2, and loses power before anyone else has it.'))}
@@ -347,9 +347,9 @@ wait 200ms`,
   );
 }
 
-export const newLeaderReads = (title: string, stores: number): RuleScene => {
+export const newLeaderReads = (title: string, stores: number): RuleScenario => {
   const others = range(2, stores);
-  return scene(
+  return scenario(
     title,
     `${start()}
 ${caption(t('c1 writes joe = 30, and gets OK. Only S1 knows that it is committed.'))}

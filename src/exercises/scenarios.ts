@@ -1,20 +1,20 @@
-// Which scenes the referee plays for each rule. There is one for each kind of case in which a wrong answer does harm or
-// stops the cluster. If several fail, the first one is shown, so the plainest scene of each harm comes first.
+// Which scenarios the referee plays for each rule. There is one for each kind of case in which a wrong answer does harm or
+// stops the cluster. If several fail, the first one is shown, so the plainest scenario of each harm comes first.
 
 import { t } from '../language/translate.ts';
-import type { Exercise, RuleScene } from './exercise.ts';
-import * as raft from './raft-scenes.ts';
-import * as txn from './txn-scenes.ts';
+import type { Exercise, RuleScenario } from './exercise.ts';
+import * as raft from './raft-scenarios.ts';
+import * as txn from './txn-scenarios.ts';
 
-/** How many storms follow the scenes. */
+/** How many storms follow the scenarios. */
 export const STORMS = 20;
 
-const oneOfThree = (): RuleScene => raft.storesFail(t('One of three stores fails'), 3);
-const twoOfFive = (): RuleScene => raft.storesFail(t('Two of five stores fail'), 5);
-const missedWrite = (): RuleScene => raft.missedWrite(t('A store missed a write'));
-const oneAfterAnother = (): RuleScene => txn.oneAfterAnother(t('One transaction after another'));
+const oneOfThree = (): RuleScenario => raft.storesFail(t('One of three stores fails'), 3);
+const twoOfFive = (): RuleScenario => raft.storesFail(t('Two of five stores fail'), 5);
+const missedWrite = (): RuleScenario => raft.missedWrite(t('A store missed a write'));
+const oneAfterAnother = (): RuleScenario => txn.oneAfterAnother(t('One transaction after another'));
 
-const RAFT_SCENES: Readonly<Record<string, () => RuleScene[]>> = {
+const RAFT_SCENARIOS: Readonly<Record<string, () => RuleScenario[]>> = {
   vote: () => [
     raft.storesFail(t('All logs are equal'), 5),
     missedWrite(),
@@ -74,7 +74,7 @@ const RAFT_SCENES: Readonly<Record<string, () => RuleScene[]>> = {
   ],
 };
 
-const TXN_SCENES: Readonly<Record<string, () => RuleScene[]>> = {
+const TXN_SCENARIOS: Readonly<Record<string, () => RuleScenario[]>> = {
   conflict: () => [
     oneAfterAnother(),
     txn.overlapping(t('They started first'), 'B'),
@@ -95,15 +95,15 @@ const TXN_SCENES: Readonly<Record<string, () => RuleScene[]>> = {
 };
 
 export const isAboutTransactions = (rule: string): boolean =>
-  Object.hasOwn(TXN_SCENES, rule) || rule.startsWith('txn/');
+  Object.hasOwn(TXN_SCENARIOS, rule) || rule.startsWith('txn/');
 
-/** One of the engine's named rules has no scenes of its own, so it gets the plainest ones of its chapter. */
-function builtInScenes(rule: string): readonly RuleScene[] {
-  if (isAboutTransactions(rule)) return TXN_SCENES[rule]?.() ?? [oneAfterAnother()];
-  return RAFT_SCENES[rule]?.() ?? [oneOfThree(), twoOfFive(), missedWrite()];
+/** One of the engine's named rules has no scenarios of its own, so it gets the plainest ones of its chapter. */
+function builtInScenarios(rule: string): readonly RuleScenario[] {
+  if (isAboutTransactions(rule)) return TXN_SCENARIOS[rule]?.() ?? [oneAfterAnother()];
+  return RAFT_SCENARIOS[rule]?.() ?? [oneOfThree(), twoOfFive(), missedWrite()];
 }
 
-export const scenesOf = (exercise: Exercise): readonly RuleScene[] => [
+export const scenariosOf = (exercise: Exercise): readonly RuleScenario[] => [
   ...(exercise.scenes ?? []),
-  ...builtInScenes(exercise.rule),
+  ...builtInScenarios(exercise.rule),
 ];

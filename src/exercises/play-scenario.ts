@@ -1,4 +1,4 @@
-// Plays one scene on a learner's rule, and then checks that the cluster still makes progress.
+// Plays one scenario on a learner's rule, and then checks that the cluster still makes progress.
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -8,8 +8,8 @@ import { leaderOf, replicasOf, storesOf } from '../projections/facts/questions.t
 import type { Recording } from '../sim/recording.ts';
 import { labOf } from '../storm/lab-of.ts';
 import type { Micros } from '../tikv/ids.ts';
-import type { Exercise, RuleScene } from './exercise.ts';
-import { isAboutTransactions } from './scenes.ts';
+import type { Exercise, RuleScenario } from './exercise.ts';
+import { isAboutTransactions } from './scenarios.ts';
 import type { RuleReproductionStep } from './verdict.ts';
 import { Witness, type RuleHarm } from './witness.ts';
 
@@ -27,13 +27,13 @@ export interface Take {
 
 export interface Played extends Take {
   readonly title: string;
-  /** A scene's steps take time. A storm's are instants. */
-  readonly isScene: boolean;
+  /** A scenario's steps take time. A storm's are instants. */
+  readonly isScenario: boolean;
   readonly witness: Witness;
   /** The first harm, and the clients' wrong answers if there are any. */
   readonly harms: readonly RuleHarm[];
   readonly stall: Stall | null;
-  /** The line at which the scene could not go on, and why. With the right rule, a scene's last wait may end that way. */
+  /** The line at which the scenario could not go on, and why. With the right rule, a scenario's last wait may end that way. */
   readonly brokeOff: {
     readonly line: string;
     readonly kind: RefusalKind;
@@ -44,22 +44,22 @@ export interface Played extends Take {
 /** How long a healed cluster may take to serve a client. */
 export const PATIENCE: Micros = 30_000_000;
 const LOOK_EVERY: Micros = 100_000;
-/** No scene comes near this with the right rule. */
+/** No scenario comes near this with the right rule. */
 const RECORDS_MAX = 150_000;
-/** Scenes leave this client alone, so it can check for progress. */
+/** Scenarios leave this client alone, so it can check for progress. */
 const PROBER = 'c3';
 
 class CutOff extends Error {
   override readonly name = 'CutOff';
 }
 
-export async function playScene(
+export async function playScenario(
   exercise: Exercise,
   text: string,
-  scene: RuleScene,
+  scenario: RuleScenario,
 ): Promise<Played> {
   const witness = new Witness(exercise);
-  const cluster = { stores: scene.stores, clients: 3, settings: scene.settings ?? {} };
+  const cluster = { stores: scenario.stores, clients: 3, settings: scenario.settings ?? {} };
   const lab: Lab = await labOf(1, cluster, (records) => {
     witness.take(records);
     if ((records.at(-1)?.n ?? 0) > RECORDS_MAX) throw new CutOff();
@@ -68,7 +68,7 @@ export async function playScene(
   const play = new Play(lab, witness);
   let stall: Stall | null = null;
   try {
-    await play.script(scene.script);
+    await play.script(scenario.script);
     if (play.harmed === null) stall = await play.recover(isAboutTransactions(exercise.rule));
   } catch (error) {
     if (!(error instanceof CutOff)) throw error;
@@ -79,8 +79,8 @@ export async function playScene(
   const isToBlame = harms.length === 0 && witness.hasStrayed;
   const { brokeOff } = play;
   return {
-    title: scene.title,
-    isScene: true,
+    title: scenario.title,
+    isScenario: true,
     ...take,
     witness,
     harms,
