@@ -82,7 +82,7 @@ const STATES: readonly State[] = [
   {
     name: 'the rules',
     open: async (page) => {
-      await page.locator('.rules-chip').click();
+      await page.locator('.invariants-chip').click();
       await page.getByRole('dialog', { name: 'Watched rules' }).waitFor();
     },
   },

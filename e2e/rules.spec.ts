@@ -1,4 +1,4 @@
-// Judges in the page: while all rules hold the chip is green; a rule that is broken on purpose has its banner, and what
+// Judges in the page: while all invariants hold the chip is green; a rule that is broken on purpose has its banner, and what
 // comes of it stops time and shows its witnesses, now and after a reload.
 
 import { expect, test } from './support/test.ts';
@@ -13,7 +13,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
     await window.lab.stop();
     await window.lab.until("leader('r1')");
   });
-  const chip = page.locator('.rules-chip');
+  const chip = page.locator('.invariants-chip');
   await expect(chip).toHaveText(/^\d+ rules watched, all hold$/);
 
   await run(page, 'mutate mut:M10 on');
@@ -43,7 +43,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   await expect(banner).toHaveCount(0);
   await chip.click();
   const list = page.getByRole('dialog', { name: 'Watched rules' });
-  await expect(list.locator('.rule').first()).toContainText('inv:R8');
+  await expect(list.locator('.invariant').first()).toContainText('inv:R8');
   expect(await axeFindings(page, list)).toEqual([]);
   await page.keyboard.press('Escape');
 
@@ -58,7 +58,7 @@ test('storms find a short reproduction for a broken rule, and it opens at its ha
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
-  const chip = page.locator('.rules-chip');
+  const chip = page.locator('.invariants-chip');
   await chip.click();
   await page.getByRole('button', { name: 'Find the harm' }).press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Find the harm' });

@@ -57,7 +57,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   --gc-life-time T  how long old versions stay readable (2m)
   --no-page         serves no page
 
-  Standard input is the console. quit or Ctrl-C ends it, with exit code 0 if every rule held.`,
+  Standard input is the console. quit or Ctrl-C ends it, with exit code 0 if every invariant held.`,
     // gRPC is large, and no other command needs it.
     main: async (args) => (await import('./playground.ts')).runPlayground(args),
   },
@@ -123,7 +123,7 @@ loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE]
   },
   {
     name: 'storm',
-    summary: 'Runs clusters under random faults, and checks every rule.',
+    summary: 'Runs clusters under random faults, and checks every invariant.',
     usage: STORM_USAGE,
     main: runStorms,
   },

@@ -9,7 +9,7 @@ import { culpritOf } from '../projections/words/written-words.ts';
 export interface Summary {
   readonly regions: readonly string[];
   readonly verdict: readonly string[];
-  /** No rule was broken, and no node met a bug. */
+  /** No invariant was broken, and no node met a bug. */
   readonly isFine: boolean;
 }
 

@@ -1,7 +1,7 @@
 // Carries out a command. It is checked, recorded, and made durable if the host asks for that, before it takes effect.
 
 import type { Command } from './command.ts';
-import { rulesOf } from './commands/all.ts';
+import { handlerOf } from './commands/all.ts';
 import type { Refusal } from './commands/refusal.ts';
 import type { Refusing } from './commands/refusing.ts';
 import type { GiveOptions } from './commands/table.ts';
@@ -15,12 +15,12 @@ export type Given =
 
 /** Why a command cannot be carried out now, or null if it can. A refused command is not recorded. */
 export function refusal(command: Command, world: Refusing): Refusal | null {
-  const rules = rulesOf(command);
+  const handler = handlerOf(command);
   const { statuses } = world;
-  const unknown = rules.nodes(command).find((node) => !statuses.has(node));
+  const unknown = handler.nodes(command).find((node) => !statuses.has(node));
   if (unknown !== undefined)
     return { kind: 'no-such-node', node: unknown, nodes: [...statuses.keys()] };
-  return rules.refusal(command, world);
+  return handler.refusal(command, world);
 }
 
 export async function giveCommand(
@@ -35,7 +35,7 @@ export async function giveCommand(
   sim.commands.push(timed);
   await sim.options.beforeCommand?.(timed, index);
   try {
-    return { ok: true, op: await rulesOf(command).carryOut(sim, command, options) };
+    return { ok: true, op: await handlerOf(command).carryOut(sim, command, options) };
   } catch (error) {
     if (!(error instanceof HostDied)) throw error;
     const recorded = sim.commands[index]?.command;

@@ -60,7 +60,7 @@ test('long pauses go first, so that the other runs are quick', async () => {
   expect(endOf(shrunk.recording)).toBeLessThan(11_000_000);
 });
 
-test('a run that keeps every rule has no harm', async () => {
+test('a run that keeps every invariant has no harm', async () => {
   expect(await firstHarm(await recordingOf('wait 2s; put a 1; wait 1s'))).toBeNull();
 });
 

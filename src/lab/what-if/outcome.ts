@@ -31,7 +31,7 @@ export interface Outcome {
   readonly load: { readonly ok: number; readonly other: number };
   /** The elections that were won since the histories parted. */
   readonly elections: number;
-  /** The names of the broken rules, in the order in which they broke. */
+  /** The names of the broken invariants, in the order in which they broke. */
   readonly broken: readonly string[];
 }
 

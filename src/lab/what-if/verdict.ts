@@ -55,11 +55,11 @@ export function verdictOf(
   const twins = yours.operations
     .map((asked): Twins => [asked, others.get(asked.id) ?? null])
     .filter(([{ id }, twin]) => twin !== null || removed === null || !id.startsWith(`${removed} `));
-  // Once a rule is broken, replicas may disagree, and no single value of a raw key is the true one.
+  // Once an invariant is broken, replicas may disagree, and no single value of a raw key is the true one.
   const isSound = yours.broken.length + other.broken.length === 0;
   const keys = keyPairs(yours.world, other.world).filter(({ space }) => isSound || space === 'txn');
   const data = dataClause(keys.filter((pair) => pair.yours.value !== pair.other.value));
-  const rules = ruleClauses(yours, other, actor);
+  const invariants = invariantClauses(yours, other, actor);
   const rest = [
     ...few(twins.flatMap(answerClause), (count) =>
       t(
@@ -73,7 +73,7 @@ export function verdictOf(
     ...electionClauses(yours, other),
     ...leaderClauses(yours, other),
   ];
-  const [first, ...more] = [...rules, ...(data === null ? [] : [afterName(data)]), ...rest];
+  const [first, ...more] = [...invariants, ...(data === null ? [] : [afterName(data)]), ...rest];
   if (first === undefined) {
     const isUnsettled =
       openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
@@ -101,7 +101,7 @@ function few(clauses: readonly string[], rest: (count: number) => string): Claus
   return [...clauses.slice(0, NAMED), ...(left > 0 ? [rest(left)] : [])].map(afterName);
 }
 
-function ruleClauses(
+function invariantClauses(
   { broken: yours }: Outcome,
   { broken: other }: Outcome,
   actor: Actor,

@@ -89,7 +89,7 @@ test('a client that dies one step earlier leaves the money where it was', async 
   );
 });
 
-test('a broken rule comes first, and no claim is made about data that replicas disagree on', async () => {
+test('a broken invariant comes first, and no claim is made about data that replicas disagree on', async () => {
   const lab = await after(
     'mutate M01 on',
     'cut s1 s3',

@@ -15,8 +15,8 @@ import { asSentence, withoutStop } from '../words/line.ts';
 import { endedSentence } from '../words/outcome-words.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../words/voice.ts';
 
-/** A safety rule that was found broken. The checks run beside the journal, so the world does not hold these. */
-export interface BrokenRule {
+/** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
+export interface BrokenInvariant {
   readonly name: string;
   readonly at: Micros;
 }
@@ -31,7 +31,7 @@ export interface ActivityLine {
 /** Newest first. */
 export function activityLines(
   world: World,
-  broken: readonly BrokenRule[] = [],
+  broken: readonly BrokenInvariant[] = [],
   voiceAt: VoiceAt = () => OWN_VOICE,
 ): ActivityLine[] {
   const explained = new Set<string>();
@@ -41,12 +41,12 @@ export function activityLines(
     const why = isNew ? explanationOf(world, item) : null;
     return { at: item.at, text: itemText(item, voiceAt(item.at)), why };
   });
-  const rules = broken.map(({ name, at }) => ({
+  const violations = broken.map(({ name, at }) => ({
     at,
     text: asSentence(brokenWords(name)),
     why: null,
   }));
-  return [...lines, ...rules].toSorted((a, b) => a.at - b.at).toReversed();
+  return [...lines, ...violations].toSorted((a, b) => a.at - b.at).toReversed();
 }
 
 export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {

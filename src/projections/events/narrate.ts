@@ -17,7 +17,7 @@ import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
 import { brokenWords } from '../words/broken-words.ts';
 import { electionWords, type Vacancy } from '../words/election-words.ts';
-import { explanationOf, itemText, type BrokenRule } from './activity-words.ts';
+import { explanationOf, itemText, type BrokenInvariant } from './activity-words.ts';
 import { planWords, reasonWords } from '../words/operator-words.ts';
 import {
   forcedSentence,
@@ -56,11 +56,11 @@ type Source = (world: World, at: Micros, voiceAt: VoiceAt) => News | null;
 export function narrate(
   world: World,
   at: Micros,
-  broken: readonly BrokenRule[] = [],
+  broken: readonly BrokenInvariant[] = [],
   voiceAt: VoiceAt = () => OWN_VOICE,
 ): Narration {
   if (mapRegions(world).length === 0) return { ...starting(world), aside: null };
-  const rule = broken.findLast((each) => each.at <= at);
+  const invariant = broken.findLast((each) => each.at <= at);
   const sources = [
     stopped,
     forced,
@@ -73,10 +73,10 @@ export function narrate(
     requests,
     newest,
   ];
-  const found: News[] = rule === undefined ? [] : [brokenRule(rule)];
-  let isLasting = rule !== undefined;
+  const found: News[] = invariant === undefined ? [] : [brokenInvariant(invariant)];
+  let isLasting = invariant !== undefined;
   for (const source of sources) {
-    // Only the worst lasting problem is told, except that stopped Regions matter even after a rule has broken.
+    // Only the worst lasting problem is told, except that stopped Regions matter even after an invariant has broken.
     if (found.length > 0 && LASTING.has(source) && source !== stopped) continue;
     const news = source(world, at, voiceAt);
     if (news === null) continue;
@@ -106,7 +106,7 @@ function starting(world: World): News {
       };
 }
 
-const brokenRule = ({ name, at }: BrokenRule): News => ({
+const brokenInvariant = ({ name, at }: BrokenInvariant): News => ({
   what: t('{clause}.', { clause: brokenWords(name) }),
   then: t('That broke a safety rule at {time}\u00a0s. The list of rules shows the evidence.', {
     time: clock(at),

@@ -8,7 +8,7 @@ import { nodes } from './nodes.ts';
 import { pd } from './pd.ts';
 import { raft } from './raft.ts';
 import { settings } from './settings.ts';
-import type { CommandRules, CommandTable } from './table.ts';
+import type { CommandHandler, CommandTable } from './table.ts';
 
 const COMMANDS: CommandTable<Command> = {
   ...nodes,
@@ -20,8 +20,8 @@ const COMMANDS: CommandTable<Command> = {
 };
 
 /** An entry fits its own command, which the compiler cannot see in a look-up. */
-export const rulesOf = ({ type }: Command): CommandRules<Command> =>
-  COMMANDS[type] as unknown as CommandRules<Command>;
+export const handlerOf = ({ type }: Command): CommandHandler<Command> =>
+  COMMANDS[type] as unknown as CommandHandler<Command>;
 
 /** The nodes that a command names and that have to be there. */
-export const nodesOf = (command: Command): readonly NodeId[] => rulesOf(command).nodes(command);
+export const nodesOf = (command: Command): readonly NodeId[] => handlerOf(command).nodes(command);

@@ -13,7 +13,7 @@ export interface GiveOptions {
   readonly swap?: () => Promise<Hosts>;
 }
 
-export interface CommandRules<C> {
+export interface CommandHandler<C> {
   /** The nodes that it names. */
   readonly nodes: (command: C) => readonly NodeId[];
   /** Why it cannot be done now; null if it can. The nodes that it names are all there. */
@@ -23,7 +23,7 @@ export interface CommandRules<C> {
 }
 
 export type CommandTable<Family extends AnyCommand> = {
-  readonly [Each in Family['type']]: CommandRules<Extract<Family, { readonly type: Each }>>;
+  readonly [Each in Family['type']]: CommandHandler<Extract<Family, { readonly type: Each }>>;
 };
 
 /** For a command that changes the world around the nodes: the journal tells it first, then what it led to. */

@@ -206,7 +206,7 @@ export async function soakPlayground(): Promise<Figure[]> {
     { name: 'of them failed', value: count.failed, unit: '' },
     { name: 'refusals that the playground reported', value: count.refused, unit: '' },
     {
-      name: `segments, in which ${isFine ? 'every rule held' : 'A RULE BROKE'}`,
+      name: `segments, in which ${isFine ? 'every invariant held' : 'AN INVARIANT BROKE'}`,
       value: count.segments,
       unit: '',
     },

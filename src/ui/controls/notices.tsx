@@ -147,7 +147,7 @@ function MemoryOnly({ reason }: { reason: string }) {
   );
 }
 
-/** A broken rule in an old history may be a mistake that Loom no longer makes. */
+/** A broken invariant in an old history may be a mistake that Loom no longer makes. */
 function EarlierEdition({ edition }: { edition: number }) {
   const [closed, setClosed] = useState(false);
   const lacks = editionWords(edition);

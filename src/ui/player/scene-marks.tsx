@@ -1,14 +1,14 @@
-// What the scene points at in the picture, as rules of style: the drawing is the same, some of it stands out. What a name
-// means is decided here alone, and only names of the known form become part of a rule.
+// What the scene points at in the picture, as CSS: the drawing is the same, some of it stands out. What a name
+// means is decided here alone, and only names of the known form become part of that CSS.
 
 import { useScene } from '../session/scene-store.ts';
 
 const FRAME = '{ outline: 2px solid var(--ink); outline-offset: 3px; border-radius: 4px; }';
 const RING = '{ stroke: var(--ink); stroke-width: 3; }';
 
-type Rule = (parts: readonly string[]) => string;
+type Styler = (parts: readonly string[]) => string;
 
-const RULES: readonly (readonly [RegExp, Rule])[] = [
+const STYLERS: readonly (readonly [RegExp, Styler])[] = [
   [
     /^(?:store|client):([sc]\d+)$/,
     ([node]) =>
@@ -66,11 +66,11 @@ const RULES: readonly (readonly [RegExp, Rule])[] = [
   ],
 ];
 
-/** The rule of style for one thing; empty where the picture has no such thing. */
-export function ruleOf(ref: string): string {
-  for (const [form, rule] of RULES) {
+/** The CSS for one thing; empty where the picture has no such thing. */
+export function styleOf(ref: string): string {
+  for (const [form, styler] of STYLERS) {
     const parts = form.exec(ref);
-    if (parts !== null) return `.stage ${rule(parts.slice(1))}`;
+    if (parts !== null) return `.stage ${styler(parts.slice(1))}`;
   }
   return '';
 }
@@ -80,6 +80,6 @@ export function SceneMarks() {
     state.phase === 'standing' ? (state.steps.at(-1)?.highlight ?? null) : null,
   );
   return highlight === null ? null : (
-    <style>{`@layer fits { ${highlight.map(ruleOf).join(' ')} }`}</style>
+    <style>{`@layer fits { ${highlight.map(styleOf).join(' ')} }`}</style>
   );
 }

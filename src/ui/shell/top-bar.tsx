@@ -7,7 +7,7 @@ import { Logo } from '../kit/icon.tsx';
 import { openHelp, openList } from '../navigation/navigate.ts';
 import { ClusterMenu } from './clusters/cluster-menu.tsx';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
-import { RulesChip } from '../controls/raft/rules-chip.tsx';
+import { InvariantsChip } from '../controls/raft/invariants-chip.tsx';
 import { useInScene } from '../session/scene-store.ts';
 import { mapViewNow, useManyRegions, useView } from '../session/use-view.ts';
 import { setViewer } from '../session/viewer-store.ts';
@@ -35,7 +35,7 @@ export function TopBar({ phone, children }: { phone: boolean; children?: ReactNo
       </div>
       {!phone && <Views />}
       <div className="top-right">
-        <RulesChip short={phone || drawer} />
+        <InvariantsChip short={phone || drawer} />
         {!phone && <ShareButton />}
         {!phone && <ExportMenu brief />}
         <ThemeButton />

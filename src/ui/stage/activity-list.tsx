@@ -6,12 +6,12 @@ import { useLive, useLiveModel, useLooking } from '../session/live.ts';
 import { leadTo } from '../session/lead-to.ts';
 import { useScene } from '../session/scene-store.ts';
 import { voiceAt } from '../session/scene-voice.ts';
-import { useBrokenRules } from './use-violations.ts';
+import { useBrokenInvariants } from './use-violations.ts';
 
 /** `brief`: without the explanations, for where "Now" gives them. */
 export function ActivityList({ brief = false }: { readonly brief?: boolean }) {
   const live = useLive();
-  const broken = useBrokenRules();
+  const broken = useBrokenInvariants();
   const scene = useScene();
   const lines = useLiveModel(
     (world) => activityLines(world, broken, (at) => voiceAt(scene, at)),

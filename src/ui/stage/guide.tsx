@@ -14,7 +14,7 @@ import { useLive, useModel } from '../session/live.ts';
 import { useScene } from '../session/scene-store.ts';
 import { voiceAt } from '../session/scene-voice.ts';
 import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
-import { useBrokenRules } from './use-violations.ts';
+import { useBrokenInvariants } from './use-violations.ts';
 import { ActivityList } from './activity-list.tsx';
 import { act } from '../session/tools.ts';
 import { setViewer } from '../session/viewer-store.ts';
@@ -22,7 +22,7 @@ import { Hint } from '../kit/hint.tsx';
 import { tryNext, type Suggestion } from './try-next.ts';
 
 export function useNarration(): Narration {
-  const broken = useBrokenRules();
+  const broken = useBrokenInvariants();
   const scene = useScene();
   return useModel(
     (world, now) => narrate(world, now, broken, (at) => voiceAt(scene, at)),

@@ -1,10 +1,10 @@
 // What the guide reads beside the world.
 
 import { useMemo } from 'react';
-import type { BrokenRule } from '../../projections/events/activity-words.ts';
+import type { BrokenInvariant } from '../../projections/events/activity-words.ts';
 import { useSessionState } from '../session/live.ts';
 
-export function useBrokenRules(): readonly BrokenRule[] {
+export function useBrokenInvariants(): readonly BrokenInvariant[] {
   const { violations } = useSessionState();
   return useMemo(() => violations.map(({ violation }) => violation), [violations]);
 }

@@ -1,4 +1,4 @@
-// The chip of the rules: how many are watched, and whether all hold. It opens the list of them, each with its sentence; a
+// The chip of the invariants: how many are watched, and whether all hold. It opens the list of them, each with its sentence; a
 // broken one shows the records that prove it, and each leads to its place.
 
 import { Popover } from 'radix-ui';
@@ -19,17 +19,17 @@ const ReproductionDialog = later(() => import('./reproduction-dialog.tsx'), 'Rep
 export const nameWords = (name: string): string => capital(name).replaceAll('-', ' ');
 
 /** The catalogue: it is the same for every history. */
-const RULES = allJudges().map(({ id, name }) => ({
+const INVARIANTS = allJudges().map(({ id, name }) => ({
   id,
   name: nameWords(name),
   says: () => invariantWords(name),
 }));
 
-export function RulesChip({ short }: { short: boolean }) {
+export function InvariantsChip({ short }: { short: boolean }) {
   const { violations } = useSessionState();
   const broken = violations.length;
   const word = broken === 0 ? 'all hold' : `${broken} broken`;
-  const says = `${RULES.length} rules watched, ${word}`;
+  const says = `${INVARIANTS.length} rules watched, ${word}`;
   const chip = useRef<HTMLButtonElement>(null);
   // Null until it is first opened. After that it stays mounted, and keeps its reproduction.
   const [isFinding, setFinding] = useState<boolean | null>(null);
@@ -46,24 +46,24 @@ export function RulesChip({ short }: { short: boolean }) {
       )}
       <Popover.Trigger
         ref={chip}
-        className={broken === 0 ? 'rules-chip' : 'rules-chip rules-chip-broken'}
+        className={broken === 0 ? 'invariants-chip' : 'invariants-chip invariants-chip-broken'}
         aria-label={says}
         data-broken={broken}
       >
         <Icon name={broken === 0 ? 'check' : 'close'} />
-        <span>{short ? RULES.length - broken : says}</span>
+        <span>{short ? INVARIANTS.length - broken : says}</span>
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Content
-          className="rules-list floating"
+          className="invariants-list floating"
           align="end"
           sideOffset={6}
           collisionPadding={8}
           aria-label="Watched rules"
         >
-          <div className="rules-head">
-            <p>After every event Loom checks these {RULES.length} rules. It only watches.</p>
-            <div className="rules-actions">
+          <div className="invariants-head">
+            <p>After every event Loom checks these {INVARIANTS.length} rules. It only watches.</p>
+            <div className="invariants-actions">
               <BreakMenu />
               <Popover.Close asChild>
                 <Button look="small" aria-haspopup="dialog" onClick={() => setFinding(true)}>
@@ -73,25 +73,30 @@ export function RulesChip({ short }: { short: boolean }) {
             </div>
           </div>
           <ul>
-            {RULES.map((rule) => {
-              const found = violations.find(({ violation }) => violation.judge === rule.id);
-              return { rule, found };
+            {INVARIANTS.map((invariant) => {
+              const found = violations.find(({ violation }) => violation.judge === invariant.id);
+              return { invariant, found };
             })
               // Broken ones first, else as the catalogue has them.
               .toSorted((a, b) => Number(b.found !== undefined) - Number(a.found !== undefined))
-              .map(({ rule, found }) => (
-                <li key={rule.id} className={found === undefined ? 'rule' : 'rule rule-broken'}>
+              .map(({ invariant, found }) => (
+                <li
+                  key={invariant.id}
+                  className={found === undefined ? 'invariant' : 'invariant invariant-broken'}
+                >
                   <Icon name={found === undefined ? 'check' : 'close'} />
                   <div>
-                    <p className="rule-name">
-                      {rule.name}
-                      <span className="rule-id">{rule.id}</span>
-                      <span className="rule-word">{found === undefined ? 'holds' : 'broken'}</span>
+                    <p className="invariant-name">
+                      {invariant.name}
+                      <span className="invariant-id">{invariant.id}</span>
+                      <span className="invariant-word">
+                        {found === undefined ? 'holds' : 'broken'}
+                      </span>
                     </p>
-                    <p className="rule-says">{rule.says()}</p>
+                    <p className="invariant-says">{invariant.says()}</p>
                     {found !== undefined && (
                       <>
-                        <p className="rule-found">
+                        <p className="invariant-found">
                           Record {commas(found.violation.record)}: {found.violation.text}
                         </p>
                         <Witnesses objection={found} />
