@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { between, newRng } from '../base/rng.ts';
 import { valueIn } from '../projections/facts/unseen.ts';
 import { endedWords } from '../projections/words/outcome-words.ts';
-import { historyOf } from '../sim/judges/operation-history.ts';
+import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -20,7 +20,7 @@ async function cluster() {
   };
   const judged = () => [
     new InvariantMonitor().observe(records),
-    checkLinearizable(historyOf(records)),
+    checkLinearizable(operationHistoryOf(records)),
   ];
   return { lab, records, say, judged };
 }
