@@ -1,4 +1,4 @@
-// The model check's share of every run: small runs to the end, each mutation found, write skew counted.
+// The model check's share of the tests: small runs to the end, each mutation found, write skew counted.
 import { describe, expect, test } from 'vitest';
 import { TXN_MUTATIONS } from '../../tikv/txn/rules.ts';
 import { MUTATED, SMALL } from './plan.ts';

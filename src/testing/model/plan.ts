@@ -99,7 +99,7 @@ export const LARGE: readonly Profile[] = [
   smallRun('gc: two writers and a reader', [writer('ab'), writer('a'), reader('a')], COLLECTED),
 ];
 
-/** For each mutation a past in which it is found, and the invariants that may be the first to break. */
+/** For each mutation a run in which it is found, and the invariants that may be the first to break. */
 export const MUTATED: readonly (readonly [string, readonly string[], Profile])[] = [
   [
     'mut:M19',

@@ -160,7 +160,7 @@ function statusWords(state: State): string {
     case 'none':
       return state.failure === null
         ? `${plural(state.storms, 'storm')} found no harm. It may take a rare order of events.`
-        : `A storm failed, but violated no invariant, so there is no reproduction to shrink: ${state.failure}`;
+        : `A storm failed, but violated no invariant, so there is nothing to shrink: ${state.failure}`;
     case 'reproduction': {
       const count = state.steps.filter(({ line }) => line !== null).length;
       return count === 0

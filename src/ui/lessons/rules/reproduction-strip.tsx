@@ -46,7 +46,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
     <section className="rule-reproduction" aria-label="The reproduction">
       <header>
         <h2 className="rule-caption">
-          <strong>The shortest reproduction that breaks your rule.</strong>{' '}
+          <strong>The shortest run that breaks your rule.</strong>{' '}
           {!phone && <span>Click a step to see it above.</span>}
         </h2>
         <p className="rule-legend">
