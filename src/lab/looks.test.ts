@@ -1,4 +1,4 @@
-// Words that look: a Raft group, its log, rules, histories, and versions and locks of several Regions.
+// Words that look: a Raft group, its log, rules, the operation history, and versions and locks of several Regions.
 import { expect, test } from 'vitest';
 import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';

@@ -47,7 +47,7 @@ function commitIn(versions: KeyVersions | null, startTs: LockRow['startTs']): nu
 /** The commit timestamp that a client finds for a lock's transaction, in the records that it would check. Null: none. */
 export function commitOfLock(world: World, { startTs, primary }: LockRow): number | null {
   const versions = versionsOfKey(world, primary);
-  // The page keeps only so many keys. For one that it has forgotten, the transaction's own history has to do.
+  // The page keeps only so many keys. For one that it has forgotten, the transaction's own past has to do.
   if (versions === null) {
     const txn = txnOf(world, startTs);
     return txn === null || txn.committedAt === null ? null : txn.commitTs;

@@ -59,13 +59,13 @@ interface Tail {
 function tailOf(world: World, { region, store, applied, lastIndex }: Survivor): Tail {
   const { entries = [] } = world.replicas[storeNode(store)]?.[region.id]?.log ?? {};
   const unapplied = entries.filter(({ index }) => index > applied && index <= lastIndex);
-  const history = world.recovery.applied.filter((entry) => entry.region.id === region.id);
+  const appliedEntries = world.recovery.applied.filter((entry) => entry.region.id === region.id);
   const forgotten = world.recovery.dropped[region.id]?.index ?? 0;
   const pending: EntryContent[] = [];
   const sources: RegionId[] = [];
   let isRefused = false;
   for (const { index, term, content } of unapplied) {
-    const known = history.find((entry) => entry.index === index && entry.term === term);
+    const known = appliedEntries.find((entry) => entry.index === index && entry.term === term);
     const isNew = known === undefined && index > forgotten;
     if (isNew && isRefused) continue;
     const effect = known?.content ?? content;

@@ -216,7 +216,7 @@ test('a violation is said in words', () => {
   });
 });
 
-test('before a history that does not begin with empty disks a key may have held anything', () => {
+test('before an operation history that does not begin with empty disks a key may have held anything', () => {
   const late = operationHistory('c1 get 7 0 1\nc1 put 1 2 3\nc2 get 1 4 5');
   expect(checkLinearizable(late).verdict).toBe('violated');
   expect(checkLinearizable(late, { fromEmpty: false }).verdict).toBe('linearizable');
@@ -224,7 +224,7 @@ test('before a history that does not begin with empty disks a key may have held 
   expect(checkLinearizable(torn, { fromEmpty: false }).verdict).toBe('violated');
 });
 
-test('a long history with many clients and lost answers is decided', () => {
+test('a long operation history with many clients and lost answers is decided', () => {
   const lines: string[] = [];
   for (let i = 0; i < 400; i++) {
     const at = i * 10;
@@ -262,7 +262,7 @@ describe('against trying all orders', () => {
   test.each([
     ['most have an answer', entry('ok', 'ok', 'ok', 'unknown', 'fail')],
     ['most answers are lost', entry('ok', 'unknown')],
-  ])('the same verdict on every small history in which %s', (_name, drawnEntry) => {
+  ])('the same verdict on every small operation history in which %s', (_name, drawnEntry) => {
     const verdicts = { linearizable: 0, violated: 0 };
     fc.assert(
       fc.property(fc.array(drawnEntry, { maxLength: 6 }), (drawn) => {

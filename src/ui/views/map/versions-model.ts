@@ -188,7 +188,7 @@ export function stayWords(row: VersionRow, safePoint: number | null): string | n
     : `reads at ${safePoint} to ${last} need it`;
 }
 
-/** So many timestamps fit on the axis. A longer history shows those of the key that is read. */
+/** So many timestamps fit on the axis. If there are more, it shows those of the key that is read. */
 const SPAN_MAX = 40;
 
 /** The first and the last position on the axis. */
