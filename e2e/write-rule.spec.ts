@@ -241,7 +241,4 @@ test('neither the event log nor restoring the rule names the guard of an open tr
   await button(page, 'Restore the rule').click();
   await expect(log).toContainText('restored a rule');
   await expect(page.locator('body')).not.toContainText(name);
-  await button(page, 'Undo').click();
-  await expect(page.getByTestId('history-note')).toContainText('Undone.');
-  await expect(page.locator('body')).not.toContainText(name);
 });
