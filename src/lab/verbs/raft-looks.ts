@@ -49,8 +49,7 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
   },
 ];
 
-/** This one is about the data, not about Raft. */
-/** Scripts use the word `history`, so it keeps its released name. */
+/** This one is about the data, not about Raft. Scripts use the word `history`, so it keeps its released name. */
 export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',
   what: () => t('Lists all operations of clients and how they ended, or those on one key.'),
