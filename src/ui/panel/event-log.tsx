@@ -37,7 +37,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
     <button
       key={node}
       type="button"
-      className={phone ? 'chip' : 'log-name'}
+      className={phone ? 'chip' : 'log-node-filter'}
       aria-pressed={filter.node === node}
       aria-label={`Only ${nameAmong(columns, node)}`}
       onClick={() => setFilter({ ...filter, node: filter.node === node ? null : node })}
@@ -47,7 +47,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
   ));
   return (
     <section className={phone ? 'log-list' : 'event-log'} aria-label="Event log">
-      <header className="log-head">
+      <header className="event-log-head">
         <h2 className="panel-heading">Event log</h2>
         <Happened lines={lines} />
         <CloseButton closes="Close the event log" onClose={() => setViewer({ logOpen: false })} />

@@ -57,7 +57,7 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
   const storms = progress?.storms ?? Array.from({ length: STORMS }, () => 'waiting' as const);
   const passed = storms.filter((outcome) => outcome === 'passed').length;
   return (
-    <section className="rule-referee" aria-label="The referee">
+    <section className="rule-below rule-referee" aria-label="The referee">
       <header>
         <h2>
           <strong>The referee</strong> tests your rule in three stages.

@@ -43,7 +43,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
     />
   );
   return (
-    <section className="rule-reproduction" aria-label="The reproduction">
+    <section className="rule-below rule-reproduction" aria-label="The reproduction">
       <header>
         <h2 className="rule-caption">
           <strong>The shortest run that breaks your rule.</strong>{' '}

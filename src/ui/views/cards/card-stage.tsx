@@ -24,7 +24,8 @@ import {
   type CardsModel,
   type SceneCardsModel,
 } from './card-model.ts';
-import { LearnStoreCard, type CardPart } from './learn-card.tsx';
+import type { CardPart } from './large-card.tsx';
+import { LearnStoreCard } from './learn-card.tsx';
 
 /** How the stores stand to a question; by their names. */
 export type Parts = Readonly<

@@ -3,13 +3,10 @@
 import { memo } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Box } from '../../kit/geometry.ts';
-import { button } from '../../kit/press.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import type { LearnCard, WriteBox } from './card-model.ts';
+import { CardBox, LargeCard, type CardPart } from './large-card.tsx';
 import { useCountdown } from '../ring/dial.tsx';
-
-/** How the card stands to the question: its answer, right, or to be clicked. */
-export type CardPart = 'option' | 'chosen' | 'right' | null;
 
 interface Props {
   readonly card: LearnCard;
@@ -19,10 +16,10 @@ interface Props {
   readonly onChoose: (node: string) => void;
 }
 
-/** Of a timer, with its words and without. */
+/** The width of a timer, with its words and without. */
 const ASKS_WIDTH = 138;
 const DIAL_WIDTH = 30;
-/** Of a card on a phone: its timer has a line of its own. */
+/** On a card this narrow, as on a phone, the timer has a line of its own. */
 const isNarrow = (box: Box): boolean => box.width < 260;
 
 const WIDE = { pad: 16, ring: 8, gap: 5, line: 36, word: 16 };
@@ -33,7 +30,6 @@ const COMPACT = { pad: 7, ring: 3, gap: 4, line: 23, word: 13 };
 export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
   const { card, box, part, tag, onChoose } = props;
   const { name, word, look, writes } = card;
-  const down = look === 'down' || look === 'destroyed';
   const compact = box.height < 100;
   const nameWidth = textWidth(name, compact ? 18 : 24, true);
   const narrow = isNarrow(box);
@@ -46,38 +42,8 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
   const asks = card.paused || compact ? null : card.asks;
   const asksWords = narrow || free > ASKS_WIDTH;
   const asksWidth = asks === null || narrow ? 0 : asksWords ? ASKS_WIDTH : DIAL_WIDTH;
-  return (
-    <g
-      className={`learn-card learn-${look} ${card.paused ? 'learn-paused' : ''}`}
-      transform={`translate(${box.x} ${box.y})`}
-      aria-label={card.ariaLabel}
-      data-node={card.node}
-      data-compact={compact || undefined}
-      data-narrow={box.width < 200 || undefined}
-      data-part={part ?? undefined}
-      {...button(() => onChoose(card.node))}
-    >
-      <rect
-        className="learn-ring"
-        x={-ring}
-        y={-ring}
-        width={box.width + 2 * ring}
-        height={box.height + 2 * ring}
-        rx={11}
-      />
-      <rect className="learn-ground" width={box.width} height={box.height} rx={6} />
-      {down && (
-        <>
-          <rect className="card-hatch" width={box.width} height={box.height} rx={6} />
-          <rect
-            className="learn-plate"
-            x={9}
-            y={9}
-            width={box.width - 18}
-            height={box.height - 18}
-          />
-        </>
-      )}
+  const heading = (
+    <>
       <text className="learn-name" x={pad} y={line}>
         {name}
       </text>
@@ -86,6 +52,21 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
           {word}
         </text>
       )}
+    </>
+  );
+  return (
+    <LargeCard
+      node={card.node}
+      label={card.ariaLabel}
+      box={box}
+      looks={card.paused ? [look, 'paused'] : [look]}
+      isHatched={look === 'down' || look === 'destroyed'}
+      sizes={{ compact, narrow: box.width < 200 }}
+      part={part}
+      ring={{ gap: ring, radius: 11 }}
+      onChoose={(node) => onChoose(node)}
+      heading={heading}
+    >
       <Log log={card.log} asks={asks} x={pad} width={box.width - 2 * pad} />
       {asks !== null && card.log === undefined && (
         <Asks {...asks} x={narrow ? pad : box.width - pad} words={asksWords} narrow={narrow} />
@@ -94,10 +75,7 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
         <Write
           key={i}
           write={write}
-          x={pad + i * (width + gap)}
-          y={box.height - pad - height}
-          width={width}
-          height={height}
+          place={{ x: pad + i * (width + gap), y: box.height - pad - height, width, height }}
         />
       ))}
       {tag !== null && part !== null && (
@@ -116,7 +94,7 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
           </text>
         </g>
       )}
-    </g>
+    </LargeCard>
   );
 });
 
@@ -160,17 +138,17 @@ function Log({ log, asks, x, width }: LogProps) {
   );
 }
 
-interface WriteProps extends Box {
-  readonly write: WriteBox;
-}
-
-function Write({ write, x, y, width, height }: WriteProps) {
+function Write({ write, place }: { readonly write: WriteBox; readonly place: Box }) {
   const { key, value, has } = write;
+  const { width, height } = place;
   const middle = width / 2;
   return (
-    <g className={`learn-write learn-has-${has}`} transform={`translate(${x} ${y})`}>
-      <rect width={width} height={height} rx={3} />
-      {has !== 'no' && (
+    <CardBox place={place} has={has}>
+      {has === 'no' ? (
+        <text className="learn-lacks" x={middle} y={height / 2 + 5}>
+          <Fitted before="no " text={key} size={height < 40 ? 12 : 14} room={width} />
+        </text>
+      ) : (
         <>
           <text className="learn-key" x={middle} y={height * 0.37}>
             <Fitted text={key} size={height < 50 ? 13 : 14} room={width - 2} code />
@@ -178,22 +156,16 @@ function Write({ write, x, y, width, height }: WriteProps) {
           <text className="learn-value" x={middle} y={height * (height < 50 ? 0.84 : 0.79)}>
             <Fitted text={value} size={height < 40 ? 16 : width < 60 ? 18 : 21} room={width - 2} />
           </text>
-          <path className="learn-foot" d={`M0 ${height}H${width}`} />
         </>
       )}
-      {has === 'no' && (
-        <text className="learn-lacks" x={middle} y={height / 2 + 5}>
-          <Fitted before="no " text={key} size={height < 40 ? 12 : 14} room={width} />
-        </text>
-      )}
-    </g>
+    </CardBox>
   );
 }
 
 interface FittedProps {
   readonly before?: string;
   readonly text: string;
-  /** Of the type that the style sheet gives it, at most. */
+  /** The type size that the style sheet gives it, which is the largest. */
   readonly size: number;
   readonly room: number;
   readonly code?: boolean;

@@ -2,9 +2,9 @@
 
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Box } from '../../kit/geometry.ts';
-import { button } from '../../kit/press.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { clipped } from '../../kit/words.ts';
+import { CardBox, LargeCard } from '../cards/large-card.tsx';
 import { isRow } from './sides-layout.ts';
 import type { EntryBox, SideClient, SideStore } from './sides-model.ts';
 
@@ -14,7 +14,7 @@ interface CardProps<Card> {
   readonly onChoose: (node: string, keep: boolean) => void;
 }
 
-/** Cut short where it would be wider than `room`. */
+/** Cuts the text short if it would be wider than `room`. */
 function fitted(text: string, size: number, room: number): string {
   let most = text.length;
   while (most > 2 && textWidth(clipped(text, most), size, size > 13) > room) most--;
@@ -34,94 +34,95 @@ export function entryPlace(card: Box, n: number): Box {
   return { x: left + n * (width + space), y: card.height - pad - height, width, height };
 }
 
-const Ground = ({ box }: { readonly box: Box }) => (
-  <>
-    <rect
-      className="learn-ring"
-      x={-3.5}
-      y={-3.5}
-      width={box.width + 7}
-      height={box.height + 7}
-      rx={9}
-    />
-    <rect className="learn-ground" width={box.width} height={box.height} rx={6} />
-  </>
-);
-
-const at = ({ x, y }: Box) => ({ transform: `translate(${x}px, ${y}px)` });
+const RING = { gap: 3.5, radius: 9 };
 
 function entryLabel({ index, has, top, bottom, isWrite }: EntryBox): string {
   if (has === 'no') return `no entry ${index}`;
   return `entry ${index} ${top}${isWrite ? ' =' : ''} ${bottom}${has === 'yes' ? '' : ' (not committed)'}`;
 }
 
+const roleWords = ({ word, wasLeader }: SideStore): string =>
+  wasLeader ? `${word}, was the leader` : word;
+
 export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
-  const { node, word, boxes, struck, wasLeader } = card;
-  const name = nodeName(node);
-  const { x } = entryPlace(box, 0);
-  const role = wasLeader ? `${word}, was the leader` : word;
-  const label = `${name}, ${role}: ${[...boxes.map(entryLabel), ...(struck === null ? [] : [`${struck} was replaced`])].join(', ')}`;
-  const line = box.height < 120 ? 30 : 36;
+  const { node, boxes, struck } = card;
+  const contents = [
+    ...boxes.map(entryLabel),
+    ...(struck === null ? [] : [`${struck} was replaced`]),
+  ];
+  const Heading = isRow(box) ? RowHeading : CardHeading;
   return (
-    <g
-      className={`learn-card side-card learn-${card.look}`}
-      style={at(box)}
-      aria-label={label}
-      data-node={node}
-      data-row={isRow(box) || undefined}
-      {...button(({ shiftKey }) => onChoose(node, shiftKey))}
+    <LargeCard
+      node={node}
+      label={`${nodeName(node)}, ${roleWords(card)}: ${contents.join(', ')}`}
+      box={box}
+      looks={[card.look]}
+      isInPartition
+      sizes={{ row: isRow(box) }}
+      ring={RING}
+      onChoose={onChoose}
+      heading={<Heading card={card} box={box} />}
     >
-      <Ground box={box} />
-      {isRow(box) ? (
-        <>
-          <text className="learn-name" x={8} y={box.height / 2 - 1}>
-            {name}
-            {struck !== null && (
-              <tspan className="side-struck" dx={6}>
-                {fitted(struck, 13, x - 40)}
-              </tspan>
-            )}
-          </text>
-          <text className="learn-word" x={8} y={box.height / 2 + 14}>
-            {fitted(card.shortWord, 13, x - 6)}
-          </text>
-        </>
-      ) : (
-        <>
-          <text className="learn-name" x={x} y={line}>
-            {name}
-            <tspan className="learn-word" dx={7}>
-              {struck === null && textWidth(role, 16) < box.width - 70 ? role : word}
-            </tspan>
-          </text>
-          {struck !== null && (
-            <text className="side-struck" x={box.width - x} y={line} textAnchor="end">
-              {struck}
-            </text>
-          )}
-        </>
-      )}
       {boxes.map((entry, n) => (
         <Entry key={`${entry.index} ${entry.top}`} entry={entry} place={entryPlace(box, n)} />
       ))}
-    </g>
+    </LargeCard>
+  );
+}
+
+type HeadingProps = Omit<CardProps<SideStore>, 'onChoose'>;
+
+/** In a card that is one row high, the name and the role are to the left of the entries. */
+function RowHeading({ card: { node, struck, shortWord }, box }: HeadingProps) {
+  const { x } = entryPlace(box, 0);
+  return (
+    <>
+      <text className="learn-name" x={8} y={box.height / 2 - 1}>
+        {nodeName(node)}
+        {struck !== null && (
+          <tspan className="side-struck" dx={6}>
+            {fitted(struck, 13, x - 40)}
+          </tspan>
+        )}
+      </text>
+      <text className="learn-word" x={8} y={box.height / 2 + 14}>
+        {fitted(shortWord, 13, x - 6)}
+      </text>
+    </>
+  );
+}
+
+function CardHeading({ card, box }: HeadingProps) {
+  const { node, word, struck } = card;
+  const { x } = entryPlace(box, 0);
+  const role = roleWords(card);
+  const line = box.height < 120 ? 30 : 36;
+  return (
+    <>
+      <text className="learn-name" x={x} y={line}>
+        {nodeName(node)}
+        <tspan className="learn-word" dx={7}>
+          {struck === null && textWidth(role, 16) < box.width - 70 ? role : word}
+        </tspan>
+      </text>
+      {struck !== null && (
+        <text className="side-struck" x={box.width - x} y={line} textAnchor="end">
+          {struck}
+        </text>
+      )}
+    </>
   );
 }
 
 function Entry({ entry, place }: { readonly entry: EntryBox; readonly place: Box }) {
   const { index, has, isWrite } = entry;
-  const { x, y, width, height } = place;
+  const { width, height } = place;
   const isTight = textWidth(entry.top, 12) > width - 2;
   const [top, bottom] = (isTight ? entry.narrow : undefined) ?? [entry.top, entry.bottom];
   const middle = { x: width / 2, y: height / 2 };
   const isLow = height < 44;
   return (
-    <g
-      className={`learn-write learn-has-${has}`}
-      data-index={index}
-      transform={`translate(${x} ${y})`}
-    >
-      <rect width={width} height={height} rx={3} />
+    <CardBox place={place} has={has} index={index}>
       {isWrite && isLow ? (
         <text className="side-pair" x={middle.x} y={middle.y + 4}>
           {fitted(`${top} = ${bottom}`, 14, width - 4)}
@@ -144,8 +145,7 @@ function Entry({ entry, place }: { readonly entry: EntryBox; readonly place: Box
           </text>
         </>
       )}
-      {has !== 'no' && <path className="learn-foot" d={`M0 ${height}H${width}`} />}
-    </g>
+    </CardBox>
   );
 }
 
@@ -155,16 +155,8 @@ export function SideClientCard({ card, box, onChoose }: CardProps<SideClient>) {
   const state = isLow ? (card.shortState ?? card.state) : card.state;
   const line = isLow ? box.height / 2 + 5 : box.height / 2 - 6;
   const room = box.width - 76 - (isLow ? textWidth(state, 13, true) : 0);
-  return (
-    <g
-      className="learn-card side-card"
-      style={at(box)}
-      aria-label={`${node} ${does}: ${card.state}`}
-      data-node={node}
-      data-row={isLow || undefined}
-      {...button(({ shiftKey }) => onChoose(node, shiftKey))}
-    >
-      <Ground box={box} />
+  const heading = (
+    <>
       <path className="side-diamond" d={`M${isLow ? 15 : 23} ${line - 12}l6 6l-6 6l-6 -6z`} />
       <text className="learn-name side-client" x={isLow ? 27 : 38} y={line}>
         {node}
@@ -172,6 +164,19 @@ export function SideClientCard({ card, box, onChoose }: CardProps<SideClient>) {
           {fitted(does, isLow ? 12 : 15, room)}
         </tspan>
       </text>
+    </>
+  );
+  return (
+    <LargeCard
+      node={node}
+      label={`${node} ${does}: ${card.state}`}
+      box={box}
+      isInPartition
+      sizes={{ row: isLow }}
+      ring={RING}
+      onChoose={onChoose}
+      heading={heading}
+    >
       <text
         className="side-state"
         data-tone={tone}
@@ -179,6 +184,6 @@ export function SideClientCard({ card, box, onChoose }: CardProps<SideClient>) {
       >
         {state}
       </text>
-    </g>
+    </LargeCard>
   );
 }

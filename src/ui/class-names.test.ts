@@ -1,0 +1,65 @@
+// Class names are global, so two style sheets that define the same one style each other's elements.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+
+interface Definition {
+  readonly name: string;
+  /** It only fits the class to some screens, in a query or in the layer `fits`. */
+  readonly isAdjustment: boolean;
+}
+
+/** The rules whose selector is one class alone, and which therefore apply wherever that class is used. */
+function definitionsIn(css: string): Definition[] {
+  const found: Definition[] = [];
+  const open: string[] = [];
+  const code = css.replaceAll(/\/\*.*?\*\//gs, '');
+  for (const [, text = '', end] of code.matchAll(/([^{};]*)([{};])/g)) {
+    if (end === '}') open.pop();
+    if (end !== '{') continue;
+    const isNested = open.some((outer) => !outer.startsWith('@'));
+    const isAdjustment = open.some((outer) => !/^@layer (?!fits)/.test(outer));
+    const selectors = text.replaceAll(/\(.*?\)/gs, '()').split(',');
+    for (const name of selectors.map((selector) => selector.trim()))
+      if (!isNested && /^\.[\w-]+$/.test(name)) found.push({ name, isAdjustment });
+    open.push(text.trim());
+  }
+  return found;
+}
+
+/** A class has its rules in one sheet. Only a sheet in the same folder may adjust it. */
+function collisions(sheets: Readonly<Record<string, string>>): string[] {
+  const all = Object.entries(sheets).flatMap(([path, css]) =>
+    definitionsIn(css).map((definition) => ({ ...definition, path })),
+  );
+  const homes = new Map(
+    all.filter((each) => !each.isAdjustment).map((each) => [each.name, each.path]),
+  );
+  const found = all.flatMap(({ name, isAdjustment, path }) => {
+    const home = homes.get(name) ?? path;
+    const isAtHome = isAdjustment ? dirname(path) === dirname(home) : path === home;
+    return isAtHome ? [] : `${name} is in ${path} and in ${home}`;
+  });
+  return [...new Set(found)];
+}
+
+test('each class is defined in one style sheet', () => {
+  const paths = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' });
+  const sheets = paths
+    .filter((path) => path.endsWith('.css'))
+    .map((path) => [path, readFileSync(join(import.meta.dirname, path), 'utf8')]);
+  expect(sheets.length).toBeGreaterThan(0);
+  expect(collisions(Object.fromEntries(sheets))).toEqual([]);
+});
+
+test('a second definition collides, and a use in context or an adjustment nearby does not', () => {
+  expect(
+    collisions({
+      'a/a.css': '@layer views { .head, .name { color: red; } .foot { color: red; } }',
+      'a/fits.css': '@layer fits { .name { color: blue; } }',
+      'b/b.css': '@layer views { .head { top: 0; } .b .name, :is(.x, .name, .y) { top: 0; } }',
+      'c/c.css': '@media print { .foot { top: 0; } }',
+    }),
+  ).toEqual(['.head is in a/a.css and in b/b.css', '.foot is in c/c.css and in a/a.css']);
+});
