@@ -4,6 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { Operation } from '../state/clients.ts';
+import { operationStatus } from '../facts/operation-status.ts';
 import { rangeWords } from '../facts/region.ts';
 import { entryAt } from '../state/log-window.ts';
 import { isAlive, isPaused, leaderOf, replicasOf } from '../facts/questions.ts';
@@ -154,13 +155,16 @@ export function operationHistoryText(world: World, key: Bytes | null): string {
 }
 
 function operationLine(operation: Operation): string {
-  const { op, client, request, startedAt, endedAt, outcome, abandoned } = operation;
+  const { op, client, request, startedAt, endedAt } = operation;
+  const status = operationStatus(operation);
   const start = clock(startedAt);
   const when = endedAt === null ? start : t('{start} to {end}', { start, end: clock(endedAt) });
   const me = nodeName(client);
-  if (outcome !== null)
-    return t('{op}. {when} {what}.', { op, when, what: endedWords(me, { ...operation, outcome }) });
-  return abandoned
+  if ('outcome' in status) {
+    const what = endedWords(me, { ...operation, outcome: status.outcome });
+    return t('{op}. {when} {what}.', { op, when, what });
+  }
+  return status.kind === 'abandoned'
     ? t('{op}. {when} {client} asked to {request}, then lost its power.', {
         op,
         when,
