@@ -6,8 +6,8 @@ import type { Link } from '../../sim/network.ts';
 import type { WorldNode } from '../../sim/simulation.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { regionStatesOn } from '../../tikv/raftstore/engines.ts';
-import type { Region } from '../../tikv/raftstore/region.ts';
+import { regionStatesOn, type RegionLocalState } from '../../tikv/raftstore/engines.ts';
+import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { Store } from '../../tikv/raftstore/store.ts';
 
 interface SavedStore {
@@ -63,13 +63,31 @@ export class StatusOracle {
       for (const [from, { cut }] of links) if (cut) this.#cuts.add(`${from} ${to}`);
     this.#hasStarted ||= this.#stores.some(({ saved }) => saved?.node.store.peers.length);
     if (!this.#hasStarted) return;
-    const described = this.#stores
-      .map(({ id, saved }) => saved?.node.disk ?? disks.get(id) ?? {})
-      .filter((disk) => !isOffering(disk))
-      .flatMap(regionStatesOn)
-      .map(({ region }) => region)
-      .filter(({ peers }) => peers.length > 0);
-    for (const region of described.toSorted(byEpoch)) this.#newest.set(region.id, region);
+    const rows = this.#stores.flatMap(({ id, saved }) => {
+      const disk = saved?.node.disk ?? disks.get(id) ?? {};
+      return (isOffering(disk) ? [] : regionStatesOn(disk))
+        .filter(({ region }) => region.peers.length > 0)
+        .map((row) => ({ ...row, store: id }));
+    });
+    for (const region of rows.map((row) => row.region).toSorted(byEpoch))
+      this.#newest.set(region.id, region);
+    this.#forgetLostRegions(rows);
+  }
+
+  /** An unsafe recovery may give keys to a Region of a lower version than one that only the failed stores knew. */
+  #forgetLostRegions(rows: readonly (RegionLocalState & { readonly store: NodeId })[]): void {
+    const failed = new Set(
+      rows.flatMap(({ failedStores = [] }) => failedStores.map((id) => `s${id}`)),
+    );
+    const kept = new Set(
+      rows.filter(({ store }) => !failed.has(store)).map(({ region }) => region.id),
+    );
+    const heirs = rows.filter(
+      ({ failedStores, region }) => failedStores !== undefined && this.#peers(region.id).length > 0,
+    );
+    for (const [id, region] of this.#newest)
+      if (!kept.has(id) && heirs.some((heir) => regionsOverlap(heir.region, region)))
+        this.#newest.delete(id);
   }
 
   store(id: NodeId): string {
