@@ -36,6 +36,8 @@ const SEEDS = [
   400_141,
   // The survivor counts on a removed voter, whose store has an empty peer again.
   502_376,
+  // A lost rollback of the primary was only a mark on another transaction's commit record.
+  600_811,
 ];
 
 const trials: Trial[] = [];
@@ -46,7 +48,7 @@ beforeAll(async () => {
     const result = await runLostMajority({ seed, onTrial: (trial) => void trials.push(trial) });
     breaches.push(...result.breaches.map((breach) => `seed ${seed}: ${breach}`));
   }
-}, 120_000);
+}, 300_000);
 
 test('the forecast is exact, every key is served, and no replica is left over', () => {
   expect([breaches, trials.length]).toEqual([[], SEEDS.length]);

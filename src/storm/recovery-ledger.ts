@@ -8,7 +8,7 @@ import type { NodeId } from '../tikv/ids.ts';
 import type { DescribedEntry, EntryContent } from '../tikv/raftstore/event.ts';
 import { boundOf } from '../tikv/raftstore/key-space.ts';
 import { regionHolds, type Region } from '../tikv/raftstore/region.ts';
-import { traceOf, type Trace } from './store-data.ts';
+import { tracesIn, type Trace } from './store-data.ts';
 
 export type RawWrite = readonly [key: Bytes, value: Bytes | null];
 
@@ -155,16 +155,9 @@ export class RecoveryLedger {
       case 'client/txn-ended':
         return this.#change(event.startTs, { ended: n, isConfirmed: event.status === 'committed' });
       case 'mvcc/lock-written':
-      case 'mvcc/write-written': {
-        const trace = traceOf(event);
-        const txn = this.txns.get(Number(event.startTs));
-        if (trace === null || txn === undefined) return;
-        if (event.type === 'mvcc/lock-written') this.#holders.set(`${id.node} ${trace.key}`, txn);
-        const isSame = ({ key, kind, forUpdateTs }: Trace): boolean =>
-          key === trace.key && kind === trace.kind && forUpdateTs === trace.forUpdateTs;
-        if (!txn.traces.some(isSame)) txn.traces.push({ ...trace, applied: n });
+      case 'mvcc/write-written':
+        for (const trace of tracesIn(event)) this.#noteTrace(trace, id.node, n);
         return;
-      }
       case 'mvcc/lock-removed': {
         const { unlocked } = this.#holders.get(`${id.node} ${event.key}`) ?? {};
         if (unlocked?.has(event.key) === false) unlocked.set(event.key, n);
@@ -177,6 +170,15 @@ export class RecoveryLedger {
         return;
       default:
     }
+  }
+
+  #noteTrace(trace: Trace, store: NodeId, applied: number): void {
+    const txn = this.txns.get(trace.startTs);
+    if (txn === undefined) return;
+    if (trace.commitTs === 0) this.#holders.set(`${store} ${trace.key}`, txn);
+    const isSame = ({ key, kind, forUpdateTs }: Trace): boolean =>
+      key === trace.key && kind === trace.kind && forUpdateTs === trace.forUpdateTs;
+    if (!txn.traces.some(isSame)) txn.traces.push({ ...trace, applied });
   }
 
   #change(startTs: number, news: Partial<LedgerTxn>): void {

@@ -24,17 +24,22 @@ export interface Trace {
   readonly forUpdateTs?: number;
 }
 
-export function traceOf(event: MvccEvent): Trace | null {
-  if (event.type !== 'mvcc/lock-written' && event.type !== 'mvcc/write-written') return null;
+/** A commit record can also hold the rollback of the transaction that began at its commit_ts. */
+export function tracesIn(event: MvccEvent): Trace[] {
+  if (event.type !== 'mvcc/lock-written' && event.type !== 'mvcc/write-written') return [];
   const { key } = event;
   const startTs = Number(event.startTs);
   if (event.type === 'mvcc/lock-written') {
     const kind = event.lockType === 'Pessimistic' ? 'pessimistic' : 'prewrite';
     const blocksReads = event.lockType === 'Put' || event.lockType === 'Delete';
-    return { key, startTs, kind, commitTs: 0, blocksReads, forUpdateTs: Number(event.forUpdateTs) };
+    const forUpdateTs = Number(event.forUpdateTs);
+    return [{ key, startTs, kind, commitTs: 0, blocksReads, forUpdateTs }];
   }
   const kind = event.writeType === 'Rollback' ? 'rollback' : 'commit';
-  return { key, startTs, kind, commitTs: Number(event.commitTs) };
+  const commitTs = Number(event.commitTs);
+  const traces: Trace[] = [{ key, startTs, kind, commitTs }];
+  if (event.overlappedRollback) traces.push({ key, startTs: commitTs, kind: 'rollback', commitTs });
+  return traces;
 }
 
 /** The Regions of which the disk has a replica. */
@@ -44,7 +49,7 @@ export const replicasOn = (disk: DiskImage): Region[] =>
 /** The locks and records that the disk has applied in these Regions. */
 export const tracesOn = (disk: DiskImage, regions = replicasOn(disk)): Trace[] =>
   eventsOfDisk(disk)
-    .flatMap((event) => traceOf(event) ?? [])
+    .flatMap(tracesIn)
     .filter(({ key }) => regions.some((region) => regionHolds(region, boundOf('txn', key))));
 
 /** The locks and records in the disk's logs, whether it has applied them or not. */
@@ -53,7 +58,7 @@ export const tracesInLogs = (disk: DiskImage): Trace[] =>
     .map(([, row]) => row as unknown as Entry)
     .filter(({ data, entryType }) => data !== '' && entryType === 'EntryNormal')
     .flatMap((entry) => eventsOfBatch(commandOf(entry).ops))
-    .flatMap((event) => traceOf(event) ?? []);
+    .flatMap(tracesIn);
 
 /** The raw keys that have a value in these Regions. */
 export const rawPairsOn = (disk: DiskImage, regions: readonly Region[]): [Bytes, Bytes][] =>

@@ -89,7 +89,7 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
   const surviving = onKey.filter((entry) => rescue === undefined || !lacks(rescue.log, entry));
   const known = txn.keys.find((each) => each.key === key);
   const markAfter = (contents: readonly EntryContent[], first: Mark): Mark =>
-    contents.reduce((mark, content): Mark => {
+    withRollbackMarks(contents, txn, key).reduce((mark, content): Mark => {
       if (content.type !== 'txn' || !content.keys.includes(key)) return mark;
       if (content.does === 'unlock') return mark === 'pessimistic' ? 'none' : mark;
       const next = MARK_OF[content.does];
@@ -98,8 +98,9 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
   const first = forgottenMark(world, txn, key);
   const contents = (some: readonly AppliedEntry[]) => some.map(({ content }) => content);
   const before = markAfter(contents(onKey), first);
-  const kept = markAfter(contents(surviving), rescue?.log === null ? 'none' : first);
-  const after = markAfter(rescue?.pending ?? [], kept);
+  const firstKept = rescue?.log === null ? 'none' : first;
+  const kept = markAfter(contents(surviving), firstKept);
+  const after = markAfter([...contents(surviving), ...(rescue?.pending ?? [])], firstKept);
   // A client that never hears of a lost rollback goes on counting on its lock.
   const isRollbackUnheard =
     txn.endedAt === null &&
@@ -114,6 +115,23 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
     lacksLock: wasLocked && Math.max(rank(kept), rank(after)) < rank(lock),
     isCollected: surviving.some(({ at }) => at === known?.collectedAt),
   };
+}
+
+/**
+ * A rollback whose start_ts is another transaction's commit_ts writes that commit record again, with a mark. Its entry
+ * looks like a second commit, and is turned into the rollback that it is.
+ */
+function withRollbackMarks(
+  contents: readonly EntryContent[],
+  { startTs }: Transaction,
+  key: Bytes,
+): EntryContent[] {
+  const isOverlapping = (content: EntryContent): content is TxnContent =>
+    content.type === 'txn' && content.commitTs === startTs && content.keys.includes(key);
+  const commit = contents.findIndex(isOverlapping);
+  return contents.map((content, i) =>
+    i > commit && isOverlapping(content) ? { ...content, does: 'rollback', startTs } : content,
+  );
 }
 
 /** What the transaction did to the key before the oldest entry that is remembered. */
