@@ -21,8 +21,10 @@ async function grade(...args: string[]): Promise<{ table: string; summary: strin
   return { table: out.mock.calls.join(''), summary: error.mock.calls.join('') };
 }
 
-const rowOfBo = (table: string) =>
-  readTable(table).find(({ cells }) => cells[0] === 'Bo Kim')?.cells;
+function resultOfBo(table: string) {
+  const cells = readTable(table).find((row) => row.cells[0] === 'Bo Kim')?.cells;
+  return { result: cells?.[1], note: cells?.[7] };
+}
 
 test.each([[['Bo Kim']], [['Ann Lee', 'Bo Kim']]])('in the folders of %j', async (students) => {
   const folder = mkdtempSync(join(tmpdir(), 'loom-'));
@@ -37,18 +39,18 @@ test.each([[['Bo Kim']], [['Ann Lee', 'Bo Kim']]])('in the folders of %j', async
   }
   writeFileSync(roster, 'Ann Lee\nBo Kim');
   const copied = {
-    1: 'Copied',
-    7: 'The hand-in has the name Ann Lee on it, so it does not count.',
+    result: 'Copied',
+    note: 'The hand-in has the name Ann Lee on it, so it does not count.',
   };
 
   const plain = await grade(all);
-  expect({ ...rowOfBo(plain.table) }).toMatchObject(copied);
+  expect(resultOfBo(plain.table)).toEqual(copied);
   expect(plain.summary).toMatch(`: ${students.length - 1} solved, 0 not solved, 1 copied,`);
   await grade(all, '--out', saved);
-  expect({ ...rowOfBo(readFileSync(saved, 'utf8')) }).toMatchObject(copied);
+  expect(resultOfBo(readFileSync(saved, 'utf8'))).toEqual(copied);
 
   const withRoster = await grade(all, '--roster', roster, '--out', saved);
-  expect({ ...rowOfBo(withRoster.table) }).toMatchObject(copied);
+  expect(resultOfBo(withRoster.table)).toEqual(copied);
   expect(withRoster.summary).toContain('Bo handed in Ann’s work');
   expect(readFileSync(saved, 'utf8')).toContain('Bo Kim,0,0,0,Copied: from Ann,');
 });

@@ -100,6 +100,12 @@ test('links are found in what a learning platform exports, each once', async () 
   ]);
 });
 
+test('the name on a hand-in completes a form’s first name or mail address', async () => {
+  const link = (by: string) => addressOf(handIn(by, idle));
+  const form = `Name,Email,Link\nZoe,,${link('Zoë Park')}\n,bo@example.org,${link('Bo Kim')}`;
+  expect(await gradeText(form, 'form.csv')).toMatchObject([{ by: 'Zoë Park' }, { by: 'Bo Kim' }]);
+});
+
 test('what was not reached is named', async () => {
   const [grade] = await gradeText(addressOf(handIn('Bob', idle)));
   expect(grade).toMatchObject({ result: 'not-solved', run: null });

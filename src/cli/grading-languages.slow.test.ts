@@ -107,7 +107,7 @@ beforeAll(async () => {
 });
 
 test('each kind of hand-in is told apart', () => {
-  const [{ kinds = [], tables = [] } = {}] = english.facts;
+  const { kinds, tables } = must(english.facts[0], 'a gradebook');
   const names = readTable(tables[2] ?? '')
     .slice(1)
     .map(({ cells }) => cells[0]);

@@ -6,15 +6,21 @@ import { listed } from '../projections/state/format.ts';
 import { keyOf } from './assignment.ts';
 import { noteWords, STATE_WORDS } from './diagnosis-words.ts';
 import { isRun, stateOf, type Diagnosis } from './diagnosis.ts';
+import { nameWords } from './files/people.ts';
 import { locationWords, placeWords } from './files/place.ts';
 import { writeSpreadsheet, writeTable } from './files/table.ts';
 import type { Gradebook, Outcome } from './gradebook.ts';
 import { resembles } from './names.ts';
 import { COLUMNS, figuresOf } from './tables.ts';
 
-/** A form that asks only for a mail address gives no name, so the one on the hand-in is shown. */
-export const listedName = ({ entry: { owner, by }, row, diagnosis }: Outcome): string =>
-  owner?.name === '' && by !== '' && diagnosis.kind !== 'copied' ? by : row.name;
+/** The name on the hand-in is shown if it completes the one in a form, which may be a first name or only a mail address. */
+export function listedName({ entry: { owner, by }, row, diagnosis }: Outcome): string {
+  if (owner === null || diagnosis.kind === 'copied') return row.name;
+  const given = nameWords(owner.name);
+  const signed = nameWords(by);
+  const isFuller = signed.length > given.length && given.every((word) => signed.includes(word));
+  return isFuller ? by : row.name;
+}
 
 /** The list tells two more results apart than the gradebook does. */
 export function listedResult(diagnosis: Diagnosis): string {
