@@ -47,7 +47,8 @@ const OWN_WORLD = [
   'cli/serve',
   'cli/playground/*',
   'manual/examples',
-  'ui/session/{look-back,public-address,world-source}',
+  'ui/platform/public-address',
+  'ui/world/{look-back,world-source}',
   'ui/two-tabs',
   'ui/views/bank/open-bank',
 ].map((stem) => `${stem}{,.slow}.test.ts`);

@@ -4,7 +4,7 @@ import { RecordNumbers } from '../projections/triggers/triggers.ts';
 import { Consequences } from '../projections/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/events/event-list.ts';
 import { clock } from '../projections/state/format.ts';
-import { lineText, type Line } from '../projections/words/line.ts';
+import { lineText, type Line } from '../projections/wording/line.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';

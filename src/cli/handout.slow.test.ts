@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { leaderOf } from '../projections/facts/questions.ts';
+import { leaderOf } from '../projections/cluster/questions.ts';
 import { whoCanWin } from '../lessons/scenes/who-can-win.ts';
 import { handoutOf } from '../scenes/handout.ts';
 import { readScene } from '../scenes/scene-reader.ts';

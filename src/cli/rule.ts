@@ -14,7 +14,7 @@ import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verd
 import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
-import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';
 import { ExitError } from './exit-error.ts';
 import { say } from './program.ts';

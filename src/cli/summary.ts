@@ -2,9 +2,9 @@
 
 import type { Lab } from '../lab/lab.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
-import { momentOf } from '../projections/words/moment.ts';
+import { momentOf } from '../projections/status/moment.ts';
 import type { Judged } from './judged.ts';
-import { culpritOf } from '../projections/words/written-words.ts';
+import { culpritOf } from '../projections/rules/written-words.ts';
 
 export interface Summary {
   readonly regions: readonly string[];

@@ -7,7 +7,7 @@ import { clusterShapeProblem, refuse, type Read } from '../lab/recording/recordi
 import { readShape } from '../lab/syntax/schema-problem.ts';
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series, suggestion } from '../projections/state/format.ts';
-import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { rightAnswers, smallCases } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';

@@ -4,7 +4,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { RefusalKind } from '../lab/verbs/refusals.ts';
 import { t } from '../language/translate.ts';
-import { leaderOf, replicasOf, storesOf } from '../projections/facts/questions.ts';
+import { leaderOf, replicasOf, storesOf } from '../projections/cluster/questions.ts';
 import type { Recording } from '../sim/recording.ts';
 import { labOf } from '../storm/lab-of.ts';
 import type { Micros } from '../tikv/ids.ts';

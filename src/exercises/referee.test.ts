@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { ruleSays } from '../base/flat-rule.ts';
-import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
 import { replayProblem } from '../storm/replays.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';

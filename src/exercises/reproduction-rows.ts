@@ -1,10 +1,10 @@
 // What the picture of a reproduction's step shows: a row of cells for each store's log, or for each key.
 
 import { t } from '../language/translate.ts';
-import { lastIndexOf } from '../projections/facts/entry.ts';
-import { isAlive, isPaused, replicasOf } from '../projections/facts/questions.ts';
-import { canTalk } from '../projections/facts/reach.ts';
-import { hasEntry } from '../projections/facts/writes.ts';
+import { lastIndexOf } from '../projections/raft/entry.ts';
+import { isAlive, isPaused, replicasOf } from '../projections/cluster/questions.ts';
+import { canTalk } from '../projections/cluster/reach.ts';
+import { hasEntry } from '../projections/raft/writes.ts';
 import { capital, counted, listed, nodeName, shown } from '../projections/state/format.ts';
 import { entryAt } from '../projections/state/log-window.ts';
 import {
@@ -15,7 +15,7 @@ import {
 } from '../projections/state/mvcc.ts';
 import type { LogEntry, Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
-import { tsWord, txnName, txnStateWords } from '../projections/words/txn-words.ts';
+import { tsWord, txnName, txnStateWords } from '../projections/transactions/txn-words.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
 
 export interface Cell {

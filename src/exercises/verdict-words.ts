@@ -3,8 +3,8 @@
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { capital, nodeName, series } from '../projections/state/format.ts';
-import { brokenWords } from '../projections/words/broken-words.ts';
-import { yesOrNo } from '../projections/words/written-words.ts';
+import { brokenWords } from '../projections/rules/broken-words.ts';
+import { yesOrNo } from '../projections/rules/written-words.ts';
 import { endOf } from '../storm/shrink-edits.ts';
 import { mistakeAt } from './cases.ts';
 import type { Exercise } from './exercise.ts';

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { printCommand } from './commands/print-command.ts';
 import type { Command } from '../sim/command.ts';
 import type { Conductor } from '../sim/conductor.ts';
-import { brokenThings, mendAll } from '../projections/facts/broken.ts';
+import { brokenThings, mendAll } from '../projections/network/broken.ts';
 import type { World } from '../projections/state/world.ts';
-import { faultWords } from '../projections/words/fault-words.ts';
+import { faultWords } from '../projections/network/fault-words.ts';
 import { liveWorld } from '../testing/fixtures/world-of.ts';
 
 async function cluster(): Promise<{ world: World; conductor: Conductor }> {

@@ -3,7 +3,7 @@
 // journal.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../projections/facts/questions.ts';
+import { leaderOf } from '../projections/cluster/questions.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';

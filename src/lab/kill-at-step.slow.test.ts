@@ -1,8 +1,8 @@
 // A client that is killed at a step of its commit: what it leaves, and how that ends.
 import { expect, test } from 'vitest';
-import { brokenThings } from '../projections/facts/broken.ts';
+import { brokenThings } from '../projections/network/broken.ts';
 import { versionsOn } from '../projections/state/mvcc.ts';
-import { commitMoment } from '../projections/words/commit-step-words.ts';
+import { commitMoment } from '../projections/transactions/commit-step-words.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';

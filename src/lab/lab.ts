@@ -8,13 +8,13 @@
 
 import { paragraph, t } from '../language/translate.ts';
 import { refusalWords } from '../projections/commands/refusal-words.ts';
-import { pdNode } from '../projections/facts/pd-group.ts';
+import { pdNode } from '../projections/cluster/pd-group.ts';
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
 import { journalWords, readJournalSentence } from '../projections/journal/journal-sentences.ts';
-import { mistakeWords } from '../projections/words/expression-mistake-words.ts';
+import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from '../sim/command.ts';
@@ -25,7 +25,7 @@ import { RECORDING_FORMAT, TIME_MAX, type Recording } from '../sim/recording.ts'
 import { replayTo, type Cut } from '../sim/replay.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { timestampAt } from '../projections/state/mvcc.ts';
-import { nextTransaction, openOperations } from '../projections/facts/questions.ts';
+import { nextTransaction, openOperations } from '../projections/cluster/questions.ts';
 import { irreversibleWords } from '../projections/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { clock } from '../projections/state/format.ts';

@@ -1,6 +1,6 @@
 // Words that look: a Raft group, its log, rules, the operation history, and versions and locks of several Regions.
 import { expect, test } from 'vitest';
-import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
+import { leaderOf, replicasOf } from '../projections/cluster/questions.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
 

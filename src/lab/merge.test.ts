@@ -1,10 +1,10 @@
 // A merge as the console, the world and `why` tell it.
 
 import { expect, test } from 'vitest';
-import { mergedOn, mergesInSight, regionsInSight } from '../projections/facts/merge.ts';
-import { mapRegions } from '../projections/facts/region-map.ts';
+import { mergedOn, mergesInSight, regionsInSight } from '../projections/pd/merge.ts';
+import { mapRegions } from '../projections/cluster/region-map.ts';
 import { activityLines } from '../projections/events/activity-words.ts';
-import { mergePhases, mergeSentence } from '../projections/words/merge-words.ts';
+import { mergePhases, mergeSentence } from '../projections/pd/merge-words.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 
 const ids = (regions: readonly { readonly id: number }[]) => regions.map(({ id }) => id);

@@ -1,6 +1,6 @@
 // `move`: one request that is a whole transaction, and tells what a transaction by hand tells.
 import { expect, test } from 'vitest';
-import { operation } from '../projections/facts/questions.ts';
+import { operation } from '../projections/cluster/questions.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import { inCuts, withSaves } from '../storm/replays.ts';

@@ -3,9 +3,9 @@
 
 import { expect, test } from 'vitest';
 import { narrate } from '../projections/events/narrate.ts';
-import { costOfLosing, shortfallsOf } from '../projections/facts/availability.ts';
-import { leaderOf } from '../projections/facts/questions.ts';
-import { costWords } from '../projections/words/cost-words.ts';
+import { costOfLosing, shortfallsOf } from '../projections/status/availability.ts';
+import { leaderOf } from '../projections/cluster/questions.ts';
+import { costWords } from '../projections/status/cost-words.ts';
 import { activityLines } from '../projections/events/activity-words.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';

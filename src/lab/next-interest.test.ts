@@ -4,7 +4,7 @@ import {
   interestOf,
   INTERESTS,
   type Interest,
-} from '../projections/facts/interest.ts';
+} from '../projections/cluster/interest.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Lab } from './lab.ts';
 import { startInMemory } from './in-memory.ts';

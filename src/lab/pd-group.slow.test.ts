@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { narrate } from '../projections/events/narrate.ts';
 import { wrongSentences } from '../testing/harness/guide-oracle.ts';
 import { JournalFacts } from '../testing/harness/journal-facts.ts';
-import { pdLeader } from '../projections/facts/pd-group.ts';
+import { pdLeader } from '../projections/cluster/pd-group.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { RecordOf } from '../sim/judges/record-of.ts';
 import type { JournalRecord } from '../sim/record.ts';

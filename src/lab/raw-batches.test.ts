@@ -1,8 +1,8 @@
 // Batches, delete-range, and backward and keys-only scans, across Regions and from the console.
 import { expect, test } from 'vitest';
 import { between, newRng } from '../base/rng.ts';
-import { valueIn } from '../projections/facts/unseen.ts';
-import { endedWords } from '../projections/words/outcome-words.ts';
+import { valueIn } from '../projections/clients/unseen.ts';
+import { endedWords } from '../projections/clients/outcome-words.ts';
 import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';

@@ -1,8 +1,8 @@
 // The forecast of an unsafe recovery names what is still undecided, and the judges excuse only what was really gone.
 
 import { expect, test } from 'vitest';
-import { valueIn } from '../projections/facts/unseen.ts';
-import { endedWords } from '../projections/words/outcome-words.ts';
+import { valueIn } from '../projections/clients/unseen.ts';
+import { endedWords } from '../projections/clients/outcome-words.ts';
 import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';

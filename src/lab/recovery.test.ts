@@ -1,7 +1,7 @@
 // Unsafe recovery as an operator meets it: on the console, and under the judges. Ids name upstream behaviors.
 import { expect, test } from 'vitest';
-import { valueIn } from '../projections/facts/unseen.ts';
-import { endedWords } from '../projections/words/outcome-words.ts';
+import { valueIn } from '../projections/clients/unseen.ts';
+import { endedWords } from '../projections/clients/outcome-words.ts';
 import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { narrate } from '../projections/events/narrate.ts';
-import { alarmsOf } from '../projections/facts/alarms.ts';
-import { weaveSentence } from '../projections/words/alarm-words.ts';
-import { momentOf } from '../projections/words/moment.ts';
-import { plainMoment } from '../projections/words/plain-moment.ts';
+import { alarmsOf } from '../projections/status/alarms.ts';
+import { weaveSentence } from '../projections/status/alarm-words.ts';
+import { momentOf } from '../projections/status/moment.ts';
+import { plainMoment } from '../projections/status/plain-moment.ts';
 import { labAfter, type ScriptStep } from '../testing/harness/lab-after.ts';
 
 /** S1 leads when the steps begin. */

@@ -1,7 +1,7 @@
 // evict-slow-store-scheduler over real nodes: a slow or hung disk loses its leaders, and gets them back once it is well.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../projections/facts/questions.ts';
+import { leaderOf } from '../projections/cluster/questions.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';

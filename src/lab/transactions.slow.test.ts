@@ -5,7 +5,7 @@ import { below, between, newRng, type Rng } from '../base/rng.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import type { ClientOutcome } from '../tikv/client/request.ts';
-import { operation } from '../projections/facts/questions.ts';
+import { operation } from '../projections/cluster/questions.ts';
 import type { Lab } from './lab.ts';
 import { startInMemory } from './in-memory.ts';
 

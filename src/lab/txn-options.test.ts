@@ -1,7 +1,7 @@
 // Options inside a transaction, and what a pessimistic transaction says about a key that it has not locked.
 import { expect, test } from 'vitest';
-import { operation } from '../projections/facts/questions.ts';
-import { endedWords } from '../projections/words/outcome-words.ts';
+import { operation } from '../projections/cluster/questions.ts';
+import { endedWords } from '../projections/clients/outcome-words.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { standingFaults } from '../sim/standing-faults.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import { replayProblem, withSaves } from '../storm/replays.ts';
-import { culpritOf } from '../projections/words/written-words.ts';
+import { culpritOf } from '../projections/rules/written-words.ts';
 import { RULE_IDS, RULES } from '../tikv/raft/rules.ts';
 import { ENDLESS_TALK, stepOnWrittenRules } from '../tikv/node/written-step.ts';
 import type { Node } from '../tikv/node/node.ts';

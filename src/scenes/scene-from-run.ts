@@ -3,10 +3,10 @@
 
 import { textOf } from '../base/bytes.ts';
 import { newEventList, listRecord } from '../projections/events/event-list.ts';
-import { lineText } from '../projections/words/line.ts';
+import { lineText } from '../projections/wording/line.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { newWorld } from '../projections/state/world.ts';
-import { requestWords } from '../projections/words/request-words.ts';
+import { requestWords } from '../projections/clients/request-words.ts';
 import type { Command } from '../sim/command.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording, TimedCommand } from '../sim/recording.ts';
@@ -17,7 +17,7 @@ import { printDuration } from '../lab/syntax/print-duration.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
-import { statements } from '../projections/words/failure-words.ts';
+import { statements } from '../projections/clients/failure-words.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
 import { readScene, STEPS_MAX } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';

@@ -3,7 +3,7 @@
 import type { Value } from '../base/expression.ts';
 import { t } from '../language/translate.ts';
 import { commas, listed, nodeName } from '../projections/state/format.ts';
-import { yesOrNo } from '../projections/words/written-words.ts';
+import { yesOrNo } from '../projections/rules/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
 
 const PLACE = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;

@@ -5,7 +5,7 @@
 import { SETTINGS } from '../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../tikv/ids.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
-import { leaderOf, storesOf } from '../projections/facts/questions.ts';
+import { leaderOf, storesOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import { tilingOf, type Breach } from './storm-run.ts';
 

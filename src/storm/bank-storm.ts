@@ -9,7 +9,7 @@ import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';
 import { PD_NODE, type Micros, type NodeId } from '../tikv/ids.ts';
-import { storesOf } from '../projections/facts/questions.ts';
+import { storesOf } from '../projections/cluster/questions.ts';
 import { Tellers } from './bank-tellers.ts';
 import { aimOf, type Profile } from './storm-profiles.ts';
 import type { Breach, Storm, StormKind } from './storm-run.ts';

@@ -2,9 +2,9 @@
 // expired lock is gone once a client has run into it.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { pdNode } from '../projections/facts/pd-group.ts';
+import { pdNode } from '../projections/cluster/pd-group.ts';
 import { between, newRng } from '../base/rng.ts';
-import { instantOn } from '../projections/facts/questions.ts';
+import { instantOn } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';

@@ -3,7 +3,7 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, pick, type Rng } from '../base/rng.ts';
-import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
+import { leaderOf, replicasOf } from '../projections/cluster/questions.ts';
 import { microsOf } from '../tikv/config.ts';
 import { storeNode, type Micros, type RegionId, type StoreId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';

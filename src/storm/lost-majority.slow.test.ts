@@ -1,8 +1,11 @@
 // A few storms that lose a majority, and proof that their oracle notices a wrong forecast.
 
 import { beforeAll, expect, test } from 'vitest';
-import type { RecoveryForecast, RegionForecast } from '../projections/facts/recovery-forecast.ts';
-import type { TxnForecast } from '../projections/facts/recovery-transactions.ts';
+import type {
+  RecoveryForecast,
+  RegionForecast,
+} from '../projections/recovery/recovery-forecast.ts';
+import type { TxnForecast } from '../projections/recovery/recovery-transactions.ts';
 import { runLostMajority } from './lost-majority.ts';
 import { forecastProblems, type Trial } from './recovery-oracle.ts';
 

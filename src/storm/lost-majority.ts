@@ -4,7 +4,7 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
-import { leaderOf, storesOf } from '../projections/facts/questions.ts';
+import { leaderOf, storesOf } from '../projections/cluster/questions.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';

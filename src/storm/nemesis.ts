@@ -6,7 +6,7 @@ import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import type { Command } from '../sim/command.ts';
 import type { ReadPath } from '../tikv/client/request.ts';
 import { PD_NODE, type NodeId, type RegionId } from '../tikv/ids.ts';
-import { leaderOf, openOperations, storesOf } from '../projections/facts/questions.ts';
+import { leaderOf, openOperations, storesOf } from '../projections/cluster/questions.ts';
 import { linkKey, type World } from '../projections/state/world.ts';
 import type { AdminRequest, WantedChange } from '../tikv/raftstore/admin-command.ts';
 import { boundOf } from '../tikv/raftstore/key-space.ts';

@@ -3,7 +3,7 @@
 // each thing that is stuck.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { leaderOf, openOperations } from '../projections/facts/questions.ts';
+import { leaderOf, openOperations } from '../projections/cluster/questions.ts';
 import type { OperatorState } from '../projections/state/pd.ts';
 import type { World } from '../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../tikv/ids.ts';

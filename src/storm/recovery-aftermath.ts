@@ -3,7 +3,7 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../base/bytes.ts';
-import { forecastRecovery } from '../projections/facts/recovery-forecast.ts';
+import { forecastRecovery } from '../projections/recovery/recovery-forecast.ts';
 import { isRecovering } from '../projections/state/recovery.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClientRequest } from '../tikv/client/request.ts';

@@ -4,8 +4,8 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../base/bytes.ts';
-import type { RecoveryForecast } from '../projections/facts/recovery-forecast.ts';
-import type { TxnForecast } from '../projections/facts/recovery-transactions.ts';
+import type { RecoveryForecast } from '../projections/recovery/recovery-forecast.ts';
+import type { TxnForecast } from '../projections/recovery/recovery-transactions.ts';
 import type { DiskImage } from '../tikv/disk.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../tikv/raftstore/key-space.ts';

@@ -11,7 +11,7 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
-import { openOperations, storesOf } from '../projections/facts/questions.ts';
+import { openOperations, storesOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Command } from '../sim/command.ts';

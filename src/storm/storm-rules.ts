@@ -1,7 +1,7 @@
 // Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
 
 import { t } from '../language/translate.ts';
-import { HARMLESS_ALONE } from '../projections/words/rule-reasons.ts';
+import { HARMLESS_ALONE } from '../projections/rules/rule-reasons.ts';
 import { CORRECTIONS, lackedBy } from '../tikv/editions.ts';
 import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/rules.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';

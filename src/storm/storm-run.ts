@@ -2,7 +2,7 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Lab } from '../lab/lab.ts';
-import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
+import { leaderOf, replicasOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Conductor } from '../sim/conductor.ts';

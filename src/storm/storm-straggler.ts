@@ -3,7 +3,7 @@
 // campaign.
 
 import { between, luck, pick, type Rng } from '../base/rng.ts';
-import { leaderOf, storesOf } from '../projections/facts/questions.ts';
+import { leaderOf, storesOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Command } from '../sim/command.ts';
 import { storeNode, type NodeId } from '../tikv/ids.ts';

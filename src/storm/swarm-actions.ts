@@ -2,9 +2,9 @@
 // same node, Region or client at the same moment.
 
 import { below, between, luck, pick, type Rng } from '../base/rng.ts';
-import { pdNode } from '../projections/facts/pd-group.ts';
-import { leaderOf, storesOf } from '../projections/facts/questions.ts';
-import { mapRegions } from '../projections/facts/region-map.ts';
+import { pdNode } from '../projections/cluster/pd-group.ts';
+import { leaderOf, storesOf } from '../projections/cluster/questions.ts';
+import { mapRegions } from '../projections/cluster/region-map.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Command } from '../sim/command.ts';
 import { nextStore } from '../sim/commands/nodes.ts';

@@ -2,8 +2,8 @@
 // to rest on its own.
 
 import { decides } from '../projections/state/membership.ts';
-import { isPdGroup, pdLeader } from '../projections/facts/pd-group.ts';
-import { replicasOf } from '../projections/facts/questions.ts';
+import { isPdGroup, pdLeader } from '../projections/cluster/pd-group.ts';
+import { replicasOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';

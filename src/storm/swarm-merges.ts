@@ -2,7 +2,7 @@
 // something only in the fraction of a second that a merge takes.
 
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
-import { leaderOf } from '../projections/facts/questions.ts';
+import { leaderOf } from '../projections/cluster/questions.ts';
 import { readJournalSentence } from '../projections/journal/journal-sentences.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';

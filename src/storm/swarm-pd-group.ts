@@ -1,8 +1,8 @@
 // What a mixed storm does to a PD of several members.
 
 import { between, luck, newRng, pick } from '../base/rng.ts';
-import { isPdGroup, pdMembers, pdNode } from '../projections/facts/pd-group.ts';
-import { storesOf } from '../projections/facts/questions.ts';
+import { isPdGroup, pdMembers, pdNode } from '../projections/cluster/pd-group.ts';
+import { storesOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Rng } from '../base/rng.ts';
 import { PPM_MAX } from '../sim/clock.ts';

@@ -3,7 +3,7 @@
 // repeated.
 
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
-import { storesOf } from '../projections/facts/questions.ts';
+import { storesOf } from '../projections/cluster/questions.ts';
 import { isRecovering } from '../projections/state/recovery.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Command } from '../sim/command.ts';

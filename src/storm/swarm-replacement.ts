@@ -2,7 +2,7 @@
 // the stores that it knew is left to say what became of its Regions.
 
 import { newRng, pick } from '../base/rng.ts';
-import { storesOf } from '../projections/facts/questions.ts';
+import { storesOf } from '../projections/cluster/questions.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import { isTombstone } from './progress.ts';
 import type { Storm } from './storm-run.ts';

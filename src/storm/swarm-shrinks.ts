@@ -3,7 +3,7 @@
 // faults would shrink it that far.
 
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
-import { leaderOf } from '../projections/facts/questions.ts';
+import { leaderOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../tikv/ids.ts';
 import type { Storm } from './storm-run.ts';

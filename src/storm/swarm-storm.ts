@@ -1,7 +1,7 @@
 // A mixed storm: the clients, faults and settings that its seed drew, then the calm, and the judges of progress.
 
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
-import { openOperations, storesOf } from '../projections/facts/questions.ts';
+import { openOperations, storesOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { JournalRecord } from '../sim/record.ts';

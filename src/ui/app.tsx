@@ -7,9 +7,9 @@ import { Failed, PhasePage } from './shell/clusters/pages.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { PageOverlays } from './shell/page-overlays.tsx';
 import { Screen, ScreenWithoutCluster } from './shell/screen.tsx';
-import { LiveContext, useSessionState, type Live } from './session/live.ts';
-import { useScene } from './session/scene-store.ts';
-import { useViewer } from './session/viewer-store.ts';
+import { LiveContext, useSessionState, type Live } from './world/live.ts';
+import { useScene } from './world/scene-store.ts';
+import { useViewer } from './viewer/viewer-store.ts';
 
 export function App({ live }: { live: Live }) {
   const theme = useViewer((viewer) => viewer.theme);

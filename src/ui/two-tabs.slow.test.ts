@@ -15,8 +15,8 @@ const loadPage = async () => ({
   ...(await import('./lessons/learn/progress.ts')),
   ...(await import('./lessons/teach/editor-store.ts')),
   ...(await import('./controls/console/console-recall.ts')),
-  ...(await import('./session/page-notes.ts')),
-  ...(await import('./session/viewer-store.ts')),
+  ...(await import('./platform/page-notes.ts')),
+  ...(await import('./viewer/viewer-store.ts')),
 });
 type Page = Awaited<ReturnType<typeof loadPage>>;
 

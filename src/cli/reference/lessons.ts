@@ -3,7 +3,7 @@
 import { inLanguage, type SceneSource } from '../../scenes/scene-format.ts';
 import { CHALLENGES, COURSE, TRACKS, type Group } from '../../lessons/catalogue.ts';
 import { capital } from '../../projections/state/format.ts';
-import { TERMS } from '../../projections/words/terms.ts';
+import { TERMS } from '../../projections/wording/terms.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
 import { blocks, code, table, type Parts } from './markup.ts';
 

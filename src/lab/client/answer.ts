@@ -4,7 +4,7 @@
 import { inEnglish } from '../../language/translate.ts';
 import type { Setback } from '../../projections/state/clients.ts';
 import { capital } from '../../projections/state/format.ts';
-import { whyWords } from '../../projections/words/failure-words.ts';
+import { whyWords } from '../../projections/clients/failure-words.ts';
 import type { Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome, ClientResult } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';

@@ -2,7 +2,7 @@
 
 import { inEnglish } from '../../language/translate.ts';
 import type { Operation } from '../../projections/state/clients.ts';
-import { nextTransaction, operation } from '../../projections/facts/questions.ts';
+import { nextTransaction, operation } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';

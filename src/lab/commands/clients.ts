@@ -3,8 +3,8 @@
 import * as v from 'valibot';
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/words/line-word.ts';
-import { snapshotText } from '../../projections/words/versions-text.ts';
+import { wordOf } from '../../projections/wording/line-word.ts';
+import { snapshotText } from '../../projections/clients/versions-text.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { RATE_MAX } from '../../tikv/client/load.ts';

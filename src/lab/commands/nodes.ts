@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { commitStepMeaning } from '../../projections/words/commit-step-words.ts';
+import { commitStepMeaning } from '../../projections/transactions/commit-step-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { wordOf } from '../../projections/words/line-word.ts';
+import { wordOf } from '../../projections/wording/line-word.ts';
 import { STORE_NUMBER_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import type { RaftCommand } from '../../sim/commands/raft.ts';

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { LONGEST_RULE, oneLine } from '../../base/flat-rule.ts';
-import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
+import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { series, suggestion } from '../../projections/state/format.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';

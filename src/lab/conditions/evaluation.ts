@@ -6,7 +6,7 @@ import { parseExpression } from '../../base/expression-parser.ts';
 import type { Expression, ExpressionProblem, Value, Vocabulary } from '../../base/expression.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { mistakeWords } from '../../projections/words/expression-mistake-words.ts';
+import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
 import { atCharacter } from '../syntax/field-path.ts';
 import type { Refused } from '../verbs/refusals.ts';
 

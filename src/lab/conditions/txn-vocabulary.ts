@@ -8,8 +8,8 @@ import {
   lockedKeys,
   txnState,
   type HeldKey,
-} from '../../projections/facts/transaction.ts';
-import { storeOfKey } from '../../projections/facts/key-home.ts';
+} from '../../projections/transactions/transaction.ts';
+import { storeOfKey } from '../../projections/transactions/key-home.ts';
 import {
   placeOf,
   versionsOn,

@@ -13,7 +13,7 @@ import {
   withoutRoom,
   type OperatorState,
 } from '../../projections/state/pd.ts';
-import { mapped } from '../../projections/facts/region-map.ts';
+import { mapped } from '../../projections/cluster/region-map.ts';
 import type { World } from '../../projections/state/world.ts';
 import {
   planWords,
@@ -23,9 +23,9 @@ import {
   rejectionWords,
   roomWords,
   ruleGroupWords,
-} from '../../projections/words/operator-words.ts';
+} from '../../projections/pd/operator-words.ts';
 import { duration, series } from '../../projections/state/format.ts';
-import { settingDescription } from '../../projections/words/setting-words.ts';
+import { settingDescription } from '../../projections/cluster/setting-words.ts';
 import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
 
 /** A row is a list of items that are each complete. This joins them, and skips the missing ones. */

@@ -1,9 +1,9 @@
 // pd-ctl's `unsafe remove-failed-stores`. Unlike PD, Loom can say beforehand what it will lose.
 
 import { t } from '../../language/translate.ts';
-import { forecastRecovery } from '../../projections/facts/recovery-forecast.ts';
+import { forecastRecovery } from '../../projections/recovery/recovery-forecast.ts';
 import type { World } from '../../projections/state/world.ts';
-import { forecastText, recoveryText } from '../../projections/words/recovery-words.ts';
+import { forecastText, recoveryText } from '../../projections/recovery/recovery-words.ts';
 import { parseNodeId, type Micros, type StoreId } from '../../tikv/ids.ts';
 import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { durationOf, nodeOf, type Args } from '../syntax/line-args.ts';

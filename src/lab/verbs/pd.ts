@@ -8,7 +8,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { noSuchRegion, type Args } from '../syntax/line-args.ts';
-import { wordOf } from '../../projections/words/line-word.ts';
+import { wordOf } from '../../projections/wording/line-word.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { storeLimitsJson } from '../pd-ctl/pd-config-json.ts';
 import {

@@ -1,9 +1,9 @@
 // The calls of an outside program, as the console and the page tell them, and its transactions in the other queries.
 
 import { expect, test } from 'vitest';
-import type { Call } from '../../projections/facts/call.ts';
-import { CallLog, CALLS_KEPT } from '../../projections/facts/program-calls.ts';
-import { explainCall } from '../../projections/words/call-explanation.ts';
+import type { Call } from '../../projections/programs/call.ts';
+import { CallLog, CALLS_KEPT } from '../../projections/programs/program-calls.ts';
+import { explainCall } from '../../projections/programs/call-explanation.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
 

@@ -2,8 +2,8 @@
 
 import { textOf } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { CALL_EVENTS } from '../../projections/facts/program-calls.ts';
-import { callsText } from '../../projections/words/program-words.ts';
+import { CALL_EVENTS } from '../../projections/programs/program-calls.ts';
+import { callsText } from '../../projections/programs/program-words.ts';
 import { key, type Verb } from './verb.ts';
 
 export const CALLS: Verb = {

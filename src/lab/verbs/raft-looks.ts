@@ -6,8 +6,8 @@ import {
   operationHistoryText,
   raftLogText,
   raftRegionText,
-} from '../../projections/words/raft-text.ts';
-import { rulesText } from '../../projections/words/rules-text.ts';
+} from '../../projections/raft/raft-text.ts';
+import { rulesText } from '../../projections/rules/rules-text.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
 

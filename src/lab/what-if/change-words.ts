@@ -2,9 +2,9 @@
 
 import { t } from '../../language/translate.ts';
 import { capital, counted, duration, nodeName } from '../../projections/state/format.ts';
-import { brokenName } from '../../projections/words/mutation-words.ts';
-import { requestWords } from '../../projections/words/request-words.ts';
-import { actorName, OWN_VOICE, type Voice } from '../../projections/words/voice.ts';
+import { brokenName } from '../../projections/rules/mutation-words.ts';
+import { requestWords } from '../../projections/clients/request-words.ts';
+import { actorName, OWN_VOICE, type Voice } from '../../projections/wording/voice.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';

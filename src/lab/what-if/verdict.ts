@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
-import { hasManyRegions, leaderOf, openOperations } from '../../projections/facts/questions.ts';
+import { hasManyRegions, leaderOf, openOperations } from '../../projections/cluster/questions.ts';
 import {
   capital,
   counted,
@@ -12,10 +12,10 @@ import {
   nodeName,
   shown,
 } from '../../projections/state/format.ts';
-import { brokenClause } from '../../projections/words/broken-words.ts';
-import { asSentence } from '../../projections/words/line.ts';
-import { requestWords } from '../../projections/words/request-words.ts';
-import type { Actor } from '../../projections/words/voice.ts';
+import { brokenClause } from '../../projections/rules/broken-words.ts';
+import { asSentence } from '../../projections/wording/line.ts';
+import { requestWords } from '../../projections/clients/request-words.ts';
+import type { Actor } from '../../projections/wording/voice.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { isPartial, keyPairs, type KeyPair } from './data.ts';
 import type { Asked, Outcome } from './outcome.ts';

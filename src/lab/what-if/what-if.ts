@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import { refusalWithoutAdvice } from '../../projections/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { givesAway, OWN_VOICE, type Voice } from '../../projections/words/voice.ts';
+import { givesAway, OWN_VOICE, type Voice } from '../../projections/wording/voice.ts';
 import type { Command } from '../../sim/command.ts';
 import { rebase, type Edit, type Rebased } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';

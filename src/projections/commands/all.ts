@@ -3,9 +3,9 @@
 import type { Command } from '../../sim/command.ts';
 import type { GivenCommand } from '../state/acts.ts';
 import { LONE_PD, type WithPds } from '../state/format.ts';
-import type { EventLine } from '../words/event-line.ts';
-import { textOfParts } from '../words/line.ts';
-import { actorSubject, OWN_VOICE } from '../words/voice.ts';
+import type { EventLine } from '../wording/event-line.ts';
+import { textOfParts } from '../wording/line.ts';
+import { actorSubject, OWN_VOICE } from '../wording/voice.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { nodes } from './nodes.ts';

@@ -2,9 +2,9 @@
 
 import { rich, t } from '../../language/translate.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
-import { mending } from '../words/event-line.ts';
+import { mending } from '../wording/event-line.ts';
 import { nodeName } from '../state/format.ts';
-import { loadWords } from '../words/request-words.ts';
+import { loadWords } from '../clients/request-words.ts';
 import { asks, notTakenBack, type WordsTable } from './table.ts';
 
 export const clients: WordsTable<ClientsCommand['type']> = {

@@ -2,8 +2,8 @@
 
 import type { Command } from '../../sim/command.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
-import { pdNode } from '../facts/pd-group.ts';
-import { leaderOf } from '../facts/questions.ts';
+import { pdNode } from '../cluster/pd-group.ts';
+import { leaderOf } from '../cluster/questions.ts';
 import type { GivenCommand, Standing } from '../state/acts.ts';
 import { flightSentBy } from '../state/flights.ts';
 import { LONE_PD, type WithPds } from '../state/format.ts';

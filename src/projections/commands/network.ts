@@ -5,9 +5,9 @@ import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { fault, mending, type EventLine } from '../words/event-line.ts';
+import { fault, mending, type EventLine } from '../wording/event-line.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../state/format.ts';
-import { messageLabel } from '../words/message-label.ts';
+import { messageLabel } from '../network/message-label.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { asks, breaks, mends, type Back, type Telling, type WordsTable } from './table.ts';
 

@@ -6,7 +6,7 @@ import type { AskPd } from '../../sim/commands/pd.ts';
 import { storeNode, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { duration, listed, nodeName } from '../state/format.ts';
-import { ruleGroupWords } from '../words/operator-words.ts';
+import { ruleGroupWords } from '../pd/operator-words.ts';
 import { labelsWords } from './labels.ts';
 import { asks, notTakenBack, type WordsTable } from './table.ts';
 

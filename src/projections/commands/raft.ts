@@ -6,7 +6,7 @@ import type { RaftCommand } from '../../sim/commands/raft.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
-import { mending } from '../words/event-line.ts';
+import { mending } from '../wording/event-line.ts';
 import { listed, nodeName, nodeNames } from '../state/format.ts';
 import { asks, type Back, type WordsTable } from './table.ts';
 

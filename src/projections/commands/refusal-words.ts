@@ -6,7 +6,7 @@ import type { RecordId } from '../../sim/record-id.ts';
 import type { Misfit } from '../../sim/replay.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { series } from '../state/format.ts';
-import { mistakeWords } from '../words/expression-mistake-words.ts';
+import { mistakeWords } from '../wording/expression-mistake-words.ts';
 
 /** One sentence says what is wrong. The advice is for someone who typed the command. */
 type Words = readonly [problem: string, advice?: string];

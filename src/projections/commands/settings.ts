@@ -2,10 +2,10 @@
 
 import { rich, t, type Part } from '../../language/translate.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
-import { fault, mending } from '../words/event-line.ts';
-import { withoutStop } from '../words/line.ts';
-import { brokenWords } from '../words/mutation-words.ts';
-import { secretRuleWords } from '../words/voice.ts';
+import { fault, mending } from '../wording/event-line.ts';
+import { withoutStop } from '../wording/line.ts';
+import { brokenWords } from '../rules/mutation-words.ts';
+import { secretRuleWords } from '../wording/voice.ts';
 import { asks, breaks, mends, notTakenBack, type Telling, type WordsTable } from './table.ts';
 
 export const settings: WordsTable<SettingsCommand['type']> = {

@@ -1,7 +1,7 @@
 // What people read of each command, and what takes it back: a table per family. A command without an entry does not compile.
 
 import type { Command } from '../../sim/command.ts';
-import type { EventLine } from '../words/event-line.ts';
+import type { EventLine } from '../wording/event-line.ts';
 import type { Circumstances } from '../state/acts.ts';
 import type { Irreversible } from '../state/timeline.ts';
 import type { WithPds } from '../state/format.ts';

@@ -9,11 +9,11 @@ import { journalWords } from '../journal/journal-sentences.ts';
 import { listed, nameIn, nodeName, nodeNames } from '../state/format.ts';
 import type { ActivityItem, Single, Topic } from '../state/activity.ts';
 import type { World } from '../state/world.ts';
-import { brokenWords } from '../words/broken-words.ts';
-import { commitMoment } from '../words/commit-step-words.ts';
-import { asSentence, withoutStop } from '../words/line.ts';
-import { endedSentence } from '../words/outcome-words.ts';
-import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../words/voice.ts';
+import { brokenWords } from '../rules/broken-words.ts';
+import { commitMoment } from '../transactions/commit-step-words.ts';
+import { asSentence, withoutStop } from '../wording/line.ts';
+import { endedSentence } from '../clients/outcome-words.ts';
+import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../wording/voice.ts';
 
 /** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
 export interface BrokenInvariant {

@@ -2,16 +2,16 @@
 
 import { rich } from '../../language/translate.ts';
 import { writesUnlocked } from '../fold/fold-clients.ts';
-import { operation } from '../facts/questions.ts';
-import { commitMoment } from '../words/commit-step-words.ts';
-import { fault, type EventLine } from '../words/event-line.ts';
+import { operation } from '../cluster/questions.ts';
+import { commitMoment } from '../transactions/commit-step-words.ts';
+import { fault, type EventLine } from '../wording/event-line.ts';
 import { duration, nodeName } from '../state/format.ts';
-import { setbackOf } from '../facts/setback.ts';
-import { callErrorWords } from '../words/failure-words.ts';
-import { endedLine } from '../words/outcome-words.ts';
-import { requestWords } from '../words/request-words.ts';
-import { answerWords, subjectOf } from '../words/wire-words.ts';
-import { endedBy, fateOf, type Ending } from '../facts/wire.ts';
+import { setbackOf } from '../clients/setback.ts';
+import { callErrorWords } from '../clients/failure-words.ts';
+import { endedLine } from '../clients/outcome-words.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { answerWords, subjectOf } from '../programs/wire-words.ts';
+import { endedBy, fateOf, type Ending } from '../programs/wire.ts';
 import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
 
 const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;

@@ -5,13 +5,13 @@ import { rich, t, type Part } from '../../language/translate.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { heartbeatDue, storesOf } from '../facts/questions.ts';
+import { heartbeatDue, storesOf } from '../cluster/questions.ts';
 import { linkKey, type World } from '../state/world.ts';
-import type { EventLine, Sending } from '../words/event-line.ts';
+import type { EventLine, Sending } from '../wording/event-line.ts';
 import { explain } from './all.ts';
 import { sendingParts } from './network.ts';
 import { nodeNames } from '../state/format.ts';
-import type { Line } from '../words/line.ts';
+import type { Line } from '../wording/line.ts';
 
 /** Lines kept: the oldest go first. */
 const LINES_KEPT = 20_000;

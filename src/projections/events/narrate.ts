@@ -4,33 +4,33 @@ import { assertNever } from '../../base/assert.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { PD_NODE, type Micros, type RegionId } from '../../tikv/ids.ts';
-import { shortfallsOf, type Availability } from '../facts/availability.ts';
-import { operationStatus } from '../facts/operation-status.ts';
-import { isPdGroup, pdLeader } from '../facts/pd-group.ts';
-import { openOperations } from '../facts/questions.ts';
-import { mapRegions } from '../facts/region-map.ts';
-import { lastLeadership, regionStatus } from '../facts/region-status.ts';
-import { transactionsInSight } from '../facts/transaction.ts';
+import { shortfallsOf, type Availability } from '../status/availability.ts';
+import { operationStatus } from '../clients/operation-status.ts';
+import { isPdGroup, pdLeader } from '../cluster/pd-group.ts';
+import { openOperations } from '../cluster/questions.ts';
+import { mapRegions } from '../cluster/region-map.ts';
+import { lastLeadership, regionStatus } from '../status/region-status.ts';
+import { transactionsInSight } from '../transactions/transaction.ts';
 import { capital, clock, commas, counted } from '../state/format.ts';
 import type { ActivityItem } from '../state/activity.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
-import { brokenWords } from '../words/broken-words.ts';
-import { electionWords, type Vacancy } from '../words/election-words.ts';
+import { brokenWords } from '../rules/broken-words.ts';
+import { electionWords, type Vacancy } from '../status/election-words.ts';
 import { explanationOf, itemText, type BrokenInvariant } from './activity-words.ts';
-import { planWords, reasonWords } from '../words/operator-words.ts';
+import { planWords, reasonWords } from '../pd/operator-words.ts';
 import {
   forcedSentence,
   missingVoters,
   repairWords,
   troubleSentence,
   troubleWords,
-} from '../words/outage-words.ts';
-import { canElect, noPdLeader, vacancyWords } from '../words/pd-group-words.ts';
-import { callErrorWords } from '../words/failure-words.ts';
-import { loadWords, requestWords } from '../words/request-words.ts';
-import { transactionsSentence } from '../words/txn-sentence.ts';
-import { OWN_VOICE, type VoiceAt } from '../words/voice.ts';
+} from '../status/outage-words.ts';
+import { canElect, noPdLeader, vacancyWords } from '../pd/pd-group-words.ts';
+import { callErrorWords } from '../clients/failure-words.ts';
+import { loadWords, requestWords } from '../clients/request-words.ts';
+import { transactionsSentence } from '../transactions/txn-sentence.ts';
+import { OWN_VOICE, type VoiceAt } from '../wording/voice.ts';
 
 interface Told {
   readonly what: string;

@@ -4,12 +4,12 @@ import { rich, type Part } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import { flightSentBy, raftFlightsOf } from '../state/flights.ts';
-import { isHeartbeat, traitsOf } from '../facts/message-kind.ts';
-import type { EventLine, Sending } from '../words/event-line.ts';
+import { isHeartbeat, traitsOf } from '../network/message-kind.ts';
+import type { EventLine, Sending } from '../wording/event-line.ts';
 import { entriesWord, nameIn, nodeName, nodeNames } from '../state/format.ts';
-import { lossWords } from '../words/loss-words.ts';
+import { lossWords } from '../network/loss-words.ts';
 import type { World } from '../state/world.ts';
-import { messageLabel } from '../words/message-label.ts';
+import { messageLabel } from '../network/message-label.ts';
 import type { LinesTable } from './table.ts';
 
 export const network = {

@@ -1,9 +1,9 @@
 // Nodes, beside what was done to them.
 
 import { rich } from '../../language/translate.ts';
-import { fault, mending } from '../words/event-line.ts';
+import { fault, mending } from '../wording/event-line.ts';
 import { nameIn } from '../state/format.ts';
-import { answerWords, culpritOf, yesOrNo } from '../words/written-words.ts';
+import { answerWords, culpritOf, yesOrNo } from '../rules/written-words.ts';
 import type { LinesTable } from './table.ts';
 
 export const nodes = {

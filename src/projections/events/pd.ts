@@ -7,7 +7,7 @@ import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan, OperatorStep } from '../../tikv/pd/operator-types.ts';
 import type { RuleGroup } from '../../tikv/pd/placement-rules.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
-import type { EventLine } from '../words/event-line.ts';
+import type { EventLine } from '../wording/event-line.ts';
 import { duration, listed, nameIn, nodeName } from '../state/format.ts';
 import {
   planWords,
@@ -15,10 +15,10 @@ import {
   reasonWords,
   ruleGroupWords,
   stepDoneWords,
-} from '../words/operator-words.ts';
-import { stepDownReason } from '../words/pd-group-words.ts';
-import { verdictWords } from '../words/rule-words.ts';
-import type { Actor } from '../words/voice.ts';
+} from '../pd/operator-words.ts';
+import { stepDownReason } from '../pd/pd-group-words.ts';
+import { verdictWords } from '../rules/rule-words.ts';
+import type { Actor } from '../wording/voice.ts';
 import { storeCounts } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import { namingRegion, type LinesTable } from './table.ts';

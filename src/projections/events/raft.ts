@@ -3,10 +3,10 @@
 import { rich, t, type Part } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { type PeerId } from '../../tikv/ids.ts';
-import { peerName } from '../facts/region.ts';
-import { votersFor } from '../facts/vote.ts';
+import { peerName } from '../cluster/region.ts';
+import { votersFor } from '../raft/vote.ts';
 import { duration, entriesWord, nodeNames } from '../state/format.ts';
-import { verdictWords } from '../words/rule-words.ts';
+import { verdictWords } from '../rules/rule-words.ts';
 import { elects, replicates, serves, type LinesTable, type Site } from './table.ts';
 
 export const raft = {

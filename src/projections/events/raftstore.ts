@@ -4,9 +4,9 @@ import { rich, t, type Part } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import { listed, nodeName, series } from '../state/format.ts';
-import type { EventLine } from '../words/event-line.ts';
-import type { Glyph } from '../words/line.ts';
-import { regionErrorWords } from '../words/region-error-words.ts';
+import type { EventLine } from '../wording/event-line.ts';
+import type { Glyph } from '../wording/line.ts';
+import { regionErrorWords } from '../clients/region-error-words.ts';
 import {
   elects,
   lineOf,

@@ -3,8 +3,8 @@
 import { rich, t } from '../../language/translate.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import { nodeNames } from '../state/format.ts';
-import { rangeWords } from '../words/operator-words.ts';
-import { stageWords } from '../words/recovery-words.ts';
+import { rangeWords } from '../pd/operator-words.ts';
+import { stageWords } from '../recovery/recovery-words.ts';
 import { elects, lineOf, namingRegion, replicates, type LinesTable } from './table.ts';
 
 const ENDS = {

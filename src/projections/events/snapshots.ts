@@ -2,7 +2,7 @@
 
 import { rich } from '../../language/translate.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
-import { verdictWords } from '../words/rule-words.ts';
+import { verdictWords } from '../rules/rule-words.ts';
 import { replicates, type LinesTable } from './table.ts';
 
 export const snapshots = {

@@ -4,8 +4,8 @@ import type { Part } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Replica } from '../state/raft.ts';
-import type { EventLine } from '../words/event-line.ts';
-import type { Family, Glyph } from '../words/line.ts';
+import type { EventLine } from '../wording/event-line.ts';
+import type { Family, Glyph } from '../wording/line.ts';
 import type { World } from '../state/world.ts';
 
 /** Where and when an event happened. */

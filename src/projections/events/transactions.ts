@@ -4,12 +4,12 @@
 import { rich, t, type Part } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
-import { asksPrimary } from '../facts/read-at.ts';
-import { txnOf } from '../facts/transaction.ts';
+import { asksPrimary } from '../transactions/read-at.ts';
+import { txnOf } from '../transactions/transaction.ts';
 import type { World } from '../state/world.ts';
-import type { EventLine } from '../words/event-line.ts';
+import type { EventLine } from '../wording/event-line.ts';
 import { shown } from '../state/format.ts';
-import { keysWord, tsWord, txnErrorWords, txnName } from '../words/txn-words.ts';
+import { keysWord, tsWord, txnErrorWords, txnName } from '../transactions/txn-words.ts';
 import { ofOperation, serves, type LinesTable, type Site } from './table.ts';
 
 export const transactions = {

@@ -11,8 +11,8 @@ import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { commandWords } from '../commands/all.ts';
 import { givenIn } from '../commands/given.ts';
-import { hasManyRegions, leaderOf, termSpans } from '../facts/questions.ts';
-import { mapped } from '../facts/region-map.ts';
+import { hasManyRegions, leaderOf, termSpans } from '../cluster/questions.ts';
+import { mapped } from '../cluster/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import {

@@ -7,7 +7,7 @@ import type { RaftEvent } from '../../tikv/raft/event.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
-import { storeOfPeer } from '../facts/region.ts';
+import { storeOfPeer } from '../cluster/region.ts';
 import { foldRegionData } from './fold-data.ts';
 import { emptyLog, takeEntries, truncateLog } from '../state/log-window.ts';
 import {

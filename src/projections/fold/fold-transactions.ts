@@ -5,7 +5,7 @@ import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
-import { expiryOf } from '../facts/transaction.ts';
+import { expiryOf } from '../transactions/transaction.ts';
 import {
   MEETINGS_KEPT,
   READS_KEPT,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { microsOf } from '../../tikv/config.ts';
-import { leaderOf, leaseOf } from '../facts/questions.ts';
+import { leaderOf, leaseOf } from '../cluster/questions.ts';
 import { liveWorld } from '../../testing/fixtures/world-of.ts';
 
 async function led() {

@@ -4,7 +4,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
-import { traitsOf } from '../facts/message-kind.ts';
+import { traitsOf } from '../network/message-kind.ts';
 import { idText } from './happens-before.ts';
 
 export type Focus =

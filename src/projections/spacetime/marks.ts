@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { duration, shown } from '../state/format.ts';
-import { requestWords } from '../words/request-words.ts';
+import { requestWords } from '../clients/request-words.ts';
 
 export type Shape =
   | 'step'

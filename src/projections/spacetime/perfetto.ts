@@ -7,9 +7,9 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { WORLD } from '../../sim/record-id.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { commandMark } from '../commands/all.ts';
-import { rpcName } from '../facts/rpc-name.ts';
+import { rpcName } from '../network/rpc-name.ts';
 import { nodeName } from '../state/format.ts';
-import { requestWords } from '../words/request-words.ts';
+import { requestWords } from '../clients/request-words.ts';
 import { idText, laneOf } from './happens-before.ts';
 
 /** Chrome DevTools ties a flow to a slice only if their categories are the same. */

@@ -3,7 +3,7 @@
 import type { LoomEvent } from '../../sim/record.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
-import { isHeartbeat, type MessageTraits } from '../facts/message-kind.ts';
+import { isHeartbeat, type MessageTraits } from '../network/message-kind.ts';
 
 const REPORTS = /-heartbeat$|^get-all-stores$|gc-state$|^report-min-start-ts$/;
 

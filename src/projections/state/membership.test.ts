@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { decides, majoritiesOf, membersOf } from './membership.ts';
-import { leaderOf } from '../facts/questions.ts';
+import { leaderOf } from '../cluster/questions.ts';
 import { liveWorld } from '../../testing/fixtures/world-of.ts';
 
 const region = (

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { weaveFixture } from '../../testing/fixtures/weave-fixtures.ts';
-import { alarmsOf } from '../facts/alarms.ts';
+import { alarmsOf } from '../status/alarms.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { keepWorld } from './copy-on-write.ts';
 import { changeMark } from './until-change.ts';

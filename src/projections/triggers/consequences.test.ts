@@ -6,7 +6,7 @@ import { RecordNumbers } from './triggers.ts';
 import { Consequences } from './consequences.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
-import type { Line } from '../words/line.ts';
+import type { Line } from '../wording/line.ts';
 import { newWorld } from '../state/world.ts';
 
 /** A cluster where S3 leads, and the lines of its journal. */

@@ -3,7 +3,7 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 import { lineOfRecord, type EventIndex } from './triggers.ts';
-import type { Line } from '../words/line.ts';
+import type { Line } from '../wording/line.ts';
 
 /** Lines that are told, beside the command's own. */
 const MOST = 3;

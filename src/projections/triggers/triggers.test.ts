@@ -13,7 +13,7 @@ import {
 } from './triggers.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
-import { lineText, type Glyph, type Line } from '../words/line.ts';
+import { lineText, type Glyph, type Line } from '../wording/line.ts';
 import { newWorld } from '../state/world.ts';
 
 async function toldOf(): Promise<EventIndex> {

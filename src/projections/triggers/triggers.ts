@@ -4,7 +4,7 @@
 import { countWhile } from '../../base/sorted.ts';
 import type { JournalRecord, RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Line } from '../words/line.ts';
+import type { Line } from '../wording/line.ts';
 
 /** Which record of the journal has an id: by node, and by its count there. */
 export class RecordNumbers {

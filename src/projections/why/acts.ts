@@ -4,10 +4,10 @@ import { t } from '../../language/translate.ts';
 import { commandMark, commandText } from '../commands/all.ts';
 import type { Act } from '../state/acts.ts';
 import { nodeName } from '../state/format.ts';
-import { asSentence } from '../words/line.ts';
-import { planWords, reasonWords } from '../words/operator-words.ts';
-import { requestWords } from '../words/request-words.ts';
-import { actorSubject, OWN_VOICE, type Voice } from '../words/voice.ts';
+import { asSentence } from '../wording/line.ts';
+import { planWords, reasonWords } from '../pd/operator-words.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { actorSubject, OWN_VOICE, type Voice } from '../wording/voice.ts';
 
 /** Without a final period: `You killed S1`. */
 export function actWords(act: Act, voice: Voice = OWN_VOICE): string {

@@ -3,8 +3,8 @@
 
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Act } from '../state/acts.ts';
-import { asSentence } from '../words/line.ts';
-import { verdictWords, type AnyVerdict } from '../words/rule-words.ts';
+import { asSentence } from '../wording/line.ts';
+import { verdictWords, type AnyVerdict } from '../rules/rule-words.ts';
 import { t } from '../../language/translate.ts';
 import { actWords } from './acts.ts';
 

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { storeOfPeer } from '../facts/region.ts';
+import { storeOfPeer } from '../cluster/region.ts';
 import { nodeName } from '../state/format.ts';
 import { cause, type Cause } from './cause.ts';
 import { election, lastElection, leaderLost, leadership } from './elections.ts';

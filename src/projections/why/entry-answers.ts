@@ -1,13 +1,13 @@
 // Answers why an entry is committed, or why it is not.
 
 import { paragraph, t } from '../../language/translate.ts';
-import { leaderOf, membersIn, replicasOf } from '../facts/questions.ts';
+import { leaderOf, membersIn, replicasOf } from '../cluster/questions.ts';
 import { clock, nodeName, nodeNames, series } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
 import { majoritiesOf } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
-import { asSentence } from '../words/line.ts';
-import { neededWords } from '../words/quorum-words.ts';
+import { asSentence } from '../wording/line.ts';
+import { neededWords } from '../raft/quorum-words.ts';
 import { answer, decided, decisive, explained, type Root } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
 import { decisionOn, type Entry } from './entries.ts';

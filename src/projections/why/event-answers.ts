@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { sameId, type RecordId } from '../../sim/record-id.ts';
-import { rpcName } from '../facts/rpc-name.ts';
+import { rpcName } from '../network/rpc-name.ts';
 import { nodeName } from '../state/format.ts';
 import { linkKey } from '../state/world.ts';
 import { answer, explained, type Root } from './cause.ts';

@@ -3,8 +3,8 @@
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type Micros } from '../../tikv/ids.ts';
-import { storeOfPeer } from '../facts/region.ts';
-import { rpcName } from '../facts/rpc-name.ts';
+import { storeOfPeer } from '../cluster/region.ts';
+import { rpcName } from '../network/rpc-name.ts';
 import { nodeName } from '../state/format.ts';
 import { whyMergeStep } from './merges.ts';
 import { cause, type Cause } from './cause.ts';

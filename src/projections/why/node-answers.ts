@@ -2,10 +2,10 @@
 
 import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { isAlive } from '../facts/questions.ts';
+import { isAlive } from '../cluster/questions.ts';
 import { clock, nodeName } from '../state/format.ts';
 import { linkKey, type World } from '../state/world.ts';
-import { commitMoment } from '../words/commit-step-words.ts';
+import { commitMoment } from '../transactions/commit-step-words.ts';
 import { answer, type Root } from './cause.ts';
 import { stopsOf, whyStopped, type Stop } from './obstacles.ts';
 import { newest, present, type Asked } from './search.ts';

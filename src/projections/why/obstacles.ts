@@ -20,7 +20,7 @@ import {
   type RecordOf,
   type Span,
 } from './search.ts';
-import { culpritOf } from '../words/written-words.ts';
+import { culpritOf } from '../rules/written-words.ts';
 
 /** A command in the words of the timeline: `You killed S1`. */
 export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>

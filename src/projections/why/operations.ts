@@ -10,9 +10,9 @@ import {
   type NodeId,
   type RegionId,
 } from '../../tikv/ids.ts';
-import { operation as operationIn } from '../facts/questions.ts';
+import { operation as operationIn } from '../cluster/questions.ts';
 import { counted, nodeName } from '../state/format.ts';
-import { callErrorWords } from '../words/failure-words.ts';
+import { callErrorWords } from '../clients/failure-words.ts';
 import { whyChanged } from './merges.ts';
 import { cause, type Cause } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';

@@ -2,16 +2,16 @@
 
 import { t } from '../../language/translate.ts';
 import { pdOutages } from './pd-leadership.ts';
-import { isPdGroup, pdLeader, pdNode } from '../facts/pd-group.ts';
+import { isPdGroup, pdLeader, pdNode } from '../cluster/pd-group.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
-import { leaderOf } from '../facts/questions.ts';
+import { leaderOf } from '../cluster/questions.ts';
 import { duration, nodeName, nodeNames } from '../state/format.ts';
 import { isPaused, operatorOn, storeCounts } from '../state/pd.ts';
 import { isRecovering } from '../state/recovery.ts';
-import { statements } from '../words/failure-words.ts';
-import { asSentence } from '../words/line.ts';
-import { planWords, progressWords, rejectionWords } from '../words/operator-words.ts';
+import { statements } from '../clients/failure-words.ts';
+import { asSentence } from '../wording/line.ts';
+import { planWords, progressWords, rejectionWords } from '../pd/operator-words.ts';
 import { answer, type Cause, type Root } from './cause.ts';
 import { operatorWaits, regionWaits } from './disk-waits.ts';
 import { leadership } from './elections.ts';

@@ -3,9 +3,9 @@
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
-import { isPdGroup, pdMembers } from '../facts/pd-group.ts';
+import { isPdGroup, pdMembers } from '../cluster/pd-group.ts';
 import { duration, nameIn } from '../state/format.ts';
-import { stepDownReason } from '../words/pd-group-words.ts';
+import { stepDownReason } from '../pd/pd-group-words.ts';
 import { cause, type Cause } from './cause.ts';
 import { commandCause, diskTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
 import {

@@ -4,7 +4,7 @@
 import { t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
-import { storesOf } from '../facts/questions.ts';
+import { storesOf } from '../cluster/questions.ts';
 import { nodeName } from '../state/format.ts';
 import { cause, type Cause } from './cause.ts';
 import { noMajority, regionAt } from './majority.ts';

@@ -4,11 +4,11 @@ import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
-import { lostLockOn, lostWrite } from '../facts/setback.ts';
+import { lostLockOn, lostWrite } from '../clients/setback.ts';
 import type { LostEntry } from '../state/clients.ts';
 import { nodeName, nodeNames, shown } from '../state/format.ts';
-import { asSentence } from '../words/line.ts';
-import { stageWords } from '../words/recovery-words.ts';
+import { asSentence } from '../wording/line.ts';
+import { stageWords } from '../recovery/recovery-words.ts';
 import { cause, type Cause } from './cause.ts';
 import { commandBehind, outages } from './obstacles.ts';
 import {

@@ -5,7 +5,7 @@ import { t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
-import { pdNode } from '../facts/pd-group.ts';
+import { pdNode } from '../cluster/pd-group.ts';
 import { nodeName } from '../state/format.ts';
 import { cause, type Cause } from './cause.ts';
 import { diskWaits } from './disk-waits.ts';

@@ -1,7 +1,7 @@
 // Why PD changed a Region, and why a Region split.
 
 import { t } from '../../language/translate.ts';
-import { pdNode } from '../facts/pd-group.ts';
+import { pdNode } from '../cluster/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { OperatorReason } from '../../tikv/pd/operator-types.ts';

@@ -2,14 +2,14 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
-import { leaderOf } from '../facts/questions.ts';
-import { peerName } from '../facts/region.ts';
-import { votersFor } from '../facts/vote.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { peerName } from '../cluster/region.ts';
+import { votersFor } from '../raft/vote.ts';
 import { clock, duration, nodeName, series } from '../state/format.ts';
 import { majoritiesOf, membersOf } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
-import { asSentence } from '../words/line.ts';
-import { neededWords } from '../words/quorum-words.ts';
+import { asSentence } from '../wording/line.ts';
+import { neededWords } from '../raft/quorum-words.ts';
 import { answer, decided, decisive, explained, type Cause, type Root } from './cause.ts';
 import { diskWaits, regionWaits } from './disk-waits.ts';
 import { election, lastCampaign, leadership, votesFor } from './elections.ts';

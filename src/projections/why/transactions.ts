@@ -1,10 +1,10 @@
 // The other transaction in the way: the one that held a lock, committed first, or rolled this one back.
 
 import { t } from '../../language/translate.ts';
-import { pdNode } from '../facts/pd-group.ts';
+import { pdNode } from '../cluster/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { nodeName, shown } from '../state/format.ts';
-import { tsWord, txnLabel } from '../words/txn-words.ts';
+import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 import { cause, type Cause } from './cause.ts';
 import { commandCause, outages, silence, whileAlive } from './obstacles.ts';
 import { requestOf } from './requests.ts';

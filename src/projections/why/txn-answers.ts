@@ -2,14 +2,14 @@
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { storeOfKey } from '../facts/key-home.ts';
-import { txnOf } from '../facts/transaction.ts';
+import { storeOfKey } from '../transactions/key-home.ts';
+import { txnOf } from '../transactions/transaction.ts';
 import { nodeName, shown } from '../state/format.ts';
 import { versionsOn, type LockRow, type Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
-import type { AnyVerdict } from '../words/rule-words.ts';
-import { keysWord, tsWord } from '../words/txn-words.ts';
-import { lifeLeft, noVersionsWords } from '../words/versions-text.ts';
+import type { AnyVerdict } from '../rules/rule-words.ts';
+import { keysWord, tsWord } from '../transactions/txn-words.ts';
+import { lifeLeft, noVersionsWords } from '../clients/versions-text.ts';
 import { answer, decided, decisive, type Cause, type Root } from './cause.ts';
 import { operation } from './operations.ts';
 import { whyKeyLost } from './recovery.ts';

@@ -7,7 +7,7 @@ import { t } from '../../language/translate.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { clock, series } from '../state/format.ts';
-import { reasonedRule } from '../words/rule-words.ts';
+import { reasonedRule } from '../rules/rule-words.ts';
 import type { Root } from './cause.ts';
 import { chainOf, type Step } from './chain.ts';
 import { whyClient, whyOperation } from './client-answers.ts';

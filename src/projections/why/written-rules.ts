@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { nodeName } from '../state/format.ts';
-import { answerWords, yesOrNo } from '../words/written-words.ts';
+import { answerWords, yesOrNo } from '../rules/written-words.ts';
 import { answer, type Root } from './cause.ts';
 import { newest, type Asked, type RecordOf } from './search.ts';
 

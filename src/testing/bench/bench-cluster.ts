@@ -4,7 +4,7 @@
 import { below, newRng } from '../../base/rng.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { Past, recordsUntil } from '../../projections/fold/past.ts';
-import { leaderOf, storesOf } from '../../projections/facts/questions.ts';
+import { leaderOf, storesOf } from '../../projections/cluster/questions.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';

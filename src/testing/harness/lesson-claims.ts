@@ -1,12 +1,12 @@
 // Proofreads lessons: their claims against the cluster that is on the screen beside them, and the senses of their linked terms.
 
 import type { Scene } from '../../scenes/scene-format.ts';
-import { versionsNow } from '../../projections/facts/key-home.ts';
-import { isAlive, leadersOf, replicasOf } from '../../projections/facts/questions.ts';
+import { versionsNow } from '../../projections/transactions/key-home.ts';
+import { isAlive, leadersOf, replicasOf } from '../../projections/cluster/questions.ts';
 import { newestValue } from '../../projections/state/mvcc.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
-import { termsIn } from '../../projections/words/terms.ts';
+import { termsIn } from '../../projections/wording/terms.ts';
 
 type Claim = readonly [RegExp, (world: World, ...parts: string[]) => boolean];
 

@@ -3,8 +3,8 @@
 import { must } from '../../base/assert.ts';
 import { startInMemory } from '../../lab/in-memory.ts';
 import type { Lab } from '../../lab/lab.ts';
-import { rpcName } from '../../projections/facts/rpc-name.ts';
-import { leaderOf } from '../../projections/facts/questions.ts';
+import { rpcName } from '../../projections/network/rpc-name.ts';
+import { leaderOf } from '../../projections/cluster/questions.ts';
 import type { Exchange } from '../../projections/state/program.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../sim/record.ts';

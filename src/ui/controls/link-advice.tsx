@@ -1,13 +1,13 @@
 // Why a link may not open for the people who get it, and what to do about it.
 
 import { Button } from '../kit/button.tsx';
-import { lengthWarning, localWarning } from '../session/copy.ts';
+import { lengthWarning, localWarning } from '../platform/copy.ts';
 import {
   isLocalHost,
   readPublicAddress,
   setPublicAddress,
   usePublicAddress,
-} from '../session/public-address.ts';
+} from '../platform/public-address.ts';
 
 interface Props {
   readonly link: string;

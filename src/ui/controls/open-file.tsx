@@ -2,12 +2,12 @@
 
 import { useEffect } from 'react';
 import { Button } from '../kit/button.tsx';
-import { chooseFile } from '../session/choose-file.ts';
-import { useLive, type Live } from '../session/live.ts';
-import { showNote } from '../session/page-notes.ts';
+import { chooseFile } from '../platform/choose-file.ts';
+import { useLive, type Live } from '../world/live.ts';
+import { showNote } from '../platform/page-notes.ts';
 
 const open = async (live: Live, file: File): Promise<void> =>
-  (await import('../session/open-recording.ts')).openRecording(live, file);
+  (await import('../actions/open-recording.ts')).openRecording(live, file);
 
 export async function chooseRecording(live: Live): Promise<void> {
   const file = await chooseFile('.json,.txt,.loom,application/json');

@@ -8,9 +8,9 @@ import {
 } from '../../browser/protocol/session-types.ts';
 import { plural } from '../../projections/state/format.ts';
 import { Button } from '../kit/button.tsx';
-import { useIsPast, useSession, useSessionState } from '../session/live.ts';
-import { toggleTime } from '../session/playground.ts';
-import { saveRun } from '../session/say-done.ts';
+import { useIsPast, useSession, useSessionState } from '../world/live.ts';
+import { toggleTime } from '../actions/playground.ts';
+import { saveRun } from '../actions/say-done.ts';
 import { Box } from './notice-box.tsx';
 
 const LEFT = {

@@ -10,14 +10,14 @@ import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { clock } from '../../projections/state/format.ts';
 import { Window } from '../kit/window.tsx';
-import { offerFile } from '../session/say-done.ts';
+import { offerFile } from '../actions/say-done.ts';
 import { saveScene } from '../player/scene-file.ts';
 import { placeNow } from '../player/scene-places.ts';
-import { useScene } from '../session/scene-store.ts';
-import { copy } from '../session/copy.ts';
-import { useSession } from '../session/live.ts';
-import { addressOf } from '../session/page-link.ts';
-import { showStatus } from '../session/viewer-store.ts';
+import { useScene } from '../world/scene-store.ts';
+import { copy } from '../platform/copy.ts';
+import { useSession } from '../world/live.ts';
+import { addressOf } from '../actions/page-link.ts';
+import { showStatus } from '../viewer/viewer-store.ts';
 
 interface TooLongProps {
   readonly reason: string;

@@ -1,7 +1,7 @@
 // Switches between the light and the dark theme.
 
 import { Button } from '../kit/button.tsx';
-import { setTheme, useViewer } from '../session/viewer-store.ts';
+import { setTheme, useViewer } from '../viewer/viewer-store.ts';
 
 export function ThemeButton() {
   const dark = useViewer((viewer) => viewer.theme === 'dark');

@@ -8,12 +8,12 @@ import type { GivenAt } from '../../lab/histories/histories.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CloseButton } from '../kit/close-button.tsx';
-import { openWhatIf } from '../session/open-what-if.ts';
-import { undoStartOver } from '../session/say-done.ts';
-import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../session/live.ts';
-import { noteDone } from '../session/history-note.ts';
-import { isFollowing } from '../session/playground.ts';
-import { doneWords, runLine } from '../session/tools.ts';
+import { openWhatIf } from '../actions/open-what-if.ts';
+import { undoStartOver } from '../actions/say-done.ts';
+import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../world/live.ts';
+import { noteDone } from '../viewer/history-note.ts';
+import { isFollowing } from '../actions/playground.ts';
+import { doneWords, runLine } from '../actions/tools.ts';
 
 interface Toast {
   readonly words: string;

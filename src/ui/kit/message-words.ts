@@ -2,9 +2,9 @@
 
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { doomWords } from '../../projections/words/loss-words.ts';
+import { doomWords } from '../../projections/network/loss-words.ts';
 import { commas } from '../../projections/state/format.ts';
-import { messageLabel } from '../../projections/words/message-label.ts';
+import { messageLabel } from '../../projections/network/message-label.ts';
 import { stopwatch } from './words.ts';
 import { remainsOf } from './message-path.ts';
 

@@ -4,7 +4,7 @@ import { byType, type ByType } from '../../base/by-type.ts';
 import { textOf } from '../../base/bytes.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { nodeName, shown } from '../../projections/state/format.ts';
-import { whyWords } from '../../projections/words/failure-words.ts';
+import { whyWords } from '../../projections/clients/failure-words.ts';
 import { isRaw, type ClientOutcome } from '../../tikv/client/request.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import type { Micros } from '../../tikv/ids.ts';

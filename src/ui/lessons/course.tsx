@@ -13,10 +13,10 @@ import {
 import { goToBank } from '../views/bank/open-bank.ts';
 import { Icon } from '../kit/icon.tsx';
 import { navigate, useNavigation } from '../navigation/navigate.ts';
-import { clusterScreen } from '../session/cluster-screen.ts';
+import { clusterScreen } from '../actions/cluster-screen.ts';
 import { useOwnExercises } from '../player/own-exercises.ts';
 import { useRuleWork, workOn } from '../player/rule-work.ts';
-import { useLive } from '../session/live.ts';
+import { useLive } from '../world/live.ts';
 import { YourAssignments } from './homework/your-assignments.tsx';
 import { OwnLessons } from './teach/own-lessons.tsx';
 import { Teachers } from './teach/teachers.tsx';

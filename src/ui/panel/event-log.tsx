@@ -5,13 +5,13 @@
 import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
 import type { World } from '../../projections/state/world.ts';
 import { clock, nameAmong } from '../../projections/state/format.ts';
-import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
+import { lineKey, lineText, type Line } from '../../projections/wording/line.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
 import { CloseButton } from '../kit/close-button.tsx';
-import { useAllLines, useLive, useLiveModel, useLooking } from '../session/live.ts';
-import { useInSceneVoice } from '../session/scene-voice.ts';
-import { setViewer } from '../session/viewer-store.ts';
+import { useAllLines, useLive, useLiveModel, useLooking } from '../world/live.ts';
+import { useInSceneVoice } from '../world/scene-voice.ts';
+import { setViewer } from '../viewer/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
 import { LogFilters } from './log-filters.tsx';
 import { columnsOf, EVERYTHING, filtered, marksOf, type LogFilter } from '../kit/log-rows.ts';

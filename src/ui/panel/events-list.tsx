@@ -2,15 +2,15 @@
 
 import { memo, useMemo, useState, type CSSProperties } from 'react';
 import { clock } from '../../projections/state/format.ts';
-import { lineKey, lineText, type Family, type Line } from '../../projections/words/line.ts';
+import { lineKey, lineText, type Family, type Line } from '../../projections/wording/line.ts';
 import { Kinds } from './log-filters.tsx';
 import { Button } from '../kit/button.tsx';
 import { useRowWindow } from '../kit/row-window.ts';
 import { useScreenKind } from '../kit/use-size.ts';
-import { useManyRegions } from '../session/use-view.ts';
-import { useLines, useSessionState } from '../session/live.ts';
-import { useInSceneVoice } from '../session/scene-voice.ts';
-import { select, setViewer, useViewer } from '../session/viewer-store.ts';
+import { useManyRegions } from '../world/use-view.ts';
+import { useLines, useSessionState } from '../world/live.ts';
+import { useInSceneVoice } from '../world/scene-voice.ts';
+import { select, setViewer, useViewer } from '../viewer/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
 import { regionBefore } from '../kit/log-rows.ts';
 import { Slots } from './row-recycling.ts';

@@ -1,7 +1,7 @@
 // The small marks before the lines of the event list: the same shapes and colours as on the picture.
 
 import { memo } from 'react';
-import type { Glyph } from '../../projections/words/line.ts';
+import type { Glyph } from '../../projections/wording/line.ts';
 
 const EL = 'var(--el)';
 const RE = 'var(--re)';

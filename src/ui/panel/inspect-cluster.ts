@@ -1,13 +1,13 @@
 // Clients, operations, PD, Regions and links under the inspector.
 
 import { assertNever } from '../../base/assert.ts';
-import { isPdGroup, pdMembers } from '../../projections/facts/pd-group.ts';
+import { isPdGroup, pdMembers } from '../../projections/cluster/pd-group.ts';
 import { journalWords } from '../../projections/journal/journal-sentences.ts';
-import { memberSentence, memberWords } from '../../projections/words/pd-group-words.ts';
+import { memberSentence, memberWords } from '../../projections/pd/pd-group-words.ts';
 import { printRequest } from '../../lab/commands/clients.ts';
-import { callErrorWords } from '../../projections/words/failure-words.ts';
-import { answerWords, endedSentence } from '../../projections/words/outcome-words.ts';
-import { requestWords } from '../../projections/words/request-words.ts';
+import { callErrorWords } from '../../projections/clients/failure-words.ts';
+import { answerWords, endedSentence } from '../../projections/clients/outcome-words.ts';
+import { requestWords } from '../../projections/clients/request-words.ts';
 import {
   capital,
   clock,
@@ -25,14 +25,18 @@ import {
   reasonWords,
   rejectionWords,
   stateWords,
-} from '../../projections/words/operator-words.ts';
+} from '../../projections/pd/operator-words.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
-import { commitOf, leaderOf, operation as operationOf } from '../../projections/facts/questions.ts';
-import { operationStatus } from '../../projections/facts/operation-status.ts';
+import {
+  commitOf,
+  leaderOf,
+  operation as operationOf,
+} from '../../projections/cluster/questions.ts';
+import { operationStatus } from '../../projections/clients/operation-status.ts';
 import { linkKey, type World } from '../../projections/state/world.ts';
-import { messageLabel } from '../../projections/words/message-label.ts';
+import { messageLabel } from '../../projections/network/message-label.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { elsewhereWord, servedWord } from '../kit/words.ts';

@@ -1,6 +1,6 @@
 // A message under the inspector: every field that it carries, under the names of TiKV's own protocols.
 
-import { doomWords } from '../../projections/words/loss-words.ts';
+import { doomWords } from '../../projections/network/loss-words.ts';
 import {
   capital,
   clock,
@@ -10,10 +10,10 @@ import {
   shown,
 } from '../../projections/state/format.ts';
 import type { Flight } from '../../projections/state/messages.ts';
-import { operationOfCall } from '../../projections/facts/questions.ts';
-import { rpcName } from '../../projections/facts/rpc-name.ts';
+import { operationOfCall } from '../../projections/cluster/questions.ts';
+import { rpcName } from '../../projections/network/rpc-name.ts';
 import type { World } from '../../projections/state/world.ts';
-import { messageLabel } from '../../projections/words/message-label.ts';
+import { messageLabel } from '../../projections/network/message-label.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { field, NOTHING, type Field, type Inspected, type Way } from './inspected.ts';

@@ -1,11 +1,11 @@
 // A transaction under the inspector: its two timestamps, what it read, and what became of the keys that it wrote.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { txnOf } from '../../projections/facts/transaction.ts';
+import { txnOf } from '../../projections/transactions/transaction.ts';
 import type { Transaction } from '../../projections/state/mvcc.ts';
 import { longName, shown } from '../../projections/state/format.ts';
-import { txnNextWords } from '../../projections/words/txn-next-words.ts';
-import { tsWord, txnStateWords } from '../../projections/words/txn-words.ts';
+import { txnNextWords } from '../../projections/transactions/txn-next-words.ts';
+import { tsWord, txnStateWords } from '../../projections/transactions/txn-words.ts';
 import type { World } from '../../projections/state/world.ts';
 import { fieldsOf, NOTHING, type Inspected, type InspectedTable } from './inspected.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { foldRecord } from '../../projections/fold/fold.ts';
-import { leaderOf, replicasOf } from '../../projections/facts/questions.ts';
+import { leaderOf, replicasOf } from '../../projections/cluster/questions.ts';
 import { clock, nodeName } from '../../projections/state/format.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';

@@ -3,7 +3,7 @@
 
 import { flightById } from '../../projections/state/flights.ts';
 import { assertNever } from '../../base/assert.ts';
-import { contentWords, entryStateWords } from '../../projections/words/entry-words.ts';
+import { contentWords, entryStateWords } from '../../projections/raft/entry-words.ts';
 import {
   clock,
   commas,
@@ -13,20 +13,20 @@ import {
   nodeNames,
   plural,
 } from '../../projections/state/format.ts';
-import { newestEntry } from '../../projections/facts/entry.ts';
-import { votersFor } from '../../projections/facts/vote.ts';
+import { newestEntry } from '../../projections/raft/entry.ts';
+import { votersFor } from '../../projections/raft/vote.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { entryAt } from '../../projections/state/log-window.ts';
-import { isAlive, replicasOf, termSpans } from '../../projections/facts/questions.ts';
-import { storeStatus } from '../../projections/facts/store-status.ts';
+import { isAlive, replicasOf, termSpans } from '../../projections/cluster/questions.ts';
+import { storeStatus } from '../../projections/cluster/store-status.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { progressCells } from '../controls/raft/progress-words.ts';
 import { entryWord } from '../kit/words.ts';
-import { isCut } from '../session/readings.ts';
-import type { Selection } from '../session/viewer-store.ts';
+import { isCut } from '../world/readings.ts';
+import type { Selection } from '../viewer/viewer-store.ts';
 import { inspectMessage } from './inspect-message.ts';
 import { inspectTxn } from './inspect-txn.ts';
 import {
@@ -46,7 +46,7 @@ import {
   type InspectedTable,
   type Way,
 } from './inspected.ts';
-import { culpritOf } from '../../projections/words/written-words.ts';
+import { culpritOf } from '../../projections/rules/written-words.ts';
 
 /** Null where the selected thing no longer exists. */
 export function inspect(

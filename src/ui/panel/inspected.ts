@@ -3,7 +3,7 @@
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { duration } from '../../projections/state/format.ts';
-import type { Selection } from '../session/viewer-store.ts';
+import type { Selection } from '../viewer/viewer-store.ts';
 
 export interface Field {
   /** TiKV's own name. */

@@ -3,16 +3,16 @@
 import { Fragment, memo, useEffect, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { commandMark } from '../../projections/commands/all.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { lockedKeys, transactionsInSight } from '../../projections/facts/transaction.ts';
-import { membersIn } from '../../projections/facts/questions.ts';
+import { lockedKeys, transactionsInSight } from '../../projections/transactions/transaction.ts';
+import { membersIn } from '../../projections/cluster/questions.ts';
 import { flightCount } from '../../projections/state/flights.ts';
 import type { World } from '../../projections/state/world.ts';
-import { useModel } from '../session/live.ts';
+import { useModel } from '../world/live.ts';
 import { MessageMark } from '../views/ring/message-mark.tsx';
 import { VoteMark } from '../views/ring/store-card.tsx';
 import type { MessageLook } from '../kit/message-look.ts';
-import { useOfAllRegions, useView } from '../session/use-view.ts';
-import { setViewer, useViewer } from '../session/viewer-store.ts';
+import { useOfAllRegions, useView } from '../world/use-view.ts';
+import { setViewer, useViewer } from '../viewer/viewer-store.ts';
 import { Icon } from '../kit/icon.tsx';
 import { useScreenKind } from '../kit/use-size.ts';
 

@@ -2,7 +2,7 @@
 
 import { DropdownMenu } from 'radix-ui';
 import { commas } from '../../projections/state/format.ts';
-import type { Family } from '../../projections/words/line.ts';
+import type { Family } from '../../projections/wording/line.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
 import { Icon } from '../kit/icon.tsx';

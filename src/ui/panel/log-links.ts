@@ -2,9 +2,9 @@
 
 import { useCallback, useState } from 'react';
 import { triggerOf, triggeredBy } from '../../projections/triggers/triggers.ts';
-import { lineKey, type Line } from '../../projections/words/line.ts';
-import { select } from '../session/viewer-store.ts';
-import type { WorldSource } from '../session/world-source.ts';
+import { lineKey, type Line } from '../../projections/wording/line.ts';
+import { select } from '../viewer/viewer-store.ts';
+import type { WorldSource } from '../world/world-source.ts';
 
 /** Lines that light up: by their keys. */
 export interface Lit {

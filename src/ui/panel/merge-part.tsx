@@ -1,13 +1,13 @@
 // What the panel says of a merge, and the buttons that merge a Region into a neighbor.
 
-import { mergesInSight } from '../../projections/facts/merge.ts';
-import { mapRegions } from '../../projections/facts/region-map.ts';
+import { mergesInSight } from '../../projections/pd/merge.ts';
+import { mapRegions } from '../../projections/cluster/region-map.ts';
 import type { World } from '../../projections/state/world.ts';
-import { mergePhases, mergeSentence } from '../../projections/words/merge-words.ts';
+import { mergePhases, mergeSentence } from '../../projections/pd/merge-words.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
-import { useLive, useModel } from '../session/live.ts';
-import { act } from '../session/tools.ts';
+import { useLive, useModel } from '../world/live.ts';
+import { act } from '../actions/tools.ts';
 import { MergePhases } from '../views/merge/merge-phases.tsx';
 
 /** A merge that has ended is news for so long, in virtual time. */

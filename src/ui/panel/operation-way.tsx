@@ -4,9 +4,9 @@
 import { useMemo } from 'react';
 import { wayOf } from '../../projections/triggers/triggers.ts';
 import { clock } from '../../projections/state/format.ts';
-import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
-import { useAllLines, useLive } from '../session/live.ts';
-import { useInSceneVoice } from '../session/scene-voice.ts';
+import { lineKey, lineText, type Line } from '../../projections/wording/line.ts';
+import { useAllLines, useLive } from '../world/live.ts';
+import { useInSceneVoice } from '../world/scene-voice.ts';
 import { GlyphMark } from './glyph.tsx';
 
 export function OperationWay({ op }: { op: number }) {

@@ -1,9 +1,9 @@
 // What the panel says of the Weave: which Regions ask for attention, the selected Region, and what PD
 // knows and wants. Plain data, made from a world.
 
-import { alarmsOf } from '../../projections/facts/alarms.ts';
-import { rangeWords } from '../../projections/facts/region.ts';
-import { votersWho, votesOf } from '../../projections/facts/vote.ts';
+import { alarmsOf } from '../../projections/status/alarms.ts';
+import { rangeWords } from '../../projections/cluster/region.ts';
+import { votersWho, votesOf } from '../../projections/raft/vote.ts';
 import { journalWords } from '../../projections/journal/journal-sentences.ts';
 import { operatorOn } from '../../projections/state/pd.ts';
 import {
@@ -12,16 +12,12 @@ import {
   leadersOf,
   newestTerm,
   replicasOf,
-} from '../../projections/facts/questions.ts';
+} from '../../projections/cluster/questions.ts';
 import type { Campaign, Replica } from '../../projections/state/raft.ts';
-import { mapped, reaches, type MappedRegion } from '../../projections/facts/region-map.ts';
-import { impairmentOf, regionStatus } from '../../projections/facts/region-status.ts';
-import { wordedAlarm, type WordedAlarm } from '../../projections/words/alarm-words.ts';
-import {
-  progressWords,
-  reasonWords,
-  rejectionWords,
-} from '../../projections/words/operator-words.ts';
+import { mapped, reaches, type MappedRegion } from '../../projections/cluster/region-map.ts';
+import { impairmentOf, regionStatus } from '../../projections/status/region-status.ts';
+import { wordedAlarm, type WordedAlarm } from '../../projections/status/alarm-words.ts';
+import { progressWords, reasonWords, rejectionWords } from '../../projections/pd/operator-words.ts';
 import {
   capital,
   commas,
@@ -30,7 +26,7 @@ import {
   nodeNames,
   plural,
 } from '../../projections/state/format.ts';
-import { neededCount } from '../../projections/words/quorum-words.ts';
+import { neededCount } from '../../projections/raft/quorum-words.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { RegionFlow } from '../../tikv/pd/event.ts';

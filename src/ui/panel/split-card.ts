@@ -4,11 +4,11 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
-import { newestEntry } from '../../projections/facts/entry.ts';
-import { rangeWords } from '../../projections/facts/region.ts';
-import { heldKeys } from '../../projections/facts/key-home.ts';
+import { newestEntry } from '../../projections/raft/entry.ts';
+import { rangeWords } from '../../projections/cluster/region.ts';
+import { heldKeys } from '../../projections/transactions/key-home.ts';
 import { KEYS_KEPT } from '../../projections/state/mvcc.ts';
-import { isAlive, leaderOf } from '../../projections/facts/questions.ts';
+import { isAlive, leaderOf } from '../../projections/cluster/questions.ts';
 import type { SplitMark } from '../../projections/state/timeline.ts';
 import { commas, nodeName, plural } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';

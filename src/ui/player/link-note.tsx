@@ -1,6 +1,6 @@
 // The teacher's sentence that came with a class link, until its question is answered.
 
-import { useScene } from '../session/scene-store.ts';
+import { useScene } from '../world/scene-store.ts';
 
 export function LinkNote() {
   const { note, steps } = useScene();

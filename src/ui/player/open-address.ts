@@ -6,7 +6,7 @@ import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../scenes/scene-link.ts';
 import { isCurrent, type Navigation } from '../navigation/navigate.ts';
-import { refuseAddress } from '../session/cluster-screen.ts';
+import { refuseAddress } from '../actions/cluster-screen.ts';
 import { sceneNamed } from './known-scenes.ts';
 import { keepScene, wouldReplace } from './own-scenes.ts';
 import { fetchBeside } from './read-body.ts';

@@ -8,10 +8,10 @@ import { ownFile } from '../../grading/own-rule.ts';
 import { readBody, writeBody } from '../../lab/recording/link-body.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../grading/assignment.ts';
-import { storedCollection, type Entry } from '../session/stored-collection.ts';
-import { NO_ROOM } from '../session/memory.ts';
-import { addressOf } from '../session/page-link.ts';
-import { showNote } from '../session/page-notes.ts';
+import { storedCollection, type Entry } from '../platform/stored-collection.ts';
+import { NO_ROOM } from '../platform/memory.ts';
+import { addressOf } from '../actions/page-link.ts';
+import { showNote } from '../platform/page-notes.ts';
 import { fetchBeside } from './read-body.ts';
 
 export interface OwnExercise extends ExerciseFile {

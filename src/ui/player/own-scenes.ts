@@ -6,9 +6,9 @@ import type { Scene } from '../../scenes/scene-format.ts';
 import { forClass, lacksSolution } from '../../scenes/for-students.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';
-import { NO_ROOM } from '../session/memory.ts';
-import { showNote } from '../session/page-notes.ts';
-import { askToPersist } from '../session/persistence.ts';
+import { NO_ROOM } from '../platform/memory.ts';
+import { showNote } from '../platform/page-notes.ts';
+import { askToPersist } from '../platform/persistence.ts';
 import { listScenes, storedScenes } from './stored-scenes.ts';
 
 interface OwnScenes {

@@ -2,7 +2,7 @@
 
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../navigation/keys.ts';
 import { nextStep, previousStep } from './scene-player.ts';
-import { useScene } from '../session/scene-store.ts';
+import { useScene } from '../world/scene-store.ts';
 
 const TURNS: Readonly<Record<string, () => void>> = {
   PageDown: nextStep,

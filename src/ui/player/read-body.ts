@@ -2,7 +2,7 @@
 
 import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { textOfFile } from '../session/file-text.ts';
+import { textOfFile } from '../platform/file-text.ts';
 
 /** Throws if the connection breaks. */
 export async function readBody(

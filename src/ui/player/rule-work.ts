@@ -1,10 +1,10 @@
 // What the learner has written and tried in each rule exercise. It is stored with every key press, one key per exercise.
 
 import { create } from 'zustand';
-import { storedCollection, type Contents, type ItemRead } from '../session/stored-collection.ts';
-import { isRecord, NO_ROOM, parseJson } from '../session/memory.ts';
-import { showNote } from '../session/page-notes.ts';
-import { askToPersist } from '../session/persistence.ts';
+import { storedCollection, type Contents, type ItemRead } from '../platform/stored-collection.ts';
+import { isRecord, NO_ROOM, parseJson } from '../platform/memory.ts';
+import { showNote } from '../platform/page-notes.ts';
+import { askToPersist } from '../platform/persistence.ts';
 
 export interface RuleWork {
   /** What is in the editor, right or wrong. */

@@ -3,7 +3,7 @@
 import type { Ask, Step } from '../../scenes/scene-format.ts';
 import type { StepDone } from '../../scenes/scene-run.ts';
 import { sayText } from '../../scenes/scene-words.ts';
-import type { SceneState } from '../session/scene-store.ts';
+import type { SceneState } from '../world/scene-store.ts';
 import type { Saying } from './present-layout.ts';
 
 const SHORT = 30;

@@ -1,7 +1,7 @@
 // Saves a lesson as the file that its author would edit.
 
 import type { Scene } from '../../scenes/scene-format.ts';
-import { offerFile } from '../session/say-done.ts';
+import { offerFile } from '../actions/say-done.ts';
 
 export const sceneText = async (scene: Scene): Promise<string> =>
   (await import('../../scenes/scene-text.ts')).writeSceneText(scene);

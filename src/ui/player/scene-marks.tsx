@@ -1,7 +1,7 @@
 // What the scene points at in the picture, as CSS: the drawing is the same, some of it stands out. What a name
 // means is decided here alone, and only names of the known form become part of that CSS.
 
-import { useScene } from '../session/scene-store.ts';
+import { useScene } from '../world/scene-store.ts';
 
 const FRAME = '{ outline: 2px solid var(--ink); outline-offset: 3px; border-radius: 4px; }';
 const RING = '{ stroke: var(--ink); stroke-width: 3; }';

@@ -2,7 +2,7 @@
 
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { Place } from '../navigation/route.ts';
-import type { SceneState } from '../session/scene-store.ts';
+import type { SceneState } from '../world/scene-store.ts';
 
 /** How many steps have come about there. */
 export function stepsAt({ script }: Scene, { step, question }: Place): number {

@@ -20,11 +20,11 @@ import {
   type Thread,
 } from './scene-threads.ts';
 import { challengeRefusal, showReferee, watchChallenge } from './referee-store.ts';
-import type { Live } from '../session/live.ts';
-import { actingInPast } from '../session/act-in-past.ts';
-import { reportFailure, setViewer } from '../session/viewer-store.ts';
+import type { Live } from '../world/live.ts';
+import { actingInPast } from '../actions/act-in-past.ts';
+import { reportFailure, setViewer } from '../viewer/viewer-store.ts';
 import { stepsAt } from './scene-places.ts';
-import { isChallengeOpen, NO_SCENE, setScene, useScene } from '../session/scene-store.ts';
+import { isChallengeOpen, NO_SCENE, setScene, useScene } from '../world/scene-store.ts';
 
 /** Wall time. A step that takes longer may be hurried. */
 const LONG_MS = 1000;

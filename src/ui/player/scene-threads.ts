@@ -6,11 +6,11 @@ import { openSceneSession } from '../../browser/page/session.ts';
 import type { SceneRun } from '../../scenes/scene-run.ts';
 import { isCurrent, onVisit, routeNow, useNavigation } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
-import { startFrames } from '../session/frame-loop.ts';
-import type { Live } from '../session/live.ts';
-import { NO_SCENE, setScene, useScene, type SceneState } from '../session/scene-store.ts';
-import { reportFailure, setViewer, useViewer } from '../session/viewer-store.ts';
-import { WorldSource } from '../session/world-source.ts';
+import { startFrames } from '../world/frame-loop.ts';
+import type { Live } from '../world/live.ts';
+import { NO_SCENE, setScene, useScene, type SceneState } from '../world/scene-store.ts';
+import { reportFailure, setViewer, useViewer } from '../viewer/viewer-store.ts';
+import { WorldSource } from '../world/world-source.ts';
 import { showReferee, type Watch } from './referee-store.ts';
 
 export interface Thread {

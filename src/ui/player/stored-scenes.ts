@@ -8,7 +8,7 @@ import { problemWords } from '../../lab/syntax/field-path.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import { OWN_LESSONS_MAX } from '../../lab/recording/limits.ts';
-import { storedCollection, type ItemRead } from '../session/stored-collection.ts';
+import { storedCollection, type ItemRead } from '../platform/stored-collection.ts';
 import {
   forget,
   isRecord,
@@ -17,7 +17,7 @@ import {
   recall,
   remember,
   type Item,
-} from '../session/memory.ts';
+} from '../platform/memory.ts';
 
 const LIST = 'scenes';
 /** Stands in for the key of an entry in the list, which has none. */

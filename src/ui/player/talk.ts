@@ -5,10 +5,10 @@ import { isEmbedded, routeNow, setMode, useNavigation } from '../navigation/navi
 import { listenToKeys } from '../navigation/keys.ts';
 import { kindOf } from '../navigation/route.ts';
 import { answer, nextStep, previousStep } from './scene-player.ts';
-import { setScene, useScene } from '../session/scene-store.ts';
-import { needs, noteBlocked } from '../session/embedding.ts';
-import type { Live } from '../session/live.ts';
-import { lookAtPrevious, runToNext } from '../session/run-on.ts';
+import { setScene, useScene } from '../world/scene-store.ts';
+import { needs, noteBlocked } from '../platform/embedding.ts';
+import type { Live } from '../world/live.ts';
+import { lookAtPrevious, runToNext } from '../actions/run-on.ts';
 import { isQuestionShown } from './sayings.ts';
 
 interface Talk {

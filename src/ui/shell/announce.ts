@@ -2,7 +2,7 @@
 // is time; the same thing done by several is one sentence. Pure.
 
 import { clock, nodeName, plural } from '../../projections/state/format.ts';
-import { lineText, type Glyph, type Line } from '../../projections/words/line.ts';
+import { lineText, type Glyph, type Line } from '../../projections/wording/line.ts';
 
 /** Sentences in one announcement. */
 const MOST = 6;

@@ -4,10 +4,10 @@ import { useEffect, useRef, useState } from 'react';
 import { Button } from '../kit/button.tsx';
 import { Window } from '../kit/window.tsx';
 import { isEmbedded } from '../navigation/navigate.ts';
-import { useCopyDialog, writeClipboard, type Copy } from '../session/copy.ts';
-import { needs } from '../session/embedding.ts';
-import { addressOf } from '../session/page-link.ts';
-import { usePublicAddress } from '../session/public-address.ts';
+import { useCopyDialog, writeClipboard, type Copy } from '../platform/copy.ts';
+import { needs } from '../platform/embedding.ts';
+import { addressOf } from '../actions/page-link.ts';
+import { usePublicAddress } from '../platform/public-address.ts';
 import { LinkAdvice } from '../controls/link-advice.tsx';
 
 const close = () => useCopyDialog.setState({ shown: null });

@@ -2,7 +2,7 @@
 
 import { isCurrent, onVisit, redirect, type Navigation } from '../navigation/navigate.ts';
 import { hasThread } from '../player/scene-threads.ts';
-import { reportFailure } from '../session/viewer-store.ts';
+import { reportFailure } from '../viewer/viewer-store.ts';
 
 /** The visits whose link the gradebook has. Back must not add the same work again. */
 const graded = new Set<string>();

@@ -3,7 +3,7 @@
 
 import type { CSSProperties } from 'react';
 import type { World } from '../../projections/state/world.ts';
-import { usePinned } from '../session/pins.ts';
+import { usePinned } from '../world/pins.ts';
 import { Button } from '../kit/button.tsx';
 import { iconCursor } from '../kit/icon.tsx';
 import type { ScreenKind } from '../kit/use-size.ts';
@@ -14,10 +14,10 @@ import { toolKind } from '../controls/faults/tool-work.ts';
 import { SceneColumn } from '../lessons/learn-screen.tsx';
 import { RightPanel } from '../panel/right-panel.tsx';
 import { RuleBanners } from '../controls/raft/rule-banners.tsx';
-import { useModel } from '../session/live.ts';
-import { isApart, useView } from '../session/use-view.ts';
-import { setViewer, useViewer, type Tool } from '../session/viewer-store.ts';
-import { useInScene, useVisitorActs } from '../session/scene-store.ts';
+import { useModel } from '../world/live.ts';
+import { isApart, useView } from '../world/use-view.ts';
+import { setViewer, useViewer, type Tool } from '../viewer/viewer-store.ts';
+import { useInScene, useVisitorActs } from '../world/scene-store.ts';
 import { PastBanner } from '../views/timeline/past-banner.tsx';
 import { TimelineDeck } from '../views/timeline/timeline-deck.tsx';
 import { ClosedRail, Guide } from '../stage/guide.tsx';

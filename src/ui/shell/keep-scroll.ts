@@ -2,7 +2,7 @@
 // scroll in elements of their own.
 
 import { useLayoutEffect } from 'react';
-import { isRecord, recall, remember } from '../session/memory.ts';
+import { isRecord, recall, remember } from '../platform/memory.ts';
 
 const KEY = 'scroll';
 /** About as many entries as a browser keeps in a tab's history. */

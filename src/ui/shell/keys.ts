@@ -3,23 +3,23 @@
 import { openHelp, routeNow } from '../navigation/navigate.ts';
 import { hasModifier, listenToKeys } from '../navigation/keys.ts';
 import { isExercise } from '../navigation/route.ts';
-import { openWhatIf } from '../session/open-what-if.ts';
-import { mapViewNow, regionNow } from '../session/use-view.ts';
-import { mapRegions } from '../../projections/facts/region-map.ts';
+import { openWhatIf } from '../actions/open-what-if.ts';
+import { mapViewNow, regionNow } from '../world/use-view.ts';
+import { mapRegions } from '../../projections/cluster/region-map.ts';
 import { openConsole } from '../controls/console/console-log.ts';
 import { FAULT_KEYS, putDown } from '../controls/faults/fault-keys.ts';
 import { pointAtNumber } from '../controls/faults/touch.ts';
-import { lookAtPrevious, runToNext } from '../session/run-on.ts';
+import { lookAtPrevious, runToNext } from '../actions/run-on.ts';
 import { share } from '../controls/share.tsx';
 import { undoNewest } from '../controls/undo-toast.tsx';
-import { stepped } from '../session/speed.ts';
+import { stepped } from '../viewer/speed.ts';
 import { moveByKey } from '../views/timeline/move-by-key.ts';
-import type { Live } from '../session/live.ts';
+import type { Live } from '../world/live.ts';
 import { TIMER_GESTURES } from '../controls/raft/timers.ts';
-import { toggleTime } from '../session/playground.ts';
-import { nodesOf } from '../session/readings.ts';
-import { act, runLine } from '../session/tools.ts';
-import { setTheme, setViewer, useViewer, type StageView } from '../session/viewer-store.ts';
+import { toggleTime } from '../actions/playground.ts';
+import { nodesOf } from '../world/readings.ts';
+import { act, runLine } from '../actions/tools.ts';
+import { setTheme, setViewer, useViewer, type StageView } from '../viewer/viewer-store.ts';
 
 type Act = (live: Live) => void;
 

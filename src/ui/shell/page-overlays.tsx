@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { Button } from '../kit/button.tsx';
 import { Icon } from '../kit/icon.tsx';
-import { closeNote, usePageNotes, type PageNote } from '../session/page-notes.ts';
+import { closeNote, usePageNotes, type PageNote } from '../platform/page-notes.ts';
 import { CopyDialog } from './copy-dialog.tsx';
 
 export function PageOverlays() {

@@ -2,7 +2,7 @@
 
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import type { Remote, ScenePlace, View } from '../../browser/protocol/remote.ts';
-import { heldLocks } from '../../projections/facts/transaction.ts';
+import { heldLocks } from '../../projections/transactions/transaction.ts';
 import type { World } from '../../projections/state/world.ts';
 import { failureWords } from '../../scenes/scene-run.ts';
 import { isRaw } from '../../tikv/client/request.ts';
@@ -10,10 +10,10 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { replaceRoute, routeNow, setMode } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 import { onward } from '../player/talk.ts';
-import type { Live } from '../session/live.ts';
-import { PINS_MAX } from '../session/pins.ts';
-import { useScene } from '../session/scene-store.ts';
-import { setViewer, useViewer, type ViewerState } from '../session/viewer-store.ts';
+import type { Live } from '../world/live.ts';
+import { PINS_MAX } from '../world/pins.ts';
+import { useScene } from '../world/scene-store.ts';
+import { setViewer, useViewer, type ViewerState } from '../viewer/viewer-store.ts';
 
 /** The views that need all tools. The others are a talk, in large type. */
 const WITH_TOOLS: Partial<Record<View, Partial<ViewerState>>> = {

@@ -17,10 +17,10 @@ import {
 import { useNavigation, useRoute } from '../navigation/navigate.ts';
 import { KeepScroll } from './keep-scroll.ts';
 import { listenToClusterKeys } from './keys.ts';
-import { useLive, useLiveModel } from '../session/live.ts';
-import { hasProgram } from '../session/program-run.ts';
-import { useViewer } from '../session/viewer-store.ts';
-import { useScene } from '../session/scene-store.ts';
+import { useLive, useLiveModel } from '../world/live.ts';
+import { hasProgram } from '../actions/program-run.ts';
+import { useViewer } from '../viewer/viewer-store.ts';
+import { useScene } from '../world/scene-store.ts';
 import { HistoryToast } from '../controls/histories/history-toast.tsx';
 import { useDroppedRecording } from '../controls/open-file.tsx';
 import { ShareDialog } from '../controls/share.tsx';

@@ -1,21 +1,21 @@
 // The picture for those who listen: the cluster as lists, and what happens as sentences, politely and not too often.
 
-import { regionNow } from '../session/use-view.ts';
+import { regionNow } from '../world/use-view.ts';
 import { memo, useEffect, useRef, useState } from 'react';
-import { transactionsInSight } from '../../projections/facts/transaction.ts';
+import { transactionsInSight } from '../../projections/transactions/transaction.ts';
 import type { World } from '../../projections/state/world.ts';
-import { isHeartbeat } from '../../projections/facts/message-kind.ts';
-import { doomWords } from '../../projections/words/loss-words.ts';
+import { isHeartbeat } from '../../projections/network/message-kind.ts';
+import { doomWords } from '../../projections/network/loss-words.ts';
 import { clock, nodeName, withStop } from '../../projections/state/format.ts';
-import { messageLabel } from '../../projections/words/message-label.ts';
-import { txnStateWords } from '../../projections/words/txn-words.ts';
-import { momentOf } from '../../projections/words/moment.ts';
+import { messageLabel } from '../../projections/network/message-label.ts';
+import { txnStateWords } from '../../projections/transactions/txn-words.ts';
+import { momentOf } from '../../projections/status/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { ringModel } from '../views/ring/ring-model.ts';
-import { useLive, useModel, useSessionState } from '../session/live.ts';
-import type { Looking } from '../session/look-back.ts';
-import { useScene } from '../session/scene-store.ts';
-import { linesInSceneVoice } from '../session/scene-voice.ts';
+import { useLive, useModel, useSessionState } from '../world/live.ts';
+import type { Looking } from '../world/look-back.ts';
+import { useScene } from '../world/scene-store.ts';
+import { linesInSceneVoice } from '../world/scene-voice.ts';
 import { announcement } from './announce.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {

@@ -2,10 +2,10 @@
 
 import { clock } from '../../projections/state/format.ts';
 import { activityLines } from '../../projections/events/activity-words.ts';
-import { useLive, useLiveModel, useLooking } from '../session/live.ts';
-import { leadTo } from '../session/lead-to.ts';
-import { useScene } from '../session/scene-store.ts';
-import { voiceAt } from '../session/scene-voice.ts';
+import { useLive, useLiveModel, useLooking } from '../world/live.ts';
+import { leadTo } from '../actions/lead-to.ts';
+import { useScene } from '../world/scene-store.ts';
+import { voiceAt } from '../world/scene-voice.ts';
 import { useBrokenInvariants } from './use-violations.ts';
 
 /** `brief`: without the explanations, for where "Now" gives them. */

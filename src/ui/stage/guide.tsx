@@ -1,23 +1,23 @@
 // The left rail: the news, what is worth trying, the buttons that change the cluster, and what happened.
 
-import { pdMembers } from '../../projections/facts/pd-group.ts';
+import { pdMembers } from '../../projections/cluster/pd-group.ts';
 import { memo } from 'react';
 import { openBank } from '../views/bank/open-bank.ts';
 import { Button } from '../kit/button.tsx';
-import { replicasOf } from '../../projections/facts/questions.ts';
+import { replicasOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { narrate, type Narration } from '../../projections/events/narrate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Icon } from '../kit/icon.tsx';
-import { chooseScreen } from '../session/cluster-screen.ts';
-import { useLive, useModel } from '../session/live.ts';
-import { useScene } from '../session/scene-store.ts';
-import { voiceAt } from '../session/scene-voice.ts';
+import { chooseScreen } from '../actions/cluster-screen.ts';
+import { useLive, useModel } from '../world/live.ts';
+import { useScene } from '../world/scene-store.ts';
+import { voiceAt } from '../world/scene-voice.ts';
 import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
 import { useBrokenInvariants } from './use-violations.ts';
 import { ActivityList } from './activity-list.tsx';
-import { act } from '../session/tools.ts';
-import { setViewer } from '../session/viewer-store.ts';
+import { act } from '../actions/tools.ts';
+import { setViewer } from '../viewer/viewer-store.ts';
 import { Hint } from '../kit/hint.tsx';
 import { tryNext, type Suggestion } from './try-next.ts';
 

@@ -1,9 +1,9 @@
 // What to try now: commands that would work at this moment, the most interesting first.
 
 import { assertNever } from '../../base/assert.ts';
-import { hasManyRegions, openOperations, storesOf } from '../../projections/facts/questions.ts';
-import { regionStatus } from '../../projections/facts/region-status.ts';
-import { canServe } from '../../projections/facts/store-status.ts';
+import { hasManyRegions, openOperations, storesOf } from '../../projections/cluster/questions.ts';
+import { regionStatus } from '../../projections/status/region-status.ts';
+import { canServe } from '../../projections/cluster/store-status.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import { withoutRoom } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -13,7 +13,7 @@ import type { Command } from '../../sim/command.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { IconName } from '../kit/icon.tsx';
-import { hasCuts, isIsolated, statusOf } from '../session/readings.ts';
+import { hasCuts, isIsolated, statusOf } from '../world/readings.ts';
 
 export interface Suggestion {
   readonly key: string;

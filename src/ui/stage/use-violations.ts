@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import type { BrokenInvariant } from '../../projections/events/activity-words.ts';
-import { useSessionState } from '../session/live.ts';
+import { useSessionState } from '../world/live.ts';
 
 export function useBrokenInvariants(): readonly BrokenInvariant[] {
   const { violations } = useSessionState();

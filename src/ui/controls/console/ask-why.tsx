@@ -1,21 +1,21 @@
 // "Why?" about the selected thing, at the moment on screen. The answer stays while its steps lead to other moments.
 
-import { isPdGroup } from '../../../projections/facts/pd-group.ts';
+import { isPdGroup } from '../../../projections/cluster/pd-group.ts';
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import type { World } from '../../../projections/state/world.ts';
 import { recordsOf } from '../../../projections/why/search.ts';
 import { why, type WhyAnswer, type WhySubject } from '../../../projections/why/why.ts';
-import { txnLabel } from '../../../projections/words/txn-words.ts';
+import { txnLabel } from '../../../projections/transactions/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { t } from '../../../language/translate.ts';
-import { operation } from '../../../projections/facts/questions.ts';
+import { operation } from '../../../projections/cluster/questions.ts';
 import { closeLayer, openLayer, routeNow } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
-import { refuseLayer } from '../../session/cluster-screen.ts';
-import { useLive, type Live } from '../../session/live.ts';
-import { regionNow } from '../../session/use-view.ts';
+import { refuseLayer } from '../../actions/cluster-screen.ts';
+import { useLive, type Live } from '../../world/live.ts';
+import { regionNow } from '../../world/use-view.ts';
 import {
   reportFailure,
   select,
@@ -23,7 +23,7 @@ import {
   showStatus,
   useViewer,
   type Selection,
-} from '../../session/viewer-store.ts';
+} from '../../viewer/viewer-store.ts';
 import { WhyAnswerView } from './why-answer.tsx';
 
 const useAsked = create<{ about: Selection | null; answer: WhyAnswer | null }>(() => ({

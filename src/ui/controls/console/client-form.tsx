@@ -8,10 +8,10 @@ import { nextClient } from '../../../sim/commands/nodes.ts';
 import { Button } from '../../kit/button.tsx';
 import { Choice } from '../../kit/choice.tsx';
 import { PathSelect, USUAL } from '../raft/path-select.tsx';
-import { useLive, useModel } from '../../session/live.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { act, runLine } from '../../session/tools.ts';
-import { useViewer, type ViewerState } from '../../session/viewer-store.ts';
+import { useLive, useModel } from '../../world/live.ts';
+import { showNote } from '../../platform/page-notes.ts';
+import { act, runLine } from '../../actions/tools.ts';
+import { useViewer, type ViewerState } from '../../viewer/viewer-store.ts';
 import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
 
 /** An input: its name, its label, what it says while it is empty, and a word before it. */

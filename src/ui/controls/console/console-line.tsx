@@ -4,8 +4,8 @@
 import { useEffect } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { useModel } from '../../session/live.ts';
-import { useViewer, type SaidLine } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { useViewer, type SaidLine } from '../../viewer/viewer-store.ts';
 import { openConsole } from './console-log.ts';
 import { loadEditor, OpenConsole } from './open-console.tsx';
 import { outcomeOf } from './operation-words.ts';

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import type { Consequences } from '../../../projections/triggers/consequences.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
 
 export interface LogEntry {
   readonly id: number;

@@ -1,7 +1,7 @@
 // The lines that the console's Up key recalls. Each cluster has its own key, because only one tab at a time runs a cluster.
 // Like a shell, it forgets the oldest lines.
 
-import { forget, itemsOf, recall, remember } from '../../session/memory.ts';
+import { forget, itemsOf, recall, remember } from '../../platform/memory.ts';
 
 const KIND = 'console';
 const LINES_MAX = 100;

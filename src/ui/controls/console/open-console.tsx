@@ -10,14 +10,14 @@ import { storeNode } from '../../../tikv/ids.ts';
 import type { RecoveryRequest } from '../raft/lost-majority.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { useLive, useSessionState, type Live } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { useLive, useSessionState, type Live } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
 import type { EditorWishes } from './console-editor.ts';
 import { addLine, linesOf } from './console-recall.ts';
 import { closeEntry, openEntry, showLog, useLog } from './console-log.ts';
 import { quotesNote } from '../../../lab/syntax/curly-quotes.ts';
-import { showNote } from '../../session/page-notes.ts';
+import { showNote } from '../../platform/page-notes.ts';
 import { ConsoleOutput } from './console-output.tsx';
 
 /** Runs a line and keeps what came of it in the console's log. */

@@ -1,10 +1,10 @@
 // What has become of an operation so far, in a sentence.
 
 import { assertNever } from '../../../base/assert.ts';
-import { operationStatus } from '../../../projections/facts/operation-status.ts';
-import { operation } from '../../../projections/facts/questions.ts';
-import { callErrorWords } from '../../../projections/words/failure-words.ts';
-import { endedSentence } from '../../../projections/words/outcome-words.ts';
+import { operationStatus } from '../../../projections/clients/operation-status.ts';
+import { operation } from '../../../projections/cluster/questions.ts';
+import { callErrorWords } from '../../../projections/clients/failure-words.ts';
+import { endedSentence } from '../../../projections/clients/outcome-words.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 

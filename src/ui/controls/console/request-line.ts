@@ -1,11 +1,11 @@
 // The console line that the words of the client's form make.
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
-import { versionsOfKey } from '../../../projections/facts/key-home.ts';
+import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import { dataAt } from '../../../projections/state/region-data.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { wordOf } from '../../../projections/words/line-word.ts';
+import { wordOf } from '../../../projections/wording/line-word.ts';
 
 /** What the form offers: commands on keys, a transfer between two accounts, and the steps of a transaction. */
 export type Verb =

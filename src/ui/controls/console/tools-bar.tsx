@@ -1,15 +1,15 @@
 // The tools: what can be broken, and what the client asks for. The first few have a button each, the rest a menu.
 
 import { Button } from '../../kit/button.tsx';
-import { regionNow } from '../../session/use-view.ts';
+import { regionNow } from '../../world/use-view.ts';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
 import { TOOLS, type ToolKind } from '../faults/tool-work.ts';
 import { ClusterMenuItems } from '../faults/cluster-buttons.tsx';
 import { takeTool } from '../faults/touch.ts';
 import { TIMER_GESTURES } from '../raft/timers.ts';
-import { useLive } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { useLive } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
+import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { ClientForm } from './client-form.tsx';
 
 /** Tools that have a button in the bar. */

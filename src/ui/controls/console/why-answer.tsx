@@ -5,10 +5,10 @@ import { clock } from '../../../projections/state/format.ts';
 import { stepInVoice } from '../../../projections/why/acts.ts';
 import type { Step } from '../../../projections/why/chain.ts';
 import type { WhyAnswer } from '../../../projections/why/why.ts';
-import { reasonedRule } from '../../../projections/words/rule-words.ts';
-import { useLive, useLooking } from '../../session/live.ts';
-import { useScene } from '../../session/scene-store.ts';
-import { voiceAt } from '../../session/scene-voice.ts';
+import { reasonedRule } from '../../../projections/rules/rule-words.ts';
+import { useLive, useLooking } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
+import { voiceAt } from '../../world/scene-voice.ts';
 
 /** A narrow panel has no room to indent a long chain further. */
 const DEEPEST = 5;

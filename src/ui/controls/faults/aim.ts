@@ -4,10 +4,10 @@ import { useEffect, useMemo } from 'react';
 import { create } from 'zustand';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
-import { costWords, type Cost, type Loss } from '../../../projections/words/cost-words.ts';
+import { costWords, type Cost, type Loss } from '../../../projections/status/cost-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { useModel } from '../../session/live.ts';
-import { useViewer, type Tool } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { useViewer, type Tool } from '../../viewer/viewer-store.ts';
 import { targetOf } from './open-menu.ts';
 import { lossOf } from './tool-work.ts';
 

@@ -1,15 +1,15 @@
 // What the menus of keys and clients offer because of the bank. (ui/controls/faults/menu-model.ts has all else.)
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { isAlive, nextTransaction } from '../../../projections/facts/questions.ts';
+import { isAlive, nextTransaction } from '../../../projections/cluster/questions.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { MenuEntry, MenuModel } from '../../session/menu-entry.ts';
-import { pinsNow } from '../../session/use-view.ts';
-import { useViewer } from '../../session/viewer-store.ts';
-import { AMOUNT, bankModel } from '../../session/bank-model.ts';
-import { PINS_MAX, withoutPin, withPins } from '../../session/pins.ts';
+import type { MenuEntry, MenuModel } from '../../actions/menu-entry.ts';
+import { pinsNow } from '../../world/use-view.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
+import { AMOUNT, bankModel } from '../../world/bank-model.ts';
+import { PINS_MAX, withoutPin, withPins } from '../../world/pins.ts';
 
 /** Of a transactional key, wherever it is shown. */
 export function keyMenu(world: World, key: Bytes): MenuModel {

@@ -3,14 +3,14 @@
 
 import { Button } from '../../kit/button.tsx';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { brokenThings, mendAll, type Broken } from '../../../projections/facts/broken.ts';
+import { brokenThings, mendAll, type Broken } from '../../../projections/network/broken.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { faultWords, type FaultWords } from '../../../projections/words/fault-words.ts';
+import { faultWords, type FaultWords } from '../../../projections/network/fault-words.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu, MenuItem } from '../../kit/menu.tsx';
-import { useLive, useModel } from '../../session/live.ts';
-import { setViewer, useViewer, type Tool } from '../../session/viewer-store.ts';
+import { useLive, useModel } from '../../world/live.ts';
+import { setViewer, useViewer, type Tool } from '../../viewer/viewer-store.ts';
 import { Hint } from '../../kit/hint.tsx';
 import { useAiming, useCost } from './aim.ts';
 import { CostSentence } from './cost-panel.tsx';

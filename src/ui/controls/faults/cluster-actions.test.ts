@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../lab/lab.ts';
-import { costOfLosing } from '../../../projections/facts/availability.ts';
-import { membersIn, storesOf } from '../../../projections/facts/questions.ts';
-import { mapRegions } from '../../../projections/facts/region-map.ts';
+import { costOfLosing } from '../../../projections/status/availability.ts';
+import { membersIn, storesOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { isJoint } from '../../../projections/state/membership.ts';
-import { costWords } from '../../../projections/words/cost-words.ts';
+import { costWords } from '../../../projections/status/cost-words.ts';
 import { activityLines } from '../../../projections/events/activity-words.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { clusterActions } from './cluster-actions.ts';

@@ -1,9 +1,9 @@
 // The lasting changes that free play offers as buttons. Each is an ordinary command, or says why it would not work now.
 
-import { needsPdWords } from '../../../projections/words/pd-group-words.ts';
-import { pdLeader } from '../../../projections/facts/pd-group.ts';
-import { storesOf } from '../../../projections/facts/questions.ts';
-import { mapRegions } from '../../../projections/facts/region-map.ts';
+import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
+import { pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { counted, nodeName } from '../../../projections/state/format.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
 import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts';
@@ -12,8 +12,8 @@ import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { IconName } from '../../kit/icon.tsx';
-import { statusOf } from '../../session/readings.ts';
-import { retireProblem } from '../../../projections/words/cost-words.ts';
+import { statusOf } from '../../world/readings.ts';
+import { retireProblem } from '../../../projections/status/cost-words.ts';
 
 export interface ClusterAction {
   readonly key: 'add' | 'retire' | 'load' | 'split' | 'merge' | 'gc';

@@ -3,9 +3,9 @@
 import { useMemo, useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { MenuItem } from '../../kit/menu.tsx';
-import { useLive, useModel, type Live } from '../../session/live.ts';
-import { act } from '../../session/tools.ts';
-import { setViewer, showStatus, useViewer } from '../../session/viewer-store.ts';
+import { useLive, useModel, type Live } from '../../world/live.ts';
+import { act } from '../../actions/tools.ts';
+import { setViewer, showStatus, useViewer } from '../../viewer/viewer-store.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import { clusterActions, type ClusterAction } from './cluster-actions.ts';
 import { takeTool } from './touch.ts';

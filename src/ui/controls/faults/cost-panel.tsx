@@ -1,11 +1,11 @@
 // What the tool in hand would cost: a sentence, a part of the right panel, and on a phone a sheet that asks first.
 
 import { useEffect } from 'react';
-import type { Cost, CostPoint } from '../../../projections/words/cost-words.ts';
+import type { Cost, CostPoint } from '../../../projections/status/cost-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon, type IconName } from '../../kit/icon.tsx';
-import { useLive } from '../../session/live.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { useLive } from '../../world/live.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
 import { useAim, useCost } from './aim.ts';
 import { toolKind } from './tool-work.ts';
 import { applyTool, EMPTY_HAND } from './touch.ts';

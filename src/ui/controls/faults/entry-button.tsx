@@ -1,10 +1,10 @@
 // An entry of a menu, as a button beside others.
 
 import { Button } from '../../kit/button.tsx';
-import { openWhatIf } from '../../session/open-what-if.ts';
-import { useLive } from '../../session/live.ts';
-import type { MenuEntry } from '../../session/menu-entry.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { useLive } from '../../world/live.ts';
+import type { MenuEntry } from '../../actions/menu-entry.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
 import { give } from './touch.ts';
 
 export function EntryButton({ entry, className }: { entry: MenuEntry; className?: string }) {

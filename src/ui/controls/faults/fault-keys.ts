@@ -1,10 +1,10 @@
 // The keys of the tools. They act where no field has the focus (session/keys.ts).
 
-import { regionNow } from '../../session/use-view.ts';
-import { mendAll } from '../../../projections/facts/broken.ts';
-import type { Live } from '../../session/live.ts';
-import { select, setViewer, showStatus, useViewer } from '../../session/viewer-store.ts';
-import { act } from '../../session/tools.ts';
+import { regionNow } from '../../world/use-view.ts';
+import { mendAll } from '../../../projections/network/broken.ts';
+import type { Live } from '../../world/live.ts';
+import { select, setViewer, showStatus, useViewer } from '../../viewer/viewer-store.ts';
+import { act } from '../../actions/tools.ts';
 import { closeMessages } from './message-list.tsx';
 import { stopOrStart } from './stop-start.ts';
 import { TOOLS } from './tool-work.ts';

@@ -2,15 +2,15 @@
 // A click cuts or mends one way, with Shift both ways; drawn across several squares, all of them are cut.
 
 import { memo, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
-import { linkSquares, type LinkSquare } from '../../../projections/facts/link.ts';
-import { isPdGroup, pdMembers } from '../../../projections/facts/pd-group.ts';
-import { storesOf } from '../../../projections/facts/questions.ts';
+import { linkSquares, type LinkSquare } from '../../../projections/network/link.ts';
+import { isPdGroup, pdMembers } from '../../../projections/cluster/pd-group.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { squareName, squareWords } from '../../../projections/words/link-words.ts';
+import { squareName, squareWords } from '../../../projections/network/link-words.ts';
 import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { Icon } from '../../kit/icon.tsx';
-import { useLive, useModel } from '../../session/live.ts';
+import { useLive, useModel } from '../../world/live.ts';
 import { openAt } from './open-menu.ts';
 import { give, touchLink } from './touch.ts';
 

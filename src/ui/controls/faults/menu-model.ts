@@ -4,19 +4,19 @@ import { flightById } from '../../../projections/state/flights.ts';
 import { keyMenu, tellerEntries } from './bank-entries.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import { newLink } from '../../../projections/state/world.ts';
-import { isPdGroup, pdLeader, pdMembers } from '../../../projections/facts/pd-group.ts';
-import { txnOf } from '../../../projections/facts/transaction.ts';
-import { isAlive, storesOf } from '../../../projections/facts/questions.ts';
+import { isPdGroup, pdLeader, pdMembers } from '../../../projections/cluster/pd-group.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { isAlive, storesOf } from '../../../projections/cluster/questions.ts';
 import { duration, longName, nameIn, percent } from '../../../projections/state/format.ts';
-import { rpcName } from '../../../projections/facts/rpc-name.ts';
+import { rpcName } from '../../../projections/network/rpc-name.ts';
 import { linkKey, type World } from '../../../projections/state/world.ts';
 import { kindOf, sameHold, type Hold } from '../../../sim/network.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { IconName } from '../../kit/icon.tsx';
-import type { MenuEntry, MenuModel } from '../../session/menu-entry.ts';
+import type { MenuEntry, MenuModel } from '../../actions/menu-entry.ts';
 import { raftEntries, recoveryEntries } from '../raft/raft-entries.ts';
-import { isCut, isIsolated } from '../../session/readings.ts';
-import type { Target, Tool } from '../../session/viewer-store.ts';
+import { isCut, isIsolated } from '../../world/readings.ts';
+import type { Target, Tool } from '../../viewer/viewer-store.ts';
 import {
   commandsOf,
   cutCommands,

@@ -4,7 +4,7 @@ import { flightById } from '../../../projections/state/flights.ts';
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { duration } from '../../../projections/state/format.ts';
-import { useLive, useModel } from '../../session/live.ts';
+import { useLive, useModel } from '../../world/live.ts';
 import { EntryButton } from './entry-button.tsx';
 import { menuOf } from './menu-model.ts';
 import { DELAY } from './tool-work.ts';

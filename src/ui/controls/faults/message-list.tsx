@@ -4,11 +4,11 @@
 import { useRef, type KeyboardEvent } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { isHolding } from '../../../projections/facts/broken.ts';
+import { isHolding } from '../../../projections/network/broken.ts';
 import { plural } from '../../../projections/state/format.ts';
 import type { Command } from '../../../sim/command.ts';
-import { useLive, useModel, useSessionState } from '../../session/live.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { useLive, useModel, useSessionState } from '../../world/live.ts';
+import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { messageList, type MessageRow } from './message-model.ts';
 import { EMPTY_HAND, chooseMessage, give, touch } from './touch.ts';
 

@@ -1,13 +1,13 @@
 // The messages under way as a list: those that are held, those that fly, those that were lost a moment ago. Plain data,
 // made from a world.
 
-import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
+import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
-import { rpcName } from '../../../projections/facts/rpc-name.ts';
-import { lossWords } from '../../../projections/words/loss-words.ts';
+import { rpcName } from '../../../projections/network/rpc-name.ts';
+import { lossWords } from '../../../projections/network/loss-words.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { messageLabel } from '../../../projections/words/message-label.ts';
+import { messageLabel } from '../../../projections/network/message-label.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { fateLine } from '../../kit/message-words.ts';
 

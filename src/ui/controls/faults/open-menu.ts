@@ -1,8 +1,8 @@
 // The menu of whatever is touched with the other button, pressed for long, or in focus when the menu key comes: stores,
 // lanes, squares and messages carry their names in the document, so that one listener is enough for all of them.
 
-import { setViewer, type Opened, type Target } from '../../session/viewer-store.ts';
-import type { Live } from '../../session/live.ts';
+import { setViewer, type Opened, type Target } from '../../viewer/viewer-store.ts';
+import type { Live } from '../../world/live.ts';
 
 const LONG_MS = 450;
 /** A finger that moves further does something else. */

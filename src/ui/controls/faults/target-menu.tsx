@@ -3,19 +3,19 @@
 import { DropdownMenu } from 'radix-ui';
 import { Fragment } from 'react';
 import { Menu, MenuItem, MenuLine, SubMenu } from '../../kit/menu.tsx';
-import { openWhatIf } from '../../session/open-what-if.ts';
-import { useLive, useModel } from '../../session/live.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { useLive, useModel } from '../../world/live.ts';
 import {
   select,
   setViewer,
   useViewer,
   type Opened,
   type Target,
-} from '../../session/viewer-store.ts';
-import type { MenuEntry, MenuModel } from '../../session/menu-entry.ts';
+} from '../../viewer/viewer-store.ts';
+import type { MenuEntry, MenuModel } from '../../actions/menu-entry.ts';
 import { menuOf } from './menu-model.ts';
 import { giveFocusBack, openAt } from './open-menu.ts';
-import { showSnapshot } from '../../session/chronicle-store.ts';
+import { showSnapshot } from '../../viewer/chronicle-store.ts';
 import { chooseMessage, give } from './touch.ts';
 
 export function TargetMenu() {

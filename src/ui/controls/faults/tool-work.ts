@@ -2,16 +2,16 @@
 // again. The same commands stand on the menus of the targets.
 
 import { flightById } from '../../../projections/state/flights.ts';
-import { isAlive } from '../../../projections/facts/questions.ts';
-import { txnOf } from '../../../projections/facts/transaction.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
 import { newLink } from '../../../projections/state/world.ts';
 import { linkKey, type StableWorld, type World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
-import type { Loss } from '../../../projections/words/cost-words.ts';
+import type { Loss } from '../../../projections/status/cost-words.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import type { IconName } from '../../kit/icon.tsx';
-import { isCut, isIsolated, statusOf } from '../../session/readings.ts';
-import type { Target, Tool } from '../../session/viewer-store.ts';
+import { isCut, isIsolated, statusOf } from '../../world/readings.ts';
+import type { Target, Tool } from '../../viewer/viewer-store.ts';
 
 type ToolTarget = 'store' | 'link' | 'message';
 

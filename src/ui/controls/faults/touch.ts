@@ -3,15 +3,9 @@
 
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import type { Live } from '../../session/live.ts';
-import { actAll } from '../../session/tools.ts';
-import {
-  select,
-  setViewer,
-  useViewer,
-  type Target,
-  type Tool,
-} from '../../session/viewer-store.ts';
+import type { Live } from '../../world/live.ts';
+import { actAll } from '../../actions/tools.ts';
+import { select, setViewer, useViewer, type Target, type Tool } from '../../viewer/viewer-store.ts';
 import { useAim } from './aim.ts';
 import { commandsOf, cutCommands, lossOf } from './tool-work.ts';
 

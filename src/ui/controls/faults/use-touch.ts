@@ -2,8 +2,8 @@
 
 import { useMemo } from 'react';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { useLive } from '../../session/live.ts';
-import { select, useViewer, type Tool } from '../../session/viewer-store.ts';
+import { useLive } from '../../world/live.ts';
+import { select, useViewer, type Tool } from '../../viewer/viewer-store.ts';
 import { openAt } from './open-menu.ts';
 import { toolKind } from './tool-work.ts';
 import { touch } from './touch.ts';

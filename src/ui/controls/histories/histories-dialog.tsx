@@ -1,7 +1,7 @@
 // The histories of the open cluster, in a dialog.
 
 import { Window } from '../../kit/window.tsx';
-import { useSessionState } from '../../session/live.ts';
+import { useSessionState } from '../../world/live.ts';
 import { HistoryRows } from './history-rows.tsx';
 
 export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {

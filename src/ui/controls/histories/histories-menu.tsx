@@ -6,9 +6,9 @@ import { historyName, originWords } from '../../../lab/histories/history.ts';
 import { Button } from '../../kit/button.tsx';
 import { later } from '../../kit/later.ts';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
-import { noteDone } from '../../session/history-note.ts';
-import { useSession, useSessionState } from '../../session/live.ts';
-import { isCaseOpen, useScene } from '../../session/scene-store.ts';
+import { noteDone } from '../../viewer/history-note.ts';
+import { useSession, useSessionState } from '../../world/live.ts';
+import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 
 const HistoriesDialog = later(() => import('./histories-dialog.tsx'), 'HistoriesDialog');
 

@@ -11,10 +11,10 @@ import {
 import { HISTORY_NAME_MAX } from '../../../lab/recording/limits.ts';
 import { Button } from '../../kit/button.tsx';
 import { RowActions } from '../../kit/row-actions.tsx';
-import { noteDone } from '../../session/history-note.ts';
-import { useSession, useSessionState } from '../../session/live.ts';
-import { offerFile, saveHistory, say } from '../../session/say-done.ts';
-import { isCaseOpen, useScene } from '../../session/scene-store.ts';
+import { noteDone } from '../../viewer/history-note.ts';
+import { useSession, useSessionState } from '../../world/live.ts';
+import { offerFile, saveHistory, say } from '../../actions/say-done.ts';
+import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 import { copyMoment } from '../share.tsx';
 
 interface Props {

@@ -3,8 +3,8 @@
 import { useEffect } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { noteDone, showHistoryNote, useHistoryNote } from '../../session/history-note.ts';
-import { useSession } from '../../session/live.ts';
+import { noteDone, showHistoryNote, useHistoryNote } from '../../viewer/history-note.ts';
+import { useSession } from '../../world/live.ts';
 
 const SHOWN_MS = 9000;
 const close = (): void => showHistoryNote(null);

@@ -2,13 +2,13 @@
 
 import { DropdownMenu } from 'radix-ui';
 import type { World } from '../../../projections/state/world.ts';
-import { brokenName, mutations } from '../../../projections/words/mutation-words.ts';
+import { brokenName, mutations } from '../../../projections/rules/mutation-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu } from '../../kit/menu.tsx';
-import { useModel, useSession } from '../../session/live.ts';
-import { isCaseOpen, useScene } from '../../session/scene-store.ts';
-import { act } from '../../session/tools.ts';
+import { useModel, useSession } from '../../world/live.ts';
+import { isCaseOpen, useScene } from '../../world/scene-store.ts';
+import { act } from '../../actions/tools.ts';
 
 const brokenOf = (world: World): readonly string[] => world.broken;
 

@@ -4,12 +4,12 @@
 import { Popover } from 'radix-ui';
 import { Suspense, useRef, useState } from 'react';
 import { capital, commas } from '../../../projections/state/format.ts';
-import { invariantWords } from '../../../projections/words/invariant-words.ts';
+import { invariantWords } from '../../../projections/rules/invariant-words.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { later } from '../../kit/later.ts';
-import { useSessionState } from '../../session/live.ts';
+import { useSessionState } from '../../world/live.ts';
 import { BreakMenu } from './break-menu.tsx';
 import { Witnesses } from './witnesses.tsx';
 

@@ -1,9 +1,9 @@
 // How a read is answered: as the cluster is set, from the lease, by a read index, or at a replica of one's choice.
 
-import { storesOf } from '../../../projections/facts/questions.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Choice } from '../../kit/choice.tsx';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 
 export const USUAL = ' ';
 

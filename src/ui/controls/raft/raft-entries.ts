@@ -1,14 +1,14 @@
 // What the menu of a store offers of its Region's group: leadership, membership, the log. Each entry has its commands, or the reason why it cannot be used.
 
 import { isJoint, votersIn } from '../../../projections/state/membership.ts';
-import { leaderOf, membersIn } from '../../../projections/facts/questions.ts';
+import { leaderOf, membersIn } from '../../../projections/cluster/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
-import type { MenuEntry } from '../../session/menu-entry.ts';
+import type { MenuEntry } from '../../actions/menu-entry.ts';
 import { recoveryWithout } from './lost-majority.ts';
 
 /** One group for leadership and log, one for members; none where the node is no store. */

@@ -7,13 +7,13 @@ import {
   type ReproductionAnswer,
 } from '../../../browser/page/replays.ts';
 import { clock, commas, plural } from '../../../projections/state/format.ts';
-import { brokenName, brokenWords, mutations } from '../../../projections/words/mutation-words.ts';
+import { brokenName, brokenWords, mutations } from '../../../projections/rules/mutation-words.ts';
 import { RULE_NAMES } from '../../../sim/broken-rules.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
-import { copy } from '../../session/copy.ts';
-import { useSession } from '../../session/live.ts';
-import { addressOf } from '../../session/page-link.ts';
+import { copy } from '../../platform/copy.ts';
+import { useSession } from '../../world/live.ts';
+import { addressOf } from '../../actions/page-link.ts';
 
 type State =
   | ReproductionAnswer

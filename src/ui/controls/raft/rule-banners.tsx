@@ -5,13 +5,13 @@ import { Button } from '../../kit/button.tsx';
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { capital, clock } from '../../../projections/state/format.ts';
-import { brokenWords } from '../../../projections/words/mutation-words.ts';
-import { actorSubject, secretRuleWords } from '../../../projections/words/voice.ts';
+import { brokenWords } from '../../../projections/rules/mutation-words.ts';
+import { actorSubject, secretRuleWords } from '../../../projections/wording/voice.ts';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { useModel, useSession, useSessionState } from '../../session/live.ts';
-import { isCaseOpen, useScene, useVisitorActs } from '../../session/scene-store.ts';
-import { act } from '../../session/tools.ts';
+import { useModel, useSession, useSessionState } from '../../world/live.ts';
+import { isCaseOpen, useScene, useVisitorActs } from '../../world/scene-store.ts';
+import { act } from '../../actions/tools.ts';
 import { Witnesses } from './witnesses.tsx';
 
 const brokenOf = (world: World): readonly string[] => world.broken;

@@ -6,10 +6,10 @@ import { Button } from '../../kit/button.tsx';
 import { commas } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
-import { settingDescription } from '../../../projections/words/setting-words.ts';
+import { settingDescription } from '../../../projections/cluster/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
 import { Window } from '../../kit/window.tsx';
-import { useModel, useSession } from '../../session/live.ts';
+import { useModel, useSession } from '../../world/live.ts';
 
 const NAMES = Object.keys(SETTINGS) as SettingName[];
 const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];

@@ -2,8 +2,8 @@
 
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { witnessOf } from '../../../projections/words/witness-words.ts';
-import { select } from '../../session/viewer-store.ts';
+import { witnessOf } from '../../../projections/rules/witness-words.ts';
+import { select } from '../../viewer/viewer-store.ts';
 
 export function Witnesses({ objection }: { objection: Objection }) {
   const { witnesses } = objection;

@@ -3,8 +3,8 @@
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
-import { useSession } from '../../session/live.ts';
-import { act } from '../../session/tools.ts';
+import { useSession } from '../../world/live.ts';
+import { act } from '../../actions/tools.ts';
 
 export function WrittenRules({ written }: { written: Readonly<Record<string, string>> }) {
   const session = useSession();

@@ -16,11 +16,11 @@ import {
   type AssignmentRead,
 } from '../../../grading/assignment.ts';
 import { studentsCopyWords } from '../../../scenes/for-students.ts';
-import { storedCollection, type Contents } from '../../session/stored-collection.ts';
-import { NO_ROOM, parseJson } from '../../session/memory.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { askToPersist } from '../../session/persistence.ts';
-import { offerFile } from '../../session/say-done.ts';
+import { storedCollection, type Contents } from '../../platform/stored-collection.ts';
+import { NO_ROOM, parseJson } from '../../platform/memory.ts';
+import { showNote } from '../../platform/page-notes.ts';
+import { askToPersist } from '../../platform/persistence.ts';
+import { offerFile } from '../../actions/say-done.ts';
 
 const stored = storedCollection<Assignment>('assignment', (text, name) => {
   const read = readAssignment(parseJson(text), LIBRARY);

@@ -25,10 +25,10 @@ import { Icon } from '../../kit/icon.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { useOwnExercises } from '../../player/own-exercises.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
-import { copy } from '../../session/copy.ts';
-import { addressOf } from '../../session/page-link.ts';
-import { usePublicAddress } from '../../session/public-address.ts';
-import { offerFile } from '../../session/say-done.ts';
+import { copy } from '../../platform/copy.ts';
+import { addressOf } from '../../actions/page-link.ts';
+import { usePublicAddress } from '../../platform/public-address.ts';
+import { offerFile } from '../../actions/say-done.ts';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import {
   keepAssignment,

@@ -9,9 +9,9 @@ import type { Entry } from '../../../grading/entry.ts';
 import { collect, type Source, type Submission } from '../../../grading/files/collect.ts';
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { NO_ROOM, recall, remember } from '../../session/memory.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
+import { NO_ROOM, recall, remember } from '../../platform/memory.ts';
+import { showNote } from '../../platform/page-notes.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
 import { assignmentNamed, useAssignments } from './assignments-store.ts';
 
 interface GradebookState extends Checked {

@@ -24,7 +24,7 @@ import { readSceneText } from '../../../scenes/scene-text.ts';
 import { Button } from '../../kit/button.tsx';
 import { builtInChallenges } from '../../player/known-scenes.ts';
 import { keepScene, useOwnScenes, wouldReplace } from '../../player/own-scenes.ts';
-import { offerFile } from '../../session/say-done.ts';
+import { offerFile } from '../../actions/say-done.ts';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import { useEntries, useGradebook } from './gradebook-store.ts';
 import { Inbox, useDrops } from './inbox.tsx';

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState, type ChangeEvent } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { sourcesOfDrop, sourcesOfFiles } from '../../player/dropped-files.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
 import { addPaste, addSources, clearHandIns, useGradebook, type Sift } from './gradebook-store.ts';
 
 function addText(text: string, sift?: Sift): void {

@@ -19,9 +19,9 @@ import {
 import { tidyName, type TaskWork } from '../../../grading/work.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
 import { joined } from './joined.ts';
-import { NO_ROOM, recall, watchOtherTabs, writeText } from '../../session/memory.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { askToPersist } from '../../session/persistence.ts';
+import { NO_ROOM, recall, watchOtherTabs, writeText } from '../../platform/memory.ts';
+import { showNote } from '../../platform/page-notes.ts';
+import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
 
 interface Homework {

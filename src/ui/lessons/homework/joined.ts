@@ -1,7 +1,7 @@
 // The assignments that a student has opened in this browser, each with the name that was given last.
 
-import { isRecord, parseJson } from '../../session/memory.ts';
-import { storedCollection } from '../../session/stored-collection.ts';
+import { isRecord, parseJson } from '../../platform/memory.ts';
+import { storedCollection } from '../../platform/stored-collection.ts';
 
 interface Joined {
   readonly title: string;

@@ -18,14 +18,14 @@ import { seededScene } from '../../../grading/names.ts';
 import { rightAnswers } from '../../../grading/sheet.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import { isCurrent, navigate, redirect, useNavigation } from '../../navigation/navigate.ts';
-import { refuseAddress } from '../../session/cluster-screen.ts';
+import { refuseAddress } from '../../actions/cluster-screen.ts';
 import { hasThread } from '../../player/scene-threads.ts';
 import { lendExercise } from '../../player/own-exercises.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 import { useRuleWork, workOn } from '../../player/rule-work.ts';
 import { playScene } from '../../player/scene-player.ts';
-import { isChallengeOpen, useScene } from '../../session/scene-store.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
+import { isChallengeOpen, useScene } from '../../world/scene-store.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
 import { hintsOf, useProgress } from '../learn/progress.ts';
 import { keepWork, loadHomework, useHomework } from './homework-store.ts';
 

@@ -3,9 +3,9 @@
 import type { Attempt } from '../../../scenes/attempt.ts';
 import { Ticked } from '../../kit/ticked.tsx';
 import { useAttempt } from '../../player/referee-store.ts';
-import { useSessionState } from '../../session/live.ts';
-import { usePins } from '../../session/use-view.ts';
-import { useViewer, type Tool } from '../../session/viewer-store.ts';
+import { useSessionState } from '../../world/live.ts';
+import { usePins } from '../../world/use-view.ts';
+import { useViewer, type Tool } from '../../viewer/viewer-store.ts';
 
 const INSTRUCTIONS: Readonly<Partial<Record<Tool, string>>> = {
   kill: 'Click a store or a client to kill it.',

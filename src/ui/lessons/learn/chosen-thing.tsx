@@ -3,14 +3,14 @@
 
 import { useEffect } from 'react';
 import { longName } from '../../../projections/state/format.ts';
-import { TERMS } from '../../../projections/words/terms.ts';
+import { TERMS } from '../../../projections/wording/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useWhyAnswer, WhySection } from '../../controls/console/ask-why.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Actions, Inspector } from '../../panel/inspector.tsx';
-import { useModel } from '../../session/live.ts';
-import { select, type Selection } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { select, type Selection } from '../../viewer/viewer-store.ts';
 import { cardsModel } from '../../views/cards/card-model.ts';
 
 export function ChosenThing({ selection }: { selection: Selection }) {

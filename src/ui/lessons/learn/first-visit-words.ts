@@ -2,11 +2,11 @@
 
 import { assertNever, must } from '../../../base/assert.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { availabilityOf, type Availability } from '../../../projections/facts/availability.ts';
-import { isAlive, storesOf, termSpans } from '../../../projections/facts/questions.ts';
-import { mapRegions, type MappedRegion } from '../../../projections/facts/region-map.ts';
-import { regionStatus } from '../../../projections/facts/region-status.ts';
-import { storeStatus } from '../../../projections/facts/store-status.ts';
+import { availabilityOf, type Availability } from '../../../projections/status/availability.ts';
+import { isAlive, storesOf, termSpans } from '../../../projections/cluster/questions.ts';
+import { mapRegions, type MappedRegion } from '../../../projections/cluster/region-map.ts';
+import { regionStatus } from '../../../projections/status/region-status.ts';
+import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import { capital, counted, nodeName, nodeNames } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import {
@@ -15,7 +15,7 @@ import {
   missingVoters,
   troubleSentence,
   troubleWords,
-} from '../../../projections/words/outage-words.ts';
+} from '../../../projections/status/outage-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { IconName } from '../../kit/icon.tsx';

@@ -3,16 +3,16 @@
 import { useEffect } from 'react';
 import { paragraph } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import { plainMoment } from '../../../projections/words/plain-moment.ts';
+import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { navigate } from '../../navigation/navigate.ts';
-import { useLive, useModel } from '../../session/live.ts';
-import { act } from '../../session/tools.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useLive, useModel } from '../../world/live.ts';
+import { act } from '../../actions/tools.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { plainVisit } from './first-visit-words.ts';
 
 export function FirstVisit() {

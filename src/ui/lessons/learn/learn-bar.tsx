@@ -6,7 +6,7 @@ import { Icon, Logo } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { openHelp, openList, useRoute } from '../../navigation/navigate.ts';
 import { beginTalk } from '../../player/talk.ts';
-import { useScene } from '../../session/scene-store.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { ShareButton } from '../../controls/share.tsx';
 import { ThemeButton } from '../../controls/theme-button.tsx';
 

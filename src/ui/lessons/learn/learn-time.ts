@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useSession } from '../../session/live.ts';
+import { useSession } from '../../world/live.ts';
 
 /** Virtual time in a second: a message takes a little less than one to arrive. */
 const LEARN_SPEED: Micros = 36_000;

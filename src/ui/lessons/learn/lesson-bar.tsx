@@ -5,7 +5,7 @@ import { capital } from '../../../projections/state/format.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
-import { useScene } from '../../session/scene-store.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { LearnBar } from './learn-bar.tsx';
 
 export function LessonBar() {

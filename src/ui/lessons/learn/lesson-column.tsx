@@ -13,7 +13,7 @@ import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/ke
 import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
 import { listenToPages } from '../../player/page-keys.ts';
 import { answer, backTo, nextStep, playWorld, previousStep } from '../../player/scene-player.ts';
-import { useScene, type SceneState } from '../../session/scene-store.ts';
+import { useScene, type SceneState } from '../../world/scene-store.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { CloseTools } from './close-tools.tsx';
 import { LessonMerge } from './lesson-merge.tsx';

@@ -1,9 +1,9 @@
 // Below the words of a lesson about a merge: its three phases, and how far each is.
 
 import type { World } from '../../../projections/state/world.ts';
-import { mergePhases } from '../../../projections/words/merge-words.ts';
-import { useModel } from '../../session/live.ts';
-import { useScene } from '../../session/scene-store.ts';
+import { mergePhases } from '../../../projections/pd/merge-words.ts';
+import { useModel } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { MergePhases } from '../../views/merge/merge-phases.tsx';
 
 function newestPhases(world: World) {

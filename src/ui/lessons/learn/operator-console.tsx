@@ -3,8 +3,8 @@
 import { useEffect, useLayoutEffect, useRef, useState, type FormEvent } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { Ticked } from '../../kit/ticked.tsx';
-import { useLive, useModel } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useLive, useModel } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
 /** PD works in seconds, which would be minutes at a lesson's speed. */

@@ -1,7 +1,7 @@
 // The console lines that an operator's challenge offers to pick from, so that a phone needs no typing.
 
 import type { Challenge } from '../../../scenes/scene-format.ts';
-import { storesOf } from '../../../projections/facts/questions.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';

@@ -2,20 +2,20 @@
 
 import { memo, useState } from 'react';
 import type { Following } from '../../../browser/protocol/session-types.ts';
-import type { Call } from '../../../projections/facts/call.ts';
-import type { CallLog } from '../../../projections/facts/program-calls.ts';
+import type { Call } from '../../../projections/programs/call.ts';
+import type { CallLog } from '../../../projections/programs/program-calls.ts';
 import { plural } from '../../../projections/state/format.ts';
-import { explainCall } from '../../../projections/words/call-explanation.ts';
-import { purposeOf } from '../../../projections/words/wire-words.ts';
+import { explainCall } from '../../../projections/programs/call-explanation.ts';
+import { purposeOf } from '../../../projections/programs/wire-words.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { OpenButton } from '../../controls/open-file.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { openList } from '../../navigation/navigate.ts';
-import { copy } from '../../session/copy.ts';
-import { useLive, useSessionState } from '../../session/live.ts';
-import { saveRun } from '../../session/say-done.ts';
+import { copy } from '../../platform/copy.ts';
+import { useLive, useSessionState } from '../../world/live.ts';
+import { saveRun } from '../../actions/say-done.ts';
 import { FIRST_PROGRAMS, type Language } from '../../views/program/first-programs.ts';
 import {
   chooseCall,

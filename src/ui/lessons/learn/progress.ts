@@ -5,7 +5,7 @@
 // that finds a fact missing there writes it again.
 
 import { create } from 'zustand';
-import { storedCollection } from '../../session/stored-collection.ts';
+import { storedCollection } from '../../platform/stored-collection.ts';
 import {
   forget,
   isRecord,
@@ -15,9 +15,9 @@ import {
   remember,
   writeText,
   type Unreadable,
-} from '../../session/memory.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { askToPersist } from '../../session/persistence.ts';
+} from '../../platform/memory.ts';
+import { showNote } from '../../platform/page-notes.ts';
+import { askToPersist } from '../../platform/persistence.ts';
 
 export interface Progress {
   /** By lesson: the ids of the steps whose questions were answered, right or wrong, and whether it was seen to its end. */

@@ -7,10 +7,10 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { parseNodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { openWhatIf } from '../../session/open-what-if.ts';
-import { useLive } from '../../session/live.ts';
-import { useScene } from '../../session/scene-store.ts';
-import { select, setViewer } from '../../session/viewer-store.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { useLive } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
+import { select, setViewer } from '../../viewer/viewer-store.ts';
 
 export function StoryTools() {
   const { scene, steps, phase } = useScene();

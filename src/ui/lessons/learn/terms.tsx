@@ -3,9 +3,9 @@
 
 import { Popover } from 'radix-ui';
 import { useEffect, useRef, useState, type PointerEvent } from 'react';
-import { TERMS, termsIn, termsOf } from '../../../projections/words/terms.ts';
+import { TERMS, termsIn, termsOf } from '../../../projections/wording/terms.ts';
 import { capital } from '../../../projections/state/format.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 
 /** So long the mouse rests on a word that is asked. */
 const REST_MS = 450;

@@ -2,8 +2,8 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { StateMark } from '../../views/bank/account-card.tsx';
-import { bankModel, TONES } from '../../session/bank-model.ts';
-import { useStageModel } from '../../session/live.ts';
+import { bankModel, TONES } from '../../world/bank-model.ts';
+import { useStageModel } from '../../world/live.ts';
 import { afterName } from '../../views/cards/wall-model.ts';
 
 export function BankWall({ keys }: { keys: readonly Bytes[] }) {

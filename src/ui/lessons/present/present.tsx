@@ -3,12 +3,12 @@
 
 import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
-import { bankOf } from '../../../projections/facts/bank.ts';
-import { storesOf } from '../../../projections/facts/questions.ts';
-import { bankHeadline } from '../../../projections/words/bank-headline.ts';
+import { bankOf } from '../../../projections/bank/bank.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { usePinned } from '../../session/pins.ts';
-import { useView } from '../../session/use-view.ts';
+import { usePinned } from '../../world/pins.ts';
+import { useView } from '../../world/use-view.ts';
 import { KeyPicture } from '../../views/map/key-picture.tsx';
 import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
@@ -17,8 +17,8 @@ import { CardsPicture, type Parts } from '../../views/cards/card-stage.tsx';
 import { plainVisit } from '../learn/first-visit-words.ts';
 import { useLearnTime } from '../learn/learn-time.ts';
 import { SceneMarks } from '../../player/scene-marks.tsx';
-import { useScene, type SceneState } from '../../session/scene-store.ts';
-import { useLive, useModel, useStageModel } from '../../session/live.ts';
+import { useScene, type SceneState } from '../../world/scene-store.ts';
+import { useLive, useModel, useStageModel } from '../../world/live.ts';
 import { BankWall } from './bank-wall.tsx';
 import {
   arrangeKeys,

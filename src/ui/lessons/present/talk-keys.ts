@@ -3,9 +3,9 @@
 
 import { routeNow } from '../../navigation/navigate.ts';
 import { hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { useScene } from '../../session/scene-store.ts';
-import type { Live } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useScene } from '../../world/scene-store.ts';
+import type { Live } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { optionKeys } from '../../player/sayings.ts';
 import {
   back,

@@ -5,10 +5,10 @@ import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleReproduction } from '../../../exercises/verdict.ts';
 import { writeLink } from '../../../lab/recording/moment-link.ts';
 import { askWhy } from '../../controls/console/ask-why.tsx';
-import { chooseScreen } from '../../session/cluster-screen.ts';
-import type { Live } from '../../session/live.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { select, setViewer, showStatus } from '../../session/viewer-store.ts';
+import { chooseScreen } from '../../actions/cluster-screen.ts';
+import type { Live } from '../../world/live.ts';
+import { showNote } from '../../platform/page-notes.ts';
+import { select, setViewer, showStatus } from '../../viewer/viewer-store.ts';
 
 const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
 

@@ -15,7 +15,7 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Ticked } from '../../kit/ticked.tsx';
-import { useLive } from '../../session/live.ts';
+import { useLive } from '../../world/live.ts';
 import { askAbout } from './in-a-cluster.ts';
 import { Exchange, RuleCount, RuleSays, Tag, Think } from './rule-parts.tsx';
 import { ReproductionStrip } from './reproduction-strip.tsx';

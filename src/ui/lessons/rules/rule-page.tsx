@@ -7,7 +7,7 @@ import { Button } from '../../kit/button.tsx';
 import { openList, replaceRoute, routeNow } from '../../navigation/navigate.ts';
 import { exerciseAddress, exerciseAt, type Found } from '../../player/own-exercises.ts';
 import { workOn } from '../../player/rule-work.ts';
-import { copy } from '../../session/copy.ts';
+import { copy } from '../../platform/copy.ts';
 import { LearnBar } from '../learn/learn-bar.tsx';
 import { Refuted } from './refuted.tsx';
 import { useAttempt } from './use-attempt.ts';

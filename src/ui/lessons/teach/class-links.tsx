@@ -10,8 +10,8 @@ import { saveScene } from '../../player/scene-file.ts';
 import { openScene } from '../../player/scene-player.ts';
 import { sceneAddress } from '../../player/scene-address.ts';
 import { SAY_MAX, type Place } from '../../navigation/route.ts';
-import { copy } from '../../session/copy.ts';
-import { usePublicAddress } from '../../session/public-address.ts';
+import { copy } from '../../platform/copy.ts';
+import { usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { useHandouts } from './use-handouts.ts';
 

@@ -3,10 +3,10 @@
 
 import { create } from 'zustand';
 import { navigate } from '../../navigation/navigate.ts';
-import { storedCollection } from '../../session/stored-collection.ts';
-import { NO_ROOM, readText, recall, type Item } from '../../session/memory.ts';
-import { closeNote, showNote } from '../../session/page-notes.ts';
-import { askToPersist } from '../../session/persistence.ts';
+import { storedCollection } from '../../platform/stored-collection.ts';
+import { NO_ROOM, readText, recall, type Item } from '../../platform/memory.ts';
+import { closeNote, showNote } from '../../platform/page-notes.ts';
+import { askToPersist } from '../../platform/persistence.ts';
 
 const KIND = 'editor';
 

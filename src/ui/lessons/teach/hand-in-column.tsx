@@ -19,7 +19,7 @@ import { CloseTools } from '../learn/close-tools.tsx';
 import { sceneNamed } from '../../player/known-scenes.ts';
 import { keepScene } from '../../player/own-scenes.ts';
 import { openScene } from '../../player/scene-player.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
 
 interface Props {
   readonly scene: Scene;

@@ -1,17 +1,17 @@
 // The cluster on paper: each store with what it has, the accounts, or the keys. The same models as on the wall, without color.
 
 import { isKeyPicture, type Scene } from '../../../scenes/scene-format.ts';
-import { orderedMap, rangeWords } from '../../../projections/facts/ordered-map.ts';
+import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
 import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { bankModel } from '../../session/bank-model.ts';
+import { bankModel } from '../../world/bank-model.ts';
 import { afterName, footOf, wallModelOf } from '../../views/cards/wall-model.ts';
 import { clientMapOf, type Described } from '../../views/map/client-map-model.ts';
 import { locksOf } from '../../views/map/locks-model.ts';
 import { readsOf } from '../../views/map/reads-model.ts';
 import { splitsOf } from '../../views/map/splits-model.ts';
 import { versionsModel } from '../../views/map/versions-model.ts';
-import { regionShown } from '../../session/readings.ts';
+import { regionShown } from '../../world/readings.ts';
 
 export function HandoutPicture({ world, scene }: { world: World; scene: Scene }) {
   const { accounts } = scene.cluster;

@@ -8,13 +8,13 @@ import { plural } from '../../../projections/state/format.ts';
 import guide from '../../../manual/writing-lessons.md?raw';
 import { Button } from '../../kit/button.tsx';
 import { navigate, openHelp, replaceRoute } from '../../navigation/navigate.ts';
-import { clusterScreen } from '../../session/cluster-screen.ts';
+import { clusterScreen } from '../../actions/cluster-screen.ts';
 import { keepScene } from '../../player/own-scenes.ts';
-import { offerFile } from '../../session/say-done.ts';
+import { offerFile } from '../../actions/say-done.ts';
 import { playScene } from '../../player/scene-player.ts';
-import { useScene } from '../../session/scene-store.ts';
-import { useLive } from '../../session/live.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
+import { useScene } from '../../world/scene-store.ts';
+import { useLive } from '../../world/live.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
 import { chooseDraft, useEditor, writeLesson } from './editor-store.ts';
 import { newLessonEditor, showWrong, type Wrong } from './editor-view.ts';
 

@@ -9,7 +9,7 @@ import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { navigate } from '../../navigation/navigate.ts';
-import { askForFile } from '../../session/file-text.ts';
+import { askForFile } from '../../platform/file-text.ts';
 import { keepSceneText, readRun } from '../../player/open-address.ts';
 import {
   exerciseAddress,
@@ -17,13 +17,13 @@ import {
   removeExercise,
   useOwnExercises,
 } from '../../player/own-exercises.ts';
-import { copy } from '../../session/copy.ts';
+import { copy } from '../../platform/copy.ts';
 import { freeSceneId, keepScene, removeScene, useOwnScenes } from '../../player/own-scenes.ts';
 import { saveScene, sceneText } from '../../player/scene-file.ts';
 import { openHandIn, openScene } from '../../player/scene-player.ts';
 import { sceneAddress } from '../../player/scene-address.ts';
-import { useSession, useSessionState } from '../../session/live.ts';
-import { checkPersistence, usePersistence } from '../../session/persistence.ts';
+import { useSession, useSessionState } from '../../world/live.ts';
+import { checkPersistence, usePersistence } from '../../platform/persistence.ts';
 import { showLessonLink } from '../../controls/share.tsx';
 import { openEditor } from './editor-store.ts';
 import { DraftRows, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';

@@ -5,10 +5,10 @@ import { joined } from '../homework/joined.ts';
 import { storedRules } from '../../player/rule-work.ts';
 import { storedExercises } from '../../player/own-exercises.ts';
 import { storedScenes } from '../../player/stored-scenes.ts';
-import type { Collection } from '../../session/stored-collection.ts';
-import { offerFile } from '../../session/say-done.ts';
+import type { Collection } from '../../platform/stored-collection.ts';
+import { offerFile } from '../../actions/say-done.ts';
 import { removeUnreadableProgress, useUnreadableProgress } from '../learn/progress.ts';
-import type { Item, Unreadable } from '../../session/memory.ts';
+import type { Item, Unreadable } from '../../platform/memory.ts';
 import { drafts, removeDraft } from './editor-store.ts';
 
 export type Say = (words: string, undo?: () => void) => void;

@@ -3,7 +3,7 @@
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import type { TeachersPage } from '../../navigation/route.ts';
 import { navigate } from '../../navigation/navigate.ts';
-import { useOffline } from '../../session/offline.ts';
+import { useOffline } from '../../platform/offline.ts';
 
 interface Page {
   readonly icon: IconName;

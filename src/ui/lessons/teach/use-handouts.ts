@@ -6,7 +6,7 @@ import { handOut } from '../../../browser/page/replays.ts';
 import type { Handout } from '../../../scenes/handout.ts';
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
 
 export type Made = Read<{ readonly handout: Handout }>;
 

@@ -5,11 +5,11 @@ import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/se
 import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
-import { useModel, useSession, useSessionState } from '../../session/live.ts';
-import { storeCount } from '../../session/readings.ts';
+import { useModel, useSession, useSessionState } from '../../world/live.ts';
+import { storeCount } from '../../world/readings.ts';
 import { offerUndo } from '../../controls/undo-toast.tsx';
 import { HistoryRows } from '../../controls/histories/history-rows.tsx';
-import { say } from '../../session/say-done.ts';
+import { say } from '../../actions/say-done.ts';
 import { bytesWords } from './size-words.ts';
 import { RowActions } from '../../kit/row-actions.tsx';
 

@@ -5,8 +5,8 @@ import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu, MenuItem, MenuLine, SubMenu } from '../../kit/menu.tsx';
-import { useLive, useModel, useSessionState } from '../../session/live.ts';
-import { storeCount } from '../../session/readings.ts';
+import { useLive, useModel, useSessionState } from '../../world/live.ts';
+import { storeCount } from '../../world/readings.ts';
 import { ExportItems } from '../../views/spacetime/export-menu.tsx';
 import { share } from '../../controls/share.tsx';
 import { ClusterList } from './cluster-list.tsx';
@@ -14,7 +14,7 @@ import { SettingsDialog } from '../../controls/raft/settings-dialog.tsx';
 import { NewCluster } from './new-cluster.tsx';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { offerUndo } from '../../controls/undo-toast.tsx';
-import { offerFile, say, undoStartOver } from '../../session/say-done.ts';
+import { offerFile, say, undoStartOver } from '../../actions/say-done.ts';
 import { chooseRecording } from '../../controls/open-file.tsx';
 
 export function ClusterMenu() {

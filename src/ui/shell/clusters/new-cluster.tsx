@@ -6,8 +6,8 @@ import { withPds } from '../../../sim/cluster-config.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
-import { useSession } from '../../session/live.ts';
-import { say } from '../../session/say-done.ts';
+import { useSession } from '../../world/live.ts';
+import { say } from '../../actions/say-done.ts';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];

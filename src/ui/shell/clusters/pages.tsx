@@ -6,14 +6,14 @@ import type { Phase } from '../../../browser/protocol/session-types.ts';
 import { Button } from '../../kit/button.tsx';
 import { Logo } from '../../kit/icon.tsx';
 import { navigate, openList, reloadPage } from '../../navigation/navigate.ts';
-import { clusterScreen } from '../../session/cluster-screen.ts';
-import { useInScene } from '../../session/scene-store.ts';
-import { copy } from '../../session/copy.ts';
-import { LiveContext, useSession, useSessionState } from '../../session/live.ts';
-import { useUpdates } from '../../session/updates.ts';
+import { clusterScreen } from '../../actions/cluster-screen.ts';
+import { useInScene } from '../../world/scene-store.ts';
+import { copy } from '../../platform/copy.ts';
+import { LiveContext, useSession, useSessionState } from '../../world/live.ts';
+import { useUpdates } from '../../platform/updates.ts';
 import { ClusterRows } from './cluster-list.tsx';
 import { NewClusterForm } from './new-cluster.tsx';
-import { offerFile } from '../../session/say-done.ts';
+import { offerFile } from '../../actions/say-done.ts';
 
 export function PhasePage({ phase }: { phase: Exclude<Phase, { name: 'running' | 'rerunning' }> }) {
   switch (phase.name) {

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent }
 import { LOOM_VERSION } from '../../../browser/protocol/version.ts';
 import { Button } from '../../kit/button.tsx';
 import { openHelp, routeNow } from '../../navigation/navigate.ts';
-import { useOffline } from '../../session/offline.ts';
+import { useOffline } from '../../platform/offline.ts';
 import { idOf, type Page } from './markdown.ts';
 import { allPages, groups, INDEX } from './pages.ts';
 import { goBack, goTo, noteScroll, resume, useReader, type Visit } from './reader-store.ts';

@@ -4,9 +4,9 @@
 import { memo, useRef, type PointerEvent } from 'react';
 import { placeOf } from '../../kit/place.ts';
 import type { Box } from '../../kit/geometry.ts';
-import { select, setViewer, useViewer } from '../../session/viewer-store.ts';
+import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import type { BankLook } from './bank-layout.ts';
-import type { AccountModel } from '../../session/bank-model.ts';
+import type { AccountModel } from '../../world/bank-model.ts';
 
 interface AccountProps {
   readonly account: AccountModel;

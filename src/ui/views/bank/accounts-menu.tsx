@@ -6,9 +6,9 @@ import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { txnKeys } from '../mvcc/mvcc-model.ts';
-import { useModel } from '../../session/live.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
-import { PINS_MAX, withoutPin, withPins } from '../../session/pins.ts';
+import { useModel } from '../../world/live.ts';
+import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { PINS_MAX, withoutPin, withPins } from '../../world/pins.ts';
 
 const KEYS_SHOWN = 16;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../../base/bytes.ts';
-import { leaderOf } from '../../../projections/facts/questions.ts';
+import { leaderOf } from '../../../projections/cluster/questions.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { cardsModel } from '../cards/card-model.ts';
 import { logModel } from '../logs/log-model.ts';

@@ -7,21 +7,21 @@ import {
   lastIndexOf,
   newestEntry,
   type EntryState,
-} from '../../../projections/facts/entry.ts';
-import { txnOf } from '../../../projections/facts/transaction.ts';
-import { regionOfKey } from '../../../projections/facts/key-home.ts';
+} from '../../../projections/raft/entry.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { regionOfKey } from '../../../projections/transactions/key-home.ts';
 import { versionsOn } from '../../../projections/state/mvcc.ts';
-import { isAlive, leaderOf, replicasOf, storesOf } from '../../../projections/facts/questions.ts';
+import { isAlive, leaderOf, replicasOf, storesOf } from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import {
   asksForVotes,
   replicaStatus,
   roleOf,
   standingOf,
-} from '../../../projections/facts/replica-status.ts';
-import { mapRegions } from '../../../projections/facts/region-map.ts';
-import { standingWord } from '../../../projections/words/replica-words.ts';
-import { letterOf } from '../../../projections/words/account-words.ts';
+} from '../../../projections/raft/replica-status.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
+import { letterOf } from '../../../projections/bank/account-words.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

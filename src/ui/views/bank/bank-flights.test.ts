@@ -1,8 +1,8 @@
 // Whatever travels between a client and an account is drawn on their thread, from the instant at which it is sent.
 
 import { expect, test } from 'vitest';
-import { regionOfKey } from '../../../projections/facts/key-home.ts';
-import { messageLabel } from '../../../projections/words/message-label.ts';
+import { regionOfKey } from '../../../projections/transactions/key-home.ts';
+import { messageLabel } from '../../../projections/network/message-label.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { bankMessages } from './bank-flights.ts';
 

@@ -1,18 +1,21 @@
 // Which messages travel between clients and accounts, and what each does there. Pure.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { txnOf } from '../../../projections/facts/transaction.ts';
-import { refusalOf } from '../../../projections/facts/message-kind.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { refusalOf } from '../../../projections/network/message-kind.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
-import { letterOf } from '../../../projections/words/account-words.ts';
-import { requestAction, type ActionTone } from '../../../projections/words/txn-request-words.ts';
+import { letterOf } from '../../../projections/bank/account-words.ts';
+import {
+  requestAction,
+  type ActionTone,
+} from '../../../projections/transactions/txn-request-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
 import { progressOf } from '../../kit/message-path.ts';
-import type { AccountModel } from '../../session/bank-model.ts';
+import type { AccountModel } from '../../world/bank-model.ts';
 
 export interface BankMessage {
   readonly id: string;

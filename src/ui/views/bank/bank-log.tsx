@@ -1,16 +1,16 @@
 // The log of the Region that holds all these keys: what each entry does, and which stores have it.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { entryState, lastIndexOf, newestEntry } from '../../../projections/facts/entry.ts';
+import { entryState, lastIndexOf, newestEntry } from '../../../projections/raft/entry.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import { commitOf, isAlive, leaderOf, replicasOf } from '../../../projections/facts/questions.ts';
+import { commitOf, isAlive, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { placeOf } from '../../kit/place.ts';
-import { useStageModel } from '../../session/live.ts';
-import { select } from '../../session/viewer-store.ts';
+import { useStageModel } from '../../world/live.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import { entryKind, wordOfEntry } from './bank-cells.ts';
 
 const COLUMNS = 5;

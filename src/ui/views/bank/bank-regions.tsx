@@ -9,8 +9,8 @@ import type { Lane, Lanes } from '../../kit/lane-route.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { TOO_FAST, useTempo } from '../ring/tempo.ts';
-import { useStageModel } from '../../session/live.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { useStageModel } from '../../world/live.ts';
+import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { bankRegions, type RegionModel, type ReplicaCell } from './bank-cells.ts';
 import type { BankLayout } from './bank-layout.ts';
 

@@ -7,10 +7,10 @@ import { textWidth } from '../../kit/text-width.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
 import type { Lane } from '../../kit/lane-route.ts';
 import { spotOn } from '../../kit/message-path.ts';
-import { select } from '../../session/viewer-store.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import type { BankMessage } from './bank-flights.ts';
 import type { BankLayout } from './bank-layout.ts';
-import type { BankModel, ThreadModel } from '../../session/bank-model.ts';
+import type { BankModel, ThreadModel } from '../../world/bank-model.ts';
 
 export interface ThreadsProps {
   readonly model: BankModel;

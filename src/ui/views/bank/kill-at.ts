@@ -4,14 +4,14 @@
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { bankOf } from '../../../projections/facts/bank.ts';
-import { isAlive } from '../../../projections/facts/questions.ts';
-import { wordOf } from '../../../projections/words/line-word.ts';
-import type { Live } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
-import { pinsNow } from '../../session/use-view.ts';
-import { setViewer, showStatus } from '../../session/viewer-store.ts';
-import { isChallengeOpen, useScene } from '../../session/scene-store.ts';
+import { bankOf } from '../../../projections/bank/bank.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
+import { wordOf } from '../../../projections/wording/line-word.ts';
+import type { Live } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
+import { pinsNow } from '../../world/use-view.ts';
+import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
+import { isChallengeOpen, useScene } from '../../world/scene-store.ts';
 import { startTransfer } from './move-money.ts';
 
 /** Opens the list of those places, also where the panel is a drawer. */

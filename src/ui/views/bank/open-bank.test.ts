@@ -2,13 +2,13 @@
 
 import { expect, test, vi } from 'vitest';
 import type { ClusterPlan } from '../../../browser/protocol/session-types.ts';
-import { bankOf } from '../../../projections/facts/bank.ts';
+import { bankOf } from '../../../projections/bank/bank.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
-import type { Live } from '../../session/live.ts';
-import { usePageNotes } from '../../session/page-notes.ts';
+import type { Live } from '../../world/live.ts';
+import { usePageNotes } from '../../platform/page-notes.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
-const { useViewer } = await import('../../session/viewer-store.ts');
+const { useViewer } = await import('../../viewer/viewer-store.ts');
 const { openBank } = await import('./open-bank.ts');
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(

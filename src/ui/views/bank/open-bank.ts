@@ -4,17 +4,17 @@
 import { create } from 'zustand';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
-import { heldKeys, leaderOfKey, regionOfKey } from '../../../projections/facts/key-home.ts';
-import { storesOf } from '../../../projections/facts/questions.ts';
+import { heldKeys, leaderOfKey, regionOfKey } from '../../../projections/transactions/key-home.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import { chooseScreen, rememberTools } from '../../session/cluster-screen.ts';
-import type { Live } from '../../session/live.ts';
-import { setViewer, showStatus } from '../../session/viewer-store.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { hasCuts } from '../../session/readings.ts';
-import { useRunOn } from '../../session/run-on.ts';
-import { withPins } from '../../session/pins.ts';
+import { chooseScreen, rememberTools } from '../../actions/cluster-screen.ts';
+import type { Live } from '../../world/live.ts';
+import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
+import { showNote } from '../../platform/page-notes.ts';
+import { hasCuts } from '../../world/readings.ts';
+import { useRunOn } from '../../actions/run-on.ts';
+import { withPins } from '../../world/pins.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 /** A transfer takes about ten seconds of the wall: slow enough to read what happens. */

@@ -5,10 +5,10 @@ import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { placeOf } from '../../kit/place.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
-import { useInScene, useScene } from '../../session/scene-store.ts';
-import { useLive } from '../../session/live.ts';
-import { select, useViewer } from '../../session/viewer-store.ts';
-import { AMOUNT, TONES, type TellerModel } from '../../session/bank-model.ts';
+import { useInScene, useScene } from '../../world/scene-store.ts';
+import { useLive } from '../../world/live.ts';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
+import { AMOUNT, TONES, type TellerModel } from '../../world/bank-model.ts';
 import { moveWords, startTransfer } from './move-money.ts';
 import { useOpening } from './open-bank.ts';
 

@@ -3,23 +3,23 @@
 
 import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { bankOf } from '../../../projections/facts/bank.ts';
-import { txnOf } from '../../../projections/facts/transaction.ts';
-import { onlyReads, transferSteps } from '../../../projections/facts/transfer.ts';
-import { letterOf, transferInFocus } from '../../../projections/words/account-words.ts';
-import { keysWord } from '../../../projections/words/txn-words.ts';
-import { stepUnder, stepWords, transferWords } from '../../../projections/words/transfer-words.ts';
+import { bankOf } from '../../../projections/bank/bank.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { onlyReads, transferSteps } from '../../../projections/bank/transfer.ts';
+import { letterOf, transferInFocus } from '../../../projections/bank/account-words.ts';
+import { keysWord } from '../../../projections/transactions/txn-words.ts';
+import { stepUnder, stepWords, transferWords } from '../../../projections/bank/transfer-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { useLive, useModel } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
-import { select } from '../../session/viewer-store.ts';
+import { useLive, useModel } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import { PLACES } from './dying.ts';
 import { killAt, offerKillSteps } from './kill-at.ts';
-import { usePinned } from '../../session/pins.ts';
+import { usePinned } from '../../world/pins.ts';
 
 /** `startTs` null: the transfer that the stage is about, or the one that could begin. */
 function panelModel(

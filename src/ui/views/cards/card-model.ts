@@ -6,15 +6,15 @@ import {
   recentWrites,
   type HasWrite,
   type RecentWrite,
-} from '../../../projections/facts/writes.ts';
-import { leaderOf } from '../../../projections/facts/questions.ts';
-import { mapRegions } from '../../../projections/facts/region-map.ts';
+} from '../../../projections/raft/writes.ts';
+import { leaderOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
-import { plainMoment } from '../../../projections/words/plain-moment.ts';
+import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { isCut } from '../../session/readings.ts';
+import { isCut } from '../../world/readings.ts';
 import {
   ringModel,
   type CardLook,

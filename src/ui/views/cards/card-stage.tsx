@@ -1,7 +1,7 @@
 // The picture of lessons and of the first visit: a few large cards, the links between them, and one sentence in the middle.
 
 import { memo, useMemo } from 'react';
-import type { RefusedVote } from '../../../projections/facts/refused-vote.ts';
+import type { RefusedVote } from '../../../projections/raft/refused-vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { typeScale, useScreenKind, useSize } from '../../kit/use-size.ts';
@@ -15,9 +15,9 @@ import { MessageLayer } from '../ring/message-layer.tsx';
 import { laneLength, spotOn } from '../../kit/message-path.ts';
 import { wrapped } from '../../kit/text-width.ts';
 import { useTempo } from '../ring/tempo.ts';
-import { isChallengeOpen, useInScene, useScene } from '../../session/scene-store.ts';
-import { useSessionState, useStageModel, type Make } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { isChallengeOpen, useInScene, useScene } from '../../world/scene-store.ts';
+import { useSessionState, useStageModel, type Make } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import {
   cardsModel,
   sceneCardsModel,

@@ -1,7 +1,7 @@
 // The frame that all large cards share: a button with a ground and a focus ring, and slots for a heading and for boxes.
 
 import type { ReactNode } from 'react';
-import type { HasWrite } from '../../../projections/facts/writes.ts';
+import type { HasWrite } from '../../../projections/raft/writes.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 

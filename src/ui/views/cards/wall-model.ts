@@ -1,18 +1,18 @@
 // What cards show on the wall: the newest writes, or, once there are several Regions, which of them each store has and leads.
 
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { lastIndexOf } from '../../../projections/facts/entry.ts';
-import { hasEntry } from '../../../projections/facts/writes.ts';
-import { isAlive } from '../../../projections/facts/questions.ts';
+import { lastIndexOf } from '../../../projections/raft/entry.ts';
+import { hasEntry } from '../../../projections/raft/writes.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
 import type { LogEntry } from '../../../projections/state/raft.ts';
-import { mapRegions } from '../../../projections/facts/region-map.ts';
-import { operationStatus } from '../../../projections/facts/operation-status.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { operationStatus } from '../../../projections/clients/operation-status.ts';
 import { plural, shown } from '../../../projections/state/format.ts';
-import { endedHeadline } from '../../../projections/words/outcome-words.ts';
-import { requestWords } from '../../../projections/words/request-words.ts';
+import { endedHeadline } from '../../../projections/clients/outcome-words.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import type { TellerModel } from '../../session/bank-model.ts';
+import type { TellerModel } from '../../world/bank-model.ts';
 import { cardsModel, isOpen, openWords, type CardsModel, type WriteBox } from './card-model.ts';
 
 /** More are counted. */

@@ -5,8 +5,8 @@ import { useState, type PointerEvent } from 'react';
 import { textWidth } from '../../kit/text-width.ts';
 import { px } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
-import { useModel } from '../../session/live.ts';
-import { select } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import {
   HEAD,
   namesWithRoom,
@@ -16,7 +16,7 @@ import {
   type Reading,
 } from './chronicle-layout.ts';
 import { commitsIn } from './chronicle-model.ts';
-import { setChronicle } from '../../session/chronicle-store.ts';
+import { setChronicle } from '../../viewer/chronicle-store.ts';
 import { readAtPlace } from './reading.ts';
 
 const NUMBERS = 71;

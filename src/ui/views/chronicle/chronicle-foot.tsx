@@ -4,7 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { px } from '../../kit/place.ts';
 import { clamped, moved, scaled, type Axis, type Reading } from './chronicle-layout.ts';
 import type { ChronicleShape } from './chronicle-model.ts';
-import { setChronicle, useChronicle } from '../../session/chronicle-store.ts';
+import { setChronicle, useChronicle } from '../../viewer/chronicle-store.ts';
 
 interface FootProps {
   readonly axis: Axis;

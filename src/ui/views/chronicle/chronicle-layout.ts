@@ -1,7 +1,7 @@
 // Where the Chronicle's timestamps and rows are. Numbers in, numbers out; all in the units of the drawing.
 
 import type { ChronicleShape } from './chronicle-model.ts';
-import type { Range } from '../../session/chronicle-store.ts';
+import type { Range } from '../../viewer/chronicle-store.ts';
 
 const ROW = { most: 40, least: 32 };
 /** Where there is little height, rows are low. */

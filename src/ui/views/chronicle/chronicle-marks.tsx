@@ -2,8 +2,8 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { useModel } from '../../session/live.ts';
-import { select } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import { clamped, type Axis } from './chronicle-layout.ts';
 import { commitsIn } from './chronicle-model.ts';
 import { marksOf, type ConflictMark, type SkewMark } from './worth-a-look.ts';

@@ -1,7 +1,7 @@
 // The Chronicle over the fixture of its picture, as the real engine plays it.
 
 import { beforeAll, describe, expect, test } from 'vitest';
-import { totalAt, transferOf } from '../../../projections/facts/accounts.ts';
+import { totalAt, transferOf } from '../../../projections/bank/accounts.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
 import {

@@ -2,8 +2,8 @@
 // world; the engine's own rules read.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { txnOf } from '../../../projections/facts/transaction.ts';
-import { versionsNow, versionsOfKey } from '../../../projections/facts/key-home.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import {
   isVersion,
   placeOf,
@@ -12,13 +12,13 @@ import {
   type KeyVersions,
   type Transaction,
 } from '../../../projections/state/mvcc.ts';
-import { settledRead } from '../../../projections/facts/read-at.ts';
+import { settledRead } from '../../../projections/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { tsWord } from '../../../projections/words/txn-words.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { tsOf, type PlainTs } from '../../../tikv/mvcc/timestamp.ts';
-import type { Range } from '../../session/chronicle-store.ts';
+import type { Range } from '../../viewer/chronicle-store.ts';
 
 export interface ChronicleShape {
   /** In their order. */

@@ -1,14 +1,14 @@
 // The panel beside the Chronicle: what the read adds up to and why it needs no lock, and what is worth a look.
 
 import { counted } from '../../../projections/state/format.ts';
-import { totalAt, type Total } from '../../../projections/facts/accounts.ts';
+import { totalAt, type Total } from '../../../projections/bank/accounts.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
-import { tsWord } from '../../../projections/words/txn-words.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import { chronicleShape } from './chronicle-model.ts';
 import { readingOf } from './chronicle-layout.ts';
-import { setChronicle, useChronicle } from '../../session/chronicle-store.ts';
+import { setChronicle, useChronicle } from '../../viewer/chronicle-store.ts';
 import { worthALook, type Finding } from './worth-a-look.ts';
 
 function panelModel(world: World, chosen: number | null) {

@@ -3,8 +3,8 @@
 import { memo } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { useModel } from '../../session/live.ts';
-import { select } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import { clamped, type Axis } from './chronicle-layout.ts';
 import { rowModel, type BarModel, type LockModel, type PlateModel } from './chronicle-model.ts';
 

@@ -8,8 +8,8 @@ import { Button } from '../../kit/button.tsx';
 import { px } from '../../kit/place.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { typeScale } from '../../kit/use-size.ts';
-import { useLive, useModel } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
+import { useLive, useModel } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
 import { ChronicleAxis } from './chronicle-axis.tsx';
 import { ChronicleFoot, refusedWords } from './chronicle-foot.tsx';
 import {
@@ -24,9 +24,9 @@ import {
 } from './chronicle-layout.ts';
 import { Anomalies, Collected, Ties } from './chronicle-marks.tsx';
 import { chronicleShape, type ChronicleShape } from './chronicle-model.ts';
-import type { Range } from '../../session/chronicle-store.ts';
+import type { Range } from '../../viewer/chronicle-store.ts';
 import { ChronicleRow } from './chronicle-row.tsx';
-import { setChronicle, useChronicle } from '../../session/chronicle-store.ts';
+import { setChronicle, useChronicle } from '../../viewer/chronicle-store.ts';
 import { KeyMenu } from './key-menu.tsx';
 import { ReadLine } from './read-line.tsx';
 import { readAtPlace } from './reading.ts';

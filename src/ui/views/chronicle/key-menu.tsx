@@ -3,13 +3,13 @@
 import { useState } from 'react';
 import { textOf, type Bytes } from '../../../base/bytes.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { txnName } from '../../../projections/words/txn-words.ts';
-import { withPins } from '../../session/pins.ts';
+import { txnName } from '../../../projections/transactions/txn-words.ts';
+import { withPins } from '../../world/pins.ts';
 import { Menu, MenuItem } from '../../kit/menu.tsx';
-import { useModel } from '../../session/live.ts';
-import { select, setViewer } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { select, setViewer } from '../../viewer/viewer-store.ts';
 import { foundIn } from './chronicle-model.ts';
-import { setChronicle } from '../../session/chronicle-store.ts';
+import { setChronicle } from '../../viewer/chronicle-store.ts';
 
 export function KeyMenu({ name, read }: { name: Bytes; read: number }) {
   const { says, by, writer } = useModel(

@@ -1,8 +1,8 @@
 // Changes the timestamp at which the Chronicle reads.
 
 import { showing, type Reading } from './chronicle-layout.ts';
-import type { Range } from '../../session/chronicle-store.ts';
-import { setChronicle } from '../../session/chronicle-store.ts';
+import type { Range } from '../../viewer/chronicle-store.ts';
+import { setChronicle } from '../../viewer/chronicle-store.ts';
 
 /** Moves the line; what is in sight follows it. `range`: what is in sight now. */
 export function readAtPlace({ first, last }: Reading, range: Range, wanted: number): void {

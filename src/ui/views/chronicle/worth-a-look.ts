@@ -2,11 +2,19 @@
 // versions. Each with its place, and with what the picture draws of it.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { writeConflicts, writeSkews, type SkewHalf } from '../../../projections/facts/isolation.ts';
-import { heldLocks, txnState, type HeldKey } from '../../../projections/facts/transaction.ts';
+import {
+  writeConflicts,
+  writeSkews,
+  type SkewHalf,
+} from '../../../projections/transactions/isolation.ts';
+import {
+  heldLocks,
+  txnState,
+  type HeldKey,
+} from '../../../projections/transactions/transaction.ts';
 import { placeOf, type Transaction } from '../../../projections/state/mvcc.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { keysWord, tsWord, txnName } from '../../../projections/words/txn-words.ts';
+import { keysWord, tsWord, txnName } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 
 export interface Finding {

@@ -1,11 +1,11 @@
 // From a transfer in the inspector to the three ways in which it could be committed.
 
-import { transferOf } from '../../../projections/facts/accounts.ts';
-import { txnOf } from '../../../projections/facts/transaction.ts';
-import { wordOf } from '../../../projections/words/line-word.ts';
+import { transferOf } from '../../../projections/bank/accounts.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { wordOf } from '../../../projections/wording/line-word.ts';
 import { Button } from '../../kit/button.tsx';
-import { useModel, useSession } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
+import { useModel, useSession } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
 
 /** Nothing where the transaction is no transfer between two accounts. */
 export function CompareButton({ startTs }: { startTs: number }) {

@@ -1,12 +1,12 @@
 // The panel beside the comparison: when a transfer counts, which protocol TiKV chooses, and what to try.
 
-import { wordOf } from '../../../projections/words/line-word.ts';
+import { wordOf } from '../../../projections/wording/line-word.ts';
 import type { Comparison, TransferToCompare } from '../../../lab/compare/compare.ts';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { useSession } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
-import { closeComparison, playAgain, useCompare } from '../../session/compare-store.ts';
+import { useSession } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
+import { closeComparison, playAgain, useCompare } from '../../viewer/compare-store.ts';
 import { wordsFor } from './compare-words.ts';
 
 /** TiDB's defaults. (tikv-client.async-commit.keys-limit, total-key-size-limit) */

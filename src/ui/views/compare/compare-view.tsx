@@ -8,7 +8,7 @@ import { Button } from '../../kit/button.tsx';
 import { px } from '../../kit/place.ts';
 import { CompareActions } from './compare-panel.tsx';
 import { endOf, type Scale } from './compare-layout.ts';
-import { closeComparison, useCompare } from '../../session/compare-store.ts';
+import { closeComparison, useCompare } from '../../viewer/compare-store.ts';
 import { WayLanes } from './compare-way.tsx';
 import { readerWords, wordsFor } from './compare-words.ts';
 

@@ -5,21 +5,21 @@ import {
   lastIndexOf,
   newestEntry,
   type EntryState,
-} from '../../../projections/facts/entry.ts';
+} from '../../../projections/raft/entry.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import { majoritiesOf } from '../../../projections/state/membership.ts';
-import { isAlive, leaderOf, replicasOf } from '../../../projections/facts/questions.ts';
+import { isAlive, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
-import { neededWords } from '../../../projections/words/quorum-words.ts';
+import { neededWords } from '../../../projections/raft/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { entryWord } from '../../kit/words.ts';
-import { standingOf } from '../../../projections/facts/replica-status.ts';
-import { shortStandingWord, standingWord } from '../../../projections/words/replica-words.ts';
+import { standingOf } from '../../../projections/raft/replica-status.ts';
+import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
 import { progressWords, shortProgress } from '../../controls/raft/progress-words.ts';
-import { lastLeaderOf } from '../../session/readings.ts';
+import { lastLeaderOf } from '../../world/readings.ts';
 
 export interface LogCell {
   readonly index: number;

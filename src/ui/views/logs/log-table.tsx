@@ -2,15 +2,15 @@
 // each says its place in the whole.
 
 import { useState } from 'react';
-import type { EntryState } from '../../../projections/facts/entry.ts';
-import { STATE_WORDS } from '../../../projections/words/entry-words.ts';
+import type { EntryState } from '../../../projections/raft/entry.ts';
+import { STATE_WORDS } from '../../../projections/raft/entry-words.ts';
 import { commas } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useRowWindow } from '../../kit/row-window.ts';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import { Hint } from '../../kit/hint.tsx';
-import { select } from '../../session/viewer-store.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import { logBounds, logModel, type LogRow } from './log-model.ts';
 
 /** Of the drawing: a row is so high. */

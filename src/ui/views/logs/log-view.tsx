@@ -3,8 +3,8 @@
 import { memo, useMemo } from 'react';
 import { Patterns } from '../../kit/patterns.tsx';
 import { clipped } from '../../kit/words.ts';
-import { useStageModel } from '../../session/live.ts';
-import { select, setViewer, useViewer } from '../../session/viewer-store.ts';
+import { useStageModel } from '../../world/live.ts';
+import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { layoutLogs, type LogLayout } from './log-layout.ts';
 import { logBounds, logModel, type LogCell, type LogModel, type LogRow } from './log-model.ts';
 

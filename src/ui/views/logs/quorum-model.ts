@@ -3,11 +3,11 @@
 
 import { majoritiesOf, type Majority } from '../../../projections/state/membership.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import { leaderOf, replicasOf, votingReplicas } from '../../../projections/facts/questions.ts';
+import { leaderOf, replicasOf, votingReplicas } from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { commas, counted, nodeName } from '../../../projections/state/format.ts';
-import { neededWords } from '../../../projections/words/quorum-words.ts';
+import { neededWords } from '../../../projections/raft/quorum-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;

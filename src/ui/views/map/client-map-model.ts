@@ -1,14 +1,14 @@
 // A client's cached map beside the true one, row by row, and the calls of its newest request.
 
-import { isPdGroup, pdLeader } from '../../../projections/facts/pd-group.ts';
+import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import { orderedMap, rangeWords, type MapKey } from '../../../projections/facts/ordered-map.ts';
-import { mapped } from '../../../projections/facts/region-map.ts';
+import { orderedMap, rangeWords, type MapKey } from '../../../projections/pd/ordered-map.ts';
+import { mapped } from '../../../projections/cluster/region-map.ts';
 import type { CachedRegion, Operation, Try } from '../../../projections/state/clients.ts';
 import { capital, clock, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { answerWords } from '../../../projections/words/outcome-words.ts';
-import { regionErrorWords } from '../../../projections/words/region-error-words.ts';
+import { answerWords } from '../../../projections/clients/outcome-words.ts';
+import { regionErrorWords } from '../../../projections/clients/region-error-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';

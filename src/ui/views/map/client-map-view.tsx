@@ -2,13 +2,13 @@
 
 import { useState, type CSSProperties, type FormEvent } from 'react';
 import { hexOf } from '../../../base/bytes.ts';
-import type { MapKey } from '../../../projections/facts/ordered-map.ts';
+import type { MapKey } from '../../../projections/pd/ordered-map.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
-import { useModel } from '../../session/live.ts';
-import { useScene } from '../../session/scene-store.ts';
+import { useModel } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
 import {
   clientMapOf,
   keyWord,

@@ -3,8 +3,8 @@
 import type { KeyPicture as Name } from '../../../scenes/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
-import { useInScene, useScene, type SceneState } from '../../session/scene-store.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { useInScene, useScene, type SceneState } from '../../world/scene-store.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
 import { ClientMapView } from './client-map-view.tsx';
 import { LocksView } from './locks-view.tsx';
 import { MapView } from './map-view.tsx';

@@ -1,8 +1,12 @@
 // The keys of the newest transaction that writes: what each lock says, who has checked it, and what follows from them all.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { leaderOfKey, regionOfKey, versionsOfKey } from '../../../projections/facts/key-home.ts';
-import { isAlive } from '../../../projections/facts/questions.ts';
+import {
+  leaderOfKey,
+  regionOfKey,
+  versionsOfKey,
+} from '../../../projections/transactions/key-home.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
 import { listed, nodeName, shown } from '../../../projections/state/format.ts';
 import { newestValue, ordinalOf, type Transaction } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';

@@ -1,7 +1,7 @@
 // One card for each key of a transaction, with its lock or its record, and below them how the transaction is decided.
 
 import { plural, shown } from '../../../projections/state/format.ts';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import { locksOf } from './locks-model.ts';
 import { Board, Progress, type PictureProps } from './picture-parts.tsx';
 

@@ -7,10 +7,10 @@ import {
   rangeWords,
   type MapKey,
   type OrderedMap,
-} from '../../../projections/facts/ordered-map.ts';
+} from '../../../projections/pd/ordered-map.ts';
 import { capital, counted, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import {
   keyOfTyped,
   layOutMap,

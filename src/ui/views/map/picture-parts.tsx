@@ -9,8 +9,8 @@ import {
   type RefObject,
 } from 'react';
 import { Button } from '../../kit/button.tsx';
-import { useSession } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
+import { useSession } from '../../world/live.ts';
+import { runLine } from '../../actions/tools.ts';
 
 export interface PictureProps {
   readonly width: number;

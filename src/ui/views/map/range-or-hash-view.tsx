@@ -3,13 +3,13 @@
 
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { orderedMap, rangeWords } from '../../../projections/facts/ordered-map.ts';
-import { placementOf, type Placement } from '../../../projections/facts/placement.ts';
+import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
+import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
 import { plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Trial } from '../../../scenes/range-or-hash.ts';
 import { useReducedMotion } from '../../kit/use-size.ts';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import { keyOfTyped, typedOf } from './map-model.ts';
 import { useChoice, type PictureProps } from './picture-parts.tsx';
 import { useTrials } from './use-trials.ts';

@@ -1,17 +1,17 @@
 // What a read of a raw key waits for: the end of each replica's log, the value in its data, and the read's progress.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { isAlive, replicasOf } from '../../../projections/facts/questions.ts';
-import { mapRegions, regionAt } from '../../../projections/facts/region-map.ts';
-import { standingOf, type Standing } from '../../../projections/facts/replica-status.ts';
+import { isAlive, replicasOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
+import { standingOf, type Standing } from '../../../projections/raft/replica-status.ts';
 import type { Operation, Try } from '../../../projections/state/clients.ts';
 import { capital, nodeName, shown } from '../../../projections/state/format.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { LogEntry, Replica } from '../../../projections/state/raft.ts';
 import { dataAt } from '../../../projections/state/region-data.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { answerWords } from '../../../projections/words/outcome-words.ts';
-import { regionErrorWords } from '../../../projections/words/region-error-words.ts';
+import { answerWords } from '../../../projections/clients/outcome-words.ts';
+import { regionErrorWords } from '../../../projections/clients/region-error-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { entryWord } from '../../kit/words.ts';

@@ -1,8 +1,8 @@
 // The end of each replica's log beside the value in its data, and below them what the newest read waits for.
 
 import { nodeName } from '../../../projections/state/format.ts';
-import { standingWord } from '../../../projections/words/replica-words.ts';
-import { useModel } from '../../session/live.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
+import { useModel } from '../../world/live.ts';
 import { Board, Progress, type PictureProps } from './picture-parts.tsx';
 import { readsOf, type LogCell } from './reads-model.ts';
 

@@ -1,8 +1,8 @@
 // How full each Region is, where it will be cut, and which borders each store and client knows of.
 
-import { orderedMap, rangeWords } from '../../../projections/facts/ordered-map.ts';
-import { isAlive, storesOf } from '../../../projections/facts/questions.ts';
-import { keyText } from '../../../projections/facts/region-map.ts';
+import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
+import { isAlive, storesOf } from '../../../projections/cluster/questions.ts';
+import { keyText } from '../../../projections/cluster/region-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

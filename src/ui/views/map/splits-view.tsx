@@ -2,7 +2,7 @@
 
 import { Fragment, type CSSProperties } from 'react';
 import { plural } from '../../../projections/state/format.ts';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import { Board, type PictureProps } from './picture-parts.tsx';
 import { splitsOf, type SizedRegion } from './splits-model.ts';
 

@@ -3,7 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { startReplays } from '../../../browser/page/replays.ts';
 import type { runTrial, Trial } from '../../../scenes/range-or-hash.ts';
-import { reportFailure } from '../../session/viewer-store.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
 
 export type Tried = Awaited<ReturnType<typeof runTrial>>;
 

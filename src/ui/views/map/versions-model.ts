@@ -2,9 +2,9 @@
 // The rows are what the stores have applied and removed; what a read finds is asked of the engine's own reader.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { versionsNow } from '../../../projections/facts/key-home.ts';
-import { endedOperations, versionsGap } from '../../../projections/facts/ordered-map.ts';
-import { readAt } from '../../../projections/facts/read-at.ts';
+import { versionsNow } from '../../../projections/transactions/key-home.ts';
+import { endedOperations, versionsGap } from '../../../projections/pd/ordered-map.ts';
+import { readAt } from '../../../projections/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
 import {
   isVersion,
@@ -14,7 +14,7 @@ import {
   type KeyVersions,
 } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { tsWord } from '../../../projections/words/txn-words.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 
 export interface VersionRow {

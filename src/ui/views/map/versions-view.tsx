@@ -4,7 +4,7 @@
 import { useMemo, type CSSProperties, type KeyboardEvent } from 'react';
 import { shown } from '../../../projections/state/format.ts';
 import { Slider } from '../../kit/slider.tsx';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import {
   Arrow,
   Grip,

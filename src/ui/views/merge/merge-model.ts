@@ -1,13 +1,13 @@
 // What the Weave draws of a merge: the seam on each store, and the lanes of its phases. Pure.
 
-import { inKeyOrder, mergedOn, mergesInSight } from '../../../projections/facts/merge.ts';
-import { rangeWords } from '../../../projections/facts/region.ts';
-import { mapped } from '../../../projections/facts/region-map.ts';
+import { inKeyOrder, mergedOn, mergesInSight } from '../../../projections/pd/merge.ts';
+import { rangeWords } from '../../../projections/cluster/region.ts';
+import { mapped } from '../../../projections/cluster/region-map.ts';
 import { duration } from '../../../projections/state/format.ts';
 import type { MergeMark } from '../../../projections/state/timeline.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
-import { mergePhases } from '../../../projections/words/merge-words.ts';
-import { reasonWords } from '../../../projections/words/operator-words.ts';
+import { mergePhases } from '../../../projections/pd/merge-words.ts';
+import { reasonWords } from '../../../projections/pd/operator-words.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 
 export interface Seam {

@@ -2,10 +2,10 @@
 // to where it began.
 
 import { clock } from '../../../projections/state/format.ts';
-import type { MergePhase } from '../../../projections/words/merge-words.ts';
+import type { MergePhase } from '../../../projections/pd/merge-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { leadTo } from '../../session/lead-to.ts';
-import { useLive, useLiveModel, useModel } from '../../session/live.ts';
+import { leadTo } from '../../actions/lead-to.ts';
+import { useLive, useLiveModel, useModel } from '../../world/live.ts';
 import { mergeLanes, type MergeLanes as Lanes } from './merge-model.ts';
 
 export function MergePhases({ phases }: { readonly phases: readonly MergePhase[] }) {

@@ -1,10 +1,10 @@
 // The keys that a chosen log entry of a transaction touches; each opens its versions.
 
-import { newestEntry } from '../../../projections/facts/entry.ts';
+import { newestEntry } from '../../../projections/raft/entry.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
-import { useModel } from '../../session/live.ts';
-import { select } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { select } from '../../viewer/viewer-store.ts';
 
 export function EntryKeys({ index }: { index: number }) {
   const keys = useModel(

@@ -10,8 +10,8 @@ import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { clipped } from '../../kit/words.ts';
-import { useModel } from '../../session/live.ts';
-import { select } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import { arrowOf, boxOf, heightOf, labelled, placeOn, WIDTH, type Column } from './mvcc-layout.ts';
 import { mvccModel, type BoxModel, type MvccModel, type RowModel } from './mvcc-model.ts';
 

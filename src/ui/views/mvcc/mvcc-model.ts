@@ -12,9 +12,17 @@ import {
   type WriteRow,
   placeOf,
 } from '../../../projections/state/mvcc.ts';
-import { leaderOfKey, storeOfKey, versionsNow } from '../../../projections/facts/key-home.ts';
-import { lifeLeft, noVersionsWords, readWords } from '../../../projections/words/versions-text.ts';
-import { tsWord } from '../../../projections/words/txn-words.ts';
+import {
+  leaderOfKey,
+  storeOfKey,
+  versionsNow,
+} from '../../../projections/transactions/key-home.ts';
+import {
+  lifeLeft,
+  noVersionsWords,
+  readWords,
+} from '../../../projections/clients/versions-text.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

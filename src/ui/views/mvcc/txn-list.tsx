@@ -5,19 +5,19 @@ import {
   transactionsInSight,
   heldLocks,
   txnState,
-} from '../../../projections/facts/transaction.ts';
-import { storeOfKey } from '../../../projections/facts/key-home.ts';
+} from '../../../projections/transactions/transaction.ts';
+import { storeOfKey } from '../../../projections/transactions/key-home.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { nodeName, plural, shown } from '../../../projections/state/format.ts';
-import { txnNextWords } from '../../../projections/words/txn-next-words.ts';
-import { tsWord, txnName, txnStateWords } from '../../../projections/words/txn-words.ts';
-import { lifeLeft } from '../../../projections/words/versions-text.ts';
+import { txnNextWords } from '../../../projections/transactions/txn-next-words.ts';
+import { tsWord, txnName, txnStateWords } from '../../../projections/transactions/txn-words.ts';
+import { lifeLeft } from '../../../projections/clients/versions-text.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
-import { useModel } from '../../session/live.ts';
-import { useView } from '../../session/use-view.ts';
-import { select, useViewer } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { useView } from '../../world/use-view.ts';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { txnKeys } from './mvcc-model.ts';
 import { toneOf } from './txn-tone.ts';
 

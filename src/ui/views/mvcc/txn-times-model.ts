@@ -7,13 +7,13 @@ import {
   transactionsInSight,
   txnState,
   type TxnState,
-} from '../../../projections/facts/transaction.ts';
-import { txnSpans, type TxnSpan } from '../../../projections/facts/txn-spans.ts';
-import { versionsNow } from '../../../projections/facts/key-home.ts';
+} from '../../../projections/transactions/transaction.ts';
+import { txnSpans, type TxnSpan } from '../../../projections/transactions/txn-spans.ts';
+import { versionsNow } from '../../../projections/transactions/key-home.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
-import { txnSpanWords } from '../../../projections/words/txn-span-words.ts';
-import { tsWord, txnStateWords } from '../../../projections/words/txn-words.ts';
+import { txnSpanWords } from '../../../projections/transactions/txn-span-words.ts';
+import { tsWord, txnStateWords } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { toneOf, type TxnTone } from './txn-tone.ts';

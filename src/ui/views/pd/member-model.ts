@@ -1,10 +1,10 @@
 // What the pictures show of each member of a PD group. A lone PD has no members to draw.
 
-import { isPdGroup, pdMembers } from '../../../projections/facts/pd-group.ts';
-import { canTalk } from '../../../projections/facts/reach.ts';
+import { isPdGroup, pdMembers } from '../../../projections/cluster/pd-group.ts';
+import { canTalk } from '../../../projections/cluster/reach.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { memberState, memberWords } from '../../../projections/words/pd-group-words.ts';
+import { memberState, memberWords } from '../../../projections/pd/pd-group-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
 export interface MemberModel {

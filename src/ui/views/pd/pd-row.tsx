@@ -1,13 +1,13 @@
 // PD's members on one line under a picture, and what the group is doing. Tools and menus work on them as on stores.
 
 import { Fragment, memo } from 'react';
-import { pdLeader } from '../../../projections/facts/pd-group.ts';
-import { canTalk } from '../../../projections/facts/reach.ts';
+import { pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { canTalk } from '../../../projections/cluster/reach.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { groupWords } from '../../../projections/words/pd-group-words.ts';
+import { groupWords } from '../../../projections/pd/pd-group-words.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
-import { useModel } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { memberModels } from './member-model.ts';
 
 /** In the units of the drawing. */

@@ -1,13 +1,13 @@
 // The program's calls and the requests behind them, as a tree with a bar for each. A row leads to its moment.
 
 import { memo, useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
-import type { CallItem } from '../../../projections/facts/call.ts';
-import type { CallLog } from '../../../projections/facts/program-calls.ts';
+import type { CallItem } from '../../../projections/programs/call.ts';
+import type { CallLog } from '../../../projections/programs/program-calls.ts';
 import { duration, plural } from '../../../projections/state/format.ts';
-import { callsMatching, type CallFilter } from '../../../projections/words/program-words.ts';
+import { callsMatching, type CallFilter } from '../../../projections/programs/program-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { useFrameAndLayout, useLive, useSessionState } from '../../session/live.ts';
+import { useFrameAndLayout, useLive, useSessionState } from '../../world/live.ts';
 import { axisAround, otherRows, placeOn, rowsOf, type Axis, type Row } from './call-rows.ts';
 import { choose, isBusyAt, notableCall, useCallLog, useChosen } from './program-store.ts';
 

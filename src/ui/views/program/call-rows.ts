@@ -7,8 +7,8 @@ import {
   type Call,
   type CallItem,
   type CallRequest,
-} from '../../../projections/facts/call.ts';
-import { fateOf, type Fate } from '../../../projections/facts/wire.ts';
+} from '../../../projections/programs/call.ts';
+import { fateOf, type Fate } from '../../../projections/programs/wire.ts';
 import { commas, duration, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import {
@@ -17,9 +17,9 @@ import {
   noteWords,
   requestAnswer,
   requestSubject,
-} from '../../../projections/words/program-words.ts';
-import { requestAction } from '../../../projections/words/txn-request-words.ts';
-import { purposeOf } from '../../../projections/words/wire-words.ts';
+} from '../../../projections/programs/program-words.ts';
+import { requestAction } from '../../../projections/transactions/txn-request-words.ts';
+import { purposeOf } from '../../../projections/programs/wire-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Chosen } from './program-store.ts';
 

@@ -1,13 +1,13 @@
 // The cluster as a program meets it: the program on the left, PD on the right, and the request in question between them.
 
 import { memo, useMemo } from 'react';
-import { leaderOf, termSpans } from '../../../projections/facts/questions.ts';
-import { regionAsked } from '../../../projections/facts/wire.ts';
+import { leaderOf, termSpans } from '../../../projections/cluster/questions.ts';
+import { regionAsked } from '../../../projections/programs/wire.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { plainMoment } from '../../../projections/words/plain-moment.ts';
-import { answerWords, subjectOf } from '../../../projections/words/wire-words.ts';
+import { plainMoment } from '../../../projections/status/plain-moment.ts';
+import { answerWords, subjectOf } from '../../../projections/programs/wire-words.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useToolTargets, useTouch } from '../../controls/faults/use-touch.ts';
 import type { Box } from '../../kit/geometry.ts';
@@ -17,9 +17,9 @@ import { Patterns } from '../../kit/patterns.tsx';
 import { button } from '../../kit/press.ts';
 import { typeScale, useSize } from '../../kit/use-size.ts';
 import { clipped } from '../../kit/words.ts';
-import { useIsPast, useSessionState, useStageModel } from '../../session/live.ts';
-import { isCut } from '../../session/readings.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useIsPast, useSessionState, useStageModel } from '../../world/live.ts';
+import { isCut } from '../../world/readings.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { cardsModel } from '../cards/card-model.ts';
 import { LearnStoreCard } from '../cards/learn-card.tsx';
 import { layoutCards } from '../ring/cluster-layout.ts';

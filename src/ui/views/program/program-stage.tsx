@@ -12,10 +12,10 @@ import {
   useLive,
   useModel,
   useSessionState,
-} from '../../session/live.ts';
-import { isTimeRunning, toggleTime } from '../../session/playground.ts';
-import { useRunEnd } from '../../session/program-run.ts';
-import { useInScene } from '../../session/scene-store.ts';
+} from '../../world/live.ts';
+import { isTimeRunning, toggleTime } from '../../actions/playground.ts';
+import { useRunEnd } from '../../actions/program-run.ts';
+import { useInScene } from '../../world/scene-store.ts';
 import { CallList } from './call-list.tsx';
 import { ProgramPicture } from './program-picture.tsx';
 import { chooseNothing, useChosen } from './program-store.ts';

@@ -7,13 +7,13 @@ import {
   tookOf,
   type Call,
   type CallRequest,
-} from '../../../projections/facts/call.ts';
-import { CallLog } from '../../../projections/facts/program-calls.ts';
+} from '../../../projections/programs/call.ts';
+import { CallLog } from '../../../projections/programs/program-calls.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useLive, type Live } from '../../session/live.ts';
-import type { WorldSource } from '../../session/world-source.ts';
+import { useLive, type Live } from '../../world/live.ts';
+import type { WorldSource } from '../../world/world-source.ts';
 
 /** A call, a request of a call, or a request that belongs to none. */
 export interface Chosen {

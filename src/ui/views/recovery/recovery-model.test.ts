@@ -1,7 +1,7 @@
 // The recovery screen's lanes, and what is true once the recovery has finished.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../../projections/facts/questions.ts';
+import { leaderOf } from '../../../projections/cluster/questions.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { QUIET_PD } from '../../../storm/quiet-pd.ts';

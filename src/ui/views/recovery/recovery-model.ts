@@ -7,13 +7,13 @@ import {
   type LostWrite,
   type RecoveryForecast,
   type RegionForecast,
-} from '../../../projections/facts/recovery-forecast.ts';
-import type { TxnForecast } from '../../../projections/facts/recovery-transactions.ts';
-import { mapped } from '../../../projections/facts/region-map.ts';
+} from '../../../projections/recovery/recovery-forecast.ts';
+import type { TxnForecast } from '../../../projections/recovery/recovery-transactions.ts';
+import { mapped } from '../../../projections/cluster/region-map.ts';
 import { capital, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { transactionNames } from '../../../projections/words/recovery-txn-words.ts';
-import { writeWords } from '../../../projections/words/recovery-words.ts';
+import { transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
+import { writeWords } from '../../../projections/recovery/recovery-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';

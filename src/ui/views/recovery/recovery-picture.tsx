@@ -1,7 +1,7 @@
 // The pictures of the recovery screen: what an admin can see, what only Loom knows, and why the survivor is behind.
 
 import { useState, type CSSProperties } from 'react';
-import type { LostWrite } from '../../../projections/facts/recovery-forecast.ts';
+import type { LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
 import {
   capital,
   clock,
@@ -10,7 +10,7 @@ import {
   nodeNames,
   shown,
 } from '../../../projections/state/format.ts';
-import { writeWords } from '../../../projections/words/recovery-words.ts';
+import { writeWords } from '../../../projections/recovery/recovery-words.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { CELLS, COLUMNS_SHOWN, type Column, type RecoveryModel } from './recovery-model.ts';

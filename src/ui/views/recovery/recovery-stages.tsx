@@ -7,12 +7,12 @@ import {
   forgottenWords,
   planSentences,
   stageWords,
-} from '../../../projections/words/recovery-words.ts';
+} from '../../../projections/recovery/recovery-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
-import { useLive, useLiveModel } from '../../session/live.ts';
-import { act } from '../../session/tools.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { useLive, useLiveModel } from '../../world/live.ts';
+import { act } from '../../actions/tools.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
 import { ABORT_RECOVERY } from '../../controls/raft/lost-majority.ts';
 
 const close = (): void => setViewer({ recoveryStagesOpen: false });

@@ -3,8 +3,8 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { lostWritesOf, type LostWrite } from '../../../projections/facts/recovery-forecast.ts';
-import { storesOf } from '../../../projections/facts/questions.ts';
+import { lostWritesOf, type LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
 import { journalWords } from '../../../projections/journal/journal-sentences.ts';
 import {
   capital,
@@ -15,22 +15,22 @@ import {
 } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { harmWords, transactionNames } from '../../../projections/words/recovery-txn-words.ts';
+import { harmWords, transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
 import {
   forecastHeadline,
   mayLoseMore,
   stageWords,
   writeWords,
-} from '../../../projections/words/recovery-words.ts';
+} from '../../../projections/recovery/recovery-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { ABORT_RECOVERY } from '../../controls/raft/lost-majority.ts';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
-import { useLive, useLiveModel } from '../../session/live.ts';
-import { actAll } from '../../session/tools.ts';
-import { select, setViewer, type ViewerState } from '../../session/viewer-store.ts';
+import { useLive, useLiveModel } from '../../world/live.ts';
+import { actAll } from '../../actions/tools.ts';
+import { select, setViewer, type ViewerState } from '../../viewer/viewer-store.ts';
 import { recoveryModel, type RecoveryModel } from './recovery-model.ts';
 import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
 

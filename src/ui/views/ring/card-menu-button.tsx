@@ -1,6 +1,6 @@
 // Three dots on a card: the menu of the store, for those who have no other mouse button and no menu key.
 
-import { useLive } from '../../session/live.ts';
+import { useLive } from '../../world/live.ts';
 import { openAt } from '../../controls/faults/open-menu.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';

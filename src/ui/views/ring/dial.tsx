@@ -2,7 +2,7 @@
 
 import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useFrame } from '../../session/live.ts';
+import { useFrame } from '../../world/live.ts';
 
 export interface DialProps {
   readonly from: Micros;

@@ -3,18 +3,18 @@
 
 import { memo, useCallback, useState } from 'react';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
-import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
+import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { messageLabel } from '../../../projections/words/message-label.ts';
+import { messageLabel } from '../../../projections/network/message-label.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { Box, Point } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { useReducedMotion } from '../../kit/use-size.ts';
-import { useMessageAnimator, useParts, useVisible, type Parts } from '../../session/animation.ts';
-import { useLive } from '../../session/live.ts';
+import { useMessageAnimator, useParts, useVisible, type Parts } from '../../world/animation.ts';
+import { useLive } from '../../world/live.ts';
 import { chooseMessage, touch } from '../../controls/faults/touch.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { placeLabels, type LabelWish } from './label-layout.ts';
 import { Cross, pathOf } from './lanes-view.tsx';
 import type { Lane, Lanes } from '../../kit/lane-route.ts';

@@ -4,8 +4,8 @@
 import { flightById } from '../../../projections/state/flights.ts';
 import { useState } from 'react';
 import type { Flight } from '../../../projections/state/messages.ts';
-import type { Parts } from '../../session/animation.ts';
-import { useLive } from '../../session/live.ts';
+import type { Parts } from '../../world/animation.ts';
+import { useLive } from '../../world/live.ts';
 import type { Point } from '../../kit/geometry.ts';
 import type { Lanes } from '../../kit/lane-route.ts';
 import { pathOf } from './lanes-view.tsx';

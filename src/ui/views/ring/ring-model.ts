@@ -6,14 +6,14 @@ import { printWhat } from '../../../lab/commands/clients.ts';
 import type { ClientState, Operation } from '../../../projections/state/clients.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import type { Replica, Role } from '../../../projections/state/raft.ts';
-import { fateOf } from '../../../projections/facts/wire.ts';
+import { fateOf } from '../../../projections/programs/wire.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
-import { answerWords } from '../../../projections/words/wire-words.ts';
+import { answerWords } from '../../../projections/programs/wire-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { storeOfPeer } from '../../../projections/facts/region.ts';
-import { isPdGroup } from '../../../projections/facts/pd-group.ts';
-import { votersWho, votesOf } from '../../../projections/facts/vote.ts';
+import { storeOfPeer } from '../../../projections/cluster/region.ts';
+import { isPdGroup } from '../../../projections/cluster/pd-group.ts';
+import { votersWho, votesOf } from '../../../projections/raft/vote.ts';
 import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
 import {
   isAlive,
@@ -21,19 +21,19 @@ import {
   leaseOf,
   membersIn,
   replicasOf,
-} from '../../../projections/facts/questions.ts';
-import { backOffShort } from '../../../projections/words/failure-words.ts';
-import { cutWords } from '../../../projections/words/reach-words.ts';
+} from '../../../projections/cluster/questions.ts';
+import { backOffShort } from '../../../projections/clients/failure-words.ts';
+import { cutWords } from '../../../projections/cluster/reach-words.ts';
 import { commas, nodeName, plural } from '../../../projections/state/format.ts';
-import { lagOf, roleOf } from '../../../projections/facts/replica-status.ts';
-import { operationStatus } from '../../../projections/facts/operation-status.ts';
-import { storeStatus, type StoreStatus } from '../../../projections/facts/store-status.ts';
-import { shortStandingWord, standingWord } from '../../../projections/words/replica-words.ts';
+import { lagOf, roleOf } from '../../../projections/raft/replica-status.ts';
+import { operationStatus } from '../../../projections/clients/operation-status.ts';
+import { storeStatus, type StoreStatus } from '../../../projections/cluster/store-status.ts';
+import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
 import { installWords } from '../../controls/raft/progress-words.ts';
 import { outcomeWord, servedWord } from '../../kit/words.ts';
 import { memberModels } from '../pd/member-model.ts';
-import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../session/readings.ts';
-import { culpritOf } from '../../../projections/words/written-words.ts';
+import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../world/readings.ts';
+import { culpritOf } from '../../../projections/rules/written-words.ts';
 
 /** What a card looks like. `starting`: it runs and has no replica. */
 export type CardLook = Role | 'starting' | 'down' | 'destroyed';

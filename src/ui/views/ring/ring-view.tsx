@@ -3,16 +3,16 @@
 
 import { memo, useMemo } from 'react';
 import { NONE } from '../../../base/lists.ts';
-import { mapped } from '../../../projections/facts/region-map.ts';
+import { mapped } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { plural } from '../../../projections/state/format.ts';
-import { momentOf, type Moment, type MomentTone } from '../../../projections/words/moment.ts';
+import { momentOf, type Moment, type MomentTone } from '../../../projections/status/moment.ts';
 import { textWidth, wrapped } from '../../kit/text-width.ts';
-import { useModel, useStageModel } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useModel, useStageModel } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import { layoutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { MemberCard } from '../pd/member-card.tsx';

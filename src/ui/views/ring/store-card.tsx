@@ -2,11 +2,11 @@
 // opens the inspector, or points the tool in hand at it.
 
 import { memo, type ReactNode } from 'react';
-import { votersWho, type Vote } from '../../../projections/facts/vote.ts';
+import { votersWho, type Vote } from '../../../projections/raft/vote.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM } from '../../../tikv/raftstore/bootstrap.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { asksForVotes } from '../../../projections/facts/replica-status.ts';
+import { asksForVotes } from '../../../projections/raft/replica-status.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 import { cardPlaces, type CardPlaces } from './card-places.ts';

@@ -1,7 +1,7 @@
 // What a picture leaves out while time runs fast: first heartbeats, then all messages.
 
 import type { Micros } from '../../../tikv/ids.ts';
-import { useSessionState } from '../../session/live.ts';
+import { useSessionState } from '../../world/live.ts';
 
 /** Virtual time for a second of the wall above which a heartbeat, and any message, is too quick to see. */
 const HEARTBEATS_FROM: Micros = 40_000;

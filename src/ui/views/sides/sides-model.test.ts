@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../lab/lab.ts';
-import { isTornInTwo } from '../../../projections/facts/region-map.ts';
+import { isTornInTwo } from '../../../projections/cluster/region-map.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { layoutSides } from './sides-layout.ts';
 import { sidesModel } from './sides-model.ts';

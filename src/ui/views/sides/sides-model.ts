@@ -1,7 +1,7 @@
 // A partition as two sides: who is on each, what each can still do, and the newest entries of every log with their values.
 
 import { assertNever } from '../../../base/assert.ts';
-import { entryState, lastIndexOf } from '../../../projections/facts/entry.ts';
+import { entryState, lastIndexOf } from '../../../projections/raft/entry.ts';
 import {
   leadersOf,
   leaseOf,
@@ -9,22 +9,22 @@ import {
   storesOf,
   termSpans,
   votingReplicas,
-} from '../../../projections/facts/questions.ts';
-import { groupsOf, holdsMajority, isTornInTwo } from '../../../projections/facts/region-map.ts';
-import { operationStatus } from '../../../projections/facts/operation-status.ts';
-import { standingOf, type Standing } from '../../../projections/facts/replica-status.ts';
-import { canServe, storeStatus } from '../../../projections/facts/store-status.ts';
-import { hasEntry, type HasWrite } from '../../../projections/facts/writes.ts';
+} from '../../../projections/cluster/questions.ts';
+import { groupsOf, holdsMajority, isTornInTwo } from '../../../projections/cluster/region-map.ts';
+import { operationStatus } from '../../../projections/clients/operation-status.ts';
+import { standingOf, type Standing } from '../../../projections/raft/replica-status.ts';
+import { canServe, storeStatus } from '../../../projections/cluster/store-status.ts';
+import { hasEntry, type HasWrite } from '../../../projections/raft/writes.ts';
 import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { Operation } from '../../../projections/state/clients.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { LogEntry, Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { shortStandingWord, standingWord } from '../../../projections/words/replica-words.ts';
-import { requestWords } from '../../../projections/words/request-words.ts';
+import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { clipped } from '../../kit/words.ts';
-import { isCut, statusOf } from '../../session/readings.ts';
+import { isCut, statusOf } from '../../world/readings.ts';
 
 export interface EntryBox {
   readonly index: number;

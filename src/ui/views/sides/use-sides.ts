@@ -1,11 +1,11 @@
 // Whether the cluster is drawn as two sides.
 
-import { storesOf } from '../../../projections/facts/questions.ts';
-import { isTornInTwo } from '../../../projections/facts/region-map.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { isTornInTwo } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { useModel } from '../../session/live.ts';
-import { hasCuts } from '../../session/readings.ts';
-import { useScene } from '../../session/scene-store.ts';
+import { useModel } from '../../world/live.ts';
+import { hasCuts } from '../../world/readings.ts';
+import { useScene } from '../../world/scene-store.ts';
 
 const suitsSides = (world: World): boolean =>
   isTornInTwo(world) || (!hasCuts(world) && storesOf(world).length > 1);

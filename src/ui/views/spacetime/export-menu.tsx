@@ -2,8 +2,8 @@
 
 import { Button } from '../../kit/button.tsx';
 import { Menu, MenuItem } from '../../kit/menu.tsx';
-import { useLive } from '../../session/live.ts';
-import { showStatus } from '../../session/viewer-store.ts';
+import { useLive } from '../../world/live.ts';
+import { showStatus } from '../../viewer/viewer-store.ts';
 
 const FORMATS = [
   ['svg', 'stage', 'This view as SVG'],

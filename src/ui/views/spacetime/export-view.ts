@@ -4,9 +4,9 @@ import { mermaidOf } from '../../../projections/spacetime/mermaid.ts';
 import { TraceWriter } from '../../../projections/spacetime/perfetto.ts';
 import { clock, commas } from '../../../projections/state/format.ts';
 import { svgOf } from '../../kit/svg-export.ts';
-import type { Live } from '../../session/live.ts';
-import { offerFile } from '../../session/say-done.ts';
-import { showStatus } from '../../session/viewer-store.ts';
+import type { Live } from '../../world/live.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { showStatus } from '../../viewer/viewer-store.ts';
 import { showing } from './spacetime-store.ts';
 
 async function saveSvg({ source }: Live): Promise<void> {

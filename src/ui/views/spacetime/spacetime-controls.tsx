@@ -5,12 +5,12 @@ import type { Focus } from '../../../projections/spacetime/focus.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Span } from '../../../projections/why/search.ts';
-import { requestWords } from '../../../projections/words/request-words.ts';
-import { txnLabel } from '../../../projections/words/txn-words.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
+import { txnLabel } from '../../../projections/transactions/txn-words.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { Button } from '../../kit/button.tsx';
-import { useLive, useLiveModel } from '../../session/live.ts';
-import { select, showStatus } from '../../session/viewer-store.ts';
+import { useLive, useLiveModel } from '../../world/live.ts';
+import { select, showStatus } from '../../viewer/viewer-store.ts';
 import { ALL, setFocus, setRange, setWish } from './spacetime-store.ts';
 
 /** The menu offers this many of the newest operations, and as many transactions. */

@@ -1,7 +1,7 @@
 // Beside the space-time diagram: why the selected thing happened, and ways to narrow the picture to it.
 
 import { useMemo } from 'react';
-import { hasManyRegions } from '../../../projections/facts/questions.ts';
+import { hasManyRegions } from '../../../projections/cluster/questions.ts';
 import { regionOf, type Focus } from '../../../projections/spacetime/focus.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { operationOfMessage } from '../../../projections/why/requests.ts';
@@ -9,8 +9,8 @@ import { recordsOf, withId } from '../../../projections/why/search.ts';
 import { WhySection } from '../../controls/console/ask-why.tsx';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { useLive, type Live } from '../../session/live.ts';
-import { select, useViewer } from '../../session/viewer-store.ts';
+import { useLive, type Live } from '../../world/live.ts';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { focusWords } from './spacetime-controls.tsx';
 import { selectedRecord, setFocus } from './spacetime-store.ts';
 

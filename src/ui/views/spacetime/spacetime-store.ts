@@ -5,8 +5,8 @@ import { Diagram } from '../../../projections/spacetime/diagram.ts';
 import { excerptOf, rangeUpTo, type Excerpt } from '../../../projections/spacetime/excerpt.ts';
 import { filterFor, type Focus } from '../../../projections/spacetime/focus.ts';
 import type { Span } from '../../../projections/why/search.ts';
-import { useLive, type Live } from '../../session/live.ts';
-import { useViewer, type Selection } from '../../session/viewer-store.ts';
+import { useLive, type Live } from '../../world/live.ts';
+import { useViewer, type Selection } from '../../viewer/viewer-store.ts';
 
 export const MOST_DRAWN = 240;
 

@@ -1,7 +1,7 @@
 // The space-time view: a lane for each node, messages as slanted lines, and the causal past of whatever is selected.
 
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
-import { storesOf } from '../../../projections/facts/questions.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
 import {
   isItemInPast,
   itemWords,
@@ -15,8 +15,8 @@ import { commas, plural } from '../../../projections/state/format.ts';
 import { askWhy, useWhyAnswer } from '../../controls/console/ask-why.tsx';
 import { Button } from '../../kit/button.tsx';
 import { useSize } from '../../kit/use-size.ts';
-import { useLive, type Live } from '../../session/live.ts';
-import { select, useViewer } from '../../session/viewer-store.ts';
+import { useLive, type Live } from '../../world/live.ts';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { ExportMenu } from './export-menu.tsx';
 import { FocusChoice, focusWords, RangeControls } from './spacetime-controls.tsx';
 import { layOut, type Figure } from './spacetime-layout.ts';

@@ -3,8 +3,8 @@
 import { useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { clock } from '../../../projections/state/format.ts';
-import { useFrame, useIsPast, useLive, useLooking, useSessionState } from '../../session/live.ts';
-import { isFollowing, isTimeRunning, toggleTime } from '../../session/playground.ts';
+import { useFrame, useIsPast, useLive, useLooking, useSessionState } from '../../world/live.ts';
+import { isFollowing, isTimeRunning, toggleTime } from '../../actions/playground.ts';
 
 export function PastBanner({ short }: { short: boolean }) {
   return useIsPast() ? <Banner short={short} /> : null;

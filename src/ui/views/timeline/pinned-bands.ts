@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
-import { letterOf } from '../../../projections/words/account-words.ts';
+import { letterOf } from '../../../projections/bank/account-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';

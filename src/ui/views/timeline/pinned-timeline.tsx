@@ -4,7 +4,7 @@ import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { clipped } from '../../kit/words.ts';
-import { useFrameAndLayout, useLive } from '../../session/live.ts';
+import { useFrameAndLayout, useLive } from '../../world/live.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { PinnedBand, PinnedTimeline } from './pinned-bands.ts';
 

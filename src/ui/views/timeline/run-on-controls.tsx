@@ -2,17 +2,17 @@
 
 import { DropdownMenu, Popover } from 'radix-ui';
 import { useId, useState, type FormEvent } from 'react';
-import { mistakeWords } from '../../../projections/words/expression-mistake-words.ts';
+import { mistakeWords } from '../../../projections/wording/expression-mistake-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { parseExpression } from '../../../base/expression-parser.ts';
 import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
 import { vocabularyOf } from '../../../lab/conditions/vocabulary.ts';
-import { INTERESTS } from '../../../projections/facts/interest.ts';
+import { INTERESTS } from '../../../projections/cluster/interest.ts';
 import { newWorld } from '../../../projections/state/world.ts';
-import { interestMeaning, interestName } from '../../../projections/words/interest-words.ts';
+import { interestMeaning, interestName } from '../../../projections/cluster/interest-words.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu } from '../../kit/menu.tsx';
-import { useLive } from '../../session/live.ts';
+import { useLive } from '../../world/live.ts';
 import {
   kindWords,
   lookAtPrevious,
@@ -20,7 +20,7 @@ import {
   runUntil,
   toggleKind,
   useRunOn,
-} from '../../session/run-on.ts';
+} from '../../actions/run-on.ts';
 
 export function RunOnControls({ short }: { short: boolean }) {
   const live = useLive();

@@ -2,7 +2,7 @@
 
 import { textWidth } from '../../kit/text-width.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import { placeTexts, type TimelineLayout } from './timeline-layout.ts';
 import type { CommandModel } from './timeline-model.ts';
 import type { PartProps } from './timeline-model.ts';

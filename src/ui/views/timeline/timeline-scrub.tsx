@@ -6,14 +6,14 @@ import type { World } from '../../../projections/state/world.ts';
 import { clock, duration } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { typeScale } from '../../kit/use-size.ts';
-import { openWhatIf } from '../../session/open-what-if.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
 import {
   useFrame,
   useFrameAndLayout,
   useLive,
   useLiveModel,
   useLooking,
-} from '../../session/live.ts';
+} from '../../world/live.ts';
 import { moveByKey } from './move-by-key.ts';
 import { snapped, type TimelineLayout, type TimelineWindow } from './timeline-layout.ts';
 import { markAt, type TimelineModel } from './timeline-model.ts';

@@ -3,7 +3,7 @@
 import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { useFrameAndLayout, useLive } from '../../session/live.ts';
+import { useFrameAndLayout, useLive } from '../../world/live.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { Rows } from './timeline-model.ts';
 import type { TimelineTxn } from './timeline-txns.ts';

@@ -1,10 +1,10 @@
 // The timeline of a chosen transaction: a row for it, and for those that it waits for or that wait for it, or were under way
 // with it. Plain data, made from a world.
 
-import { besideBlockers, txnOf } from '../../../projections/facts/transaction.ts';
-import { txnSpans, type TxnSpan } from '../../../projections/facts/txn-spans.ts';
+import { besideBlockers, txnOf } from '../../../projections/transactions/transaction.ts';
+import { txnSpans, type TxnSpan } from '../../../projections/transactions/txn-spans.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
-import { txnSpanWords } from '../../../projections/words/txn-span-words.ts';
+import { txnSpanWords } from '../../../projections/transactions/txn-span-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 

@@ -5,17 +5,11 @@ import { clock, plural } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
 import { PinnedBands } from './pinned-timeline.tsx';
-import { usePinned } from '../../session/pins.ts';
+import { usePinned } from '../../world/pins.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { textWidth } from '../../kit/text-width.ts';
-import {
-  useFrameAndLayout,
-  useIsPast,
-  useLive,
-  useLiveModel,
-  useModel,
-} from '../../session/live.ts';
-import { useOfAllRegions } from '../../session/use-view.ts';
+import { useFrameAndLayout, useIsPast, useLive, useLiveModel, useModel } from '../../world/live.ts';
+import { useOfAllRegions } from '../../world/use-view.ts';
 import {
   layoutTimeline,
   timelineWindow,
@@ -28,7 +22,7 @@ import { timelineModel, type Band, type TimelineModel } from './timeline-model.t
 import { Bars } from './timeline-bars.tsx';
 import { Commands, Cross, Splits } from './timeline-commands.tsx';
 import type { PartProps, Rows } from './timeline-model.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { TimelineScrub } from './timeline-scrub.tsx';
 import { setStretch, useStretch } from './timeline-stretch.ts';
 import { TxnRows } from './timeline-txn-rows.tsx';

@@ -4,12 +4,12 @@ import { Slider } from '../../kit/slider.tsx';
 import { useLayoutEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { clock, commas } from '../../../projections/state/format.ts';
-import { openWhatIf } from '../../session/open-what-if.ts';
-import { useFrame, useLive, useLooking, useSession, useSessionState } from '../../session/live.ts';
-import { isTimeRunning, toggleTime } from '../../session/playground.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { useFrame, useLive, useLooking, useSession, useSessionState } from '../../world/live.ts';
+import { isTimeRunning, toggleTime } from '../../actions/playground.ts';
 import { RunOnControls } from './run-on-controls.tsx';
 import { zoomBy } from './timeline-stretch.ts';
-import { SPEEDS, speedWords, stopOf } from '../../session/speed.ts';
+import { SPEEDS, speedWords, stopOf } from '../../viewer/speed.ts';
 
 /** The left half of the timeline's head. */
 export function Transport({ short }: { short: boolean }) {

@@ -1,9 +1,9 @@
 // The cells of the Weave as a grid for keyboard and screen reader: which are there, what each says, where the arrows
 // lead. Of very many columns only those around the one in focus are there, and each says its number. Pure.
 
-import { regionInSight } from '../../../projections/facts/merge.ts';
-import { isAlive } from '../../../projections/facts/questions.ts';
-import { mapped } from '../../../projections/facts/region-map.ts';
+import { regionInSight } from '../../../projections/pd/merge.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
+import { mapped } from '../../../projections/cluster/region-map.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { cellSays, sightOf } from './cell-model.ts';

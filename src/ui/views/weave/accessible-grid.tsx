@@ -6,9 +6,9 @@ import { equalPlain } from '../../../base/plain.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { placeOf } from '../../kit/place.ts';
-import { useLive, useModel } from '../../session/live.ts';
+import { useLive, useModel } from '../../world/live.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
-import { select, setViewer, useViewer } from '../../session/viewer-store.ts';
+import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import type { Column } from './columns.ts';
 import { lookAtRegion } from '../../panel/weave-panel.tsx';
 import {

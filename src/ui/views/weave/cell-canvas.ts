@@ -5,10 +5,10 @@ import {
   mergedOn,
   mergesInSight,
   regionInSight,
-} from '../../../projections/facts/merge.ts';
-import { rangeWords } from '../../../projections/facts/region.ts';
-import { isAlive } from '../../../projections/facts/questions.ts';
-import { holdsUnsplit, mapped } from '../../../projections/facts/region-map.ts';
+} from '../../../projections/pd/merge.ts';
+import { rangeWords } from '../../../projections/cluster/region.ts';
+import { isAlive } from '../../../projections/cluster/questions.ts';
+import { holdsUnsplit, mapped } from '../../../projections/cluster/region-map.ts';
 import { changeMark } from '../../../projections/state/until-change.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

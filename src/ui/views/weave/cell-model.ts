@@ -1,20 +1,20 @@
 // What one cell of the Weave shows: a replica of a Region on a store, as plain data. Pure.
 
-import { entryState, lastIndexOf, type EntryState } from '../../../projections/facts/entry.ts';
-import { votersFor, votesOf } from '../../../projections/facts/vote.ts';
+import { entryState, lastIndexOf, type EntryState } from '../../../projections/raft/entry.ts';
+import { votersFor, votesOf } from '../../../projections/raft/vote.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import {
   lagOf,
   replicaStatus,
   type ReplicaStatus,
-} from '../../../projections/facts/replica-status.ts';
-import { isAlive, isPaused } from '../../../projections/facts/questions.ts';
+} from '../../../projections/raft/replica-status.ts';
+import { isAlive, isPaused } from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import {
   reaches,
   reachesMajority,
   type MappedRegion,
-} from '../../../projections/facts/region-map.ts';
+} from '../../../projections/cluster/region-map.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';

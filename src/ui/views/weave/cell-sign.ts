@@ -5,8 +5,8 @@ import {
   lagOf,
   replicaStatus,
   type ReplicaStatus,
-} from '../../../projections/facts/replica-status.ts';
-import { isAlive, isPaused } from '../../../projections/facts/questions.ts';
+} from '../../../projections/raft/replica-status.ts';
+import { isAlive, isPaused } from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';

@@ -6,7 +6,7 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import { plural } from '../../../projections/state/format.ts';
 import { placeOf, px } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
-import { select, setViewer, useViewer } from '../../session/viewer-store.ts';
+import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { keyPlaces } from './key-places.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import { Label } from './weave-breaks.tsx';

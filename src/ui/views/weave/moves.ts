@@ -1,14 +1,14 @@
 // What moves over the grid, drawn in every frame: threads, messages and their labels.
 
-import { mapped } from '../../../projections/facts/region-map.ts';
-import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
+import { mapped } from '../../../projections/cluster/region-map.ts';
+import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { overlaps, type Box } from '../../kit/geometry.ts';
 import { endOf } from '../../kit/message-path.ts';
 import { shortLabel } from '../../kit/message-words.ts';
-import { doomWords } from '../../../projections/words/loss-words.ts';
+import { doomWords } from '../../../projections/network/loss-words.ts';
 import { sightOf } from './cell-model.ts';
 import { heatBottom } from './paint-heat.ts';
 import { paintEnd, paintFray, paintMessage, paintRing, paintThread } from './paint-messages.ts';

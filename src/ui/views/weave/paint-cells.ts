@@ -1,10 +1,10 @@
 // Cells on the canvas, by level of detail: with words, without words, as a tone, as a stripe.
 
-import { asksForVotes } from '../../../projections/facts/replica-status.ts';
+import { asksForVotes } from '../../../projections/raft/replica-status.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import type { EntryState } from '../../../projections/facts/entry.ts';
-import type { Vote } from '../../../projections/facts/vote.ts';
+import type { EntryState } from '../../../projections/raft/entry.ts';
+import type { Vote } from '../../../projections/raft/vote.ts';
 import { ROLE_WORDS, type CellModel } from './cell-model.ts';
 import { LAG_THAT_EMPTIES, type Level } from './detail-levels.ts';
 import { roundedBox, write, type Pen } from './pen.ts';

@@ -4,7 +4,7 @@
 import { nodeName } from '../../../projections/state/format.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { px } from '../../kit/place.ts';
-import { select } from '../../session/viewer-store.ts';
+import { select } from '../../viewer/viewer-store.ts';
 import { diamond, letterOf } from './knot.ts';
 import { LANE_WIDTH, ROW } from './phone-layout.ts';
 import { threadSays, type Knot, type Thread } from './thread-model.ts';

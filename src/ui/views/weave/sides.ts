@@ -1,12 +1,12 @@
 // Clients and the placement driver, which have no row in the Weave: what each does, in a few words.
 
-import { isPdGroup, pdLeader, pdNode } from '../../../projections/facts/pd-group.ts';
+import { isPdGroup, pdLeader, pdNode } from '../../../projections/cluster/pd-group.ts';
 import { flightCount } from '../../../projections/state/flights.ts';
 import { commas, plural } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { clientCard, type ClientCardModel } from '../ring/ring-model.ts';
-import { nodesOf } from '../../session/readings.ts';
+import { nodesOf } from '../../world/readings.ts';
 import { evictedStores } from './weave-shape.ts';
 
 interface Side {

@@ -2,8 +2,11 @@
 
 import type { Flight } from '../../../projections/state/messages.ts';
 import { shown } from '../../../projections/state/format.ts';
-import { requestAction, type ActionTone } from '../../../projections/words/txn-request-words.ts';
-import { keysWord } from '../../../projections/words/txn-words.ts';
+import {
+  requestAction,
+  type ActionTone,
+} from '../../../projections/transactions/txn-request-words.ts';
+import { keysWord } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { keysOf } from '../../../tikv/txn/request.ts';

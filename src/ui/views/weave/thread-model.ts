@@ -7,11 +7,11 @@ import {
   transactionsInSight,
   txnState,
   type TxnState,
-} from '../../../projections/facts/transaction.ts';
+} from '../../../projections/transactions/transaction.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
-import { regionAt, type MappedRegion } from '../../../projections/facts/region-map.ts';
+import { regionAt, type MappedRegion } from '../../../projections/cluster/region-map.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
-import { txnName, txnStateWords } from '../../../projections/words/txn-words.ts';
+import { txnName, txnStateWords } from '../../../projections/transactions/txn-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';

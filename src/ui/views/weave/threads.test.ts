@@ -2,8 +2,8 @@
 // two that wait for each other.
 
 import { expect, test } from 'vitest';
-import { txnSpans } from '../../../projections/facts/txn-spans.ts';
-import { txnSpanWords } from '../../../projections/words/txn-span-words.ts';
+import { txnSpans } from '../../../projections/transactions/txn-spans.ts';
+import { txnSpanWords } from '../../../projections/transactions/txn-span-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { deadlockFixture, txnFixture } from '../../../testing/fixtures/weave-fixtures.ts';
 import { txnTimes, waitChains } from '../mvcc/txn-times-model.ts';

@@ -1,9 +1,9 @@
 // What travels in the lanes: a thread for each pair that belongs together, and the messages on it. Pure.
 
-import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
+import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import { raftFlightsOf } from '../../../projections/state/flights.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
-import { holdsUnsplit } from '../../../projections/facts/region-map.ts';
+import { holdsUnsplit } from '../../../projections/cluster/region-map.ts';
 import { linkKey, type World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Box } from '../../kit/geometry.ts';

@@ -2,15 +2,15 @@
 // pointed at, which Regions would stop.
 
 import { useMemo } from 'react';
-import { costOfLosing, type RegionCost } from '../../../projections/facts/availability.ts';
-import { storesOf } from '../../../projections/facts/questions.ts';
+import { costOfLosing, type RegionCost } from '../../../projections/status/availability.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
 import { plural } from '../../../projections/state/format.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useAim } from '../../controls/faults/aim.ts';
 import { lossOf } from '../../controls/faults/tool-work.ts';
-import { useModel } from '../../session/live.ts';
+import { useModel } from '../../world/live.ts';
 import { cellBox, type WeaveLayout } from './weave-layout.ts';
 
 type OutageTool = 'kill' | 'pause' | 'cut';

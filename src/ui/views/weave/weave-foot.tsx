@@ -1,13 +1,13 @@
 // Under the cloth: what the picture leaves out, said; clients and the placement driver, which have no row.
 
 import { flightCount } from '../../../projections/state/flights.ts';
-import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
+import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { NO_MESSAGES, useTempo } from '../ring/tempo.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
-import { useModel } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { sidesOf } from './sides.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 

@@ -3,14 +3,14 @@
 
 import { memo, type CSSProperties } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
-import type { LinkSquare } from '../../../projections/facts/link.ts';
+import type { LinkSquare } from '../../../projections/network/link.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
-import { squareName, squareWords } from '../../../projections/words/link-words.ts';
+import { squareName, squareWords } from '../../../projections/network/link-words.ts';
 import { toolKind } from '../../controls/faults/tool-work.ts';
 import { placeOf, px } from '../../kit/place.ts';
 import { touchLink } from '../../controls/faults/touch.ts';
-import { useLive } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useLive } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import type { WeaveShape } from './weave-shape.ts';
 

@@ -2,8 +2,8 @@
 
 import { textWidth } from '../../kit/text-width.ts';
 import { clipped } from '../../kit/words.ts';
-import type { AlarmKind } from '../../../projections/facts/alarms.ts';
-import type { WordedAlarm } from '../../../projections/words/alarm-words.ts';
+import type { AlarmKind } from '../../../projections/status/alarms.ts';
+import type { WordedAlarm } from '../../../projections/status/alarm-words.ts';
 import { layoutFlags, type FlagPlace } from './flag-layout.ts';
 import { MOST_FLAGS } from './detail-levels.ts';
 import { placeTicks } from './ruler.ts';

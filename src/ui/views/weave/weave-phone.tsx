@@ -7,21 +7,21 @@ import {
   mergesInSight,
   regionInSight,
   regionsInSight,
-} from '../../../projections/facts/merge.ts';
-import { mapped } from '../../../projections/facts/region-map.ts';
+} from '../../../projections/pd/merge.ts';
+import { mapped } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { placeOf, px } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
-import { useFrameAndLayout, useLive, useModel } from '../../session/live.ts';
-import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { useFrameAndLayout, useLive, useModel } from '../../world/live.ts';
+import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { useTempo } from '../ring/tempo.ts';
 import { endOf } from '../../kit/message-path.ts';
 import { cellModel, cellSays, sightOf } from './cell-model.ts';
 import { paintCell } from './paint-cells.ts';
 import { paintEnd, paintMessage, paintThread } from './paint-messages.ts';
 import { penFor, useInk, type Pen } from './pen.ts';
-import { besideBlockers } from '../../../projections/facts/transaction.ts';
+import { besideBlockers } from '../../../projections/transactions/transaction.ts';
 import { diamond, letterOf } from './knot.ts';
 import {
   LANE_WIDTH,

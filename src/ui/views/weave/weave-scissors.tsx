@@ -3,8 +3,8 @@
 
 import { useRef, useState, type PointerEvent } from 'react';
 import { bytesOf } from '../../../base/bytes.ts';
-import { useLive } from '../../session/live.ts';
-import { act } from '../../session/tools.ts';
+import { useLive } from '../../world/live.ts';
+import { act } from '../../actions/tools.ts';
 import { cutAt, type CutAt } from './drag-to-pd.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import type { WeaveShape } from './weave-shape.ts';

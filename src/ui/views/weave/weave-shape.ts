@@ -1,11 +1,11 @@
 // What changes seldom in the Weave: which rows and columns there are, which Regions ask for attention, and what stands in
 // heads, flags and links. Plain data, made from a world.
 
-import { alarmsOf } from '../../../projections/facts/alarms.ts';
-import { transactionsInSight } from '../../../projections/facts/transaction.ts';
-import { linkSquares } from '../../../projections/facts/link.ts';
-import { mergesInSight, regionsInSight } from '../../../projections/facts/merge.ts';
-import { heldKeys } from '../../../projections/facts/key-home.ts';
+import { alarmsOf } from '../../../projections/status/alarms.ts';
+import { transactionsInSight } from '../../../projections/transactions/transaction.ts';
+import { linkSquares } from '../../../projections/network/link.ts';
+import { mergesInSight, regionsInSight } from '../../../projections/pd/merge.ts';
+import { heldKeys } from '../../../projections/transactions/key-home.ts';
 import {
   countsOf,
   groupsOf,
@@ -15,9 +15,9 @@ import {
   writingGroup,
   type MappedRegion,
   type SplitUnderWay,
-} from '../../../projections/facts/region-map.ts';
+} from '../../../projections/cluster/region-map.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
-import { outWords, weaveSentence, wordedAlarm } from '../../../projections/words/alarm-words.ts';
+import { outWords, weaveSentence, wordedAlarm } from '../../../projections/status/alarm-words.ts';
 import { clock, commas, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';

@@ -1,7 +1,7 @@
 // Two pictures of the same cluster: its replicas by store, its transactions by time.
 
 import { Button } from '../../kit/button.tsx';
-import { setViewer, useViewer, type WeaveShows } from '../../session/viewer-store.ts';
+import { setViewer, useViewer, type WeaveShows } from '../../viewer/viewer-store.ts';
 
 const PICTURES: readonly (readonly [WeaveShows, string, string])[] = [
   ['stores', 'Stores', 'Show the replicas of all Regions, by store'],

@@ -2,9 +2,9 @@
 // moves are canvases; heads, flags and links stand over them; a grid over the cells serves keyboard and screen reader.
 
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { useMotion } from '../../session/animation.ts';
-import { useLive, useModel } from '../../session/live.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { useMotion } from '../../world/animation.ts';
+import { useLive, useModel } from '../../world/live.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { typeScale } from '../../kit/use-size.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { TxnTimes } from '../mvcc/txn-times.tsx';

@@ -2,10 +2,10 @@
 
 import { memo, type ReactNode } from 'react';
 import { keyPairs, type Datum } from '../../../lab/what-if/data.ts';
-import { leaderOf } from '../../../projections/facts/questions.ts';
+import { leaderOf } from '../../../projections/cluster/questions.ts';
 import { capital, commas, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { requestWords } from '../../../projections/words/request-words.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { PictureProps } from './card-picture.tsx';
 import { stateOf } from './what-if-model.ts';

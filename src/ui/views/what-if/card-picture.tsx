@@ -10,7 +10,7 @@ import { progressOf, spotOn } from '../../kit/message-path.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { textWidth } from '../../kit/text-width.ts';
 import { useSize, type Size } from '../../kit/use-size.ts';
-import { regionShown } from '../../session/readings.ts';
+import { regionShown } from '../../world/readings.ts';
 import { cardsModel, type LearnCard } from '../cards/card-model.ts';
 import { LearnStoreCard } from '../cards/learn-card.tsx';
 import { layoutCards } from '../ring/cluster-layout.ts';

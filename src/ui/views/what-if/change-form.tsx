@@ -7,8 +7,8 @@ import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { Recording, TimedCommand } from '../../../sim/recording.ts';
 import { Button } from '../../kit/button.tsx';
-import { givesAway } from '../../../projections/words/voice.ts';
-import { isCaseOpen, useScene } from '../../session/scene-store.ts';
+import { givesAway } from '../../../projections/wording/voice.ts';
+import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 import { nudged } from './choose-change.ts';
 
 interface Props {

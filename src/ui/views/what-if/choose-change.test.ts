@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { playableWhatIf } from '../../../lab/what-if/frames.ts';
 import { RECORDING_FORMAT, type Recording } from '../../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
-import { indexOf } from '../../session/what-if-command.ts';
+import { indexOf } from '../../actions/what-if-command.ts';
 import { nudged } from './choose-change.ts';
 import { worldAt } from './what-if-model.ts';
 

@@ -10,7 +10,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { textWidth } from '../../kit/text-width.ts';
 import { useScreenKind, useSize } from '../../kit/use-size.ts';
-import { useScene } from '../../session/scene-store.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { layoutTimeline, type TimelineLayout } from '../timeline/timeline-layout.ts';
 import { nameOf, operationWords, SIDES, stretchesOf, type Stretch } from './what-if-model.ts';
 

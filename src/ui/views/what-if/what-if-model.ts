@@ -9,17 +9,17 @@ import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
 import { endingOf, seconds } from '../../../lab/what-if/verdict.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
-import { versionsNow } from '../../../projections/facts/key-home.ts';
-import { hasManyRegions, leaderOf, storesOf } from '../../../projections/facts/questions.ts';
-import { regionStatus, type RegionStatus } from '../../../projections/facts/region-status.ts';
+import { versionsNow } from '../../../projections/transactions/key-home.ts';
+import { hasManyRegions, leaderOf, storesOf } from '../../../projections/cluster/questions.ts';
+import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
 import { duration, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { requestWords } from '../../../projections/words/request-words.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { regionShown } from '../../session/readings.ts';
-import type { SceneState } from '../../session/scene-store.ts';
-import { voiceAt, voiceOfRun } from '../../session/scene-voice.ts';
+import { regionShown } from '../../world/readings.ts';
+import type { SceneState } from '../../world/scene-store.ts';
+import { voiceAt, voiceOfRun } from '../../world/scene-voice.ts';
 
 export const SIDES: readonly Side[] = ['yours', 'other'];
 

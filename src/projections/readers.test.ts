@@ -1,0 +1,242 @@
+import { describe, expect, test } from 'vitest';
+import { HandJournal } from '../testing/fixtures/hand-journal.ts';
+import { ringFixture } from '../testing/fixtures/ring-fixture.ts';
+import type { Command } from '../sim/command.ts';
+import { WORLD } from '../sim/record.ts';
+import { foldRecord } from './fold/fold.ts';
+import { keepWorld } from './state/copy-on-write.ts';
+import { newWorld, type World } from './state/world.ts';
+import { listRecord, newEventList, type EventList } from './events/event-list.ts';
+import { doomWords } from './network/loss-words.ts';
+import { clock, commas, duration, listed, percent, shown } from './state/format.ts';
+import { lineKey, lineText } from './wording/line.ts';
+import { activityLines } from './events/activity-words.ts';
+import { momentOf } from './status/moment.ts';
+import { narrate } from './events/narrate.ts';
+import { ruleWords } from './rules/rule-words.ts';
+import { RULE_IDS } from '../tikv/raft/rules.ts';
+
+function read(fixture: HandJournal): { world: World; list: EventList } {
+  const world = newWorld();
+  const list = newEventList();
+  for (const record of fixture.records) {
+    listRecord(list, world, record);
+    foldRecord(world, record);
+  }
+  return { world, list };
+}
+
+/** When, what and whom: how the lines read is in projections/testdata. */
+const linesOf = (list: EventList) =>
+  list.lines.map(({ at, glyph, nodes }) => [clock(at), glyph, ...nodes].join(' '));
+
+/** Numbers and their units are one word: a line never breaks between them. */
+const plain = (text: string) => text.replaceAll('\u00a0', ' ');
+
+describe('the picture "ring", in words', () => {
+  const { world, list } = read(ringFixture());
+
+  test('every line has a name of its own', () => {
+    expect(new Set(list.lines.map(lineKey)).size).toBe(list.lines.length);
+    const [line] = list.lines;
+    if (line === undefined) throw new Error('the fixture has lines');
+    expect(lineKey({ ...line, glyph: 'overdue' })).not.toBe(lineKey(line));
+  });
+
+  test('the list of events', () => {
+    expect(linesOf(list).slice(-12)).toEqual([
+      '12.564 append-answer s3 s1',
+      '12.588 append s2',
+      '12.597 append-answer s2 s1',
+      '12.597 lost s3 s1',
+      '12.657 lost s2 s1',
+      '12.776 overdue s2 s3',
+      '13.605 timer s2',
+      '13.625 vote-yes s3',
+      '13.650 candidate s2',
+      '13.659 vote-asked s2 s1 s3',
+      '13.665 lost s2 s1',
+      '13.689 vote-yes s3',
+    ]);
+  });
+
+  test('what a line is about can be found on the picture', () => {
+    const line = list.lines.findLast(({ glyph }) => glyph === 'vote-asked');
+    expect(line).toMatchObject({ family: 'elections', region: 1, nodes: ['s2', 's1', 's3'] });
+    expect(list.lines.findLast(({ glyph }) => glyph === 'fault')?.parts).toEqual([
+      { text: 'You killed S1', tone: 'strong' },
+      { text: ', the leader of term 6', tone: 'plain' },
+    ]);
+  });
+
+  test('the centre and the chip', () => {
+    const { title, lines, chip, tone } = momentOf(world, 1, 13_705_000);
+    expect([title, tone]).toEqual(['Term 7', 'election']);
+    expect(lines.join(' ')).toMatch(/^S2 .*2 of 3.* 1\b.* 1\b/);
+    expect(plain(chip)).toContain('1.2 s');
+  });
+
+  test('what happened, in two sentences, and what is easily misunderstood', () => {
+    const { what, then, aside } = narrate(world, 13_705_000);
+    expect(what).toBe('Region 1 has no replica to spare.');
+    expect(then).toBe('S1 is down, so the Region is left with 2 of 3. It needs a new leader.');
+    expect(aside).toMatch(/^S2 .*term 7\. .*two of three.* so .*Entry 12 .*two disks.*: S1 /);
+  });
+
+  test('what somebody asked of PD, of a client or of a message is said as it was', () => {
+    const says = (command: Command) => {
+      const after = keepWorld(world);
+      const event = { type: 'command/given', command, op: null } as const;
+      const id = { node: WORLD, n: 0 };
+      foldRecord(after, { n: after.records, at: after.at, id, cause: null, event });
+      return activityLines(after)[0]?.text;
+    };
+    const split = { type: 'split-region', policy: 'approximate', keys: [], space: 'raw' } as const;
+    expect(says({ type: 'pd', request: { ...split, region: 1 } })).toMatch(
+      /^You asked PD to split Region 1/,
+    );
+    expect(says({ type: 'load-stop', client: 'c1' })).toMatch(/c1\.$/);
+    expect(says({ type: 'drop', message: { node: 's1', n: 9999 } })).toMatch(
+      /^You dropped .*S1\.$/,
+    );
+  });
+
+  test('the reason of a doom', () => {
+    const doomed = world.flights.find(({ kind, to }) => kind === 'vote' && to === 's1');
+    expect(doomed && doomWords(doomed)).toContain('S1 is down');
+  });
+});
+
+describe('moments', () => {
+  test('a leader with nothing to do, a lagging follower, an uncommitted entry', () => {
+    const fixture = new HandJournal();
+    fixture.go(1).raft('s2', { type: 'raft/became-candidate', term: 6 });
+    fixture.raft('s2', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
+    expect(momentOf(read(fixture).world, 1, 7_400_000)).toMatchObject({
+      title: 'Term 6',
+      lines: [expect.stringContaining('S2'), expect.stringMatching(/\b5\b/)],
+      chip: expect.stringMatching(/^S2 .*6 .*6\.4\u00a0s$/),
+      tone: 'calm',
+    });
+    fixture.append('s2', [6, 6, 'no-op']);
+    expect(momentOf(read(fixture).world, 1, 7_400_000)).toMatchObject({
+      lines: [expect.stringContaining('S2'), expect.stringMatching(/^Entry 6 .*no disk.*2/)],
+      tone: 'replication',
+    });
+    fixture.raft('s2', { type: 'raft/committed', index: 6, term: 6, by: 'quorum', verdicts: [] });
+    expect(momentOf(read(fixture).world, 1, 7_400_000).lines[1]).toMatch(/S1 .*1.*S3 .*1/);
+  });
+
+  test('two who believe they lead', () => {
+    const fixture = new HandJournal();
+    for (const [node, term] of [
+      ['s1', 6],
+      ['s2', 7],
+    ] as const) {
+      fixture.go(term).raft(node, { type: 'raft/became-candidate', term });
+      fixture.raft(node, { type: 'raft/became-leader', term, lastIndex: 5 });
+    }
+    const { lines, tone } = momentOf(read(fixture).world, 1, 8_000_000);
+    expect(lines).toEqual([expect.stringMatching(/^S2/), expect.stringMatching(/^S1 still/)]);
+    expect(tone).toBe('fault');
+  });
+
+  test('no majority is up', () => {
+    const fixture = new HandJournal();
+    for (const node of ['s1', 's3'])
+      fixture.go(1).tell('world', { type: 'node/killed', node, why: 'command' });
+    expect(momentOf(read(fixture).world, 1, 2_000_000)).toMatchObject({
+      title: 'No majority',
+      lines: [expect.stringMatching(/^1 of 3 .* 2/), expect.any(String)],
+      tone: 'fault',
+    });
+  });
+
+  test('nobody asks yet: who will be first', () => {
+    const fixture = new HandJournal();
+    fixture.go(1);
+    for (const [node, ticks] of [
+      ['s1', 15],
+      ['s2', 12],
+      ['s3', 19],
+    ] as const)
+      fixture.raft(node, {
+        type: 'raft/timeout-set',
+        randomizedElectionTimeout: ticks,
+        electionElapsed: 0,
+      });
+    const { lines } = momentOf(read(fixture).world, 1, 1_100_000);
+    expect(plain(lines.join(' '))).toMatch(/S2 .*1\.1 s\.$/);
+  });
+});
+
+describe('the list', () => {
+  test('a run of heartbeats is one line with a count; a lost one is said', () => {
+    const fixture = new HandJournal();
+    for (let i = 0; i < 116; i++)
+      fixture.go(1 + i / 10).send('s1', 's2', { term: 6 }, i === 50 ? null : 30);
+    const { lines } = read(fixture).list;
+    expect(lines.map(lineText)).toEqual(['116 heartbeats, 1 lost']);
+  });
+
+  test('a refused vote says why', () => {
+    const fixture = new HandJournal();
+    const verdicts = [
+      { rule: 'raft/vote-once', holds: true, facts: {} },
+      { rule: 'raft/vote-log', holds: false, facts: { term: 6, index: 9, myTerm: 6, myIndex: 12 } },
+    ];
+    fixture.go(2).raft('s3', {
+      type: 'raft/voted',
+      candidate: 102,
+      term: 7,
+      pre: false,
+      granted: false,
+      verdicts,
+    });
+    const [line] = read(fixture).list.lines.map(lineText);
+    expect(line).toMatch(/^S3 refused .*S2 .*term 7: .*entry 9 of term 6.*entry 12 of term 6/);
+  });
+
+  test('a Region falls asleep, and wakes for a reason', () => {
+    const fixture = new HandJournal();
+    fixture.go(3).tell('s2', { type: 'raftstore/hibernated', region: 1 });
+    for (const why of ['message', 'request', 'doubt'] as const)
+      fixture.go(4).tell('s2', { type: 'raftstore/woken', region: 1, why });
+    const lines = read(fixture).list.lines.map(lineText);
+    expect(new Set(lines).size).toBe(4);
+    for (const line of lines) expect(line).toMatch(/^S2 .*Region 1: ./);
+  });
+
+  test('keys that look like markup stay what they are', () => {
+    const fixture = new HandJournal();
+    const request = { type: 'put', key: '*a*', value: '(b)' } as const;
+    fixture.go(1).tell('c1', { type: 'client/op-started', op: 1, request });
+    expect(read(fixture).list.lines.map(lineText)).toEqual([expect.stringContaining('*a* = (b)')]);
+  });
+
+  test('it keeps the newest lines', () => {
+    const fixture = new HandJournal();
+    for (let op = 1; op <= 26_000; op++)
+      fixture.tell('c1', { type: 'client/op-started', op, request: { type: 'get', key: `${op}` } });
+    const { list } = read(fixture);
+    expect(list.lines).toHaveLength(20_999);
+    expect(list.dropped).toBe(5001);
+    expect(lineText(list.lines.at(-1) as (typeof list.lines)[0])).toContain('26000');
+  });
+});
+
+test('every rule of Raft has words', () => {
+  expect(RULE_IDS.filter((id) => ruleWords(id) === id)).toEqual([]);
+});
+
+test('numbers, times and lists', () => {
+  expect(clock(13_705_999)).toBe('13.705');
+  expect(clock(1_234_005_000)).toBe('1,234.005');
+  expect(
+    [120, 430_000, 999_499, 1_230_000, 6_400_000, 125_000_000].map(duration).map(plain),
+  ).toEqual(['120 µs', '430 ms', '999 ms', '1.2 s', '6.4 s', '2 min 5 s']);
+  expect(commas(1234567)).toBe('1,234,567');
+  expect(listed(['S1', 'S2', 'S3'])).toBe('S1, S2 and S3');
+  expect([1_000_000, 100_000, 125, 0].map(percent)).toEqual(['100%', '10%', '0.0125%', '0%']);
+  expect(shown('x'.repeat(40))).toHaveLength(24);
+});

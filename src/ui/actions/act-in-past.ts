@@ -1,0 +1,88 @@
+// The session that views get. While you view the past, a command or console line applies to the moment on the screen,
+// and starts a new history there if it changes anything. `window.lab` has the plain session, and acts in the present.
+
+import type { Act, Session } from '../../browser/protocol/session-types.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { withoutPlace } from '../../lab/verbs/refusals.ts';
+import type { Cut } from '../../sim/replay.ts';
+import { noteSwitch } from '../viewer/history-note.ts';
+import { isFollowing } from './playground.ts';
+import type { WorldSource } from '../world/world-source.ts';
+
+export function actingInPast(session: Session, source: WorldSource): Session {
+  prepareWhileLooking(session, source);
+  /** A second act must wait for the first, because it belongs to the history that the first one starts. */
+  let turn: Promise<unknown> = Promise.resolve();
+  let acts = 0;
+  /** Null if the act is for the present. */
+  const inPast = (act: Act): Promise<RunAnswer | null> => {
+    acts += 1;
+    const acting = turn.then(async () => {
+      const cut = cutOf(source);
+      if (cut === null) return null;
+      // Leaving a playground has a notice of its own.
+      const isCopy = isFollowing(session.state());
+      const { answer, switched } = await session.histories.actAt(cut, act);
+      if (switched !== null && !isCopy) noteSwitch('begun', switched);
+      return answer;
+    });
+    turn = acting.catch(() => undefined).finally(() => (acts -= 1));
+    return acting;
+  };
+  const isPresent = (): boolean => source.looking === null && acts === 0;
+  return {
+    ...session,
+    link: (past) => session.link(past ?? cutOf(source)),
+    async give(command) {
+      const answer = isPresent() ? null : await inPast({ command });
+      if (answer === null) return session.give(command);
+      if (!answer.ok) return withoutPlace(answer);
+      return { ok: true, op: answer.kind === 'command' ? answer.op : null };
+    },
+    async run(line) {
+      if (isPresent() || (await isTimeless(line))) return session.run(line);
+      return (await inPast({ line })) ?? session.run(line);
+    },
+  };
+}
+
+/** How long the playhead must rest before the moment is prepared. */
+const REST_MS = 120;
+
+/** People look at a moment before they act there. That time is enough to replay up to it. */
+function prepareWhileLooking(session: Session, source: WorldSource): void {
+  let seen: WorldSource['looking'] = null;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isBusy = false;
+  const prepare = (): void => {
+    const cut = cutOf(source);
+    if (cut === null) return;
+    if (isBusy) return void (timer = setTimeout(prepare, REST_MS));
+    isBusy = true;
+    // A failure is shown as the page's phase.
+    session.histories
+      .prepare(cut)
+      .finally(() => (isBusy = false))
+      .catch(() => undefined);
+  };
+  source.subscribeStage(() => {
+    if (source.looking === seen) return;
+    seen = source.looking;
+    clearTimeout(timer);
+    if (seen?.replaying === false) timer = setTimeout(prepare, REST_MS);
+  });
+}
+
+function cutOf({ looking }: WorldSource): Cut | null {
+  return looking === null ? null : { at: looking.at, records: looking.records };
+}
+
+/** Whether the line means the same whichever moment is on the screen. */
+async function isTimeless(line: string): Promise<boolean> {
+  const { readLine } = await import('../../lab/console/console.ts');
+  const read = readLine(line, { nodes: [], regions: [], value: () => ({ problem: '' }) });
+  if (!read.ok) return false;
+  const { action } = read;
+  if (action.type === 'link') return action.at !== null;
+  return ['help', 'nothing', 'pace', 'histories'].includes(action.type);
+}

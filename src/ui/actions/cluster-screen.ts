@@ -1,0 +1,98 @@
+// The screens of the visitor's own cluster: which of them “Your cluster” leads to, and the view in the bench's address.
+
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { isKeyPicture } from '../../scenes/scene-format.ts';
+import {
+  navigate,
+  onVisit,
+  redirect,
+  replaceRoute,
+  routeNow,
+  useNavigation,
+} from '../navigation/navigate.ts';
+import {
+  BENCH_VIEWS,
+  type BenchView,
+  type ClusterScreen,
+  type Route,
+} from '../navigation/route.ts';
+import { whenRunning } from '../world/live.ts';
+import { recall, remember } from '../platform/memory.ts';
+import { setViewer, showStatus, useViewer, type StageView } from '../viewer/viewer-store.ts';
+
+let last: ClusterScreen = {
+  screen: recall('localStorage', 'tools')?.['all'] === true ? 'bench' : 'first',
+};
+
+/** The screen on which this tab last showed the cluster. At first it is the one that the visitor chose on an earlier day. */
+export const clusterScreen = (): ClusterScreen => last;
+
+/** Opens a screen of the cluster, and remembers for the next day whether it has all tools. */
+export function chooseScreen(screen: ClusterScreen['screen']): void {
+  rememberTools(screen !== 'first');
+  navigate({ screen });
+}
+
+export const rememberTools = (all: boolean): void =>
+  void remember('localStorage', 'tools', { all });
+
+/** Leaves an address that cannot be opened for the cluster, where a notice says why. */
+export function refuseAddress(name: string, reason: string): void {
+  redirect(last);
+  setViewer({ refusedFile: { name, reason } });
+}
+
+/** Closes Why or What if, because its address names something that this run does not have. The status line says so. */
+export function refuseLayer(layer: 'why' | 'whatIf', reason: string): void {
+  const route: Route = { ...routeNow(), [layer]: undefined };
+  // The first screen has no status line.
+  replaceRoute(route.screen === 'first' ? { ...route, screen: 'bench' } : route);
+  showStatus(layer === 'why' ? 'why' : 'what-if', reason, true);
+}
+
+export function followClusterScreen(): void {
+  const note = (): void => {
+    const route = routeNow();
+    if (route.screen === 'bench') last = { screen: 'bench', view: route.view };
+    else if (route.screen === 'first' || route.screen === 'bank') last = { screen: route.screen };
+  };
+  onVisit(({ route, by }) => {
+    if (by === 'address' && route.screen === 'first' && last.screen !== 'first')
+      replaceRoute({ ...route, screen: 'bench' });
+  });
+  useNavigation.subscribe(note);
+  note();
+}
+
+const VIEWS: Readonly<Record<BenchView, StageView>> = {
+  region: 'ring',
+  regions: 'weave',
+  keys: 'map',
+  versions: 'chronicle',
+  messages: 'spacetime',
+};
+
+const nameOf = (view: StageView | null): BenchView | undefined =>
+  isKeyPicture(view) ? 'keys' : BENCH_VIEWS.find((name) => VIEWS[name] === view);
+
+/** The stage follows the address, and the address follows the stage. It starts late, because opening a cluster resets the view. */
+export function followViews(session: Session): void {
+  const toStage = (): void => {
+    const route = routeNow();
+    if (route.screen !== 'bench' && route.screen !== 'bank') return;
+    const name = route.screen === 'bench' ? route.view : undefined;
+    if (name !== nameOf(useViewer.getState().view))
+      setViewer({ view: name === undefined ? null : VIEWS[name] });
+  };
+  whenRunning(session, () => {
+    toStage();
+    useNavigation.subscribe(toStage);
+    useViewer.subscribe(({ view }, before) => {
+      const route = routeNow();
+      const name = nameOf(view);
+      if (view === before.view) return;
+      if (route.screen === 'bench' || (route.screen === 'bank' && name !== undefined))
+        replaceRoute({ ...route, screen: 'bench', view: name });
+    });
+  });
+}

@@ -1,0 +1,34 @@
+// Opens “What if”. The route names its command by number, which takes a look at the recording.
+
+import { create } from 'zustand';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { isCurrent, openLayer, useNavigation } from '../navigation/navigate.ts';
+import { reportFailure } from '../viewer/viewer-store.ts';
+import type { WhatIfSubject } from './what-if-command.ts';
+
+interface Asked {
+  readonly visit: string;
+  readonly number: number;
+  readonly question: string | null;
+}
+
+/** The last question that a control asked. An address has no room for its title. */
+export const useAskedWhatIf = create<{ readonly asked: Asked | null }>()(() => ({ asked: null }));
+
+async function open(session: Session, subject: WhatIfSubject): Promise<void> {
+  const { visit } = useNavigation.getState();
+  const [text, { readRecording }, { indexOf }] = await Promise.all([
+    session.exportRecording(),
+    import('../../lab/recording/recording-format.ts'),
+    import('./what-if-command.ts'),
+  ]);
+  if (!isCurrent(visit)) return;
+  const read = readRecording(text);
+  const hasCommands = read.ok && read.recording.commands.length > 0;
+  const number = hasCommands ? indexOf(read.recording, subject) + 1 : 0;
+  useAskedWhatIf.setState({ asked: { visit, number, question: subject.question ?? null } });
+  openLayer('whatIf', number);
+}
+
+export const openWhatIf = (session: Session, subject: WhatIfSubject): void =>
+  void open(session, subject).catch(reportFailure);

@@ -1,0 +1,35 @@
+// Links to a moment. One that was followed is taken out of the address, so that a reload or Forward does not follow it again.
+
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
+import { whenRunning } from '../world/live.ts';
+import { showCallsIfAny } from './program-run.ts';
+import { linkBase } from '../platform/public-address.ts';
+import type { WorldSource } from '../world/world-source.ts';
+
+/** A whole link for other people, from its query and fragment. */
+export const addressOf = (rest: string): string => linkBase() + rest;
+
+/** The `#m=` link in the address, or nothing. */
+export function linkToOpen(): string {
+  const route = routeNow();
+  return route.screen === 'first' || route.screen === 'bench' ? (route.moment ?? '') : '';
+}
+
+function takeOut(): void {
+  const route = routeNow();
+  if (route.screen === 'first' || route.screen === 'bench')
+    replaceRoute({ ...route, moment: undefined });
+}
+
+/** The session has opened the page's first link. This follows those that are pasted into the address later. */
+export function followLinks(session: Session, source: WorldSource): void {
+  if (linkToOpen() !== '') whenRunning(session, () => showCallsIfAny(source));
+  takeOut();
+  useNavigation.subscribe(() => {
+    const link = linkToOpen();
+    if (link === '') return;
+    takeOut();
+    void session.openLink(link).then(({ ok }) => ok && showCallsIfAny(source));
+  });
+}

@@ -1,0 +1,30 @@
+// Whether a cluster has calls of an outside program, and showing them when its saved run is opened.
+
+import { create } from 'zustand';
+import type { World } from '../../projections/state/world.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { replaceRoute, routeNow } from '../navigation/navigate.ts';
+import { kindOf } from '../navigation/route.ts';
+import type { WorldSource } from '../world/world-source.ts';
+
+export const hasProgram = ({ program, cluster }: World): boolean =>
+  program !== undefined || cluster.program !== undefined;
+
+/** Whether this text claims to be a playground's run. Opening it checks the rest. */
+export function isPlaygroundRun(text: string): boolean {
+  try {
+    return (JSON.parse(text) as Partial<World> | null)?.cluster?.program !== undefined;
+  } catch {
+    return false;
+  }
+}
+
+/** Where the playground's run that was opened last ends. */
+export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: null }));
+
+/** A playground's run opens with its calls. Your choice of All tools stays stored for the next visit. */
+export function showCallsIfAny(source: WorldSource): void {
+  const isRun = source.live.cluster.program !== undefined;
+  useRunEnd.setState({ at: isRun ? source.liveAt() : null });
+  if (isRun && kindOf(routeNow()) === 'cluster') replaceRoute({ screen: 'first' });
+}

@@ -1,0 +1,101 @@
+// Running on to something, and looking back for it: what the viewer looks for, and whether time is on its way there.
+
+import { create } from 'zustand';
+import type { UntilAnswer } from '../../lab/verbs/answers.ts';
+import {
+  expressionFor,
+  interestOf,
+  INTERESTS,
+  type Interest,
+} from '../../projections/cluster/interest.ts';
+import { listed, duration } from '../../projections/state/format.ts';
+import { interestName } from '../../projections/cluster/interest-words.ts';
+import type { Live } from '../world/live.ts';
+import { showStatus } from '../viewer/viewer-store.ts';
+
+interface RunOn {
+  readonly kinds: readonly Interest[];
+  /** What time runs to, in words; null: it does not. */
+  readonly running: string | null;
+}
+
+export const useRunOn = create<RunOn>()(() => ({
+  kinds: INTERESTS.map(({ id }) => id),
+  running: null,
+}));
+
+export function toggleKind(kind: Interest): void {
+  const { kinds } = useRunOn.getState();
+  const next = kinds.includes(kind) ? kinds.filter((each) => each !== kind) : [...kinds, kind];
+  useRunOn.setState({ kinds: next });
+}
+
+/** `election or answer`; `event` where all are chosen. */
+export function kindWords(kinds: readonly Interest[]): string {
+  if (kinds.length === 0) return 'nothing';
+  if (kinds.length === INTERESTS.length) return 'event';
+  const words = INTERESTS.filter(({ id }) => kinds.includes(id)).map(({ id }) => interestName(id));
+  return listed(words, 'or');
+}
+
+const isWanted = (kinds: readonly Interest[], kind: Interest | null): boolean =>
+  kind !== null && kinds.includes(kind);
+
+/** Goes to the next notable event. In the past it is already there; in the present, time runs until it happens. */
+export async function runToNext({ session, source }: Live): Promise<void> {
+  const { kinds, running } = useRunOn.getState();
+  if (running !== null) return;
+  if (kinds.length === 0)
+    return showStatus('', 'Choose a kind of event first, in the menu next to this button.', true);
+  const { looking } = source;
+  const kept = session.kept();
+  if (looking !== null) {
+    const found = kept
+      .slice(Math.max(0, looking.records - (kept[0]?.n ?? 0)))
+      .find(({ event }) => isWanted(kinds, interestOf(event)));
+    if (found !== undefined) return source.lookBack.toRecord(found.n);
+    source.lookBack.backToNow();
+  }
+  const expression = expressionFor(kinds, source.live.records);
+  return runUntil({ session, source }, expression, kindWords(kinds));
+}
+
+/** To the one before: the picture looks back at it. */
+export function lookAtPrevious({ session, source }: Live): void {
+  const { kinds } = useRunOn.getState();
+  const kept = session.kept();
+  const shown = source.looking?.records ?? source.live.records;
+  const before = shown - 1 - (kept[0]?.n ?? 0);
+  // What happened at this very moment is what one looks at already.
+  const found = kept
+    .slice(0, Math.max(0, before))
+    .findLast(({ at, event }) => at < source.shownAt() && isWanted(kinds, interestOf(event)));
+  if (found === undefined)
+    return showStatus('', `There is no ${kindWords(kinds)} before this moment.`, true);
+  return source.lookBack.toRecord(found.n);
+}
+
+/** Runs time until the expression is true, or you stop it. `kind`: what it looks for, if not the expression itself. */
+export async function runUntil(
+  { session, source }: Live,
+  expression: string,
+  kind: string | null = null,
+): Promise<void> {
+  source.lookBack.backToNow();
+  useRunOn.setState({ running: kind === null ? expression : `the next ${kind}` });
+  try {
+    const answer = await session.until(expression);
+    const line = kind === null ? `wait until {${expression}}` : '';
+    if (answer.met)
+      return showStatus(line, kind === null ? 'This is true now, so time is stopped.' : '');
+    return showStatus(line, kind === null ? answer.why : noneCame(kind, answer), true);
+  } finally {
+    useRunOn.setState({ running: null });
+  }
+}
+
+function noneCame(kind: string, { why, timedOutAfter }: UntilAnswer & { met: false }): string {
+  if (timedOutAfter === undefined) return why;
+  const what = kind === 'event' ? 'Nothing notable' : `No ${kind}`;
+  return `${what} happened in the next ${duration(timedOutAfter * 1000)}.`;
+}

@@ -1,0 +1,53 @@
+// What the menus and dialogs do when they are done: a line under the stage, or a file.
+
+import type { Done, Session } from '../../browser/protocol/session-types.ts';
+import { copy } from '../platform/copy.ts';
+import { needs, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
+import { setViewer, showStatus } from '../viewer/viewer-store.ts';
+
+/** Says under the stage what came of it. */
+export function say(line: string, done: Done, words: string): void {
+  if (!done.ok) return showStatus(line, done.reason, true);
+  setViewer({ selection: null, tool: null });
+  return showStatus(line, words);
+}
+
+export async function undoStartOver(session: Session): Promise<void> {
+  const done = await session.clusters.undoStartOver();
+  say('undo', done, 'The cluster is back as it was before you started over.');
+}
+
+/** Saves one of a cluster's kept histories as a file. */
+export async function saveHistory(session: Session, cluster: string, key: string): Promise<void> {
+  const read = await session.clusters.history(cluster, key);
+  if (read.ok) offerFile(read.text, `history-${key}.loom.json`);
+  else showStatus('save the history', read.reason, true);
+}
+
+/** Lets the browser save a text, or bytes, as a file. */
+export function offerFile(
+  text: string | Uint8Array<ArrayBuffer>,
+  name: string,
+  type = 'application/json',
+): void {
+  const address = URL.createObjectURL(new Blob([text], { type }));
+  const link = document.createElement('a');
+  link.href = address;
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(address);
+  const allowed = sandboxAllows('allow-downloads');
+  if (allowed === true) return;
+  const blocked = allowed === null ? `If ${name} did not arrive,` : `${name} was not saved:`;
+  noteBlocked(`${blocked} downloads are blocked here. ${needs('allow-downloads')}`, {
+    actions:
+      typeof text === 'string'
+        ? [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }]
+        : [],
+  });
+}
+
+/** Saves the recording of the open cluster as a file. */
+export async function saveRun(session: Session): Promise<void> {
+  offerFile(await session.exportRecording(), 'playground.loom.json');
+}

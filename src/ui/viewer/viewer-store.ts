@@ -1,0 +1,190 @@
+// What the viewer does: chosen things, open panels, the tool in hand. Nothing that the journal says lives here.
+
+import { create } from 'zustand';
+import type { Bytes } from '../../base/bytes.ts';
+import type { KeyPicture } from '../../scenes/scene-format.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
+import { readText, recall, remember } from '../platform/memory.ts';
+
+/** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
+export type Selection = Selectable & {
+  readonly via?: { readonly n: number; readonly text: string };
+};
+
+type Selectable =
+  | { readonly type: 'node'; readonly node: NodeId }
+  | { readonly type: 'message'; readonly id: string }
+  | { readonly type: 'entry'; readonly index: number }
+  /** A transactional key: its versions. */
+  | { readonly type: 'key'; readonly key: Bytes }
+  /** By its start timestamp. */
+  | { readonly type: 'transaction'; readonly startTs: number }
+  /** A client that may die at any step of a transfer. */
+  | { readonly type: 'dying'; readonly client: NodeId }
+  | { readonly type: 'event'; readonly key: string }
+  | { readonly type: 'operation'; readonly op: number }
+  | { readonly type: 'region'; readonly region: RegionId }
+  /** One direction. */
+  | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId };
+
+/** A tool that waits for a target. */
+export type Tool =
+  | 'kill'
+  | 'pause'
+  | 'restart'
+  | 'cut'
+  | 'drop'
+  | 'slow'
+  | 'lossy'
+  | 'disk-slow'
+  | 'disk-full'
+  | 'disk-stuck'
+  | 'disk-lying'
+  | 'skew'
+  | 'campaign'
+  | 'retire';
+
+/** What can be touched: a node, one direction of a link or both, a message under way, a transaction. */
+export type Target =
+  | { readonly type: 'transaction'; readonly startTs: number }
+  /** `region`: its replica of this Region is meant; else the Region in focus. */
+  | { readonly type: 'node'; readonly node: NodeId; readonly region?: RegionId }
+  | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both: boolean }
+  | { readonly type: 'message'; readonly id: string }
+  /** A transactional key. */
+  | { readonly type: 'key'; readonly key: Bytes };
+
+/** A menu or the settings of a link, opened at a point of the window. */
+export interface Opened {
+  readonly what: 'menu' | 'link';
+  readonly target: Target;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** What the Weave shows: replicas by store, or transactions by time. */
+export type WeaveShows = 'stores' | 'transactions';
+
+/** What the stage shows; `compare` has no tab. */
+export type StageView = 'ring' | 'weave' | 'chronicle' | 'spacetime' | 'compare' | KeyPicture;
+
+export type Sheet = 'stage' | 'client' | 'events' | 'faults';
+
+/** What the line under the stage says: the command that a button was, and what came of it. */
+export interface SaidLine {
+  readonly line: string;
+  readonly answer: string;
+  readonly refused: boolean;
+  /** The operation that it began: its end is said when it comes. */
+  readonly op: number | null;
+}
+
+export interface ViewerState {
+  readonly theme: 'light' | 'dark';
+  readonly selection: Selection | null;
+  /** The Region that all views look at; null: the first one. */
+  readonly region: RegionId | null;
+  /** Null: the ring while there is one Region, the Weave from the first split on. */
+  readonly view: StageView | null;
+  /** Transactional keys that hang over their Regions as accounts. */
+  readonly pinned: readonly Bytes[];
+  /** A transfer that somebody has begun to put together: the form takes it over. */
+  readonly draft: {
+    readonly from: Bytes;
+    readonly to: Bytes;
+    /** The form asks for the amount. */
+    readonly asks: boolean;
+  } | null;
+  readonly weaveShows: WeaveShows;
+  /** The log column under the pointer. */
+  readonly hoveredIndex: number | null;
+  /** The mark of the legend under the pointer. */
+  readonly pointedMark: string | null;
+  readonly tool: Tool | null;
+  /** It stays in hand after a touch. */
+  readonly toolKept: boolean;
+  /** The first of two stores that a tool for links was pointed at by their numbers. */
+  readonly toolEnd: NodeId | null;
+  readonly opened: Opened | null;
+  /** The list of messages under way. */
+  readonly messagesOpen: boolean;
+  /** Beside a lesson, or the plain cluster. */
+  readonly timelineOpen: boolean;
+  /** Null: as the size of the window suggests. */
+  readonly railOpen: boolean | null;
+  readonly panelOpen: boolean;
+  /** Null: as the room suggests. */
+  readonly legendOpen: boolean | null;
+  /** The event log with its columns. */
+  readonly logOpen: boolean;
+  /** The unsafe recovery that the page asks about. Null while that screen is closed. */
+  readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
+  readonly recoveryStagesOpen: boolean;
+  readonly consoleOpen: boolean;
+  readonly sheet: Sheet;
+  readonly said: SaidLine | null;
+  /** The last file that was chosen, where it could not be opened. */
+  readonly refusedFile: { readonly name: string; readonly reason: string } | null;
+  /** An error of ours outside of React: the page says so instead of standing still. */
+  readonly failure: string | null;
+}
+
+function firstTheme(): ViewerState['theme'] {
+  // The first release stored the bare word under `theme`.
+  const kept = recall('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
+  if (kept === 'light' || kept === 'dark') return kept;
+  return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+}
+
+export const useViewer = create<ViewerState>()(() => ({
+  timelineOpen: false,
+  theme: firstTheme(),
+  selection: null,
+  region: null,
+  view: null,
+  pinned: [],
+  draft: null,
+  weaveShows: 'stores',
+  hoveredIndex: null,
+  pointedMark: null,
+  tool: null,
+  toolKept: false,
+  toolEnd: null,
+  opened: null,
+  messagesOpen: false,
+  railOpen: null,
+  panelOpen: false,
+  legendOpen: null,
+  logOpen: false,
+  recovery: null,
+  recoveryStagesOpen: false,
+  consoleOpen: false,
+  sheet: 'stage',
+  said: null,
+  refusedFile: null,
+  failure: null,
+}));
+
+/** Changes some of it. */
+export const setViewer = useViewer.setState;
+
+export function select(selection: Selection | null): void {
+  setViewer({ selection, panelOpen: selection !== null });
+}
+
+/** Something of ours threw: the first report stands. */
+export function reportFailure(error: unknown): void {
+  if (useViewer.getState().failure !== null) return;
+  const failure = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  setViewer({ failure });
+}
+
+export function setTheme(theme: ViewerState['theme']): void {
+  remember('localStorage', 'look', { theme });
+  setViewer({ theme });
+}
+
+/** Says under the stage what came of a line, or why something is refused. */
+export const showStatus = (line: string, answer: string, refused = false): void =>
+  setViewer({ said: { line, answer, refused, op: null } });
