@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { refereeFunctions } from '../scenes/referee.ts';
 import { freshPages } from './guides.ts';
+import { ROUTE_PARAMETERS } from '../ui/navigation/address.ts';
 
 const src = fileURLToPath(new URL('../', import.meta.url));
 
@@ -34,13 +35,16 @@ const READ =
 test('the manual lists the URL parameters that the page reads, and no others', () => {
   const code = ['browser', 'ui'].flatMap(sourcesOf);
   const read = code.flatMap((text) => [...text.matchAll(READ)].map(([, a, b]) => a ?? b));
-  const [, section = ''] = readFileSync(`${src}manual/hosting.md`, 'utf8').split(
-    '## URL parameters',
-  );
-  const listed = [...(section.split('\n## ')[0]?.matchAll(/^\| `\??([a-z]+)/gm) ?? [])];
-  // For the tests of pictures.
-  const known = new Set(read.filter((name) => name !== 'still'));
-  expect(new Set(listed.map(([, name]) => name))).toEqual(known);
+  const hosting = readFileSync(`${src}manual/hosting.md`, 'utf8');
+  const section = (title: string) => hosting.split(`## ${title}`)[1]?.split('\n## ')[0] ?? '';
+  const listed = [
+    ...section('URL parameters').matchAll(/^\| `\??([a-z]+)/gm),
+    ...section('Addresses').matchAll(/[?&]([a-z-]+)/g),
+  ];
+  // `still` serves the tests of pictures. Only Loom writes the others, into the address of a hand-in.
+  const unlisted = ['still', 'run', 'rev', 'by', 'hints'];
+  const known = [...read, ...ROUTE_PARAMETERS].filter((name = '') => !unlisted.includes(name));
+  expect(new Set(listed.map(([, name]) => name))).toEqual(new Set(known));
 });
 
 test('the page of conditions has the functions that only challenges know', () => {

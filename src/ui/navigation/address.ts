@@ -14,7 +14,7 @@ import {
 const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
 
 /** The parameters that a route owns. All others, such as `host`, belong to the page and survive navigation. */
-const ROUTE_PARAMETERS = new Set([
+export const ROUTE_PARAMETERS = new Set([
   ...HAND_IN_PARAMETERS,
   ...'course operators teachers run scene step question say rule answer task'.split(' '),
   ...'bench bank tools present why what-if help'.split(' '),
