@@ -5,7 +5,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { frames, openLoom, run } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-import { recorded } from '../src/storm/lab-of.ts';
+import { recorded } from '../src/testing/harness/lab-of.ts';
 
 const headline = (page: Page) => page.locator('.bank-headline');
 const account = (page: Page, key: string) => page.locator(`[data-account="${key}"]`);

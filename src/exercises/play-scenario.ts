@@ -1,12 +1,12 @@
 // Plays one scenario on a learner's rule, and then checks that the cluster still makes progress.
 
 import { isTrue } from '../base/expression-interpreter.ts';
+import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
 import type { RefusalKind } from '../lab/verbs/refusals.ts';
 import { t } from '../language/translate.ts';
 import { leaderOf, replicasOf, storesOf } from '../projections/cluster/questions.ts';
 import type { Recording } from '../sim/recording.ts';
-import { labOf } from '../storm/lab-of.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Exercise, RuleScenario } from './exercise.ts';
 import { isAboutTransactions } from './scenarios.ts';
@@ -60,9 +60,14 @@ export async function playScenario(
 ): Promise<Played> {
   const witness = new Witness(exercise);
   const cluster = { stores: scenario.stores, clients: 3, settings: scenario.settings ?? {} };
-  const lab: Lab = await labOf(1, cluster, (records) => {
-    witness.take(records);
-    if ((records.at(-1)?.n ?? 0) > RECORDS_MAX) throw new CutOff();
+  const lab = await startInMemory({
+    cluster,
+    onRecords: (records) => {
+      witness.take(records);
+      if ((records.at(-1)?.n ?? 0) > RECORDS_MAX) throw new CutOff();
+    },
+    // A teacher's script may hold `run` or `stop`, which only a paced lab accepts.
+    lab: { paced: true },
   });
   await lab.give({ type: 'write-rule', rule: exercise.rule, text });
   const play = new Play(lab, witness);

@@ -7,10 +7,10 @@ import type { Conductor } from '../sim/conductor.ts';
 import { brokenThings, mendAll } from '../projections/network/broken.ts';
 import type { World } from '../projections/state/world.ts';
 import { faultWords } from '../projections/network/fault-words.ts';
-import { liveWorld } from '../testing/fixtures/world-of.ts';
+import { startInMemory } from './in-memory.ts';
 
 async function cluster(): Promise<{ world: World; conductor: Conductor }> {
-  const { world, conductor } = await liveWorld(7);
+  const { world, conductor } = await startInMemory({ seed: 7 });
   await conductor.advance(2_000_000);
   return { world, conductor };
 }

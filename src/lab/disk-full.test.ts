@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { leaderOf } from '../projections/cluster/questions.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 const start = async (): Promise<Lab> => {

@@ -6,7 +6,7 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { historiesInMemory } from './histories-in-memory.ts';
-import { Lab } from './lab.ts';
+import { Lab, type LabOptions } from './lab.ts';
 
 export interface InMemory {
   readonly seed?: number;
@@ -15,13 +15,16 @@ export interface InMemory {
   readonly cluster?: Partial<ClusterConfig> & { readonly pds?: number };
   /** Hears of every record after the lab has. After a change of history, the records begin again with the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
+  /** A caller passes these to look at the disks, or to start from its own. */
+  readonly hosts?: ReturnType<typeof memoryHosts>;
+  readonly lab?: Partial<LabOptions>;
 }
 
 export async function startInMemory(options: InMemory = {}): Promise<Lab> {
-  const { seed = 1, cluster, onRecords } = options;
+  const { seed = 1, cluster, onRecords, hosts = memoryHosts() } = options;
   const edition = options.edition ?? NEWEST_EDITION;
   const { pds, settings = {}, ...rest } = cluster ?? {};
-  const lab = new Lab({ loom: 'memory', build: '', edition });
+  const lab = new Lab({ loom: 'memory', build: '', edition, ...options.lab });
   const take = (records: readonly JournalRecord[]): void => {
     lab.take(records);
     onRecords?.(records);
@@ -32,7 +35,7 @@ export async function startInMemory(options: InMemory = {}): Promise<Lab> {
       edition,
       seed,
       cluster: { stores: 3, clients: 1, settings: withPds(settings, pds), ...rest },
-      hosts: memoryHosts(),
+      hosts,
       onRecords: take,
     }),
   );

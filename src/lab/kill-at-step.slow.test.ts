@@ -6,7 +6,7 @@ import { commitMoment } from '../projections/transactions/commit-step-words.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { inCuts, withSaves } from '../storm/replays.ts';
 import { COMMIT_STEPS, type CommitStep } from '../tikv/client/commit-step.ts';
 import type { Lab } from './lab.ts';

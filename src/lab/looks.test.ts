@@ -1,7 +1,7 @@
 // Words that look: a Raft group, its log, rules, the operation history, and versions and locks of several Regions.
 import { expect, test } from 'vitest';
 import { leaderOf, replicasOf } from '../projections/cluster/questions.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 async function said(lab: Lab, line: string): Promise<string> {

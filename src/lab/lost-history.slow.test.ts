@@ -1,6 +1,6 @@
 // What an unsafe recovery discards must not act on what it saves. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
-import { runAll } from '../storm/lab-of.ts';
+import { runAll } from '../testing/harness/lab-of.ts';
 import { withSaves } from '../storm/replays.ts';
 import {
   type Lab,

@@ -5,7 +5,7 @@ import { mergedOn, mergesInSight, regionsInSight } from '../projections/pd/merge
 import { mapRegions } from '../projections/cluster/region-map.ts';
 import { activityLines } from '../projections/events/activity-words.ts';
 import { mergePhases, mergeSentence } from '../projections/pd/merge-words.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 
 const ids = (regions: readonly { readonly id: number }[]) => regions.map(({ id }) => id);
 

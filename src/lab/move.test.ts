@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { operation } from '../projections/cluster/questions.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { inCuts, withSaves } from '../storm/replays.ts';
 import type { ClientOutcome } from '../tikv/client/request.ts';
 import type { Lab } from './lab.ts';

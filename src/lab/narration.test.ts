@@ -7,7 +7,7 @@ import { costOfLosing, shortfallsOf } from '../projections/status/availability.t
 import { leaderOf } from '../projections/cluster/questions.ts';
 import { costWords } from '../projections/status/cost-words.ts';
 import { activityLines } from '../projections/events/activity-words.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 async function ready(): Promise<Lab> {

@@ -8,7 +8,7 @@ import { pdLeader } from '../projections/cluster/pd-group.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { RecordOf } from '../sim/judges/record-of.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { withSaves } from '../storm/replays.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import type { PdCall } from '../tikv/pd/message.ts';

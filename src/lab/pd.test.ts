@@ -1,7 +1,7 @@
 // What PD knows and wants, asked for on the console; and what it refuses, with the way out.
 import { describe, expect, test } from 'vitest';
 import { weaveSentence } from '../projections/status/alarm-words.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 async function ready(): Promise<Lab> {

@@ -6,7 +6,7 @@ import { endedWords } from '../projections/clients/outcome-words.ts';
 import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { QUIET_PD } from '../storm/quiet-pd.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
 

@@ -7,7 +7,7 @@ import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { RecordOf } from '../sim/judges/record-of.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { QUIET_PD } from '../storm/quiet-pd.ts';
 import { withSaves } from '../storm/replays.ts';
 import type { SettingChanges } from '../tikv/config.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { leaderOf } from '../projections/cluster/questions.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 
 const ADD = 'scheduler add evict-slow-store-scheduler';
 

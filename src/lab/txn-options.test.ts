@@ -4,7 +4,7 @@ import { operation } from '../projections/cluster/questions.ts';
 import { endedWords } from '../projections/clients/outcome-words.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 
 /** S1 leads, and a = 1 is committed by operations 2 to 4. */
 async function cluster() {

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { ENGLISH, setLanguage } from '../language/translate.ts';
 import { STEPS_MAX } from '../projections/why/chain.ts';
 import { why } from '../projections/why/why.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)}';

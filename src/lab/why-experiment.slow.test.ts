@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../base/rng.ts';
 import type { RecordOf } from '../projections/why/search.ts';
 import { why, whyText, type WhySubject } from '../projections/why/why.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);

@@ -1,6 +1,6 @@
 // A fault that came after a wait had ended is not a reason for that wait.
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 
 const OPEN = 'wait 300ms; set-timer s1 1s s2 2s s3 2s; wait 2s; begin as T; put x 1; wait 300ms';
 

@@ -4,7 +4,7 @@ import { listRecord, newEventList } from '../projections/events/event-list.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { newWorld } from '../projections/state/world.ts';
 import { lineText } from '../projections/wording/line.ts';
-import { runAll } from '../storm/lab-of.ts';
+import { runAll } from '../testing/harness/lab-of.ts';
 import { startInMemory } from './in-memory.ts';
 
 const SETTINGS = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 async function ask(lab: Lab, line: string): Promise<string> {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { standingFaults } from '../sim/standing-faults.ts';
-import { labOf, runAll } from '../storm/lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { replayProblem, withSaves } from '../storm/replays.ts';
 import { culpritOf } from '../projections/rules/written-words.ts';
 import { RULE_IDS, RULES } from '../tikv/raft/rules.ts';

@@ -9,7 +9,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { labOf } from '../storm/lab-of.ts';
+import { labOf } from '../testing/harness/lab-of.ts';
 import { alarmsOf } from './status/alarms.ts';
 import { foldRecord } from './fold/fold.ts';
 import { hasManyRegions } from './cluster/questions.ts';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { Lab } from '../lab/lab.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from './lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { evennessProblems, weighedBy } from './balance-invariants.ts';
 
 /** A cluster of three stores that was filled until it split many times. */

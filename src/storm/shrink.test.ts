@@ -7,7 +7,7 @@ import type { Recording } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
 import { findReproduction } from './find-reproduction.ts';
 import { conditions, firstHarm, notLinearizable, tryRecording, type Reproduction } from './harm.ts';
-import { labOf, runAll } from './lab-of.ts';
+import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import { SHORT, shrink } from './shrink.ts';
 import { endOf, withAllRules } from './shrink-edits.ts';
 import { reproductionSteps } from './reproduction-words.ts';

@@ -1,6 +1,7 @@
 // Runs one storm: a cluster, its faults, the calm after them, the verdict, and a replay of the recording.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
+import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
 import { leaderOf, replicasOf } from '../projections/cluster/questions.ts';
 import type { World } from '../projections/state/world.ts';
@@ -18,7 +19,6 @@ import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
 import type { DiskImage } from '../tikv/disk.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
-import { labOf } from './lab-of.ts';
 import { isTombstone, operationsLeft } from './progress.ts';
 import { replayProblem } from './replays.ts';
 import { shortcutProblem } from './shortcuts.ts';
@@ -149,7 +149,12 @@ export class Storm {
       storm.#take(records);
       watch(records);
     };
-    storm.#lab = await labOf(seed, cluster, take, storm.#hosts);
+    storm.#lab = await startInMemory({
+      seed,
+      cluster,
+      onRecords: take,
+      hosts: storm.#hosts,
+    });
     return storm;
   }
 

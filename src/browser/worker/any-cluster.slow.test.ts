@@ -15,7 +15,7 @@ import type { Command } from '../../sim/command.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';
-import { labOf } from '../../storm/lab-of.ts';
+import { labOf } from '../../testing/harness/lab-of.ts';
 import { standingFaults } from '../../sim/standing-faults.ts';
 import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
 import type { ClusterEntry, Home } from '../storage/cluster-list.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../../tikv/config.ts';
-import { labOf } from '../../storm/lab-of.ts';
+import { labOf } from '../../testing/harness/lab-of.ts';
 import { comparisonText, roundTrips } from './compare-text.ts';
 import { compareTransfer, type ComparedWay, type TransferToCompare } from './compare.ts';
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
-import { runAll } from '../../storm/lab-of.ts';
+import { runAll } from '../../testing/harness/lab-of.ts';
 import { CHALLENGES } from '../catalogue.ts';
 
 /** The reason that is given for the win; null if these lines do not win. */

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { accountRole, accountSays, tellerWords, transferInFocus } from './account-words.ts';
 import { bankHeadline } from './bank-headline.ts';
 import { bankReason, meetingWords } from './bank-reason.ts';

@@ -1,7 +1,7 @@
 // Whoever reads a key among raw keys that transactions have written, or the other way round, is told.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { operation } from '../cluster/questions.ts';
 import { endedWords } from './outcome-words.ts';
 import { mvccText } from './versions-text.ts';

@@ -6,7 +6,7 @@ import {
   weaveFixture,
 } from '../../testing/fixtures/weave-fixtures.ts';
 import type { LoomEvent } from '../../sim/record.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import { alarmsOf } from '../status/alarms.ts';
 import {

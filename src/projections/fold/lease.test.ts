@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { microsOf } from '../../tikv/config.ts';
 import { leaderOf, leaseOf } from '../cluster/questions.ts';
-import { liveWorld } from '../../testing/fixtures/world-of.ts';
+import { labOf } from '../../testing/harness/lab-of.ts';
 
 async function led() {
-  const { world, conductor } = await liveWorld(1);
+  const { world, conductor } = await labOf(1, { clients: 1 });
   await conductor.advance(10_000_000, () => (leaderOf(world, 1)?.lease ?? null) !== null);
   await conductor.advance(conductor.now + 3_000_000);
   return { world, conductor };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { own } from '../state/copy-on-write.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { linkSquares } from './link.ts';
 import { squareName, squareWords } from './link-words.ts';
 

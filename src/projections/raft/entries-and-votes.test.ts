@@ -1,7 +1,7 @@
 // Where two views once said different things of one fact.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { weaveFixture } from '../../testing/fixtures/weave-fixtures.ts';
 import { foldRecord } from '../fold/fold.ts';
 import type { Replica } from '../state/raft.ts';

@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
-import { recorded } from '../../storm/lab-of.ts';
+import { recorded } from '../../testing/harness/lab-of.ts';
 import { AWKWARD_KEYS, EXPORT_FIXTURE } from '../../testing/fixtures/export-fixture.ts';
 import { Diagram } from './diagram.ts';
 import { mermaidOf } from './mermaid.ts';

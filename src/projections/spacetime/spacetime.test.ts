@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
-import { labOf, recorded, runAll } from '../../storm/lab-of.ts';
+import { labOf, recorded, runAll } from '../../testing/harness/lab-of.ts';
 import { newWorld } from '../state/world.ts';
 import { Diagram, isItemInPast, itemWords, lanesOf, regionsOf } from './diagram.ts';
 import { excerptOf, laneIn, rangeUpTo } from './excerpt.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { decides, majoritiesOf, membersOf } from './membership.ts';
 import { leaderOf } from '../cluster/questions.ts';
-import { liveWorld } from '../../testing/fixtures/world-of.ts';
+import { labOf } from '../../testing/harness/lab-of.ts';
 
 const region = (
   roles: Record<number, 'Voter' | 'Learner' | 'IncomingVoter' | 'DemotingVoter'>,
@@ -42,7 +42,8 @@ describe('who decides', () => {
 });
 
 test('an election in a joint configuration asks both sets', async () => {
-  const { world, conductor } = await liveWorld(3, {
+  const { world, conductor } = await labOf(3, {
+    clients: 1,
     stores: 5,
     settings: { 'replication.max-replicas': 3 },
   });

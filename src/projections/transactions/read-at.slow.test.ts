@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { bankOf } from '../bank/bank.ts';
 

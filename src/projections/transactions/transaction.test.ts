@@ -1,7 +1,7 @@
 // The way of a transaction, as the journal of the real engine tells it.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { txnStateWords } from './txn-words.ts';
 import { heldLocks, txnOf, txnState } from './transaction.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { RecordNumbers } from './triggers.ts';
 import { Consequences } from './consequences.ts';

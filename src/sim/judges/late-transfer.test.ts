@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { recorded } from '../../storm/lab-of.ts';
+import { recorded } from '../../testing/harness/lab-of.ts';
 import { QUIET_PD } from '../../storm/quiet-pd.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
 import { leaseExclusivity } from './leases.ts';

@@ -2,7 +2,7 @@
 
 import type { Lab } from '../../lab/lab.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from './lab-of.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 
 export type { Lab };

@@ -1,37 +1,23 @@
-// A lab over a cluster in memory, for tests.
+// `startInMemory` with the defaults that most tests want, and ways to run lines on it.
 
-import type { ClusterConfig } from '../sim/cluster-config.ts';
-import { Conductor } from '../sim/conductor.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
-import type { JournalRecord } from '../sim/record.ts';
-import { historiesInMemory } from '../lab/histories-in-memory.ts';
-import { Lab } from '../lab/lab.ts';
+import { startInMemory, type InMemory } from '../../lab/in-memory.ts';
+import type { Lab } from '../../lab/lab.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { JournalRecord } from '../../sim/record.ts';
 
-/** `watch` hears of every record after the lab has. */
-export async function labOf(
+export const labOf = (
   seed = 7,
   cluster: Partial<ClusterConfig> = {},
-  watch: (records: readonly JournalRecord[]) => void = () => undefined,
-  hosts = memoryHosts(),
-): Promise<Lab> {
-  const lab = new Lab({ loom: 'test', build: 'test', paced: true });
-  const onRecords = (records: readonly JournalRecord[]): void => {
-    lab.take(records);
-    watch(records);
-  };
-  lab.histories = historiesInMemory(lab, { onRecords });
-  lab.attach(
-    await Conductor.start({
-      seed,
-      cluster: { stores: 3, clients: 2, settings: {}, ...cluster },
-      hosts,
-      onRecords,
-    }),
-  );
-  return lab;
-}
+  onRecords: InMemory['onRecords'] = () => undefined,
+): Promise<Lab> =>
+  startInMemory({
+    seed,
+    cluster: { clients: 2, ...cluster },
+    onRecords,
+    lab: { loom: 'test', build: 'test', paced: true },
+  });
 
-/** Runs lines that must be taken. */
+/** Runs these lines, and throws if one is refused. */
 export async function runAll(lab: Lab, lines: readonly string[]): Promise<void> {
   for (const line of lines) {
     const answer = await lab.run(line);
@@ -39,7 +25,7 @@ export async function runAll(lab: Lab, lines: readonly string[]): Promise<void> 
   }
 }
 
-/** All that a cluster lives under these lines; a number is the second to which time goes on. */
+/** The journal of a cluster that runs these lines. A number lets time pass up to that second. */
 export async function recorded(
   seed: number,
   cluster: Partial<ClusterConfig>,

@@ -1,6 +1,6 @@
 // PD repairs what it can, whatever is dead or deleted, and gives up within seconds what cannot succeed.
 import { describe, expect, test } from 'vitest';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import type { PdHarness } from '../../testing/harness/pd-harness.ts';
 import { become, bench, created, cut, IDLE } from '../../testing/harness/pd-hands.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';

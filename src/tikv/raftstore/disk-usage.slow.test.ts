@@ -1,6 +1,6 @@
 // A full disk beside a store that does not answer. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
-import { runAll } from '../../storm/lab-of.ts';
+import { runAll } from '../../testing/harness/lab-of.ts';
 import { type Lab, labAfter } from '../../testing/harness/lab-after.ts';
 
 const ANSWERING = 'raftstore/room-among-answering';

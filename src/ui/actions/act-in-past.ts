@@ -5,7 +5,7 @@ import type { Act, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { Cut } from '../../sim/replay.ts';
-import { noteSwitch } from '../viewer/history-note.ts';
+import { noteSwitch } from './history-note.ts';
 import { isFollowing } from './playground.ts';
 import type { WorldSource } from '../world/world-source.ts';
 

@@ -11,7 +11,7 @@ import { CloseButton } from '../kit/close-button.tsx';
 import { openWhatIf } from '../actions/open-what-if.ts';
 import { undoStartOver } from '../actions/say-done.ts';
 import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../world/live.ts';
-import { noteDone } from '../viewer/history-note.ts';
+import { noteDone } from '../actions/history-note.ts';
 import { isFollowing } from '../actions/playground.ts';
 import { doneWords, runLine } from '../actions/tools.ts';
 

@@ -1,4 +1,4 @@
-// The short forms that only drawings need. Names, clocks, numbers and sentences are written in projections/words.
+// The short forms that only drawings need. Names, clocks, numbers and sentences are written in `projections`.
 
 import { byType, type ByType } from '../../base/by-type.ts';
 import { textOf } from '../../base/bytes.ts';

@@ -4,7 +4,7 @@ import { leaderOf, replicasOf } from '../../projections/cluster/questions.ts';
 import { clock, nodeName } from '../../projections/state/format.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { inspect } from './inspect.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 

@@ -8,7 +8,7 @@ import { hasManyRegions } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { bankModel } from '../world/bank-model.ts';
 import { hasCuts, nodesOf } from '../world/readings.ts';
 import { sceneCardsModel } from '../views/cards/card-model.ts';

@@ -11,7 +11,7 @@ import { storesOf } from '../../projections/cluster/questions.ts';
 import { activityLines } from '../../projections/events/activity-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { headlineOf, wrongSentences } from '../../testing/harness/guide-oracle.ts';
 import { isTrueLine } from '../../testing/harness/activity-oracle.ts';
 import { JournalFacts } from '../../testing/harness/journal-facts.ts';

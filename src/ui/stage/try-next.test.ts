@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
 import { tryNext } from './try-next.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';

@@ -1,5 +1,5 @@
 // What the bank shows of a world: accounts, clients, and the threads between them. Plain data; its sentences come from
-// projections/words.
+// projections/bank.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Account, Bank, Teller } from '../../projections/bank/bank.ts';

@@ -16,7 +16,7 @@ import { brokenWords } from '../../projections/rules/mutation-words.ts';
 import { secretRuleWords } from '../../projections/wording/voice.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
-import { liveWorld } from '../../testing/fixtures/world-of.ts';
+import { startInMemory } from '../../lab/in-memory.ts';
 import { inScrambled } from '../../testing/scrambled-language.ts';
 import { isCaseOpen, NO_SCENE, type SceneState } from './scene-store.ts';
 import { linesInSceneVoice, voiceAt, voiceOfRun } from './scene-voice.ts';
@@ -42,7 +42,7 @@ beforeAll(async () => {
       if (record.event.type === 'command/given') listRecord(list, world, record);
     },
   });
-  const quiet = await liveWorld(1);
+  const quiet = await startInMemory({ seed: 1 });
   await quiet.conductor.advance(3_000_000);
   await quiet.conductor.give({ type: 'mutate', rule: RULE, on: true });
   justBroken = quiet.world;

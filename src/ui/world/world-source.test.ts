@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import type { RecordListener, Session } from '../../browser/protocol/session-types.ts';
-import { recorded } from '../../storm/lab-of.ts';
+import { recorded } from '../../testing/harness/lab-of.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 vi.spyOn(performance, 'now').mockReturnValue(0);

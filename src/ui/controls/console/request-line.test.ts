@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readLine } from '../../../lab/console/console.ts';
 import type { Command } from '../../../sim/command.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
 
 /** What the console reads of the form's line. */

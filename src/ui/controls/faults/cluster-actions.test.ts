@@ -8,7 +8,7 @@ import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { isJoint } from '../../../projections/state/membership.ts';
 import { costWords } from '../../../projections/status/cost-words.ts';
 import { activityLines } from '../../../projections/events/activity-words.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { clusterActions } from './cluster-actions.ts';
 import { commandsOf, lossOf } from './tool-work.ts';
 

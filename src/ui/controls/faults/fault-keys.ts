@@ -1,4 +1,4 @@
-// The keys of the tools. They act where no field has the focus (session/keys.ts).
+// The keys of the tools. They act where no field has the focus (navigation/keys.ts).
 
 import { regionNow } from '../../world/use-view.ts';
 import { mendAll } from '../../../projections/network/broken.ts';

@@ -6,7 +6,7 @@ import { historyName, originWords } from '../../../lab/histories/history.ts';
 import { Button } from '../../kit/button.tsx';
 import { later } from '../../kit/later.ts';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
-import { noteDone } from '../../viewer/history-note.ts';
+import { noteDone } from '../../actions/history-note.ts';
 import { useSession, useSessionState } from '../../world/live.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 

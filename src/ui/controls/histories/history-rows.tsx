@@ -11,7 +11,7 @@ import {
 import { HISTORY_NAME_MAX } from '../../../lab/recording/limits.ts';
 import { Button } from '../../kit/button.tsx';
 import { RowActions } from '../../kit/row-actions.tsx';
-import { noteDone } from '../../viewer/history-note.ts';
+import { noteDone } from '../../actions/history-note.ts';
 import { useSession, useSessionState } from '../../world/live.ts';
 import { offerFile, saveHistory, say } from '../../actions/say-done.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { noteDone, showHistoryNote, useHistoryNote } from '../../viewer/history-note.ts';
+import { noteDone, showHistoryNote, useHistoryNote } from '../../actions/history-note.ts';
 import { useSession } from '../../world/live.ts';
 
 const SHOWN_MS = 9000;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { cardsModel } from '../../views/cards/card-model.ts';
 import { plainVisit } from './first-visit-words.ts';
 

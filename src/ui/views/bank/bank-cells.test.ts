@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../../base/bytes.ts';
 import { leaderOf } from '../../../projections/cluster/questions.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { cardsModel } from '../cards/card-model.ts';
 import { logModel } from '../logs/log-model.ts';
 import { ringModel } from '../ring/ring-model.ts';

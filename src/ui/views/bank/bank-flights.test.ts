@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { regionOfKey } from '../../../projections/transactions/key-home.ts';
 import { messageLabel } from '../../../projections/network/message-label.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { bankMessages } from './bank-flights.ts';
 
 test.each([

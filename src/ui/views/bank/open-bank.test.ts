@@ -3,7 +3,7 @@
 import { expect, test, vi } from 'vitest';
 import type { ClusterPlan } from '../../../browser/protocol/session-types.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import type { Live } from '../../world/live.ts';
 import { usePageNotes } from '../../platform/page-notes.ts';
 

@@ -1,7 +1,7 @@
 // A card shows what its own store holds: nothing leaves it because of a write elsewhere.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { cardsModel } from './card-model.ts';
 
 /** What each card lists after ann = 1 and these lines. S1 leads. */

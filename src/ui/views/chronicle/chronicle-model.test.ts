@@ -9,7 +9,7 @@ import {
   CHRONICLE_SEED,
   CHRONICLE_FIXTURE,
 } from '../../../testing/fixtures/chronicle-fixture.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import type { Lab } from '../../../lab/lab.ts';
 import { chronicleShape, commitsIn, rowModel, type RowModel } from './chronicle-model.ts';
 import { marksOf, worthALook } from './worth-a-look.ts';

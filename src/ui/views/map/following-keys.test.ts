@@ -12,7 +12,7 @@ import { txnAsyncRecovery } from '../../../lessons/scenes/txn-async-recovery.ts'
 import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { clientMapOf } from './client-map-model.ts';
 import { locksOf } from './locks-model.ts';
 import { readsOf } from './reads-model.ts';

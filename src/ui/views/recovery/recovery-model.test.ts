@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { leaderOf } from '../../../projections/cluster/questions.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { QUIET_PD } from '../../../storm/quiet-pd.ts';
 import { recoveryModel } from './recovery-model.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../lab/lab.ts';
 import { isTornInTwo } from '../../../projections/cluster/region-map.ts';
-import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { layoutSides } from './sides-layout.ts';
 import { sidesModel } from './sides-model.ts';
 

@@ -19,7 +19,7 @@ import { closeLayer, isCurrent } from '../../navigation/navigate.ts';
 import { listenToKeys } from '../../navigation/keys.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { useAskedWhatIf } from '../../actions/open-what-if.ts';
-import { noteDone, showHistoryNote } from '../../viewer/history-note.ts';
+import { noteDone, showHistoryNote } from '../../actions/history-note.ts';
 import { useSession } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { voiceOfRun } from '../../world/scene-voice.ts';
