@@ -133,3 +133,11 @@ describe('why', () => {
     expect(lab.export()).not.toContain('why');
   });
 });
+
+test('a transaction that has not begun waits for a timestamp, as its client’s card says', async () => {
+  const lab = await labOf(7);
+  await runAll(lab, ['wait until {leader()}', 'pause pd1', 'begin as T', 'wait 100ms']);
+  expect(await lab.run('why op 1')).toMatchObject({
+    text: expect.stringContaining('is asking PD for a timestamp'),
+  });
+});

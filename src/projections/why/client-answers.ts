@@ -1,9 +1,11 @@
 // Answers why a client waits, or why it got its answer.
 
+import { assert } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { leaderOf, operation } from '../cluster/questions.ts';
+import { operationStatus } from '../clients/operation-status.ts';
 import { holdUpOf } from '../clients/setback.ts';
 import type { Operation } from '../state/clients.ts';
 import { clock, duration, nodeName } from '../state/format.ts';
@@ -55,10 +57,11 @@ function operationState(asked: Asked, course: Course): Roots {
 
 function whyOpen(asked: Asked, found: Operation, { waits }: Course): Roots {
   const { world } = asked;
-  const { op, waiting, to } = found;
+  const { op } = found;
+  const status = operationStatus(found);
   const client = nodeName(found.client);
   const request = requestWords(found.request);
-  if (found.abandoned)
+  if (status.kind === 'abandoned')
     return [
       answer(
         null,
@@ -69,7 +72,8 @@ function whyOpen(asked: Asked, found: Operation, { waits }: Course): Roots {
         }),
       ),
     ];
-  if (waiting !== null) {
+  if (status.kind === 'retrying') {
+    const { backoff: waiting } = status;
     const statement = t(
       'Operation {op}: {client} asked to {request}, and will retry in {time}: {reason}',
       {
@@ -83,16 +87,22 @@ function whyOpen(asked: Asked, found: Operation, { waits }: Course): Roots {
     const sentence = asSentence(withSetback(statement, holdUpOf(world, found, waiting.error)));
     return [answer(waits.at(-1) ?? null, sentence), ...lastRefusal(asked, found)];
   }
-  if (to === null)
-    return [
-      answer(
-        null,
-        t(
-          'Operation {op}: {client} asked to {request}, and is asking PD which Region has the key.',
-          { op, client, request },
-        ),
-      ),
-    ];
+  if (status.kind === 'asking-pd') {
+    const sentence =
+      status.wants === 'timestamp'
+        ? t('Operation {op}: {client} asked to {request}, and is asking PD for a timestamp.', {
+            op,
+            client,
+            request,
+          })
+        : t(
+            'Operation {op}: {client} asked to {request}, and is asking PD which Region has the key.',
+            { op, client, request },
+          );
+    return [answer(null, sentence)];
+  }
+  assert(status.kind === 'waiting', 'an operation that has no outcome');
+  const { store: to } = status;
   const isOurs = isOfNewestCall(asked, found);
   const proposed = newest(
     asked,
