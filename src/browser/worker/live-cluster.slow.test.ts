@@ -292,7 +292,9 @@ test('a store whose database is gone does not come back with an empty one', asyn
   await conductor.give({ type: 'kill', node: 's1' });
   await deleteDisk(diskName(at.entry.id, 1, 's1'));
   const given = await conductor.give({ type: 'restart', node: 's1' });
-  expect(given).toMatchObject({ ok: false, reason: expect.stringContaining('gone') });
+  expect(given).toMatchObject({
+    refusal: { kind: 'host-died', error: expect.stringContaining('gone') },
+  });
   expect(deaths).toHaveLength(1);
   expect(conductor.nodes.get('s1')).toBe('down');
   expect(conductor.recording().commands.map(({ command }) => command)).toEqual([
