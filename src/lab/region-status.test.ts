@@ -58,3 +58,20 @@ test('two old leaders are plural', async () => {
   const steps = ['pause s1', 3, "pause {leader('r1')}", 3];
   expect((await saidAfter(steps, 5)).cards).toMatch(/\| S\d and S1 do not know yet\.$/);
 });
+
+test('the guide blames the pause for a paused leader’s silence, and not a lost majority', async () => {
+  const { world } = await labAfter(['pause s1', 0.2], []);
+  expect(narrate(world, world.at).aside).toMatch(
+    /^S1 is still the leader, but it sends no heartbeats/,
+  );
+});
+
+test('the guide promises no new replica when PD has only removed one', async () => {
+  const { world } = await labAfter(['operator add remove-peer r1 s3', 1], [], {
+    'schedule.replica-schedule-limit': 0,
+  });
+  expect(narrate(world, world.at)).toMatchObject({
+    what: expect.stringContaining('S3'),
+    then: null,
+  });
+});

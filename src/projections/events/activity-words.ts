@@ -220,6 +220,9 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
 /** With a rule turned off, what a write or a commit normally promises may not hold. */
 export function explanationOf(world: World, item: ActivityItem): string | null {
   const kind = kindOf(item);
+  // A replica that is only removed has no successor to catch up.
+  if (item.type === 'replica-moves' && !item.plan.steps.some(({ type }) => type === 'AddLearner'))
+    return null;
   const isPromise = kind === 'write' || kind === 'commit' || kind === 'gc';
   return isPromise && world.broken.length > 0 ? null : (EXPLANATIONS[kind]?.() ?? null);
 }

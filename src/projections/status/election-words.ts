@@ -16,14 +16,19 @@ export function electionWords(world: World, region: RegionId, status: Vacancy, a
   if (status.kind === 'electing')
     return paragraph([campaignWords(status.candidates[0]), unsettledSentence(world, region)]);
   return paragraph([
-    status.kind === 'impaired'
-      ? t('{store} still thinks it is the leader, but without a majority it can commit nothing.', {
-          store: nodeName(status.leader.store),
-        })
-      : vacancySentence(world, region, at),
+    status.kind === 'impaired' ? unheardSentence(status) : vacancySentence(world, region, at),
     t('The first store whose election timer runs out will ask for votes.'),
     unsettledSentence(world, region),
   ]);
+}
+
+function unheardSentence({ leader, impairment }: StatusOfKind<'impaired'>): string {
+  const store = nodeName(leader.store);
+  return impairment === 'paused'
+    ? t('{store} is still the leader, but it sends no heartbeats while it is paused.', { store })
+    : t('{store} still thinks it is the leader, but without a majority it can commit nothing.', {
+        store,
+      });
 }
 
 function vacancySentence(world: World, region: RegionId, at: Micros): string | null {

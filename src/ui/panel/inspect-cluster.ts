@@ -29,11 +29,8 @@ import {
 import type { Operation } from '../../projections/state/clients.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
-import {
-  commitOf,
-  leaderOf,
-  operation as operationOf,
-} from '../../projections/cluster/questions.ts';
+import { commitOf, operation as operationOf } from '../../projections/cluster/questions.ts';
+import { momentOf } from '../../projections/status/moment.ts';
 import { operationStatus } from '../../projections/clients/operation-status.ts';
 import { linkKey, type World } from '../../projections/state/world.ts';
 import { messageLabel } from '../../projections/network/message-label.ts';
@@ -313,7 +310,6 @@ export function inspectRegion(world: World, id: RegionId): Inspected | null {
   const state = world.regions[id];
   if (state === undefined) return null;
   const { region, applied, data } = state;
-  const leader = leaderOf(world, id);
   const values = {
     start_key: keyWords(region.startKey),
     end_key: keyWords(region.endKey),
@@ -328,10 +324,7 @@ export function inspectRegion(world: World, id: RegionId): Inspected | null {
   return {
     ...NOTHING,
     title: `Region ${id}`,
-    under:
-      leader === null
-        ? 'has no leader'
-        : `${longName(leader.store)} is the leader in term ${leader.term}`,
+    under: momentOf(world, id, world.at).chip,
     fields: fieldsOf(OF_REGION, values, real),
     tables: [
       {

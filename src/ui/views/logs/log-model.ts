@@ -6,6 +6,7 @@ import {
   newestEntry,
   type EntryState,
 } from '../../../projections/raft/entry.ts';
+import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import { majoritiesOf } from '../../../projections/state/membership.ts';
@@ -69,6 +70,7 @@ interface RowInput {
 
 function logRow({ world, replica, leader, leads, from, to }: RowInput) {
   const alive = isAlive(world, replica.store);
+  const isDestroyed = storeStatus(world, replica.store).kind === 'destroyed';
   const progress =
     leader === null || leader.store === replica.store
       ? undefined
@@ -79,7 +81,7 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
     name: nodeName(replica.store),
     word: standingWord(standingOf(world, replica)),
     shortWord: shortStandingWord(standingOf(world, replica)),
-    under: alive ? `commit ${commas(replica.commit)}` : 'disk only',
+    under: alive ? `commit ${commas(replica.commit)}` : isDestroyed ? 'no disk' : 'disk only',
     leads: leads?.store === replica.store,
     down: !alive,
     cells: cellsOf(world, replica, from, to),
@@ -88,9 +90,11 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
     next: alive && progress ? progress.next : null,
     /** The leader that knew it is gone. */
     stale,
-    note: noteOf(replica, alive, progress && leader ? { stale, leader, progress } : null),
+    note: isDestroyed
+      ? ['memory is gone', 'disk is gone']
+      : noteOf(replica, alive, progress && leader ? { stale, leader, progress } : null),
     /** Where its log begins, and how far it has come; `short` has room for a few letters only. */
-    facts: factsOf(replica, alive),
+    facts: isDestroyed ? 'no log' : factsOf(replica, alive),
     short: alive && progress && !stale ? shortProgress(progress) : null,
   };
 }

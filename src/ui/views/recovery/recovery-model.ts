@@ -26,6 +26,8 @@ export interface Column {
   readonly left: string;
   /** Some raw keys that survive, with their values. */
   readonly kept: readonly (readonly [key: string, value: string])[];
+  /** More keys survive than its card has room for. */
+  readonly hasHiddenKeys: boolean;
   readonly lost: readonly LostWrite[];
   readonly isHarmed: boolean;
   readonly outcome: string;
@@ -136,6 +138,7 @@ function columnOf(
         ? 'no replica is left'
         : `${alive} of ${plural(region.peers.length, 'replica')}`,
     kept: survivor === null ? [] : kept.slice(0, CELLS),
+    hasHiddenKeys: survivor !== null && kept.length > CELLS,
     lost,
     isHarmed: lost.length + unconfirmed.length + harmed.length > 0 || hasMore || survivor === null,
     outcome: outcomeOf(forecast, harmed),

@@ -67,9 +67,9 @@ function Regions({
     <section className="recovery-regions" style={{ '--columns': columns.length } as CSSProperties}>
       <div className="recovery-row recovery-heads">
         <span />
-        {columns.map(({ name, keys }) => (
+        {columns.map(({ name, keys, hasHiddenKeys }) => (
           <h3 key={keys}>
-            {name} <small>{keys}</small>
+            {name} <small>{hasHiddenKeys ? `${keys}, not all drawn` : keys}</small>
           </h3>
         ))}
       </div>

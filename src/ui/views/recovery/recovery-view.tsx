@@ -294,7 +294,11 @@ function Cost({ model }: { readonly model: RecoveryModel }) {
           </Fact>
         ))}
         {columns.length > 0 && (
-          <Fact icon="disk">These Regions will have fewer replicas until you add stores.</Fact>
+          <Fact icon="disk">
+            {columns.length === 1
+              ? 'The Region will have fewer replicas until you add stores.'
+              : 'These Regions will have fewer replicas until you add stores.'}
+          </Fact>
         )}
       </ul>
       <aside className="recovery-real">
