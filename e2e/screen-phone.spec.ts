@@ -40,7 +40,7 @@ test('what is touched is at least 44 pixels high and wide', async ({ page }) => 
     const small = await page.evaluate(() =>
       [
         ...document.querySelectorAll(
-          'button, input, [role="combobox"], .card, .side-card, [role="slider"]',
+          'button, input, [role="combobox"], .card, .side-card, .partition-card, [role="slider"]',
         ),
       ]
         .filter(

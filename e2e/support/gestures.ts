@@ -53,7 +53,7 @@ export async function takeTool(page: Page, word: string): Promise<void> {
 }
 
 export const card = (page: Page, node: string) =>
-  page.locator(`.card[data-node=${node}], .side-card[data-node=${node}]`);
+  page.locator(`:is(.card, .side-card, .partition-card)[data-node=${node}]`);
 export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pair}"] .lane-hit`);
 export const square = (page: Page, way: string) => page.locator(`.link-square[data-way="${way}"]`);
 

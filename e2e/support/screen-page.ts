@@ -83,7 +83,9 @@ export function textsInTheWay(page: Page): Promise<string[]> {
       .filter((text) => text.textContent?.trim() !== '' && text.getClientRects().length > 0)
       .map((text) => ({ text, box: text.getBoundingClientRect() }));
     seen.forEach((a, i) => {
-      const card = a.text.closest('.card, .side-card')?.querySelector('.card-ground, .side-ground');
+      const card = a.text
+        .closest('.card, .side-card, .partition-card')
+        ?.querySelector('.card-ground, .side-ground');
       const edge = card?.getBoundingClientRect();
       if (edge && (a.box.right > edge.right + 0.5 || a.box.left < edge.left - 0.5))
         found.push(`leaves its card: ${a.text.textContent}`);
