@@ -20,6 +20,8 @@ interface SavedSimulation {
   readonly network: { readonly receivers: readonly [NodeId, number, [NodeId, Link][]][] };
 }
 
+type Row = RegionLocalState & { readonly store: NodeId };
+
 /** A replica in the memory of a store that has power. */
 interface LivePeer {
   readonly store: NodeId;
@@ -46,7 +48,7 @@ const isOffering = ({ meta = [] }: DiskImage): boolean =>
 export class StatusOracle {
   #stores: SavedSimulation['nodes'] = [];
   readonly #cuts = new Set<string>();
-  /** The description with the highest epoch that any disk has of each Region, or else the last one that a disk had. */
+  /** The description with the highest epoch that any disk has of each Region, or a later version that a destroyed one had. */
   readonly #newest = new Map<RegionId, Region>();
   /** Some store has run a replica. */
   #hasStarted = false;
@@ -69,13 +71,22 @@ export class StatusOracle {
         .filter(({ region }) => region.peers.length > 0)
         .map((row) => ({ ...row, store: id }));
     });
-    for (const region of rows.map((row) => row.region).toSorted(byEpoch))
-      this.#newest.set(region.id, region);
+    for (const row of rows.toSorted((a, b) => byEpoch(a.region, b.region))) {
+      const version = this.#newest.get(row.region.id)?.epoch.version ?? 0;
+      // A split or a merge stays true when the disks that have it are destroyed. Only a recovery undoes it.
+      if (version <= row.region.epoch.version || this.#isRecovered(row))
+        this.#newest.set(row.region.id, row.region);
+    }
     this.#forgetLostRegions(rows);
   }
 
+  #isRecovered({ failedStores, region, store }: Row): boolean {
+    const isForced = this.#peers(region.id).some((peer) => peer.store === store && peer.isForced);
+    return isForced || failedStores !== undefined;
+  }
+
   /** An unsafe recovery may give keys to a Region of a lower version than one that only the failed stores knew. */
-  #forgetLostRegions(rows: readonly (RegionLocalState & { readonly store: NodeId })[]): void {
+  #forgetLostRegions(rows: readonly Row[]): void {
     const failed = new Set(
       rows.flatMap(({ failedStores = [] }) => failedStores.map((id) => `s${id}`)),
     );
@@ -83,7 +94,7 @@ export class StatusOracle {
       rows.filter(({ store }) => !failed.has(store)).map(({ region }) => region.id),
     );
     const heirs = rows.filter(
-      ({ failedStores, region }) => failedStores !== undefined && this.#peers(region.id).length > 0,
+      (row) => this.#isRecovered(row) && this.#peers(row.region.id).length > 0,
     );
     for (const [id, region] of this.#newest)
       if (!kept.has(id) && heirs.some((heir) => regionsOverlap(heir.region, region)))

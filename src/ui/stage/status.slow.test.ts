@@ -57,7 +57,8 @@ interface Reader {
 
 const NO_ALARM = /^$|has an old lock|behind/;
 const GUIDE_VACANT = /^(?!.*has stopped).*needs a (new )?leader\./;
-const GUIDE_CALM = /^(?!.*(has stopped|forced leader|needs a (new )?leader|is starting))/;
+const GUIDE_CALM =
+  /^(?!.*(has stopped|forced leader|needs a (new )?leader|is starting|can’t start))/;
 const VISIT_WAITS = /^(There is no leader yet|The stores are electing.*|S\d.* (is|are) [^|]*)\.\|$/;
 const VISIT_WORKS = /computers? (keeps?|are back)|Nothing is lost|Nobody has to wait/;
 const BAND_NOBODY = /^no (working )?leader$/;
