@@ -15,7 +15,7 @@ export interface InMemory {
   readonly cluster?: Partial<ClusterConfig> & { readonly pds?: number };
   /** Hears of every record after the lab has. After a change of history, the records begin again with the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
-  /** A caller passes these to look at the disks, or to start from its own. */
+  /** A caller passes these to look at the disks. */
   readonly hosts?: ReturnType<typeof memoryHosts>;
   readonly lab?: Partial<LabOptions>;
 }
