@@ -12,6 +12,7 @@ import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { rightAnswers, smallCases } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
 import { checkAnswer, type Exercise, type Fact, type Kind } from './exercise.ts';
+import { asSentence } from '../projections/wording/line.ts';
 
 const FORMAT = 'loom-rule/1';
 const CASES_MAX = 20_000;
@@ -223,7 +224,7 @@ function exerciseOf(file: File): Exercise {
       t('their values make more than {most} cases. List fewer.', { most: CASES_MAX }),
     );
   if (outcomes && (answer !== '' || Object.values(outcomes).some(({ length }) => length !== count)))
-    throw new Refused(['outcomes'], t('{problem}.', { problem: notForTeachers() }));
+    throw new Refused(['outcomes'], asSentence(notForTeachers()));
   // What a built-in exercise knows about its rule applies only if all its facts are there.
   const base = model?.facts.length === facts.length ? model : undefined;
   checkExpressions(file, facts);

@@ -1,6 +1,5 @@
 // Runs one short storm on a learner's rule, and shrinks it to a reproduction if it does harm.
 
-import { t } from '../language/translate.ts';
 import { replay } from '../sim/replay.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Violation } from '../sim/judges/judge.ts';
@@ -17,6 +16,7 @@ import type { Exercise } from './exercise.ts';
 import type { Played } from './play-scenario.ts';
 import { isAboutTransactions } from './scenarios.ts';
 import { Witness, type RuleHarm } from './witness.ts';
+import { asSentence } from '../projections/wording/line.ts';
 
 const RECORDS_MAX = 30_000;
 /** The shrinker's work, in records: a few seconds. */
@@ -102,7 +102,7 @@ export async function shrinkStorm(
     .map(({ at, records, words }) => ({
       at,
       records,
-      text: t('{clause}.', { clause: words }),
+      text: asSentence(words),
       kind: 'step' as const,
     }));
   const harms = [witness.harm, witness.wrongAnswers()].filter((harm) => harm !== null);

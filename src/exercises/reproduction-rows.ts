@@ -17,6 +17,7 @@ import type { LogEntry, Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
 import { tsWord, txnName, txnStateWords } from '../projections/transactions/txn-words.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
+import { asSentence } from '../projections/wording/line.ts';
 
 export interface Cell {
   /** Its place in the row, from 0. */
@@ -260,7 +261,7 @@ function transactionRow(world: World, txn: Transaction): Row {
     isClient: true,
     cells: inColumns(cells),
     head: '',
-    note: capital(t('{clause}.', { clause: txnStateWords(world, txn) })),
+    note: capital(asSentence(txnStateWords(world, txn))),
   };
 }
 

@@ -3,7 +3,7 @@
 
 import { textOf } from '../base/bytes.ts';
 import { newEventList, listRecord } from '../projections/events/event-list.ts';
-import { lineText } from '../projections/wording/line.ts';
+import { asSentence, lineText } from '../projections/wording/line.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { newWorld } from '../projections/state/world.ts';
 import { requestWords } from '../projections/clients/request-words.ts';
@@ -61,7 +61,7 @@ export async function sceneFromRun(
         id: `step-${i + 1}`,
         do: commands.map(({ command }) => printCommand(command)),
         ...(lasts === 0 ? {} : { until: printDuration(lasts) }),
-        say: t('{statement}.', { statement: statements(said, ...more).slice(0, LONGEST_DRAFT) }),
+        say: asSentence(statements(said, ...more).slice(0, LONGEST_DRAFT)),
       };
     }),
   ];

@@ -5,6 +5,7 @@ import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { t } from '../../language/translate.ts';
 import { fieldOf, type FieldPath, type FieldProblem } from './field-path.ts';
+import { asSentence } from '../../projections/wording/line.ts';
 
 type Issue = v.BaseIssue<unknown>;
 
@@ -24,7 +25,7 @@ export function readShape<Value>(
   const path = (issue.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key)));
   const last = issue.path?.at(-1);
   if (issue.type !== 'strict_object' || last?.origin !== 'key')
-    return { ok: false, problem: { path, message: t('{problem}.', { problem: issue.message }) } };
+    return { ok: false, problem: { path, message: asSentence(issue.message) } };
   const known = fieldsAround(schema, issue);
   const field = String(last.key);
   const problem =

@@ -31,6 +31,7 @@ import { callErrorWords } from '../clients/failure-words.ts';
 import { loadWords, requestWords } from '../clients/request-words.ts';
 import { transactionsSentence } from '../transactions/txn-sentence.ts';
 import { OWN_VOICE, type VoiceAt } from '../wording/voice.ts';
+import { asSentence } from '../wording/line.ts';
 
 interface Told {
   readonly what: string;
@@ -107,7 +108,7 @@ function starting(world: World): News {
 }
 
 const brokenInvariant = ({ name, at }: BrokenInvariant): News => ({
-  what: t('{clause}.', { clause: brokenWords(name) }),
+  what: asSentence(brokenWords(name)),
   then: t('That broke a safety rule at {time}\u00a0s. The list of rules shows the evidence.', {
     time: clock(at),
   }),

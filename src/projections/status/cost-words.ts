@@ -9,6 +9,7 @@ import { mapRegions, reaches } from '../cluster/region-map.ts';
 import { listed, nodeName } from '../state/format.ts';
 import type { StableWorld } from '../state/world.ts';
 import { missingVoters, troubleWords } from './outage-words.ts';
+import { asSentence } from '../wording/line.ts';
 
 export type Loss = 'kill' | 'pause' | 'cut' | 'retire';
 
@@ -154,7 +155,7 @@ function stopsWords(world: StableWorld, store: NodeId, stops: readonly RegionCos
   );
   const others = missing.filter((each) => each !== store);
   return paragraph([
-    others.length === 0 ? null : t('{clause}.', { clause: troubleWords(world, others) }),
+    others.length === 0 ? null : asSentence(troubleWords(world, others)),
     t('{keys} could not be read or written.', { keys: keysWords(stops) }),
   ]);
 }

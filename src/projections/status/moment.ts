@@ -33,6 +33,7 @@ import {
   troubleSentence,
 } from './outage-words.ts';
 import { neededCount, neededVotes } from '../raft/quorum-words.ts';
+import { asSentence } from '../wording/line.ts';
 
 /** A shorter time is not worth a number. */
 export const NOTICED: Micros = 10_000;
@@ -140,7 +141,7 @@ function followersLine(world: World, { region, commit, log }: Replica): string {
     );
   return lags.length === 0
     ? t('Entries up to {commit} are committed.', { commit })
-    : t('{clause}.', { clause: series(lags) });
+    : asSentence(series(lags));
 }
 
 /** The voters that have the entry at `index` on disk. If disks hold different entries, the one of the latest term counts. */
@@ -258,7 +259,7 @@ function tallySentence(world: World, candidate: Candidate): string {
       : t('{coming, plural, one {# more is coming} other {# more are coming}}', { coming }),
     refused.length === 0 ? null : t('{stores} refused', { stores: nodeNames(refused) }),
   ];
-  return t('{clause}.', { clause: series(clauses.filter((clause) => clause !== null)) });
+  return asSentence(series(clauses.filter((clause) => clause !== null)));
 }
 
 function leaderlessMoment(world: World, region: RegionId, at: Micros): Moment {

@@ -11,6 +11,7 @@ import { storeStatus, type StoreStatus } from '../cluster/store-status.ts';
 import { listed, nodeName, nodeNames } from '../state/format.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { StableWorld } from '../state/world.ts';
+import { asSentence } from '../wording/line.ts';
 
 /** The voters that these Regions have to do without, in the order of stores. */
 export function missingVoters(world: StableWorld, regions: readonly Availability[]): NodeId[] {
@@ -53,7 +54,7 @@ export function troubleWords(world: StableWorld, stores: readonly NodeId[]): str
 }
 
 export const troubleSentence = (world: StableWorld, stores: readonly NodeId[]): string =>
-  t('{clause}.', { clause: troubleWords(world, stores) });
+  asSentence(troubleWords(world, stores));
 
 const IMPAIRED: Readonly<Record<Impairment, (store: string) => string>> = {
   paused: (store) => t('{store} is the leader, but paused.', { store }),
