@@ -68,6 +68,8 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
       'd3',
       'zustand',
       'radix-ui',
+      'downshift',
+      'minisearch',
       'codemirror',
       'markdown-it',
       'github-slugger',

@@ -10,7 +10,7 @@ import { startKeys } from './navigation/keys.ts';
 import { pageSearch, routeNow, startNavigation, useNavigation } from './navigation/navigate.ts';
 import { followRoute } from './shell/follow-route.ts';
 import { drawClusters } from './player/scene-threads.ts';
-import { hasAllTools } from './navigation/route.ts';
+import { isOnBench } from './navigation/route.ts';
 import { App } from './app.tsx';
 import { keepPins } from './world/pins.ts';
 import { enlargeType } from './kit/use-size.ts';
@@ -71,7 +71,7 @@ async function start(root: HTMLElement): Promise<void> {
     startKeys();
     followClusterScreen();
     // The tools load while the cluster starts.
-    if (hasAllTools(routeNow())) void import('./shell/full-screen.tsx');
+    if (isOnBench(routeNow())) void import('./shell/bench/bench.tsx');
     const session = await openPage();
     if (!isPlayground()) keepClock(session);
     const source = new WorldSource(session);

@@ -3,12 +3,14 @@
 import type { Micros } from '../../tikv/ids.ts';
 import type { Live } from '../world/live.ts';
 import { setViewer } from '../viewer/viewer-store.ts';
+import { closeSheet } from '../viewer/panels.ts';
 
 /** Time stops, and the picture shows that moment. */
 export function leadTo({ session, source }: Live, at: Micros): void {
   session.stop();
   source.lookBack.to(at);
   // On a phone the list covers the picture.
-  if (document.documentElement.dataset['layout'] === 'phone')
-    setViewer({ panelOpen: false, sheet: 'stage' });
+  if (document.documentElement.dataset['layout'] !== 'phone') return;
+  setViewer({ panelOpen: false });
+  closeSheet();
 }

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import { forClass } from '../../scenes/for-students.ts';
-import { hasAllTools } from '../navigation/route.ts';
+import { isOnBench } from '../navigation/route.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { useAttempt } from '../player/referee-store.ts';
 import { Button } from '../kit/button.tsx';
@@ -79,7 +79,7 @@ export async function share(session: Session): Promise<void> {
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
   const { at, fragment } = made;
-  const hasStatusLine = hasAllTools(routeNow());
+  const hasStatusLine = isOnBench(routeNow());
   if (await copyMoment(fragment, at, hasStatusLine ? 'caller' : 'note', lastingWarning(session)))
     showStatus(
       'share',

@@ -55,15 +55,11 @@ function kindNow() {
   const height = innerHeight / type;
   return {
     phone: width < 900,
-    /** The right panel is a drawer. */
-    drawer: width < 1240,
-    /** More than three stores and their logs do not fit between a lesson and the right panel. */
-    crowded: width < 1560,
+    /** Bars use short labels, and columns give up their margins. */
+    narrow: width < 1240,
     /** A lesson’s words, its picture and its events fit side by side. */
     threeColumns: width >= 1400,
-    /** The guide has room beside the stage. */
-    guideFits: width >= 1240,
-    /** The timeline does without its axis, and the console line is hidden. */
+    /** The timeline does without its axis. */
     low: height < 720,
     /** The panel has no room for inspector and legend at once. */
     lowPanel: height <= 860,

@@ -43,7 +43,7 @@ const ProgramExplanation = later(() => import('./learn/program-column.tsx'), 'Pr
 const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
 const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
 const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
-const ActivityList = later(() => import('../stage/activity-list.tsx'), 'ActivityList');
+const ActivityList = later(() => import('../panel/activity-list.tsx'), 'ActivityList');
 const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 'TimelineDeck');
 
 /** The visitor's cluster has no leader, but will elect one. */
@@ -68,7 +68,7 @@ export function LearnScreen() {
 function ProgramScreen() {
   const scene = useInScene();
   useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
-  const { phone, drawer, low, threeColumns } = useScreenKind();
+  const { phone, narrow, low, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
   const sharesColumn = events && !threeColumns;
@@ -77,7 +77,7 @@ function ProgramScreen() {
       className={`learn ${phone ? 'learn-phone' : ''}`}
       data-timeline={timeline || undefined}
       data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
-      data-tight={phone || drawer || low || sharesColumn || undefined}
+      data-tight={phone || narrow || low || sharesColumn || undefined}
       data-low={low || undefined}
     >
       {scene ? <LessonBar /> : <ProgramBar />}
@@ -98,14 +98,14 @@ function ClusterScreen() {
   const running = useScene((state) => state.phase === 'running' && !state.touched);
   const leaderless = useModel(isLeaderless);
   useLearnTime(scene === null ? leaderless : running);
-  const { phone, drawer, low, lowPanel, threeColumns } = useScreenKind();
+  const { phone, narrow, low, lowPanel, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
   const challenge = useOpenChallenge();
   const world = useScene((state) => state.world !== null);
   const keys = isKeyPicture(scene?.picture);
   const sharesColumn = events && !threeColumns;
-  const tight = phone ? keys || timeline : drawer || low || sharesColumn || (lowPanel && timeline);
+  const tight = phone ? keys || timeline : narrow || low || sharesColumn || (lowPanel && timeline);
   return (
     <div
       className={`learn ${phone ? 'learn-phone' : ''} ${scene === null ? 'learn-plain' : ''}`}
@@ -251,7 +251,7 @@ function LessonPicture({ phone }: { phone: boolean }) {
   return state.scene?.picture === 'cards' ? (
     <CardStage parts={parts} refusal={refusal} onAnswer={state.asking ? answer : undefined} />
   ) : (
-    <Stage headline={false} phone={phone} />
+    <Stage phone={phone} />
   );
 }
 

@@ -47,3 +47,7 @@ export const isInside = ({ target }: KeyboardEvent, selector: string): boolean =
 
 /** Where letters are text, or belong to a dialog. */
 export const FIELDS = 'input, textarea, select, [contenteditable="true"], [role="dialog"]';
+
+/** A shortcut with Ctrl, as this keyboard labels it. */
+export const withCommandKey = (key: string): string =>
+  /Mac|iPhone|iPad/.test(navigator.userAgent) ? `⌘${key}` : `Ctrl ${key}`;

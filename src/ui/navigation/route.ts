@@ -103,5 +103,5 @@ export const isExercise = (route: Route): boolean =>
 export const kindOf = (route: Route): RouteKind =>
   isExercise(route) ? 'page' : KINDS[route.screen];
 
-export const hasAllTools = ({ screen, tools }: Route): boolean =>
+export const isOnBench = ({ screen, tools }: Route): boolean =>
   screen === 'bench' || screen === 'bank' || tools === true;

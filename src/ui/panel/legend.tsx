@@ -13,7 +13,6 @@ import { VoteMark } from '../views/ring/store-card.tsx';
 import type { MessageLook } from '../kit/message-look.ts';
 import { useOfAllRegions, useView } from '../world/use-view.ts';
 import { setViewer, useViewer } from '../viewer/viewer-store.ts';
-import { Icon } from '../kit/icon.tsx';
 import { useScreenKind } from '../kit/use-size.ts';
 
 const LOOK: MessageLook = {
@@ -250,15 +249,11 @@ function useMarkUnder(): string | null {
   return under;
 }
 
-/** `folded`: there is little room, so it starts closed. */
-export const Legend = memo(function Legend({ folded = false }: { folded?: boolean }) {
-  const wanted = useViewer((viewer) => viewer.legendOpen);
-  const inspects = useViewer((viewer) => viewer.selection !== null);
+export const Legend = memo(function Legend() {
   const ofAll = useOfAllRegions();
   const there = useModel((world, _now, region) => seldomThere(world, region, ofAll), [ofAll]);
   const weave = useView() === 'weave';
-  const messages = useViewer((viewer) => viewer.messagesOpen);
-  const { phone, lowPanel } = useScreenKind();
+  const { phone } = useScreenKind();
   const marks = [...MARKS, ...SELDOM, ...OF_TIMELINE]
     .filter(
       ([name], i) =>
@@ -269,25 +264,9 @@ export const Legend = memo(function Legend({ folded = false }: { folded?: boolea
       drawing,
       word + (phone ? '' : (KEYS[name] ?? '')),
     ]);
-  const open = wanted ?? !(folded || phone || messages || (lowPanel && inspects));
   return (
     <section className="legend" aria-label="Legend">
-      <header className="panel-head">
-        <h2 className="panel-heading">
-          <button
-            type="button"
-            className="legend-toggle"
-            aria-expanded={open}
-            aria-controls="legend-marks"
-            onClick={() => setViewer({ legendOpen: !open })}
-          >
-            Legend
-            <Icon name={open ? 'down' : 'right'} size={14} />
-          </button>
-        </h2>
-        <span className="legend-hint">{open ? 'point at one to find it' : ''}</span>
-      </header>
-      {open && <Marks marks={marks} />}
+      <Marks marks={marks} />
     </section>
   );
 });

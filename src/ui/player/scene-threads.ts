@@ -12,6 +12,7 @@ import { NO_SCENE, setScene, useScene, type SceneState } from '../world/scene-st
 import { reportFailure, setViewer, useViewer } from '../viewer/viewer-store.ts';
 import { WorldSource } from '../world/world-source.ts';
 import { showReferee, type Watch } from './referee-store.ts';
+import { closeSheet } from '../viewer/panels.ts';
 
 export interface Thread {
   readonly visit: string;
@@ -109,7 +110,8 @@ function show(thread: Thread): void {
   shown = thread;
   giveLabBack = thread.takeLab();
   setViewer({ selection: null, tool: null, region: null, view: null, said: null });
-  setViewer({ panelOpen: false, sheet: 'stage' });
+  setViewer({ panelOpen: false });
+  closeSheet();
   setScene(thread.paused);
   showReferee(thread.referee);
   resume({ session: thread.on.session, source: thread.source });

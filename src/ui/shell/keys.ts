@@ -20,6 +20,7 @@ import { toggleTime } from '../actions/playground.ts';
 import { nodesOf } from '../world/readings.ts';
 import { act, runLine } from '../actions/tools.ts';
 import { setTheme, setViewer, useViewer, type StageView } from '../viewer/viewer-store.ts';
+import { toggleSide, toggleSideHidden } from '../viewer/panels.ts';
 
 type Act = (live: Live) => void;
 
@@ -61,9 +62,9 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   i: ({ session, source }) => openWhatIf(session, { at: source.shownAt() }),
   w: () => document.getElementById('client-key')?.focus(),
   '/': openConsole,
-  '\\': () => setViewer({ railOpen: !railIsOpen() }),
+  '\\': toggleSideHidden,
   l: () => setViewer({ logOpen: !useViewer.getState().logOpen }),
-  g: () => setViewer({ legendOpen: document.getElementById('legend-marks') === null }),
+  g: () => toggleSide('legend'),
   D: () => setTheme(useViewer.getState().theme === 'dark' ? 'light' : 'dark'),
   T: () => {
     const { weaveShows } = useViewer.getState();
@@ -74,9 +75,6 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   '?': () => openHelp('views.md#keyboard'),
   Escape: putDown,
 };
-
-const railIsOpen = (): boolean =>
-  useViewer.getState().railOpen ?? document.querySelector('.rail') !== null;
 
 function chooseNumber(live: Live, digit: string): void {
   const node = `s${digit}`;

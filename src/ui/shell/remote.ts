@@ -52,7 +52,7 @@ function show(live: Live, view: View, keys: readonly Bytes[]): string | null {
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (view !== 'auto') pin(keys);
-  setViewer(tools === undefined ? { view: null } : { ...tools, railOpen: false });
+  setViewer(tools ?? { view: null });
   stopFollowing = view === 'auto' ? followTransactions(live) : null;
   return null;
 }

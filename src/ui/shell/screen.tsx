@@ -3,12 +3,12 @@
 import { Tooltip } from 'radix-ui';
 import { lazy, Suspense, useEffect, type ReactNode } from 'react';
 import { later } from '../kit/later.ts';
-import { useScreenKind, type ScreenKind } from '../kit/use-size.ts';
+import { useScreenKind } from '../kit/use-size.ts';
 import { listenToMenus } from '../controls/faults/open-menu.ts';
 import { LearnScreen } from '../lessons/learn-screen.tsx';
 import { StageTerms } from '../lessons/learn/terms.tsx';
 import {
-  hasAllTools,
+  isOnBench,
   isExercise,
   kindOf,
   type Route,
@@ -27,7 +27,7 @@ import { ShareDialog } from '../controls/share.tsx';
 import { Spoken } from './spoken.tsx';
 
 const Course = later(() => import('../lessons/course.tsx'), 'Course');
-const FullScreen = later(() => import('./full-screen.tsx'), 'FullScreen');
+const Bench = later(() => import('./bench/bench.tsx'), 'Bench');
 const ClassLinks = later(() => import('../lessons/teach/class-links.tsx'), 'ClassLinks');
 const LessonEditor = lazy(async () => ({
   default: (await import('../lessons/teach/lesson-editor.tsx')).LessonEditor,
@@ -41,6 +41,7 @@ const HelpDialog = later(() => import('./help-dialog.tsx'), 'HelpDialog');
 const Present = later(() => import('../lessons/present/present.tsx'), 'Present');
 const RulePage = later(() => import('../lessons/rules/rule-page.tsx'), 'RulePage');
 const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
+const ThingBar = later(() => import('../controls/actions/thing-bar.tsx'), 'ThingBar');
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
 const CallKeeper = later(() => import('../views/program/program-store.ts'), 'CallKeeper');
 const RecoveryView = later(() => import('../views/recovery/recovery-view.tsx'), 'RecoveryView');
@@ -54,8 +55,7 @@ const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'Wha
 
 export function Screen() {
   const live = useLive();
-  const kind = useScreenKind();
-  const { phone } = kind;
+  const { phone } = useScreenKind();
   const recovery = useViewer((viewer) => viewer.recovery);
   const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
   const { why, whatIf } = useRoute((route) => route);
@@ -71,7 +71,10 @@ export function Screen() {
     <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
       <StageTerms />
       <Suspense>
-        <Frame {...kind} />
+        <Frame />
+      </Suspense>
+      <Suspense>
+        <ThingBar />
       </Suspense>
       <ShareDialog />
       <HistoryToast />
@@ -164,13 +167,13 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   );
 }
 
-function Frame(kind: ScreenKind) {
+function Frame() {
   const route = useRoute((now) => now);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
   useDroppedRecording(kindOf(route) === 'cluster');
   if (kindOf(route) === 'page') return <Page />;
   if (route.present === true && !challenge) return <Present />;
-  if (hasAllTools(route)) return <FullScreen {...kind} />;
+  if (isOnBench(route)) return <Bench />;
   return (
     <BesideEditor>
       <LearnScreen />

@@ -1,20 +1,15 @@
-// The stage: the ring, and the logs below it (three stores and a high stage) or beside it.
+// The stage: the view that is chosen, below the row with its title and controls.
 
 import { pdMembers } from '../../projections/cluster/pd-group.ts';
 import { PD_ROW, PdRow } from '../views/pd/pd-row.tsx';
-import { memo, useState } from 'react';
+import { memo, useState, type ReactNode } from 'react';
 import { Button } from '../kit/button.tsx';
 import { isKeyPicture } from '../../scenes/scene-format.ts';
-import { storesOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { typeScale, useSize } from '../kit/use-size.ts';
-import { quorumModel } from '../views/logs/quorum-model.ts';
-import { LogTableButton } from '../views/logs/log-table.tsx';
-import { LogView } from '../views/logs/log-view.tsx';
-import { QuorumRow } from '../views/logs/quorum-row.tsx';
 import { EventLog } from '../panel/event-log.tsx';
 import { PointedStyle } from '../panel/legend.tsx';
-import { hasRoomForPd, RingView } from '../views/ring/ring-view.tsx';
+import { hasRoomForPd } from '../views/ring/ring-view.tsx';
 import { BankStage } from '../views/bank/bank-stage.tsx';
 import { usePinned } from '../world/pins.ts';
 import { ChronicleView } from '../views/chronicle/chronicle-view.tsx';
@@ -30,36 +25,37 @@ import { Unroll } from '../views/weave/region-transition.tsx';
 import { MergeStage } from '../views/weave/merge-stage.tsx';
 import { WeavePhone } from '../views/weave/weave-phone.tsx';
 import { WeaveView } from '../views/weave/weave-view.tsx';
-import { useInScene, useScene } from '../world/scene-store.ts';
-import { SidesView } from '../views/sides/sides-view.tsx';
+import { useScene } from '../world/scene-store.ts';
 import { useSides } from '../views/sides/use-sides.ts';
-import { arrangeStage, HEADLINE } from './stage-layout.ts';
-import { useNarration } from './guide.tsx';
+import { OneRegion, storeCount, type ArrangedProps } from './one-region.tsx';
+import { PictureHeadSlot } from '../kit/picture-head.tsx';
 
-const storeCount = (world: World) => storesOf(world).length || world.cluster.stores || 3;
+interface StageProps {
+  readonly phone: boolean;
+  /** What stands at the end of the row above the picture. */
+  readonly tools?: ReactNode;
+}
 
-type StageProps = Pick<ArrangedProps, 'headline' | 'phone'>;
-
-export const Stage = memo(function Stage({ headline, phone }: StageProps) {
+export const Stage = memo(function Stage({ phone, tools }: StageProps) {
   const [ref, size] = useSize<HTMLDivElement>();
+  const [head, setHead] = useState<HTMLElement | null>(null);
   const targets = useToolTargets();
   const logOpen = useViewer((viewer) => viewer.logOpen);
   return (
-    <div className="stage" ref={ref} data-tool-on={targets}>
-      <PointedStyle />
-      <SceneMarks />
-      {size !== null && <WithPd {...size} headline={headline} phone={phone} />}
-      {logOpen && !phone && <EventLog />}
-    </div>
+    <PictureHeadSlot value={head}>
+      <div className="stage-head">
+        <div className="picture-head" ref={setHead} />
+        {tools}
+      </div>
+      <div className="stage" ref={ref} data-tool-on={targets}>
+        <PointedStyle />
+        <SceneMarks />
+        {size !== null && <WithPd {...size} phone={phone} />}
+        {logOpen && !phone && <EventLog />}
+      </div>
+    </PictureHeadSlot>
   );
 });
-
-interface ArrangedProps {
-  readonly width: number;
-  readonly height: number;
-  readonly headline: boolean;
-  readonly phone: boolean;
-}
 
 const memberCount = (world: World): number => pdMembers(world).length;
 
@@ -117,106 +113,6 @@ function Shown(props: ArrangedProps) {
           All Regions
         </Button>
       )}
-    </>
-  );
-}
-
-/** A partition is drawn as two sides. The ring stays a click away, for its terms, timers and links. */
-function OneRegion(props: ArrangedProps) {
-  const hasSides = useSides();
-  const scene = useInScene();
-  const [wantsRing, setWantsRing] = useState(false);
-  const type = typeScale();
-  const top = props.headline ? HEADLINE * type : 0;
-  const height = props.height - top - (scene ? 0 : (props.phone ? 56 : 40) * type);
-  return (
-    <>
-      {hasSides && !wantsRing ? (
-        <>
-          {props.headline && <Headline />}
-          <div className="stage-part" style={{ left: 0, top, width: props.width, height }}>
-            <SidesView width={props.width / type} height={height / type} />
-          </div>
-        </>
-      ) : (
-        <Arranged {...props} />
-      )}
-      {hasSides && !scene && (
-        <Button look="small" className="sides-switch" onClick={() => setWantsRing(!wantsRing)}>
-          {wantsRing ? 'Show the two sides' : 'Show the ring'}
-        </Button>
-      )}
-    </>
-  );
-}
-
-/** The drawings have units of their own: as many as fit at the present size of type. */
-function Arranged({ width, height, headline, phone }: ArrangedProps) {
-  const stores = useModel(storeCount);
-  const type = typeScale();
-  const { ring, logs, logsBelow, side } = arrangeStage({
-    width: width / type,
-    height: height / type,
-    stores,
-    headline,
-    phone,
-  });
-  const px = (box: { x: number; y: number; width: number; height: number }) => ({
-    left: box.x * type,
-    top: box.y * type,
-    width: box.width * type,
-    height: box.height * type,
-  });
-  return (
-    <>
-      {headline && <Headline />}
-      <div className="stage-part" style={px({ ...ring, width: width / type })}>
-        <RingView width={width / type} ringWidth={ring.width} height={ring.height} />
-      </div>
-      {logs !== null && (
-        <div className={logsBelow ? 'stage-part stage-logs' : 'stage-part'} style={px(logs)}>
-          <LogView width={logs.width} height={logs.height} />
-          <LogTableButton />
-        </div>
-      )}
-      {side !== null && (
-        // It scrolls in a low window, so the keyboard must be able to reach it.
-        <div
-          className="stage-part stage-why"
-          style={px(side)}
-          tabIndex={0}
-          role="group"
-          aria-label="The commit rule"
-        >
-          <Why />
-        </div>
-      )}
-    </>
-  );
-}
-
-/** One sentence above the picture, where the guide is closed. */
-function Headline() {
-  const { what, then } = useNarration();
-  return (
-    <p className="stage-headline ellipsis">
-      <strong>{what}</strong> {then}
-    </p>
-  );
-}
-
-/** Why the entry in question is committed, or is not. */
-function Why() {
-  const chosen = useViewer((viewer) =>
-    viewer.selection?.type === 'entry' ? viewer.selection.index : viewer.hoveredIndex,
-  );
-  const model = useModel((world, _now, region) => quorumModel(world, region, chosen), [chosen]);
-  if (model === null) return null;
-  return (
-    <>
-      <h3 className="why-head">{model.head}</h3>
-      <p className="why-text">{model.text}</p>
-      <QuorumRow model={model} />
     </>
   );
 }

@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
 import { setViewer } from './viewer-store.ts';
+import { closeSheet } from './panels.ts';
 
 /** Timestamps by their places: the n-th that PD has issued. */
 export interface Range {
@@ -42,7 +43,8 @@ export const setChronicle = useChronicle.setState;
 /** Opens the Chronicle with the line at this timestamp. */
 export function showSnapshot(timestamp: number): void {
   setChronicle({ sought: { timestamp } });
-  setViewer({ view: 'chronicle', selection: null, sheet: 'stage' });
+  setViewer({ view: 'chronicle', selection: null });
+  closeSheet();
 }
 
 /** For another history: nothing of the old one is there. */

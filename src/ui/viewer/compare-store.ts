@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import type { Comparison } from '../../lab/compare/compare.ts';
 import { setViewer, useViewer, type StageView } from './viewer-store.ts';
+import { closeSheet } from './panels.ts';
 
 interface CompareStore {
   readonly comparison: Comparison | null;
@@ -24,7 +25,8 @@ export function showComparison(comparison: Comparison): void {
   const { view } = useViewer.getState();
   useCompare.setState({ comparison, ...(view !== 'compare' && { before: view }) });
   playAgain();
-  setViewer({ view: 'compare', selection: null, sheet: 'stage' });
+  setViewer({ view: 'compare', selection: null });
+  closeSheet();
 }
 
 export const closeComparison = (): void => setViewer({ view: useCompare.getState().before });

@@ -69,8 +69,6 @@ export type WeaveShows = 'stores' | 'transactions';
 /** What the stage shows; `compare` has no tab. */
 export type StageView = 'ring' | 'weave' | 'chronicle' | 'spacetime' | 'compare' | KeyPicture;
 
-export type Sheet = 'stage' | 'client' | 'events' | 'faults';
-
 /** What the line under the stage says: the command that a button was, and what came of it. */
 export interface SaidLine {
   readonly line: string;
@@ -107,22 +105,15 @@ export interface ViewerState {
   /** The first of two stores that a tool for links was pointed at by their numbers. */
   readonly toolEnd: NodeId | null;
   readonly opened: Opened | null;
-  /** The list of messages under way. */
-  readonly messagesOpen: boolean;
   /** Beside a lesson, or the plain cluster. */
   readonly timelineOpen: boolean;
-  /** Null: as the size of the window suggests. */
-  readonly railOpen: boolean | null;
+  /** The panel beside a lesson or the first screen. The workbench has its panels in `panels.ts`. */
   readonly panelOpen: boolean;
-  /** Null: as the room suggests. */
-  readonly legendOpen: boolean | null;
   /** The event log with its columns. */
   readonly logOpen: boolean;
   /** The unsafe recovery that the page asks about. Null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   readonly recoveryStagesOpen: boolean;
-  readonly consoleOpen: boolean;
-  readonly sheet: Sheet;
   readonly said: SaidLine | null;
   /** The last file that was chosen, where it could not be opened. */
   readonly refusedFile: { readonly name: string; readonly reason: string } | null;
@@ -152,15 +143,10 @@ export const useViewer = create<ViewerState>()(() => ({
   toolKept: false,
   toolEnd: null,
   opened: null,
-  messagesOpen: false,
-  railOpen: null,
   panelOpen: false,
-  legendOpen: null,
   logOpen: false,
   recovery: null,
   recoveryStagesOpen: false,
-  consoleOpen: false,
-  sheet: 'stage',
   said: null,
   refusedFile: null,
   failure: null,

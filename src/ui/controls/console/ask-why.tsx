@@ -25,6 +25,7 @@ import {
   type Selection,
 } from '../../viewer/viewer-store.ts';
 import { WhyAnswerView } from './why-answer.tsx';
+import { showSide } from '../../viewer/panels.ts';
 
 const useAsked = create<{ about: Selection | null; answer: WhyAnswer | null }>(() => ({
   about: null,
@@ -80,6 +81,7 @@ export function askWhy(live: Live): void {
     return showStatus('why', 'Select something first: a store, a message, an event, a key.', true);
   useAsked.setState({ about: selection, answer: answerFor(live, selection) });
   setViewer({ panelOpen: true });
+  showSide('why');
   const op = operationIn(selection);
   if (op !== null && kindOf(routeNow()) === 'cluster') openLayer('why', op);
 }

@@ -9,9 +9,10 @@ import { useViewer, type SaidLine } from '../../viewer/viewer-store.ts';
 import { openConsole } from './console-log.ts';
 import { loadEditor, OpenConsole } from './open-console.tsx';
 import { outcomeOf } from './operation-words.ts';
+import { usePalette } from '../../viewer/palette-store.ts';
 
 export function ConsoleLine() {
-  const open = useViewer((viewer) => viewer.consoleOpen);
+  const open = usePalette(({ opened }) => opened !== null);
   const said = useViewer((viewer) => viewer.said);
   useEffect(() => void loadEditor(), []);
   return (

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import type { Consequences } from '../../../projections/triggers/consequences.ts';
-import { setViewer } from '../../viewer/viewer-store.ts';
+import { openPalette } from '../../viewer/palette-store.ts';
 
 export interface LogEntry {
   readonly id: number;
@@ -54,7 +54,7 @@ export function keepWith(id: number, more: Partial<Pick<LogEntry, 'words' | 'cau
 
 /** Opens the console for typing; where it is open, its line gets the focus again. */
 export function openConsole(): void {
-  setViewer({ consoleOpen: true });
+  openPalette();
   document.getElementById(COMMAND_ID)?.focus();
 }
 

@@ -19,6 +19,7 @@ import { closeEntry, openEntry, showLog, useLog } from './console-log.ts';
 import { quotesNote } from '../../../lab/syntax/curly-quotes.ts';
 import { showNote } from '../../platform/page-notes.ts';
 import { ConsoleOutput } from './console-output.tsx';
+import { closePalette } from '../../viewer/palette-store.ts';
 
 /** Runs a line and keeps what came of it in the console's log. */
 export async function runLogged({ session, source }: Live, line: string): Promise<RunAnswer> {
@@ -27,7 +28,10 @@ export async function runLogged({ session, source }: Live, line: string): Promis
   const asked =
     recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;
   const { said, answer } = await runLine(session, asked);
-  if (recovery !== null) setViewer({ recovery, consoleOpen: false });
+  if (recovery !== null) {
+    setViewer({ recovery });
+    closePalette();
+  }
   // The line may have started a history, to which its answer belongs.
   closeEntry(entry, { answer, words: said.answer, history: source.history });
   const curly = answer.ok ? quotesNote(line) : null;
@@ -48,7 +52,7 @@ async function recoveryIn(line: string, world: World): Promise<RecoveryRequest |
   return command.request.stores.some(isRunning) ? null : command.request;
 }
 
-const close = () => setViewer({ consoleOpen: false });
+const close = closePalette;
 
 /** The editor comes a moment after the page, and sooner than anybody types. */
 const importEditor = () => import('./console-editor.ts');

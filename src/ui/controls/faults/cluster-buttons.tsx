@@ -18,7 +18,7 @@ function useActions(): ClusterAction[] {
 function perform(live: Live, { command, hint }: ClusterAction): void {
   if (command === null) return showStatus('', hint, true);
   // With a store selected, the tool would act at once, before its cost was shown.
-  setViewer({ sheet: 'stage', ...(command === 'retire' && { selection: null }) });
+  if (command === 'retire') setViewer({ selection: null });
   return command === 'retire' ? takeTool(live, 'retire') : void act(live.session, command);
 }
 

@@ -9,6 +9,7 @@ import { closeMessages } from './message-list.tsx';
 import { stopOrStart } from './stop-start.ts';
 import { TOOLS } from './tool-work.ts';
 import { EMPTY_HAND, give, takeTool } from './touch.ts';
+import { showSide, usePanels } from '../../viewer/panels.ts';
 
 type Act = (live: Live) => void;
 
@@ -27,7 +28,7 @@ function pickUp(live: Live, tool: (typeof TOOLS)[number]['tool']): void {
 /** The list opens, and time stands still for choosing. */
 function showMessages({ session }: Live): void {
   session.stop();
-  setViewer({ messagesOpen: true, panelOpen: true });
+  showSide('messages');
 }
 
 /** The whole sequence by one key: see stop-start.ts. */
@@ -48,7 +49,7 @@ export const FAULT_KEYS: Readonly<Record<string, Act>> = {
   r: stopStart,
   h: ({ session }) => void act(session, { type: 'heal', node: null }),
   H: (live) => give(live, mendAll(live.source.world)),
-  v: (live) => (useViewer.getState().messagesOpen ? closeMessages() : showMessages(live)),
+  v: (live) => (usePanels.getState().side === 'messages' ? closeMessages() : showMessages(live)),
   q: () => {
     const { tool, toolKept } = useViewer.getState();
     if (tool !== null) setViewer({ toolKept: !toolKept });
@@ -57,9 +58,8 @@ export const FAULT_KEYS: Readonly<Record<string, Act>> = {
 
 /** Esc: puts the tool down, else lets the chosen thing go, else closes the list. */
 export function putDown(): void {
-  const { tool, selection, messagesOpen } = useViewer.getState();
-  if (tool !== null)
-    return setViewer({ ...EMPTY_HAND, ...(tool === 'drop' ? { messagesOpen: false } : {}) });
-  if (selection === null && messagesOpen) return closeMessages();
+  const { tool, selection } = useViewer.getState();
+  if (tool === 'drop' || (tool === null && selection === null)) return closeMessages();
+  if (tool !== null) return setViewer(EMPTY_HAND);
   select(null);
 }

@@ -11,6 +11,7 @@ import { useLive, useModel, useSessionState } from '../../world/live.ts';
 import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { messageList, type MessageRow } from './message-model.ts';
 import { EMPTY_HAND, chooseMessage, give, touch } from './touch.ts';
+import { closeSide } from '../../viewer/panels.ts';
 
 const HOLD_ALL: Command = { type: 'hold-kind', kind: null, from: null, to: null };
 const RELEASE_ALL: Command = { type: 'release', message: null };
@@ -57,7 +58,8 @@ export function MessageList() {
 
 export function closeMessages(): void {
   const { tool } = useViewer.getState();
-  setViewer({ messagesOpen: false, ...(tool === 'drop' ? EMPTY_HAND : {}) });
+  if (tool === 'drop') setViewer(EMPTY_HAND);
+  closeSide('messages');
 }
 
 /** The focus goes to the first row when the list is asked for by key. */

@@ -8,6 +8,7 @@ import { actAll } from '../../actions/tools.ts';
 import { select, setViewer, useViewer, type Target, type Tool } from '../../viewer/viewer-store.ts';
 import { useAim } from './aim.ts';
 import { commandsOf, cutCommands, lossOf } from './tool-work.ts';
+import { closeSheet } from '../../viewer/panels.ts';
 
 export const EMPTY_HAND = { tool: null, toolKept: false, toolEnd: null } as const;
 
@@ -22,7 +23,8 @@ export function takeTool({ session, source }: Live, tool: Tool): void {
     void actAll(session, commands);
     return setViewer(EMPTY_HAND);
   }
-  setViewer({ ...EMPTY_HAND, tool, sheet: 'stage' });
+  setViewer({ ...EMPTY_HAND, tool });
+  closeSheet();
 }
 
 /** Points the tool in hand at the target; false: there is none, or it cannot be pointed there. */

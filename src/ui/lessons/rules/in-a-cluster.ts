@@ -9,6 +9,7 @@ import { chooseScreen } from '../../actions/cluster-screen.ts';
 import type { Live } from '../../world/live.ts';
 import { showNote } from '../../platform/page-notes.ts';
 import { select, setViewer, showStatus } from '../../viewer/viewer-store.ts';
+import { closeSheet } from '../../viewer/panels.ts';
 
 const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
 
@@ -19,7 +20,8 @@ function enter(done: Done): boolean {
     return false;
   }
   chooseScreen('bench');
-  setViewer({ selection: null, region: null, sheet: 'stage' });
+  setViewer({ selection: null, region: null });
+  closeSheet();
   // A note would cover the banner that says what went wrong.
   showStatus('rule', 'This is a new cluster. Yours is under All clusters.');
   return true;

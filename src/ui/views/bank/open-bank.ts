@@ -15,6 +15,7 @@ import { showNote } from '../../platform/page-notes.ts';
 import { hasCuts } from '../../world/readings.ts';
 import { useRunOn } from '../../actions/run-on.ts';
 import { withPins } from '../../world/pins.ts';
+import { closeSheet } from '../../viewer/panels.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 /** A transfer takes about ten seconds of the wall: slow enough to read what happens. */
@@ -70,7 +71,8 @@ async function open({ session, source }: Live): Promise<void> {
   // Only after an answer from this cluster is `source.live` its world, and not that of the one before.
   const led = (await session.run(LED)) as RunAnswer;
   if (!led.ok) return showStatus('', led.reason, true);
-  setViewer({ selection: null, region: null, railOpen: null, sheet: 'stage' });
+  setViewer({ selection: null, region: null });
+  closeSheet();
   setViewer(withPins(...ACCOUNTS));
   const problem = await fill(session, () => source.live);
   if (problem !== null) return showStatus('', problem, true);

@@ -1,24 +1,17 @@
 // The left rail: the news, what is worth trying, the buttons that change the cluster, and what happened.
 
 import { pdMembers } from '../../projections/cluster/pd-group.ts';
-import { memo } from 'react';
 import { openBank } from '../views/bank/open-bank.ts';
 import { Button } from '../kit/button.tsx';
 import { replicasOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { narrate, type Narration } from '../../projections/events/narrate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { Icon } from '../kit/icon.tsx';
-import { chooseScreen } from '../actions/cluster-screen.ts';
 import { useLive, useModel } from '../world/live.ts';
 import { useScene } from '../world/scene-store.ts';
 import { voiceAt } from '../world/scene-voice.ts';
-import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
 import { useBrokenInvariants } from './use-violations.ts';
-import { ActivityList } from './activity-list.tsx';
 import { act } from '../actions/tools.ts';
-import { setViewer } from '../viewer/viewer-store.ts';
-import { Hint } from '../kit/hint.tsx';
 import { tryNext, type Suggestion } from './try-next.ts';
 
 export function useNarration(): Narration {
@@ -41,34 +34,6 @@ function whyNothing(world: World, _now: Micros, region: RegionId): string {
 }
 const makeSuggestions = (world: World, _now: Micros, region: RegionId): Suggestion[] =>
   tryNext(world, region);
-
-export const Guide = memo(function Guide() {
-  return (
-    <aside className="rail" aria-label="Guide">
-      <section aria-labelledby="guide-now">
-        <header className="rail-head">
-          <h2 className="panel-heading" id="guide-now">
-            Now
-          </h2>
-          <Button look="plain small" className="rail-fewer" onClick={() => chooseScreen('first')}>
-            Fewer tools
-          </Button>
-          <Button
-            look="bare small"
-            icon="left"
-            hint="Close the guide"
-            shortcut="\"
-            onClick={() => setViewer({ railOpen: false })}
-          />
-        </header>
-        <Now />
-        <TryNext most={2} />
-      </section>
-      <ClusterButtons />
-      <ActivityList brief />
-    </aside>
-  );
-});
 
 export function Now() {
   const { what, then, aside } = useNarration();
@@ -104,24 +69,5 @@ export function TryNext({ most = Infinity }: { readonly most?: number }) {
         </li>
       ))}
     </ul>
-  );
-}
-
-/** The rail when it is closed: a strip that opens it. */
-export function ClosedRail() {
-  return (
-    <aside className="rail-strip" aria-label="Guide">
-      <Hint words="Open the guide" shortcut="\">
-        <button
-          type="button"
-          className="rail-open"
-          aria-label="Open the guide"
-          onClick={() => setViewer({ railOpen: true })}
-        >
-          <Icon name="book" />
-          <span>Guide</span>
-        </button>
-      </Hint>
-    </aside>
   );
 }

@@ -1,0 +1,75 @@
+// The workbench as a person finds their way around it: by the names of its parts.
+
+import type { Locator, Page } from 'playwright/test';
+
+type Name = string | RegExp;
+
+export const sidePanel = (page: Page): Locator =>
+  page.getByRole('complementary', { name: 'Side panel' });
+
+export const statusLine = (page: Page): Locator =>
+  page.getByRole('region', { name: 'Status', exact: true });
+
+/** The bar on the selected thing. */
+export const thingBar = (page: Page): Locator => page.getByRole('toolbar', { name: /^Actions/ });
+
+/** A store, a client or PD, in any view. */
+export const nodeOf = (page: Page, node: string): Locator =>
+  page.locator(`main [data-node="${node}"]`).first();
+
+const isPhone = (page: Page): boolean => (page.viewportSize()?.width ?? Infinity) < 900;
+
+/** An entry of the open menu, also one that is a switch or a choice. */
+export const menuEntry = (page: Page, name: Name): Locator =>
+  (['menuitem', 'menuitemcheckbox', 'menuitemradio'] as const)
+    .map((role) =>
+      page.getByRole(role, {
+        // An entry's name may end in its shortcut or its remark.
+        name: typeof name === 'string' ? RegExp(`^${name.replace(/[.?()]/g, '\\$&')}`) : name,
+      }),
+    )
+    .reduce((all, each) => all.or(each))
+    .first();
+
+/** Chooses an entry of the Panels menu. Logs and Links are switches, so a second call closes them. */
+export async function fromPanels(page: Page, name: Name): Promise<void> {
+  if (isPhone(page)) {
+    await page.getByRole('button', { name: 'Menu', exact: true }).click();
+    await menuEntry(page, 'Panels').click();
+  } else await page.getByRole('button', { name: /^Panels/ }).click();
+  await menuEntry(page, name).click();
+}
+
+export async function fromClusterMenu(page: Page, name: Name): Promise<void> {
+  if (isPhone(page)) {
+    await page.getByRole('button', { name: 'Menu', exact: true }).click();
+    await page.getByRole('menuitem').first().click();
+  } else await page.locator('.cluster-trigger').click();
+  await menuEntry(page, name).click();
+}
+
+export async function fromSpeedMenu(page: Page, name: Name): Promise<void> {
+  await page.getByRole('button', { name: /speed/i }).click();
+  await menuEntry(page, name).click();
+}
+
+export async function showView(page: Page, name: string): Promise<void> {
+  if (isPhone(page)) {
+    await page.locator('.view-menu').click();
+    return menuEntry(page, name).click();
+  }
+  const tabs = page.getByRole('navigation', { name: 'Views' });
+  await tabs.getByRole('button', { name, exact: true }).click();
+}
+
+/** Selects a thing, and presses a button of its bar. */
+export async function fromBar(thing: Locator, name: string): Promise<void> {
+  await thing.click();
+  await thingBar(thing.page()).getByRole('button', { name, exact: true }).click();
+}
+
+/** Selects a thing, and chooses an entry under More. */
+export async function fromMore(thing: Locator, name: Name): Promise<void> {
+  await fromBar(thing, 'More');
+  await menuEntry(thing.page(), name).click();
+}

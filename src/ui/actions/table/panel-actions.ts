@@ -1,0 +1,72 @@
+// The actions that open and close the workbench's panels.
+
+import { t } from '../../../language/translate.ts';
+import type { IconName } from '../../kit/icon.tsx';
+import {
+  closeAllPanels,
+  showSide,
+  toggleDrawer,
+  toggleSide,
+  toggleSideHidden,
+  type DrawerPart,
+  type Panels,
+  type SideJob,
+} from '../../viewer/panels.ts';
+import type { Action } from './action.ts';
+
+export function panelActions(panels: Panels): Action[] {
+  const side = (job: SideJob, label: string, icon: IconName, more?: Partial<Action>): Action => ({
+    id: `panel-${job}`,
+    label,
+    icon,
+    place: 'panels',
+    section: 'side',
+    heading: t('At the side, one at a time'),
+    isOn: panels.side === job && !panels.isSideHidden,
+    run: () => showSide(job),
+    ...more,
+  });
+  const below = (part: DrawerPart, label: string, icon: IconName): Action => ({
+    id: `panel-${part}`,
+    label,
+    icon,
+    place: 'panels',
+    section: 'drawer',
+    heading: t('Below the picture'),
+    isOn: panels.drawer.includes(part),
+    run: () => toggleDrawer(part),
+  });
+  return [
+    side('now', t('Now'), 'clock'),
+    side('details', t('Details of the selection'), 'list'),
+    side('activity', t('What happened'), 'list'),
+    side('events', t('Events'), 'list'),
+    side('messages', t('Messages in flight'), 'messages', { shortcut: 'V' }),
+    side('pd', t('PD’s stores and moves'), 'map'),
+    below('logs', t('Logs and Raft numbers'), 'versions'),
+    below('links', t('Links'), 'link'),
+    {
+      id: 'close-panels',
+      label: t('Close all panels'),
+      icon: 'close',
+      place: 'panels',
+      section: 'close',
+      run: closeAllPanels,
+    },
+    side('legend', t('Legend'), 'legend', {
+      place: 'page',
+      shortcut: 'G',
+      run: () => toggleSide('legend'),
+    }),
+    side('rules', t('The rules that Loom checks'), 'check', { place: 'own' }),
+    {
+      id: 'hide-side',
+      label: panels.isSideHidden ? t('Show the side panel') : t('Hide the side panel'),
+      icon: 'panels',
+      place: 'panels',
+      section: 'close',
+      shortcut: '\\',
+      run: toggleSideHidden,
+    },
+  ];
+}

@@ -1,0 +1,73 @@
+// The actions that choose a view.
+
+import { t } from '../../../language/translate.ts';
+import { isKeyPicture } from '../../../scenes/scene-format.ts';
+import type { IconName } from '../../kit/icon.tsx';
+import { setViewer, type StageView } from '../../viewer/viewer-store.ts';
+import { mapViewNow } from '../../world/use-view.ts';
+import type { Action } from './action.ts';
+
+interface ViewEntry {
+  readonly view: StageView;
+  readonly label: string;
+  readonly title: string;
+  readonly icon: IconName;
+  /** Each view keeps the number that it had under its former name, so they are not in the order of the tabs. */
+  readonly digit: number;
+  readonly formerName: string;
+}
+
+const entries = (): ViewEntry[] => [
+  {
+    view: 'ring',
+    label: t('One Region'),
+    title: t('One Region: its replicas and their leader'),
+    icon: 'stage',
+    digit: 1,
+    formerName: 'Ring',
+  },
+  {
+    view: 'weave',
+    label: t('All Regions'),
+    title: t('All Regions: which store holds which'),
+    icon: 'panels',
+    digit: 2,
+    formerName: 'Weave',
+  },
+  {
+    view: 'map',
+    label: t('Keys'),
+    title: t('Keys: all of them in order, with their Regions'),
+    icon: 'map',
+    digit: 4,
+    formerName: 'Map',
+  },
+  {
+    view: 'chronicle',
+    label: t('Versions'),
+    title: t('Versions: what each key held, and when'),
+    icon: 'versions',
+    digit: 3,
+    formerName: 'Chronicle',
+  },
+  {
+    view: 'spacetime',
+    label: t('Messages'),
+    title: t('Messages: who sent what, and what came first'),
+    icon: 'zigzag',
+    digit: 5,
+    formerName: 'Space-time',
+  },
+];
+
+export const viewActions = (shown: StageView): Action[] =>
+  entries().map(({ view, digit, formerName, ...words }) => ({
+    ...words,
+    id: `view-${view}`,
+    place: 'views',
+    section: 'views',
+    shortcut: `Alt ${digit}`,
+    keywords: [formerName],
+    isOn: view === (isKeyPicture(shown) ? 'map' : shown),
+    run: () => setViewer({ view: view === 'map' ? mapViewNow() : view }),
+  }));

@@ -1,0 +1,3 @@
+// The bar of actions on the selected thing.
+
+export const ThingBar = () => null;

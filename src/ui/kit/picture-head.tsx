@@ -1,0 +1,27 @@
+// The row above a picture: its title, and the controls that belong to this view alone.
+
+import { createContext, useContext, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+
+/** The stage offers this element. Where a view is drawn without a stage, it has no such row. */
+export const PictureHeadSlot = createContext<HTMLElement | null>(null);
+
+interface Props {
+  readonly title?: ReactNode;
+  /** A few quiet words after the title. */
+  readonly about?: string | undefined;
+  readonly children?: ReactNode;
+}
+
+export function PictureHead({ title, about, children }: Props) {
+  const slot = useContext(PictureHeadSlot);
+  if (slot === null) return null;
+  return createPortal(
+    <>
+      {title !== undefined && <h2 className="picture-title">{title}</h2>}
+      {about !== undefined && <p className="picture-about ellipsis">{about}</p>}
+      {children !== undefined && <div className="picture-controls">{children}</div>}
+    </>,
+    slot,
+  );
+}

@@ -1,0 +1,85 @@
+// The workbench: the side panel, the picture with its drawer, the status line and the timeline. It is fetched after the first
+// screen, which needs none of it.
+
+import { Suspense, type CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
+import { toolKind } from '../../controls/faults/tool-work.ts';
+import { PaletteField } from '../../controls/palette-field.tsx';
+import { StatusLine } from '../../controls/status/status-line.tsx';
+import { iconCursor } from '../../kit/icon.tsx';
+import { later } from '../../kit/later.ts';
+import { useScreenKind } from '../../kit/use-size.ts';
+import { withCommandKey } from '../../navigation/keys.ts';
+import { Stage } from '../../stage/stage.tsx';
+import { usePalette } from '../../viewer/palette-store.ts';
+import { usePanels } from '../../viewer/panels.ts';
+import { useViewer, type Tool } from '../../viewer/viewer-store.ts';
+import { TimelineDeck } from '../../views/timeline/timeline-deck.tsx';
+import { useInScene } from '../../world/scene-store.ts';
+import { BenchBar } from './bench-bar.tsx';
+import { Drawer } from './drawer.tsx';
+import { usePanelMemory } from './panel-memory.ts';
+import { PictureTools } from './picture-tools.tsx';
+import { Side } from './side.tsx';
+
+const Palette = later(() => import('../palette/palette.tsx'), 'Palette');
+
+/** The cursor carries the tool in hand. */
+const cursorStyle = (tool: Tool) =>
+  ({ '--tool-cursor': iconCursor(toolKind(tool).icon) }) as CSSProperties;
+
+/** What has the side of the workbench. On a phone, `closed` leaves only the headline. */
+function useSideState(phone: boolean): 'palette' | 'open' | 'closed' {
+  const isTyping = usePalette(({ opened }) => opened !== null);
+  const isInScene = useInScene();
+  const isOpen = usePanels(({ side, isSheetOpen, isSideHidden }) =>
+    phone ? isSheetOpen || (isInScene && side === 'now') : !isSideHidden,
+  );
+  if (isTyping) return 'palette';
+  return isOpen ? 'open' : 'closed';
+}
+
+export function Bench() {
+  const { phone, low } = useScreenKind();
+  const tool = useViewer((viewer) => viewer.tool);
+  const side = useSideState(phone);
+  usePanelMemory();
+  return (
+    <div
+      className="bench"
+      data-side={side}
+      data-low={low || undefined}
+      data-tool={tool ?? undefined}
+      style={tool === null ? undefined : cursorStyle(tool)}
+    >
+      <BenchBar />
+      {side === 'palette' ? (
+        <div className="bench-palette">
+          <Suspense>
+            <Palette />
+          </Suspense>
+        </div>
+      ) : (
+        <Side isOpen={side === 'open'} />
+      )}
+      <main className="bench-picture" aria-label={t('Cluster')}>
+        <Stage phone={phone} tools={phone ? undefined : PICTURE_TOOLS} />
+        <Drawer />
+      </main>
+      {!phone && (
+        <div className="bench-field" hidden={side === 'palette'}>
+          <PaletteField
+            icon="console"
+            words={t('Search or type a command')}
+            shortcut={withCommandKey('K')}
+          />
+        </div>
+      )}
+      <StatusLine />
+      <TimelineDeck phone={phone} />
+    </div>
+  );
+}
+
+/** It is made once, so that the stage is not drawn again with the frame. */
+const PICTURE_TOOLS = <PictureTools />;

@@ -1,0 +1,36 @@
+// Panels and Legend, at the end of the row above the picture.
+
+import { t } from '../../../language/translate.ts';
+import { ActionMenu } from '../../controls/actions/action-menu.tsx';
+import { Button } from '../../kit/button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { openCount, toggleSide, usePanels } from '../../viewer/panels.ts';
+
+export function PictureTools() {
+  const count = usePanels(openCount);
+  const hasLegend = usePanels(({ side, isSideHidden }) => side === 'legend' && !isSideHidden);
+  return (
+    <div className="picture-tools">
+      <ActionMenu
+        menu="panels"
+        align="end"
+        opener={
+          <Button look="plain" icon="panels" data-open={count > 0}>
+            {t('Panels')}
+            {count > 0 && <span className="picture-count">{t('{count} open', { count })}</span>}
+            <Icon name="down" />
+          </Button>
+        }
+      />
+      <Button
+        look="plain"
+        icon="legend"
+        data-open={hasLegend}
+        aria-expanded={hasLegend}
+        onClick={() => toggleSide('legend')}
+      >
+        {t('Legend')}
+      </Button>
+    </div>
+  );
+}
