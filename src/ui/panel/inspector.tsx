@@ -7,7 +7,7 @@ import { usePinned } from '../world/pins.ts';
 import { DyingPanel, TransferPanel } from '../views/bank/transfer-panel.tsx';
 import { Button } from '../kit/button.tsx';
 import { CloseButton } from '../kit/close-button.tsx';
-import { WhySection } from '../controls/console/ask-why.tsx';
+import { WhyButton } from '../controls/why-button.tsx';
 import { CompareButton } from '../views/compare/compare-button.tsx';
 import { EntryButton } from '../controls/faults/entry-button.tsx';
 import { menuOf } from '../controls/faults/menu-model.ts';
@@ -50,13 +50,13 @@ export function Inspector({ selection }: { selection: Selection }) {
     return (
       <>
         <TransferPanel startTs={selection.startTs} />
-        <WhySection selection={selection} />
+        <WhyButton selection={selection} />
       </>
     );
   if (selection.type === 'key')
     return (
       <MvccInspector key={selection.key} name={selection.key}>
-        <WhySection selection={selection} />
+        <WhyButton selection={selection} />
       </MvccInspector>
     );
   return <ThingInspector selection={selection} />;
@@ -76,7 +76,7 @@ function ThingInspector({ selection }: { selection: Selection }) {
       </header>
       <p className="inspector-under">{inspected.under}</p>
       {inspected.node !== null && <Actions node={inspected.node} />}
-      <WhySection selection={selection} />
+      <WhyButton selection={selection} />
       {inspected.fields.length > 0 && <Fields fields={inspected.fields} />}
       {inspected.ways.length > 0 && <Ways ways={inspected.ways} />}
       {selection.type === 'message' && <MessageActions key={selection.id} id={selection.id} />}

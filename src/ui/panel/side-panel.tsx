@@ -1,7 +1,6 @@
 // The side panel, which has one job at a time.
 
 import type { ReactNode } from 'react';
-import { WhySection } from '../controls/console/ask-why.tsx';
 import { MessageList } from '../controls/faults/message-list.tsx';
 import { ActivityList } from './activity-list.tsx';
 import { Now, TryNext } from './guide.tsx';
@@ -11,6 +10,7 @@ import { EventsList } from './events-list.tsx';
 import { Inspector } from './inspector.tsx';
 import { Legend } from './legend.tsx';
 import { WeavePanel } from './weave-panel.tsx';
+import { WhyPanel } from './why/why-panel.tsx';
 
 /** `now` takes the place of Now: a lesson's words, or a program's. */
 export function SidePanel({ now }: { readonly now?: ReactNode }) {
@@ -42,6 +42,6 @@ export function SidePanel({ now }: { readonly now?: ReactNode }) {
     case 'rules':
       return null;
     case 'why':
-      return selection && <WhySection selection={selection} />;
+      return <WhyPanel />;
   }
 }

@@ -3,6 +3,7 @@
 import { openHelp, routeNow } from '../navigation/navigate.ts';
 import { hasModifier, listenToKeys } from '../navigation/keys.ts';
 import { isExercise } from '../navigation/route.ts';
+import { askWhy } from '../actions/ask-why.ts';
 import { openWhatIf } from '../actions/open-what-if.ts';
 import { mapViewNow, regionNow } from '../world/use-view.ts';
 import { mapRegions } from '../../projections/cluster/region-map.ts';
@@ -58,7 +59,7 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   m: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveMoney(live)),
   M: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveTogether(live)),
   c: ({ session }) => void share(session),
-  y: (live) => void import('../controls/console/ask-why.tsx').then(({ askWhy }) => askWhy(live)),
+  y: (live) => askWhy(live),
   i: ({ session, source }) => openWhatIf(session, { at: source.shownAt() }),
   w: () => document.getElementById('client-key')?.focus(),
   '/': openConsole,

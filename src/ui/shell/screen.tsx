@@ -50,7 +50,7 @@ const RecoveryStages = later(
   'RecoveryStages',
 );
 const RuleTask = later(() => import('../lessons/homework/rule-task.tsx'), 'RuleTask');
-const WhyLayer = later(() => import('../controls/console/ask-why.tsx'), 'WhyLayer');
+const WhyLayer = later(() => import('../panel/why/why-layer.tsx'), 'WhyLayer');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
 export function Screen() {

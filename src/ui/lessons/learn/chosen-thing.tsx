@@ -1,12 +1,11 @@
 // What was clicked, for a newcomer: what a store is doing, why there is such a role, and why this store has it. Each reason
 // leads to its moment.
 
-import { useEffect } from 'react';
 import { longName } from '../../../projections/state/format.ts';
 import { TERMS } from '../../../projections/wording/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { useWhyAnswer, WhySection } from '../../controls/console/ask-why.tsx';
+import { WhyButton } from '../../controls/why-button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Actions, Inspector } from '../../panel/inspector.tsx';
 import { useModel } from '../../world/live.ts';
@@ -14,12 +13,6 @@ import { select, type Selection } from '../../viewer/viewer-store.ts';
 import { cardsModel } from '../../views/cards/card-model.ts';
 
 export function ChosenThing({ selection }: { selection: Selection }) {
-  const answer = useWhyAnswer(selection);
-  // Below a lesson's words, the panel may have room only for its heading and buttons.
-  useEffect(() => {
-    if (answer !== null)
-      document.querySelector('.learn-events .why-section')?.scrollIntoView({ block: 'nearest' });
-  }, [answer]);
   return selection.type === 'node' && selection.node.startsWith('s') ? (
     <ChosenStore key={selection.node} node={selection.node} selection={selection} />
   ) : (
@@ -48,7 +41,7 @@ function ChosenStore({ node, selection }: { node: NodeId; selection: Selection }
         </p>
       )}
       <Actions node={node} />
-      <WhySection selection={selection} label={`Why is it ${role}?`} />
+      <WhyButton selection={selection} label={`Why is it ${role}?`} />
     </section>
   );
 }

@@ -7,10 +7,11 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { parseNodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { askWhy } from '../../actions/ask-why.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { useLive } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
-import { select, setViewer } from '../../viewer/viewer-store.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
 
 export function StoryTools() {
   const { scene, steps, phase } = useScene();
@@ -22,16 +23,16 @@ export function StoryTools() {
 
 function Tools({ about }: { about: string }) {
   const live = useLive();
-  const why = async (): Promise<void> => {
+  const why = (): void => {
     const txn = live.source.world.transactions.list.find(({ name }) => name === about);
-    select(txn ? { type: 'transaction', startTs: txn.startTs } : { type: 'node', node: about });
-    (await import('../../controls/console/ask-why.tsx')).askWhy(live);
+    askWhy(
+      live,
+      txn ? { type: 'transaction', startTs: txn.startTs } : { type: 'node', node: about },
+    );
   };
   return (
     <div className="story-tools" role="group" aria-label="Detective’s tools">
-      <Button onClick={() => void why()}>
-        Ask {parseNodeId(about) === null ? about : nodeName(about)} why
-      </Button>
+      <Button onClick={why}>Ask {parseNodeId(about) === null ? about : nodeName(about)} why</Button>
       <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
         What if
       </Button>

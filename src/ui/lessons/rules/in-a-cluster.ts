@@ -4,11 +4,11 @@ import type { Done } from '../../../browser/protocol/session-types.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleReproduction } from '../../../exercises/verdict.ts';
 import { writeLink } from '../../../lab/recording/moment-link.ts';
-import { askWhy } from '../../controls/console/ask-why.tsx';
+import { askWhy } from '../../actions/ask-why.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
 import type { Live } from '../../world/live.ts';
 import { showNote } from '../../platform/page-notes.ts';
-import { select, setViewer, showStatus } from '../../viewer/viewer-store.ts';
+import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
 import { closeSheet } from '../../viewer/panels.ts';
 
 const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
@@ -43,6 +43,5 @@ export async function askAbout(
     return;
   // Only after an answer from this cluster has the page all its records.
   await live.session.run('hash');
-  select({ type: 'event', key: `${decision.seq}` });
-  askWhy(live);
+  askWhy(live, { type: 'event', key: `${decision.seq}` });
 }

@@ -6,7 +6,7 @@ import { regionOf, type Focus } from '../../../projections/spacetime/focus.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { operationOfMessage } from '../../../projections/why/requests.ts';
 import { recordsOf, withId } from '../../../projections/why/search.ts';
-import { WhySection } from '../../controls/console/ask-why.tsx';
+import { WhyButton } from '../../controls/why-button.tsx';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { useLive, type Live } from '../../world/live.ts';
@@ -46,7 +46,7 @@ export function SpacetimePanel() {
       <p className="st-when">
         At {clock(facts.at)}&nbsp;s, event {n}
       </p>
-      <WhySection selection={selection} />
+      <WhyButton selection={selection} />
       <div className="st-subjects">
         {facts.subjects.map((focus) => (
           <Button key={focus.type} look="small" icon="filter" onClick={() => setFocus(live, focus)}>

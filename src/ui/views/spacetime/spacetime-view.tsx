@@ -12,7 +12,8 @@ import { laneIn, rangeUpTo } from '../../../projections/spacetime/excerpt.ts';
 import type { Focus } from '../../../projections/spacetime/focus.ts';
 import { pastOf } from '../../../projections/spacetime/happens-before.ts';
 import { commas, plural } from '../../../projections/state/format.ts';
-import { askWhy, useWhyAnswer } from '../../controls/console/ask-why.tsx';
+import { answerAbout } from '../../actions/why-answer.ts';
+import { useWhy } from '../../viewer/why-store.ts';
 import { Button } from '../../kit/button.tsx';
 import { useSize } from '../../kit/use-size.ts';
 import { useLive, type Live } from '../../world/live.ts';
@@ -154,10 +155,14 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const { session, source } = live;
   const { focus, range } = useWish();
   const [ref, size] = useSize<HTMLDivElement>();
-  const selection = useViewer((viewer) => viewer.selection);
+  const asked = useWhy(({ open }) => open?.about ?? null);
+  const selection = useViewer((viewer) => viewer.selection) ?? asked;
   const n = selectedRecord(selection);
   const past = useMemo(() => (n === null ? null : pastOf(session.kept(), n)), [session, n]);
-  const reasons = useWhyAnswer(selection)?.chain ?? [];
+  const reasons = useMemo(
+    () => (selection === null || n === null ? [] : answerAbout(live, selection).chain),
+    [live, selection, n],
+  );
 
   const { span, items, diagram } = shown;
   const stores = storesOf(source.world);
@@ -184,7 +189,6 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
       key: `${figure.n}`,
       via: { n: figure.n, text: itemWords(figure.item) },
     });
-    askWhy(live);
   };
   const now = source.shownAt();
   return (

@@ -1,0 +1,29 @@
+// Opens the question that the address names.
+
+import { useEffect } from 'react';
+import { t } from '../../../language/translate.ts';
+import { operation } from '../../../projections/cluster/questions.ts';
+import { refuseLayer } from '../../actions/cluster-screen.ts';
+import { openWhy } from '../../actions/open-why.ts';
+import { reportFailure } from '../../viewer/viewer-store.ts';
+import { useWhy } from '../../viewer/why-store.ts';
+import { useLive } from '../../world/live.ts';
+
+export function WhyLayer({ op }: { readonly op: number }): null {
+  const live = useLive();
+  useEffect(() => {
+    let isWanted = true;
+    const ask = (): void => {
+      if (!isWanted) return;
+      if (operation(live.source.world, op) === null)
+        return refuseLayer('why', t('This run has no operation {op}, so Why cannot open.', { op }));
+      openWhy(live, { type: 'operation', op });
+    };
+    const about = useWhy.getState().open?.about;
+    // After a reload, the page has all its records only once the cluster has answered.
+    if (about?.type !== 'operation' || about.op !== op)
+      live.session.run('hash').then(ask, reportFailure);
+    return () => void (isWanted = false);
+  }, [live, op]);
+  return null;
+}
