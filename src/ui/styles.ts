@@ -48,6 +48,7 @@ import './views/merge/merge.css';
 import './shell/top-bar.css';
 import './stage/stage.css';
 import './shell/bench/bench.css';
+import './panel/job.css';
 import './panel/now.css';
 import './controls/status/status.css';
 import './views/timeline/timeline.css';

@@ -5,23 +5,11 @@ import { openBank } from '../views/bank/open-bank.ts';
 import { Button } from '../kit/button.tsx';
 import { replicasOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
-import { narrate, type Narration } from '../../projections/events/narrate.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { useLive, useModel } from '../world/live.ts';
-import { useScene } from '../world/scene-store.ts';
-import { voiceAt } from '../world/scene-voice.ts';
-import { useBrokenInvariants } from './use-violations.ts';
+import { useNarration } from './use-narration.ts';
 import { act } from '../actions/tools.ts';
 import { tryNext, type Suggestion } from './try-next.ts';
-
-export function useNarration(): Narration {
-  const broken = useBrokenInvariants();
-  const scene = useScene();
-  return useModel(
-    (world, now) => narrate(world, now, broken, (at) => voiceAt(scene, at)),
-    [broken, scene],
-  );
-}
 
 function whyNothing(world: World, _now: Micros, region: RegionId): string {
   if (replicasOf(world, region).length > 0)

@@ -5,7 +5,7 @@ import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { SceneColumn } from '../../lessons/learn-screen.tsx';
 import { SidePanel } from '../../panel/side-panel.tsx';
-import { useNarration } from '../../panel/guide.tsx';
+import { useNarration } from '../../panel/use-narration.ts';
 import { closeSheet, showSide, usePanels } from '../../viewer/panels.ts';
 import { useInScene } from '../../world/scene-store.ts';
 

@@ -1,0 +1,92 @@
+// A box that scrolls, and that shows only whole lines once it is at rest: a line that an edge would cut is covered.
+
+import { useEffect, useRef, type ComponentProps, type RefObject } from 'react';
+
+/** Measuring forces a layout, so a list that changes in every frame is measured only this often. */
+const REST_MS = 150;
+
+/** These have an outline or a drawing, so they are shown whole or not at all. */
+const UNBREAKABLE = '.button, .chip, svg, input, select';
+
+/** A larger thing is cut after all, because covering it would leave a hole. */
+const TALLEST_COVERED = 72;
+
+/** The boxes of the lines and unbreakable things in `parent` that the height `y` runs through. */
+function crossed(parent: Node, y: number): DOMRect[] {
+  const crosses = ({ top, bottom }: DOMRect): boolean => top < y - 1 && bottom > y + 1;
+  return [...parent.childNodes].flatMap((child) => {
+    if (child instanceof Element) {
+      const box = child.getBoundingClientRect();
+      if (child.matches(UNBREAKABLE)) return crosses(box) ? [box] : [];
+      // An element with `display: contents` has no box of its own.
+      return crosses(box) || box.height === 0 ? crossed(child, y) : [];
+    }
+    const range = document.createRange();
+    range.selectNodeContents(child);
+    return [...range.getClientRects()].filter(crosses);
+  });
+}
+
+function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
+  const { top, bottom } = box.getBoundingClientRect();
+  const hasMore = box.scrollHeight - box.scrollTop - box.clientHeight > 1;
+  const lines = (y: number): DOMRect[] =>
+    crossed(box, y).filter(({ height }) => height <= TALLEST_COVERED);
+  const above = box.scrollTop > 0 ? lines(top).map((line) => line.bottom - top) : [];
+  const below = hasMore ? lines(bottom).map((line) => bottom - line.top) : [];
+  frame.style.setProperty('--cut-above', `${Math.max(0, ...above)}px`);
+  frame.style.setProperty('--cut-below', `${Math.max(0, ...below)}px`);
+  frame.toggleAttribute('data-more', hasMore);
+  // The keyboard must be able to scroll it, even if it holds no control.
+  if (box.scrollHeight > box.clientHeight + 1) box.tabIndex = 0;
+  else box.removeAttribute('tabindex');
+}
+
+function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
+  useEffect(() => {
+    const frame = ref.current;
+    const box = frame?.firstElementChild;
+    if (!frame || !(box instanceof HTMLElement)) return undefined;
+    let timer: number | undefined;
+    const measure = (): void => {
+      timer = undefined;
+      coverCutLines(frame, box);
+    };
+    const soon = (): void => {
+      timer ??= window.setTimeout(measure, REST_MS);
+    };
+    const scrolled = (): void => {
+      frame.style.removeProperty('--cut-above');
+      frame.style.removeProperty('--cut-below');
+      clearTimeout(timer);
+      timer = window.setTimeout(measure, REST_MS);
+    };
+    const sizes = new ResizeObserver(() => coverCutLines(frame, box));
+    const changes = new MutationObserver(soon);
+    sizes.observe(box);
+    changes.observe(box, {
+      childList: true,
+      characterData: true,
+      subtree: true,
+      attributeFilter: ['open'],
+    });
+    box.addEventListener('scroll', scrolled, { passive: true });
+    return () => {
+      clearTimeout(timer);
+      sizes.disconnect();
+      changes.disconnect();
+      box.removeEventListener('scroll', scrolled);
+    };
+  }, [ref]);
+}
+
+/** It fills a flex column. Its properties go to the box that scrolls. */
+export function WholeLines({ className = '', ...box }: ComponentProps<'div'>) {
+  const ref = useRef<HTMLDivElement>(null);
+  useWholeLines(ref);
+  return (
+    <div className="whole-lines" ref={ref}>
+      <div className={`whole-lines-box ${className}`} {...box} />
+    </div>
+  );
+}
