@@ -16,7 +16,7 @@ import { keepPins } from './world/pins.ts';
 import { enlargeType } from './kit/use-size.ts';
 import { Failed } from './shell/clusters/pages.tsx';
 import { checkEmbedding } from './platform/embedding.ts';
-import { showNote } from './platform/page-notes.ts';
+import { showNotice } from './platform/notices.ts';
 import { persistOnUse } from './platform/persistence.ts';
 import { holdWhileLooking } from './actions/playground.ts';
 import { followPublicAddress } from './platform/public-address.ts';
@@ -108,5 +108,5 @@ async function start(root: HTMLElement): Promise<void> {
 const root = document.getElementById('root');
 // The check in index.html sets these in an old browser.
 const { outdated, unusable } = document.documentElement.dataset;
-if (outdated !== undefined) showNote({ topic: 'browser', text: outdated });
+if (outdated !== undefined) showNotice({ topic: 'browser', text: outdated });
 if (root !== null && unusable === undefined) void start(root);

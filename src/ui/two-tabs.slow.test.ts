@@ -15,7 +15,7 @@ const loadPage = async () => ({
   ...(await import('./lessons/learn/progress.ts')),
   ...(await import('./lessons/teach/editor-store.ts')),
   ...(await import('./controls/console/console-recall.ts')),
-  ...(await import('./platform/page-notes.ts')),
+  ...(await import('./platform/notices.ts')),
   ...(await import('./viewer/viewer-store.ts')),
 });
 type Page = Awaited<ReturnType<typeof loadPage>>;
@@ -109,7 +109,7 @@ function reset(stored: Record<string, string> = {}): void {
     for (const key of Object.keys(tab.copy)) delete tab.copy[key];
     Object.assign(tab.copy, stored);
     for (const queue of [tab.outgoing, tab.unconfirmed, tab.incoming]) queue.length = 0;
-    tab.page.usePageNotes.setState({ notes: [] });
+    tab.page.useNotices.setState({ notices: [] });
     tab.hear(null);
   }
 }
@@ -122,7 +122,7 @@ function lesson(id: string, title = id): Scene {
 }
 
 const titles = ({ page }: Tab) => page.useOwnScenes.getState().scenes.map(({ title }) => title);
-const notes = ({ page }: Tab) => page.usePageNotes.getState().notes;
+const notes = ({ page }: Tab) => page.useNotices.getState().notices;
 const a = new Tab();
 const b = new Tab();
 
@@ -218,7 +218,7 @@ test('a lesson that replaces one from another tab says so, and both can be kept'
   settle();
   expect([titles(b), notes(a)]).toEqual([['Second'], []]);
   b.act((page) => page.keepScene(lesson('mine', 'Third')));
-  b.act(() => notes(b)[0]?.actions?.[0]?.run());
+  b.act(() => notes(b)[0]?.buttons?.[0]?.run());
   settle();
   expect(titles(a).toSorted()).toEqual(['Second', 'Third']);
 });

@@ -3,7 +3,7 @@
 import type { Done } from '../../browser/protocol/session-types.ts';
 import { readChosen } from '../platform/file-text.ts';
 import type { Live } from '../world/live.ts';
-import { showNote } from '../platform/page-notes.ts';
+import { showNotice } from '../platform/notices.ts';
 import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
 import { say } from './say-done.ts';
 import { setViewer, showStatus } from '../viewer/viewer-store.ts';
@@ -43,7 +43,7 @@ async function played(name: string, text: string) {
   try {
     const read = await call.recordingOfScript(text);
     const [note] = read.ok ? read.notes : [];
-    if (note !== undefined) showNote({ topic: 'quotes', text: `${name}: ${note}` });
+    if (note !== undefined) showNotice({ topic: 'quotes', text: `${name}: ${note}` });
     return read;
   } finally {
     end();

@@ -40,7 +40,7 @@ export function offerFile(
   if (allowed === true) return;
   const blocked = allowed === null ? `If ${name} did not arrive,` : `${name} was not saved:`;
   noteBlocked(`${blocked} downloads are blocked here. ${needs('allow-downloads')}`, {
-    actions:
+    buttons:
       typeof text === 'string'
         ? [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }]
         : [],

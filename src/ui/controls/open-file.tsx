@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { Button } from '../kit/button.tsx';
 import { chooseFile } from '../platform/choose-file.ts';
 import { useLive, type Live } from '../world/live.ts';
-import { showNote } from '../platform/page-notes.ts';
+import { showNotice } from '../platform/notices.ts';
 
 const open = async (live: Live, file: File): Promise<void> =>
   (await import('../actions/open-recording.ts')).openRecording(live, file);
@@ -42,7 +42,7 @@ export function useDroppedRecording(isOn: boolean): void {
       // Otherwise the browser would show the file in place of Loom.
       event.preventDefault();
       const [file, another] = event.type === 'drop' ? event.dataTransfer.files : [];
-      if (another !== undefined) showNote({ topic: 'file', text: ONE_FILE });
+      if (another !== undefined) showNotice({ topic: 'file', text: ONE_FILE });
       else if (file !== undefined) void open(live, file);
     };
     const stop = new AbortController();

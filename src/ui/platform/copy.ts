@@ -3,7 +3,7 @@
 
 import { create } from 'zustand';
 import { commas } from '../../projections/state/format.ts';
-import { closeNote, showNote, type NoteAction } from './page-notes.ts';
+import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
 import { isLocalHost } from './public-address.ts';
 
 export interface Copy {
@@ -54,7 +54,7 @@ export async function writeClipboard(text: string): Promise<boolean> {
 /** True if the text is on the clipboard now. Otherwise the dialog is open. */
 export async function copy(what: Copy): Promise<boolean> {
   const { text, link, feedback = 'note' } = what;
-  closeNote('copy');
+  closeNotice('copy');
   const copied = await writeClipboard(text);
   const openDialog = () => useCopyDialog.setState({ shown: { ...what, copied } });
   if (!copied || feedback === 'dialog') {
@@ -64,12 +64,13 @@ export async function copy(what: Copy): Promise<boolean> {
   const warns = link !== undefined && feedback !== 'caller-warns';
   const [local, long] = warns ? [localWarning(text), lengthWarning(text)] : [null, null];
   const frail = [link?.warning, long].filter(Boolean).join(' ');
-  const actions: NoteAction[] = [
+  const buttons: NoticeButton[] = [
     ...(local === null ? [] : [{ label: 'Change the address', run: openDialog }]),
     ...(frail === '' || !link?.save ? [] : [{ label: 'Save as a file', run: link.save }]),
   ];
   const words = [feedback === 'note' ? 'Copied.' : null, local, frail].filter(Boolean).join(' ');
   const brief = local === null && frail === '';
-  if (words !== '') showNote({ topic: 'copy', text: words, actions, ...(brief && { seconds: 3 }) });
+  if (words !== '')
+    showNotice({ icon: 'link', text: words, buttons, ...(!brief && { topic: 'copy' }) });
   return true;
 }

@@ -2,7 +2,7 @@
 // is missing.
 
 import { isEmbedded } from '../navigation/navigate.ts';
-import { showNote, type PageNote } from './page-notes.ts';
+import { showNotice, type Notice } from './notices.ts';
 
 /** The sentence for a permission that the iframe lacks. */
 export const needs = (permission: string): string =>
@@ -17,10 +17,10 @@ export function sandboxAllows(token: string): boolean | null {
 }
 
 /** Shows a note that offers a way out of the iframe, where Loom is allowed to open a tab. */
-export function noteBlocked(text: string, more: Partial<PageNote> = {}): void {
+export function noteBlocked(text: string, more: Partial<Notice> = {}): void {
   const ownTab = { label: 'Open in a new tab', run: () => void open(location.href) };
-  const actions = sandboxAllows('allow-popups') === true ? [ownTab] : [];
-  showNote({ topic: 'frame', text, actions, ...more });
+  const buttons = sandboxAllows('allow-popups') === true ? [ownTab] : [];
+  showNotice({ topic: 'frame', text, buttons, ...more });
 }
 
 /** A sandbox without `allow-forms` suppresses the submit event, which Send and Create depend on. */

@@ -4,13 +4,13 @@ import { guessNote, readFileText } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { chooseFile } from './choose-file.ts';
-import { showNote } from './page-notes.ts';
+import { showNotice } from './notices.ts';
 
 /** The text of a file. A guess at its encoding is noted on the page. */
 export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly text: string }> {
   const read = readFileText(bytes);
   if (read.ok && read.guess !== null)
-    showNote({ topic: 'file', text: `${name}: ${guessNote(read.guess)}` });
+    showNotice({ topic: 'file', text: `${name}: ${guessNote(read.guess)}` });
   return read;
 }
 

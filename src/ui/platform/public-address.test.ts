@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { copy } from './copy.ts';
-import { usePageNotes } from './page-notes.ts';
+import { useNotices } from './notices.ts';
 import { isLocalHost, readPublicAddress } from './public-address.ts';
 
 const page = new URL('http://localhost:5173/loom/');
@@ -40,12 +40,12 @@ test('copying a link of more than 1,000 characters warns and offers a file', asy
   const notesFor = async (length: number) => {
     const text = 'https://example.org/#'.padEnd(length, 'a');
     await copy({ text, title: 'Link', link: { save }, feedback: 'caller' });
-    return usePageNotes.getState().notes.filter(({ topic }) => topic === 'copy');
+    return useNotices.getState().notices.filter(({ topic }) => topic === 'copy');
   };
   expect(await notesFor(1001)).toMatchObject([
     {
       text: expect.stringContaining('This link has 1,001 characters'),
-      actions: [{ label: 'Save as a file', run: save }],
+      buttons: [{ label: 'Save as a file', run: save }],
     },
   ]);
   expect(await notesFor(1000)).toEqual([]);

@@ -15,7 +15,7 @@ import {
   type Item,
   type Unreadable,
 } from './memory.ts';
-import { showNote } from './page-notes.ts';
+import { showNotice } from './notices.ts';
 
 export type ItemRead<T> =
   | { readonly ok: true; readonly value: T }
@@ -128,7 +128,7 @@ export function storedCollection<T>(
       return () => {
         if (item === undefined) return;
         if (write({ key: newKey(kind), text: item.text }, [], Infinity).refusal !== null)
-          showNote({
+          showNotice({
             topic: 'lesson',
             text: t('It is back, but not stored. {reason} It lasts until you close this tab.', {
               reason: NO_ROOM,

@@ -11,7 +11,7 @@ import type { RuleTask } from '../../grading/assignment.ts';
 import { storedCollection, type Entry } from '../platform/stored-collection.ts';
 import { NO_ROOM } from '../platform/memory.ts';
 import { addressOf } from '../actions/page-link.ts';
-import { showNote } from '../platform/page-notes.ts';
+import { showNotice } from '../platform/notices.ts';
 import { fetchBeside } from './read-body.ts';
 
 export interface OwnExercise extends ExerciseFile {
@@ -56,7 +56,7 @@ export function keepExercise(text: string): Found {
   const { exercise } = read;
   const old = ownNamed(exercise.name);
   if (storedExercises.put(text, { name: exercise.name }).refusal !== null)
-    showNote({ topic: 'lesson', text: `This exercise is not stored. ${NO_ROOM}` });
+    showNotice({ topic: 'lesson', text: `This exercise is not stored. ${NO_ROOM}` });
   else if (old !== undefined && old.text !== text)
     offerUndo(`This replaced your earlier version of “${old.exercise.title}”`, old);
   return read;
@@ -69,10 +69,10 @@ export function removeExercise(own: OwnExercise): void {
 }
 
 const offerUndo = (text: string, old: OwnExercise): void =>
-  showNote({
+  showNotice({
     topic: 'lesson',
     text,
-    actions: [{ label: 'Undo', run: () => void keepExercise(old.text) }],
+    buttons: [{ label: 'Undo', run: () => void keepExercise(old.text) }],
   });
 
 /** By name or number, or the path of a file beside Loom. `fragment` may carry a teacher's exercise. */

@@ -7,7 +7,7 @@ import { forClass, lacksSolution } from '../../scenes/for-students.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';
 import { NO_ROOM } from '../platform/memory.ts';
-import { showNote } from '../platform/page-notes.ts';
+import { showNotice } from '../platform/notices.ts';
 import { askToPersist } from '../platform/persistence.ts';
 import { listScenes, storedScenes } from './stored-scenes.ts';
 
@@ -44,7 +44,7 @@ export function keepScene(given: Scene): Scene {
   if (original !== undefined) return original;
   const problem = store(scene);
   if (problem !== null)
-    showNote({
+    showNotice({
       topic: 'lesson',
       text: `“${scene.title}” is not stored. ${problem} It works until you close this tab. To keep it, save it as a file under Lessons, or remove another lesson and open it again.`,
     });
@@ -75,10 +75,10 @@ function store(scene: Scene): string | null {
   askToPersist();
   if (old === undefined) return null;
   if (!old.items.some((item) => storedHere.has(item.key)))
-    showNote({
+    showNotice({
       topic: 'lesson',
       text: `This lesson replaced your stored “${old.scene.title}”, because both have the id ${scene.id}.`,
-      actions: [{ label: 'Keep both', run: () => keepBeside(old.scene) }],
+      buttons: [{ label: 'Keep both', run: () => keepBeside(old.scene) }],
     });
   return null;
 }

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import { storedCollection, type Contents, type ItemRead } from '../platform/stored-collection.ts';
 import { isRecord, NO_ROOM, parseJson } from '../platform/memory.ts';
-import { showNote } from '../platform/page-notes.ts';
+import { showNotice } from '../platform/notices.ts';
 import { askToPersist } from '../platform/persistence.ts';
 
 export interface RuleWork {
@@ -62,7 +62,7 @@ export function noteWork(id: string, change: Partial<RuleWork>): void {
   if (storedRules.put(JSON.stringify(work), { name: id }).refusal === null) {
     if (change.tested !== undefined) askToPersist();
   } else if (!wasRefused)
-    showNote({
+    showNotice({
       topic: 'progress',
       text: `Your rule is not stored. ${NO_ROOM} It lasts until you close this tab.`,
     });

@@ -51,7 +51,7 @@ useNavigation.subscribe(({ route }, before) => {
 
 export function fullScreen(): void {
   if (isEmbedded() && !document.fullscreenEnabled)
-    noteBlocked(`Full screen is blocked here. ${needs('allow="fullscreen"')}`, { seconds: 12 });
+    noteBlocked(`Full screen is blocked here. ${needs('allow="fullscreen"')}`);
   else if (document.fullscreenElement === null)
     document.documentElement.requestFullscreen?.().catch(() => undefined);
 }

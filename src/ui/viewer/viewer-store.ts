@@ -6,6 +6,7 @@ import type { KeyPicture } from '../../scenes/scene-format.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { readText, recall, remember } from '../platform/memory.ts';
+import { showNotice } from '../platform/notices.ts';
 
 /** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
 export type Selection = Selectable & {
@@ -77,6 +78,8 @@ export interface SaidLine {
   /** The operation that it began: its end is said when it comes. */
   readonly op: number | null;
 }
+
+export const REFUSED = { icon: 'alert', tone: 'fault' } as const;
 
 export interface ViewerState {
   readonly theme: 'light' | 'dark';
@@ -171,6 +174,9 @@ export function setTheme(theme: ViewerState['theme']): void {
   setViewer({ theme });
 }
 
-/** Says under the stage what came of a line, or why something is refused. */
-export const showStatus = (line: string, answer: string, refused = false): void =>
+/** Says in the status line what came of a line, or why something is refused. */
+export function showStatus(line: string, answer: string, refused = false): void {
   setViewer({ said: { line, answer, refused, op: null } });
+  if (answer === '') return;
+  showNotice({ text: answer, ...(refused ? REFUSED : { icon: 'check', tone: 'done' }) });
+}

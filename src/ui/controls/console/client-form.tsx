@@ -9,7 +9,7 @@ import { Button } from '../../kit/button.tsx';
 import { Choice } from '../../kit/choice.tsx';
 import { PathSelect, USUAL } from '../raft/path-select.tsx';
 import { useLive, useModel } from '../../world/live.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { act, runLine } from '../../actions/tools.ts';
 import { useViewer, type ViewerState } from '../../viewer/viewer-store.ts';
 import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
@@ -110,7 +110,7 @@ function RequestForm({ stacked, draft }: RequestFormProps) {
     if (opened.length > 0) {
       const balances = listed(opened.map(([key, value]) => `${shown(key)} = ${value}`));
       const text = `${client} first opens the accounts in a transaction: ${balances}. Transactions do not see raw keys.`;
-      showNote({ topic: 'bank', text, seconds: 15 });
+      showNotice({ text });
     }
   };
   return (

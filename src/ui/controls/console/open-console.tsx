@@ -17,7 +17,7 @@ import type { EditorWishes } from './console-editor.ts';
 import { addLine, linesOf } from './console-recall.ts';
 import { closeEntry, openEntry, showLog, useLog } from './console-log.ts';
 import { quotesNote } from '../../../lab/syntax/curly-quotes.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { ConsoleOutput } from './console-output.tsx';
 import { closePalette } from '../../viewer/palette-store.ts';
 
@@ -35,7 +35,7 @@ export async function runLogged({ session, source }: Live, line: string): Promis
   // The line may have started a history, to which its answer belongs.
   closeEntry(entry, { answer, words: said.answer, history: source.history });
   const curly = answer.ok ? quotesNote(line) : null;
-  if (curly !== null) showNote({ topic: 'quotes', text: curly, seconds: 20 });
+  if (curly !== null) showNotice({ topic: 'quotes', text: curly });
   return answer;
 }
 

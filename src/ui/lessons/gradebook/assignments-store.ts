@@ -18,7 +18,7 @@ import {
 import { studentsCopyWords } from '../../../scenes/for-students.ts';
 import { storedCollection, type Contents } from '../../platform/stored-collection.ts';
 import { NO_ROOM, parseJson } from '../../platform/memory.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
 
@@ -49,7 +49,7 @@ export const assignmentNamed = (id: string): Assignment | undefined =>
 export function keepAssignment(assignment: Assignment): void {
   const text = JSON.stringify(assignmentData(assignment));
   if (stored.put(text, { name: assignment.id }).refusal === null) return askToPersist();
-  return showNote({
+  return showNotice({
     topic: 'lesson',
     text: `“${assignment.title}” is not stored. ${NO_ROOM} Save its file before you close this tab.`,
   });
@@ -57,10 +57,10 @@ export function keepAssignment(assignment: Assignment): void {
 
 export function removeAssignment(assignment: Assignment): void {
   stored.remove(stored.use.getState().entries.filter(({ value }) => value.id === assignment.id));
-  showNote({
+  showNotice({
     topic: 'lesson',
     text: `Removed “${assignment.title}”.`,
-    actions: [{ label: 'Undo', run: () => keepAssignment(assignment) }],
+    buttons: [{ label: 'Undo', run: () => keepAssignment(assignment) }],
   });
 }
 
@@ -86,10 +86,10 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
   const old = assignmentNamed(read.assignment.id);
   keepAssignment(read.assignment);
   if (old !== undefined && writeAssignmentText(old) !== writeAssignmentText(read.assignment))
-    showNote({
+    showNotice({
       topic: 'lesson',
       text: `This file replaced your stored “${old.title}”, because both have the id ${old.id}.`,
-      actions: [{ label: 'Undo', run: () => keepAssignment(old) }],
+      buttons: [{ label: 'Undo', run: () => keepAssignment(old) }],
     });
   return read;
 }

@@ -10,7 +10,7 @@ import { collect, type Source, type Submission } from '../../../grading/files/co
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { NO_ROOM, recall, remember } from '../../platform/memory.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { reportFailure } from '../../viewer/viewer-store.ts';
 import { assignmentNamed, useAssignments } from './assignments-store.ts';
 
@@ -62,7 +62,7 @@ function store(change: Partial<GradebookState>): void {
   const { assignment, roster, decisions } = useGradebook.getState();
   const data = { assignment: assignment?.id, roster, decisions: [...decisions] };
   if (!remember('localStorage', KEY, data))
-    showNote({ topic: 'lesson', text: `The roster is not stored. ${NO_ROOM}` });
+    showNotice({ topic: 'lesson', text: `The roster is not stored. ${NO_ROOM}` });
 }
 
 export const setRoster = (roster: string): void => store({ roster });
@@ -153,9 +153,9 @@ export function clearHandIns(): void {
   const { submissions, check } = useGradebook.getState();
   useGradebook.setState({ submissions: [], repeated: 0 });
   checkAgainst(check?.assignment ?? null);
-  showNote({
+  showNotice({
     topic: 'lesson',
     text: 'Removed all hand-ins.',
-    actions: [{ label: 'Undo', run: () => addSubmissions(submissions) }],
+    buttons: [{ label: 'Undo', run: () => addSubmissions(submissions) }],
   });
 }

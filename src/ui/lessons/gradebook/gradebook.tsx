@@ -18,7 +18,7 @@ import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import { openAssignmentFiles, useAssignments } from './assignments-store.ts';
@@ -261,7 +261,7 @@ function Unknown({ book, row, number }: { book: Book; row: Row; number: number }
   const give = (student: string) => {
     decide(key, student);
     const actions = [{ label: 'Undo', run: () => decide(key, null) }];
-    showNote({ topic: 'lesson', text: `“${row.name}” is now ${student}.`, actions, seconds: 8 });
+    showNotice({ text: `“${row.name}” is now ${student}.`, buttons: actions });
   };
   return (
     <li id={`look-${number}`}>

@@ -20,7 +20,7 @@ import { tidyName, type TaskWork } from '../../../grading/work.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
 import { joined } from './joined.ts';
 import { NO_ROOM, recall, watchOtherTabs, writeText } from '../../platform/memory.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
 
@@ -108,7 +108,7 @@ export function keepWork(task: Task, work: TaskWork, standing: Standing): void {
   if (writeText('localStorage', sheetKey(assignment, sheet.work.by), writeSheet(sheet)))
     askToPersist();
   else if (lms === null)
-    showNote({
+    showNotice({
       topic: 'progress',
       text: `Your work is not stored. ${NO_ROOM} Hand it in before you close this tab.`,
     });

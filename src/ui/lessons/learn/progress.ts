@@ -16,7 +16,7 @@ import {
   writeText,
   type Unreadable,
 } from '../../platform/memory.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 
 export interface Progress {
@@ -145,7 +145,7 @@ function note(fact: Fact, lesson?: string): void {
     for (const name of [...refused, fact]) facts.put('', { name });
     if (factsThat(false).length === 0) askToPersist();
     else if (refused.length === 0)
-      showNote({
+      showNotice({
         topic: 'progress',
         text: `Your new progress is not stored. ${NO_ROOM} It lasts until you close this tab.`,
       });

@@ -7,7 +7,7 @@ import { writeLink } from '../../../lab/recording/moment-link.ts';
 import { askWhy } from '../../actions/ask-why.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
 import type { Live } from '../../world/live.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
 import { closeSheet } from '../../viewer/panels.ts';
 
@@ -16,7 +16,7 @@ const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} }
 /** Leaves the exercise for the cluster, or says why that did not work. */
 function enter(done: Done): boolean {
   if (!done.ok) {
-    showNote({ topic: 'lesson', text: done.reason });
+    showNotice({ topic: 'lesson', text: done.reason });
     return false;
   }
   chooseScreen('bench');

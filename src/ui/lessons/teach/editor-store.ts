@@ -5,7 +5,7 @@ import { create } from 'zustand';
 import { navigate } from '../../navigation/navigate.ts';
 import { storedCollection } from '../../platform/stored-collection.ts';
 import { NO_ROOM, readText, recall, type Item } from '../../platform/memory.ts';
-import { closeNote, showNote } from '../../platform/page-notes.ts';
+import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 
 const KIND = 'editor';
@@ -34,10 +34,10 @@ export function writeLesson(text: string): void {
   if (put.refusal === null) {
     base = put;
     askToPersist();
-    if (refused !== null) closeNote('draft');
+    if (refused !== null) closeNotice('draft');
   } else if (refused === null)
     // The author hears it once, not at every key.
-    showNote({
+    showNotice({
       topic: 'draft',
       text: `Your changes are not stored. ${NO_ROOM} Press Save to keep them as a file.`,
     });

@@ -5,7 +5,7 @@ import type { ClusterPlan } from '../../../browser/protocol/session-types.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import type { Live } from '../../world/live.ts';
-import { usePageNotes } from '../../platform/page-notes.ts';
+import { useNotices } from '../../platform/notices.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 const { useViewer } = await import('../../viewer/viewer-store.ts');
@@ -14,7 +14,7 @@ const { openBank } = await import('./open-bank.ts');
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(
   'after %s the bank opens in a cluster of its own, and says so',
   async (...lines) => {
-    usePageNotes.setState({ notes: [] });
+    useNotices.setState({ notices: [] });
     let lab = await labOf(7, { clients: 1 });
     await runAll(lab, ['wait 3s', ...lines, 'wait 1s']);
     // As on the page, the new cluster's world arrives only with the answer to the next call.
@@ -37,6 +37,6 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     await openBank({ session, source } as unknown as Live);
     expect(useViewer.getState().said).toBeNull();
     expect(bankOf(lab.world, lab.world.at, useViewer.getState().pinned).read).toBe(200);
-    expect(usePageNotes.getState().notes[0]?.text).toMatch(/cluster of its own.*Cluster 1/);
+    expect(useNotices.getState().notices[0]?.text).toMatch(/cluster of its own.*Cluster 1/);
   },
 );

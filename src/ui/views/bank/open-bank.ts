@@ -11,7 +11,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { chooseScreen, rememberTools } from '../../actions/cluster-screen.ts';
 import type { Live } from '../../world/live.ts';
 import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
-import { showNote } from '../../platform/page-notes.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { hasCuts } from '../../world/readings.ts';
 import { useRunOn } from '../../actions/run-on.ts';
 import { withPins } from '../../world/pins.ts';
@@ -62,10 +62,9 @@ async function open({ session, source }: Live): Promise<void> {
   if (phase.name === 'elsewhere' || !hasRoom(source.live)) {
     const made = await session.clusters.create(PLAN);
     if (!made.ok) return showStatus('', made.reason, true);
-    showNote({
+    showNotice({
       topic: 'bank',
       text: `The bank opened in a cluster of its own. ${cluster?.name ?? 'Your cluster'} keeps its data, and you can return to it under All clusters.`,
-      seconds: 15,
     });
   }
   // Only after an answer from this cluster is `source.live` its world, and not that of the one before.

@@ -1,0 +1,58 @@
+// What the status line has to say, on any screen. It shows the newest notice, and lists the lasting ones that still hold.
+
+import { create } from 'zustand';
+import type { Micros } from '../../tikv/ids.ts';
+import type { IconName } from '../kit/icon.tsx';
+
+export interface NoticeButton {
+  readonly label: string;
+  readonly icon?: IconName;
+  /** Its tooltip. */
+  readonly hint?: string;
+  readonly shortcut?: string;
+  /** Pressing a button closes its notice, unless this is set. */
+  readonly keepsNotice?: boolean;
+  readonly run: () => void;
+}
+
+export interface Notice {
+  readonly text: string;
+  /** A bold sentence before the text. */
+  readonly head?: string;
+  readonly icon?: IconName;
+  /** It colors the icon. */
+  readonly tone?: 'done' | 'fault' | 'waiting';
+  readonly buttons?: readonly NoticeButton[];
+  /** Lines under the text. */
+  readonly list?: readonly string[];
+  readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
+  /** The client's operation that it is about. The line tells how that goes on, in place of the text. */
+  readonly op?: number;
+  /** What Ctrl Z does while this is the newest notice that has an undo. The line shows it as a button. */
+  readonly undo?: Pick<NoticeButton, 'label' | 'run'>;
+  /**
+   * A notice with a topic lasts until it is closed, or until another one has the same topic. Without a topic, it stays only
+   * until the next notice.
+   */
+  readonly topic?: string;
+  /** It is true of the cluster right now, so only its owner can take it away. */
+  readonly cannotClose?: boolean;
+  readonly onClose?: () => void;
+}
+
+/** They are in the order in which they came, and at most one has no topic. */
+export const useNotices = create<{ readonly notices: readonly Notice[] }>()(() => ({
+  notices: [],
+}));
+
+const without = (topic: string | undefined): Notice[] =>
+  useNotices.getState().notices.filter((notice) => notice.topic !== topic);
+
+export const showNotice = (notice: Notice): void =>
+  useNotices.setState({ notices: [...without(notice.topic), notice] });
+
+/** Takes away the notice on this topic, or else the one that has no topic. */
+export function closeNotice(topic?: string): void {
+  const notices = without(topic);
+  if (notices.length < useNotices.getState().notices.length) useNotices.setState({ notices });
+}
