@@ -20,12 +20,12 @@ export type OperationStatus =
   | { readonly kind: 'unknown'; readonly outcome: Outcome<'undetermined'> };
 
 export function operationStatus(operation: Operation): OperationStatus {
-  const { outcome, abandoned, waiting, to, request } = operation;
+  const { outcome, abandoned, waiting, to, pdCall } = operation;
   if (outcome?.status === 'ok') return { kind: 'ok', outcome };
   if (outcome?.status === 'failed') return { kind: 'failed', outcome };
   if (outcome !== null) return { kind: 'unknown', outcome };
   if (abandoned) return { kind: 'abandoned' };
   if (waiting !== null) return { kind: 'retrying', backoff: waiting };
   if (to !== null) return { kind: 'waiting', store: to };
-  return { kind: 'asking-pd', wants: request.type === 'begin' ? 'timestamp' : 'region' };
+  return { kind: 'asking-pd', wants: pdCall?.wants ?? 'region' };
 }

@@ -7,6 +7,7 @@ import { microsOf } from '../../tikv/config.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { isRead, type StoreRequest } from '../../tikv/client/wait.ts';
+import type { PdRequest } from '../../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { roundOf } from '../../tikv/raftstore/read-queue.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
@@ -194,6 +195,7 @@ export function foldCall(
   { from, to, message }: Extract<SimEvent, { type: 'network/sent' }>,
 ): void {
   if (message.type === 'raft') return foldReadIndex(world, from, to, message);
+  if (message.type === 'pd-request') return foldPdCall(world, from, message);
   if ((message.type === 'kv-response' || message.type === 'txn-response') && !message.result.ok)
     return noteCall(world, to, message.id, { failure: message.result.error });
   if (message.type !== 'kv-request' && message.type !== 'txn-request') return;
@@ -216,6 +218,22 @@ export function foldCall(
     isReplicaRead: context.read === 'replica',
   };
   operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
+}
+
+/** A call to PD does not name its operation, so it goes to the one that can have made it. */
+function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
+  if (call.type !== 'tso' && call.type !== 'get-region') return;
+  const wants = call.type === 'tso' ? 'timestamp' : 'region';
+  const asking = world.clients[node]?.open.filter(({ to }) => to === null) ?? [];
+  const caller =
+    asking.find(({ pdCall }) => pdCall?.id === id) ??
+    asking.findLast(({ pdCall }) => pdCall === undefined) ??
+    asking.find(({ pdCall, waiting }) => waiting !== null && pdCall?.wants === wants) ??
+    asking.find(({ pdCall }) => pdCall?.wants !== wants);
+  if (caller === undefined) return;
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const operation = client && ownOperation(world, client, ({ op }) => op === caller.op);
+  if (operation !== undefined) operation.pdCall = { id, wants };
 }
 
 function firstKeyOf(request: StoreRequest): Bytes {

@@ -97,6 +97,8 @@ export interface Operation {
   readonly calls: readonly number[];
   /** Its newest calls, oldest first. */
   readonly tries?: readonly Try[];
+  /** Its newest call to PD before it reached any store. */
+  readonly pdCall?: { readonly id: number; readonly wants: 'region' | 'timestamp' };
   /** It has chosen a store, and the call is not sent yet. */
   readonly calling: boolean;
   /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */
