@@ -1,4 +1,6 @@
 // What a violated invariant means, for people who have never heard its name. The keys are the judges' names.
+//
+// Each clause must be true of every violation. Raft's judges see entries, and an entry need not be a client's write.
 
 import { t } from '../../language/translate.ts';
 import { capital } from '../state/format.ts';
@@ -7,18 +9,18 @@ const BROKEN: Readonly<Record<string, () => string>> = {
   'election-safety': () => t('one term has two leaders'),
   'leader-append-only': () => t('a leader changed its own log'),
   'log-matching': () => t('two logs differ where they must be equal'),
-  'leader-completeness': () => t('a leader lacks a confirmed write'),
-  'state-machine-safety': () => t('two stores applied different writes'),
-  'commit-stable': () => t('a confirmed entry was replaced'),
-  'current-term-commit': () => t('an old entry was confirmed too early'),
-  'quorum-durability': () => t('a write was confirmed without a majority of the disks'),
+  'leader-completeness': () => t('a leader lacks a committed entry'),
+  'state-machine-safety': () => t('two stores applied different entries'),
+  'commit-stable': () => t('a committed entry was replaced'),
+  'current-term-commit': () => t('an old entry was committed too early'),
+  'quorum-durability': () => t('an entry was committed without a majority of the disks'),
   'term-monotonic': () => t('a store forgot its term or voted twice'),
-  'applied-bound': () => t('a store applied a write that is not committed'),
+  'applied-bound': () => t('a store applied an entry that is not committed'),
   'persist-before-reply': () => t('a store promised what its disk does not have'),
   'single-conf-change': () => t('two membership changes overlap'),
   'conf-consistency': () => t('stores disagree about who may vote'),
   'lease-exclusivity': () => t('an old leader still answers reads'),
-  'read-index': () => t('a read missed a confirmed write'),
+  'read-index': () => t('a read missed a committed entry'),
   'durable-ack': () => t('the client heard “saved” too early'),
   'merge-handover': () => t('a merge left keys with two owners, or lost a write'),
   'no-overlap': () => t('one key is in two Regions'),
