@@ -10,6 +10,7 @@ import { newWorld, type World } from '../projections/state/world.ts';
 import { brokenWords } from '../projections/rules/broken-words.ts';
 import { brokenName } from '../projections/rules/mutation-words.ts';
 import { requestWords } from '../projections/clients/request-words.ts';
+import type { Voice } from '../projections/wording/voice.ts';
 import type { Command } from '../sim/command.ts';
 import { rebase } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
@@ -61,13 +62,15 @@ export interface ReproductionStep {
   readonly command: Command['type'] | null;
 }
 
+const STORM_VOICE: Voice = { actor: 'storm', isRuleSecret: false };
+
 function stepWords(command: Command, world: World): string {
   if (command.type === 'request')
     return t('{client} asked to {operation}', {
       client: nodeName(command.client),
       operation: requestWords(command.request),
     });
-  return commandText(givenIn(world, command)) ?? capital(commandMark(command).text);
+  return commandText(givenIn(world, command), STORM_VOICE) ?? capital(commandMark(command).text);
 }
 
 /** Runs the reproduction, because the words for a command depend on the cluster at its moment. */

@@ -28,6 +28,7 @@ import { keepClock, keepView } from './world/page-memory.ts';
 import { followLinks, linkToOpen } from './actions/page-link.ts';
 import { watchForUpdates } from './platform/updates.ts';
 import { WorldSource } from './world/world-source.ts';
+import { followStaged } from './world/staged.ts';
 
 declare global {
   interface Window {
@@ -78,6 +79,7 @@ async function start(root: HTMLElement): Promise<void> {
     const live = { session: actingInPast(persistOnUse(session), source), source };
     holdWhileLooking(session, source);
     keepPins(session);
+    followStaged(session);
     keepView(session);
     drawClusters({ session, source });
     followViews(session);

@@ -131,6 +131,9 @@ function invariantClauses(
 const RUNS: Readonly<Record<Actor, () => string>> = {
   you: () => t('your run'),
   lesson: () => t('the lesson’s run'),
+  storm: () => t('the storm’s run'),
+  bank: () => t('your run'),
+  referee: () => t('the referee’s run'),
 };
 
 /** `harm` is what went wrong with the first invariant, if Loom has words for it. */

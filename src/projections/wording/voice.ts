@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-export type Actor = 'you' | 'lesson';
+export type Actor = 'you' | 'lesson' | 'storm' | 'bank' | 'referee';
 
 export interface Voice {
   readonly actor: Actor;
@@ -21,6 +21,9 @@ export const OWN_VOICE: Voice = { actor: 'you', isRuleSecret: false };
 const NAMES: Readonly<Record<Actor, { first: () => string; inside: () => string }>> = {
   you: { first: () => t('You'), inside: () => t('you') },
   lesson: { first: () => t('The lesson'), inside: () => t('the lesson') },
+  storm: { first: () => t('The storm'), inside: () => t('the storm') },
+  bank: { first: () => t('The bank’s setup'), inside: () => t('the bank’s setup') },
+  referee: { first: () => t('The referee'), inside: () => t('the referee') },
 };
 
 /** The actor at the start of a sentence: `You`, `The lesson`. */

@@ -84,18 +84,32 @@ const runOf = ({ run }: Thread): SceneRun => must(run, 'a scene that has begun')
 function liveOf(now: Thread): Live {
   const { source } = now;
   const { session } = now.on;
-  session.onRecords({ reset: () => undefined, rewind: () => touch(now), records: () => undefined });
+  let acts = 0;
+  session.onRecords({
+    reset: () => undefined,
+    rewind: () => touch(now),
+    records(batch) {
+      const given = acts === 0 ? [] : batch.filter(({ event }) => event.type === 'command/given');
+      if (given.length > 0)
+        update(now, { ownAt: [...stateOf(now).ownAt, ...given.slice(-1).map(({ at }) => at)] });
+    },
+  });
+  /** A command's record arrives before its answer, so the newest one that arrives meanwhile is the visitor's. */
+  const asVisitor = <T>(acting: Promise<T>): Promise<T> => {
+    acts += 1;
+    return acting.finally(() => (acts -= 1));
+  };
   const watched: Session = {
     ...session,
     give: async (command) => {
       const reason = challengeRefusal(command);
       if (reason !== null) return { ok: false, kind: 'challenge-forbids', reason };
-      const given = await session.give(command);
+      const given = await asVisitor(session.give(command));
       if (given.ok) touch(now);
       return given;
     },
     run: async (line) => {
-      const answer = (await session.run(line)) as RunAnswer;
+      const answer = (await asVisitor(session.run(line))) as RunAnswer;
       if (answer.ok && answer.kind === 'command') touch(now);
       return answer;
     },
@@ -106,7 +120,7 @@ function liveOf(now: Thread): Live {
         if (reason !== null)
           return { answer: lineRefused({ kind: 'challenge-forbids', reason }, 0), switched: null };
         await finishStep(now);
-        return session.histories.actAt(cut, act);
+        return asVisitor(session.histories.actAt(cut, act));
       },
       undo: (which) => finishStep(now).then(() => session.histories.undo(which)),
     },
@@ -134,7 +148,7 @@ function touch(now: Thread): void {
 
 /** Plays so many steps from the scene's first instant, as fast as possible. */
 async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
-  update(now, { scene, phase: 'coming', failure: null, touched: false });
+  update(now, { scene, phase: 'coming', failure: null, touched: false, ownAt: [] });
   setViewer({ said: null });
   // What is drawn stands still until the cluster is where it should be.
   setDrawn(now, false);

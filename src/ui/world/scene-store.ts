@@ -2,12 +2,20 @@
 
 import { create } from 'zustand';
 import type { HandIn } from '../../grading/hand-in.ts';
+import type { Actor } from '../../projections/wording/voice.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../scenes/scene-run.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import type { Live } from './live.ts';
 
 /** `coming`: its cluster starts, or is brought back; `running`: a step; `standing`: between two; `failed`: it did not come about. */
 export type ScenePhase = 'coming' | 'running' | 'standing' | 'failed';
+
+/** Commands that Loom gave on the visitor's own cluster, by their instants. */
+export interface Staged {
+  readonly actor: Actor;
+  readonly at: readonly Micros[] | 'all';
+}
 
 export interface SceneState {
   /** Null: none is open, and the visitor's cluster is drawn. */
@@ -25,6 +33,10 @@ export interface SceneState {
   readonly failure: StepFailed | null;
   /** You gave a command or moved time, not the scene. */
   readonly touched: boolean;
+  /** The instants at which the visitor gave a command in this scene. */
+  readonly ownAt: readonly Micros[];
+  /** Without a scene, the commands that were not the visitor's. */
+  readonly staged: Staged | null;
   /** Time stands at the question of the next step. */
   readonly asking: boolean;
   /** In a talk: after so many steps, what led to the question has been read. */
@@ -45,6 +57,8 @@ export const NO_SCENE: SceneState = {
   steps: [],
   failure: null,
   touched: false,
+  ownAt: [],
+  staged: null,
   asking: false,
   heard: null,
   answers: {},

@@ -3,29 +3,39 @@
 import { useMemo } from 'react';
 import { lineInVoice } from '../../projections/events/all.ts';
 import type { Line } from '../../projections/wording/line.ts';
-import type { Voice } from '../../projections/wording/voice.ts';
+import type { Actor, Voice } from '../../projections/wording/voice.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { isCaseOpen, useScene, type SceneState } from './scene-store.ts';
 
-type Told = Pick<SceneState, 'scene' | 'steps' | 'touched' | 'handIn'>;
+type Told = Pick<
+  SceneState,
+  'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'ownAt' | 'staged'
+>;
 
-function isScripted({ scene, steps, touched, handIn }: Told, at: Micros): boolean {
-  if (scene === null || handIn !== null) return false;
-  return (!touched && scene.challenge === null) || at < Math.floor(steps.at(-1)?.at ?? 0) * 1000;
+function actorAt({ scene, steps, phase, touched, handIn, ownAt, staged }: Told, at: Micros): Actor {
+  if (scene === null)
+    return staged !== null && (staged.at === 'all' || staged.at.includes(at))
+      ? staged.actor
+      : 'you';
+  if (handIn !== null || ownAt.includes(at)) return 'you';
+  if (!touched && scene.challenge === null) return 'lesson';
+  // A command through `window.lab` has no noted instant, but it is the visitor's if it came after the script's.
+  const end = phase === 'running' ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
+  return at > end || at === Infinity ? 'you' : 'lesson';
 }
 
 /** The rule is secret whoever acts, because the visitor can restore it and break it again without knowing its name. */
 export const voiceAt = (state: Told, at: Micros): Voice => ({
-  actor: isScripted(state, at) ? 'lesson' : 'you',
+  actor: actorAt(state, at),
   isRuleSecret: isCaseOpen(state),
 });
 
 /** The run as a whole is the visitor's only once they have acted. */
 export const voiceOfRun = (state: Told): Voice => voiceAt(state, Infinity);
 
-/** Outside a lesson the list stays the same object, so that no view renders again. */
+/** Where every command is the visitor's, the list stays the same object, so that no view renders again. */
 export const linesInSceneVoice = (state: Told, lines: readonly Line[]): readonly Line[] =>
-  state.scene === null
+  state.scene === null && state.staged === null
     ? lines
     : lines.map((line) => (line.act === null ? line : lineInVoice(line, voiceAt(state, line.at))));
 

@@ -14,6 +14,7 @@ import { Window } from '../../kit/window.tsx';
 import { copy } from '../../platform/copy.ts';
 import { useSession } from '../../world/live.ts';
 import { addressOf } from '../../actions/page-link.ts';
+import { asActor } from '../../world/staged.ts';
 
 type State =
   | ReproductionAnswer
@@ -213,7 +214,7 @@ function Steps({
             look="primary"
             onClick={() => {
               onOpen();
-              void session.openLink(link.fragment);
+              void asActor(session, 'storm', () => session.openLink(link.fragment));
             }}
           >
             Open

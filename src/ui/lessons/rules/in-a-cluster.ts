@@ -10,6 +10,7 @@ import type { Live } from '../../world/live.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
 import { closeSheet } from '../../viewer/panels.ts';
+import { asActor } from '../../world/staged.ts';
 
 const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
 
@@ -39,8 +40,11 @@ export async function askAbout(
   { recording, hash, decision }: RuleReproduction,
 ): Promise<void> {
   const link = writeLink({ recording, hash, build: __BUILD_ID__ });
-  if (!enter(link.ok ? await live.session.openLink(link.fragment) : link) || decision === null)
-    return;
+  const { session } = live;
+  const opened = link.ok
+    ? await asActor(session, 'referee', () => session.openLink(link.fragment))
+    : link;
+  if (!enter(opened) || decision === null) return;
   // Only after an answer from this cluster has the page all its records.
   await live.session.run('hash');
   askWhy(live, { type: 'event', key: `${decision.seq}` });

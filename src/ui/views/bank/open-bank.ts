@@ -16,6 +16,7 @@ import { hasCuts } from '../../world/readings.ts';
 import { useRunOn } from '../../actions/run-on.ts';
 import { withPins } from '../../world/pins.ts';
 import { closeSheet } from '../../viewer/panels.ts';
+import { asActor } from '../../world/staged.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 /** A transfer takes about ten seconds of the wall: slow enough to read what happens. */
@@ -73,7 +74,7 @@ async function open({ session, source }: Live): Promise<void> {
   setViewer({ selection: null, region: null });
   closeSheet();
   setViewer(withPins(...ACCOUNTS));
-  const problem = await fill(session, () => source.live);
+  const problem = await asActor(session, 'bank', () => fill(session, () => source.live));
   if (problem !== null) return showStatus('', problem, true);
   // Key N goes from step to step.
   useRunOn.setState({ kinds: ['transaction'] });
