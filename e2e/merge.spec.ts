@@ -46,7 +46,7 @@ for (const [name, device] of [
       await openStopped(page, '?scene=merge&host=one&storage=memory');
       const phases = page.getByRole('list', { name: 'Phases of the merge' });
       await expect(async () => {
-        const unsure = page.getByRole('button', { name: /show me/ });
+        const unsure = page.getByRole('button', { name: /Show me/ });
         const title = page.getByRole('heading', { name: /^Each store merges/ });
         if (await unsure.isVisible()) await unsure.click();
         else if (!(await title.isVisible())) await page.keyboard.press('PageDown');

@@ -84,9 +84,15 @@ test('Back is the earlier moment exactly, and a remote turns the pages', async (
 test('what is pressed while a step runs is haste, and changes nothing of it', async ({ page }) => {
   await openElect(page);
   await standing(page, 1);
+  const place = await next(page).boundingBox();
   await next(page).click();
-  await page.getByRole('button', { name: 'Speed up' }).click();
+  const hurry = page.getByRole('button', { name: 'Speed up' });
+  const { y, height } = (await hurry.boundingBox())!;
+  await hurry.click();
   await standing(page, 2);
+  // Next has not moved, and a late click on Speed up cannot reach it.
+  expect(await next(page).boundingBox()).toEqual(place);
+  expect(y + height).toBeLessThanOrEqual(place!.y);
   const hurried = await hash(page);
   await openElect(page, '&step=2');
   await standing(page, 2);

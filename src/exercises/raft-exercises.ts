@@ -254,7 +254,7 @@ const shares = (name: string): Kind[] => [
   { label: t('all'), when: `${name} == voters` },
 ];
 
-const voters = (): Fact => count('voters', t('how many replicas vote; / does not round'), upTo(7));
+const voters = (): Fact => count('voters', t('the number of voters; 3 / 2 is 1.5'), upTo(7));
 
 const commit = (): Exercise => ({
   name: 'commit',

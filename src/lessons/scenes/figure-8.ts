@@ -9,7 +9,7 @@ const DROP_FROM_S5 = "drop {messages().find(m => m.kind == 'append' && m.from ==
 export const figure8 = defineScene({
   format: 'loom/1',
   id: 'figure-8',
-  title: 'Can a write that a majority has still disappear?',
+  title: 'Is a write safe once a majority has it?',
   minutes: 6,
   seed: 10,
   cluster: {

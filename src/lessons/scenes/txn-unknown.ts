@@ -42,7 +42,7 @@ export const txnUnknown = defineScene({
             text: 'It failed',
             why: 'That would be wrong: ann is committed. If c1 tried again, it would move 30 twice.',
           },
-          { id: 'undetermined', text: 'I don’t know' },
+          { id: 'undetermined', text: 'It may or may not have worked' },
         ],
         answer: 'op(5).status',
         rule: 'After a lost answer the outcome is unknown, and a client must not claim more.',

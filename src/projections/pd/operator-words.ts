@@ -148,20 +148,23 @@ const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
       toCount,
     }),
   size: ({ from, fromSize, to, toSize }) =>
-    t('{from} stores {fromSize, plural, one {# byte} other {# bytes}} and {to} stores {toSize}', {
-      from: store(from),
-      fromSize,
-      to: store(to),
-      toSize,
-    }),
+    t(
+      '{from} stores {fromSize, plural, one {# byte} other {# bytes}} and {to} stores {toSize, number}',
+      {
+        from: store(from),
+        fromSize,
+        to: store(to),
+        toSize,
+      },
+    ),
   flow: ({ flow, rate, from, fromRate, to, toRate }) =>
     flow === 'write'
       ? t(
-          'it is hot: it takes {rate} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} writes a second, and {to} writes only {toRate}',
+          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} writes a second, and {to} writes only {toRate, number}',
           { rate, fromRate, from: store(from), to: store(to), toRate },
         )
       : t(
-          'it is hot: it takes {rate} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} reads a second, and {to} reads only {toRate}',
+          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} reads a second, and {to} reads only {toRate, number}',
           { rate, fromRate, from: store(from), to: store(to), toRate },
         ),
   'too-few': ({ have, want }) =>

@@ -263,7 +263,7 @@ export function RefereeChip() {
   const isWell = first === undefined && !failed;
   // The judges excuse what an unsafe recovery loses, but the promise to the client is still broken.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
-  const well = hasLost ? 'the recovery caused the loss, not Loom' : 'no promise is broken';
+  const well = hasLost ? 'writes were lost, as the recovery warned' : 'no promise is broken';
   const verdict = failed ? 'this attempt failed' : well;
   const { source } = useLive();
   const found = useSessionState().violations.find(({ violation }) => violation.name === first);

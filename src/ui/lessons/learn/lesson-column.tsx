@@ -5,18 +5,18 @@ import { useEffect } from 'react';
 import { isKeyPicture, type Ask, type Option, type Step } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
-import { SCENES, TRACKS } from '../../../lessons/catalogue.ts';
+import { t } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
 import { listenToPages } from '../../player/page-keys.ts';
-import { answer, backTo, nextStep, playWorld, previousStep } from '../../player/scene-player.ts';
+import { answer, backTo, nextStep, playWorld } from '../../player/scene-player.ts';
 import { useScene, type SceneState } from '../../world/scene-store.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { CloseTools } from './close-tools.tsx';
 import { LessonMerge } from './lesson-merge.tsx';
+import { LessonTurns } from './lesson-turns.tsx';
 import { noteAnswer, noteDone } from './progress.ts';
 import { StoryTools } from './story-tools.tsx';
 import { Terms } from './terms.tsx';
@@ -39,8 +39,8 @@ export function LessonColumn() {
       <div className="lesson-words" role="status" aria-live="polite">
         <Words {...state} />
       </div>
-      <p className="lesson-foot">{footOf(state, steps.length === scene.script.length)}</p>
       <CloseTools />
+      <LessonTurns state={state} isQuiet={worldOfOwnAnswer(state) !== undefined} />
     </section>
   );
 }
@@ -54,31 +54,18 @@ function useNoted({ scene, steps, phase }: SceneState): void {
   }, [scene, steps, phase]);
 }
 
-const footOf = ({ asking, phase, touched }: SceneState, ended: boolean): string => {
-  if (touched) return 'This lesson has a cluster of its own. Yours is safe.';
-  if (asking) return 'Time is paused until you answer.';
-  if (phase === 'running') return 'Time is running.';
-  return ended ? '' : 'Time is paused while you read.';
-};
-
 const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== null;
 
-/** `Question 2 of 4` where one is open or has its answer; else how far the lesson is. */
+/** It counts steps, as the address does. A question shares the step that is its premise, until it has its answer. */
 function Count({ scene, steps, asking, phase, world }: SceneState) {
   if (scene === null) return null;
-  const asked = scene.script.filter(({ ask }) => ask !== null);
-  const done = scene.script.slice(0, steps.length).filter(isAsked).length;
   const isOpen =
     asking || (phase === 'running' && world === null && isAsked(scene.script[steps.length]));
   const hasAnswer = (steps.at(-1)?.answer ?? null) !== null;
-  const at = Math.max(1, steps.length + Number(isOpen));
+  const at = Math.max(1, steps.length + Number(isOpen && hasAnswer));
   return (
     <div className="lesson-count">
-      <span>
-        {isOpen || hasAnswer
-          ? `Question ${Math.min(asked.length, done + Number(isOpen))} of ${asked.length}`
-          : `Step ${at} of ${scene.script.length}`}
-      </span>
+      <span>{t('Step {at} of {steps}', { at, steps: scene.script.length })}</span>
       <span className="lesson-dots" aria-hidden="true">
         {scene.script.map(({ id }, i) => (
           <i key={id} data-done={i < steps.length} data-now={i === at - 1} />
@@ -111,22 +98,21 @@ function Words(state: SceneState) {
       </p>
       <LessonMerge />
       <StoryTools />
-      <Onward state={state} />
     </>
   );
 }
 
 /** What was said last, unless it was an answer that has been read. */
-function premiseOf({ steps }: SceneState): string | null {
+function premiseOf({ steps }: SceneState): StepDone | null {
   const step = steps.at(-1);
-  return step === undefined || step.answer !== null ? null : step.say;
+  return step === undefined || step.answer !== null ? null : step;
 }
 
 /** Texts with the values that were bound up to there. */
 const sayer = (step: StepDone | undefined) => (text: string) => sayText(text, step?.bound ?? {});
 
-function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: string | null }) {
-  const { answers, asking, steps, phase } = useScene();
+function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepDone | null }) {
+  const { answers, asking, steps } = useScene();
   const say = sayer(steps.at(-1));
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];
@@ -134,7 +120,8 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: strin
     <>
       {premise !== null && (
         <p className="lesson-premise">
-          <Terms>{premise}</Terms>
+          {premise.title && <strong>{premise.title} </strong>}
+          <Terms>{premise.say}</Terms>
         </p>
       )}
       <h2 className="lesson-head">{say(ask.question)}</h2>
@@ -160,19 +147,9 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: strin
         <div className="lesson-stays">
           <StoryTools />
           <button type="button" className="lesson-link lesson-show" onClick={() => answer(null)}>
-            I don’t know, show me
+            {t('Show me the answer')}
           </button>
         </div>
-      )}
-      {phase === 'running' && (
-        <button
-          type="button"
-          className="lesson-link scene-next"
-          aria-keyshortcuts="PageDown"
-          onClick={nextStep}
-        >
-          Speed up
-        </button>
       )}
     </>
   );
@@ -198,6 +175,14 @@ function useAnswerKeys(ask: Ask, asking: boolean): void {
   }, [ask, asking]);
 }
 
+/** The wrong answer that was just given, if the lesson can show a world in which it is right. */
+function worldOfOwnAnswer({ scene, steps, answers }: SceneState): Option | undefined {
+  const step = steps.at(-1);
+  const chosen = step && answers[step.id];
+  const options = chosen === step?.answer ? [] : scene?.script[steps.length - 1]?.ask?.options;
+  return options?.find(({ id, world }) => id === chosen && world !== null);
+}
+
 interface AnswerProps {
   readonly state: SceneState;
   readonly ask: Ask;
@@ -211,8 +196,8 @@ function Answer({ state, ask, chosen }: AnswerProps) {
   const right = chosen === step.answer;
   const say = sayer(step);
   const wrongWay = right || own === undefined || own.why === null ? null : say(own.why);
-  const wantsWorld = !right && own !== undefined && own.world !== null;
-  const other = wantsWorld ? own : ask.options.find(({ world }) => world !== null);
+  const wanted = worldOfOwnAnswer(state);
+  const other = wanted ?? ask.options.find(({ world }) => world !== null);
   return (
     <>
       <p className="lesson-asked">{say(ask.question)}</p>
@@ -231,9 +216,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
         <Terms>{wrongWay ?? step.say}</Terms>
       </p>
       {ask.rule !== null && <Rule text={say(ask.rule)} />}
-      {other !== undefined && wantsWorld && <PlayWorld option={other} primary />}
-      <Onward state={state} quiet={wantsWorld} />
-      {other !== undefined && !wantsWorld && <PlayWorld option={other} primary={false} />}
+      {other !== undefined && <PlayWorld option={other} primary={wanted !== undefined} />}
     </>
   );
 }
@@ -302,64 +285,6 @@ function World({ scene, steps, world }: SceneState) {
         <strong>Back to the real world</strong>
       </button>
     </>
-  );
-}
-
-/** Back and Next; after the last step the next lesson. */
-function Onward({ state, quiet = false }: { state: SceneState; quiet?: boolean }) {
-  const { scene, steps, phase, hastens } = state;
-  if (scene === null) return null;
-  const ended = steps.length === scene.script.length && phase !== 'running';
-  const asked = (scene.script[steps.length]?.ask ?? null) !== null;
-  const look = quiet ? 'big-button' : 'big-button big-primary';
-  return (
-    <div className="lesson-turns lesson-stays">
-      <button
-        type="button"
-        className="big-button"
-        disabled={steps.length < 2 || phase === 'coming'}
-        onClick={previousStep}
-      >
-        <Icon name="left" />
-        <strong>Back</strong>
-      </button>
-      {ended ? (
-        <Ended id={scene.id} look={look} />
-      ) : (
-        <button
-          type="button"
-          className={`${look} scene-next`}
-          aria-keyshortcuts="PageDown"
-          disabled={phase === 'coming'}
-          onClick={nextStep}
-        >
-          <strong>
-            {phase === 'running' || hastens ? 'Speed up' : asked ? 'Next question' : 'Next'}
-          </strong>
-          <Icon name="right" />
-        </button>
-      )}
-    </div>
-  );
-}
-
-function Ended({ id, look }: { id: string; look: string }) {
-  const isThis = (scene: { readonly id: string }): boolean => scene.id === id;
-  const homework = useRoute(({ screen }) => screen === 'task');
-  // A lesson of one's own is in no order, and neither is a task of an assignment.
-  const order = [SCENES, ...TRACKS.map(({ scenes }) => scenes)].find((each) => each.some(isThis));
-  const next = homework ? undefined : order?.[order.findIndex(isThis) + 1];
-  return (
-    <button
-      type="button"
-      className={look}
-      onClick={() =>
-        next === undefined ? openList() : navigate({ screen: 'scene', source: next.id })
-      }
-    >
-      <strong>{homework ? 'All tasks' : next === undefined ? 'All lessons' : 'Next lesson'}</strong>
-      <Icon name="right" />
-    </button>
   );
 }
 

@@ -2,7 +2,7 @@
 // resting on them.
 
 import { Popover } from 'radix-ui';
-import { useEffect, useRef, useState, type PointerEvent } from 'react';
+import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
 import { TERMS, termsIn, termsOf } from '../../../projections/wording/terms.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
@@ -10,14 +10,38 @@ import { useViewer } from '../../viewer/viewer-store.ts';
 /** So long the mouse rests on a word that is asked. */
 const REST_MS = 450;
 
-/** `joe = 30` stays on one line. */
-const unbroken = (text: string): string => text.replaceAll(' = ', '\u00a0=\u00a0');
+/** A line must not break inside `joe = 30` or `--dry-run`. */
+const UNBROKEN = /(\S{1,16} = \S{1,16}|--[a-z][\w-]*)/;
+/** A browser may break a line after any button, so a term holds on to its number and its punctuation. */
+const CLINGING = /^(?: \d+\b)?[.,:;?!’)]*/;
+
+const unbroken = (text: string): ReactNode[] =>
+  text.split(UNBROKEN).map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      <span key={i} className="term-whole">
+        {part}
+      </span>
+    ),
+  );
 
 /** A sentence, with its terms to be asked. */
-export const Terms = ({ children }: { children: string }) =>
-  termsIn(children).map(({ text, term }, i) =>
-    term === null ? unbroken(text) : <Asked key={i} text={text} term={term} />,
+export function Terms({ children }: { children: string }) {
+  const parts = termsIn(children);
+  const clingingTo = (i: number): string =>
+    (parts[i]?.term ?? null) === null ? '' : (CLINGING.exec(parts[i + 1]?.text ?? '')?.[0] ?? '');
+  return parts.map(({ text, term }, i) =>
+    term === null ? (
+      <Fragment key={i}>{unbroken(text.slice(clingingTo(i - 1).length))}</Fragment>
+    ) : (
+      <span key={i} className="term-whole">
+        <Asked text={text} term={term} />
+        {clingingTo(i)}
+      </span>
+    ),
   );
+}
 
 function Asked({ text, term }: { text: string; term: string }) {
   const [open, setOpen] = useState(false);

@@ -126,7 +126,7 @@ export function Quorum({ picture, ...props }: PictureProps & { picture: keyof ty
           </span>
           {facts[term] !== facts['myTerm'] && (
             <span className="rule-cell" data-look="open">
-              <span>you elected</span> <strong>term {facts['myTerm']}</strong>
+              <span>you were elected</span> <strong>term {facts['myTerm']}</strong>
             </span>
           )}
         </div>

@@ -1,17 +1,21 @@
 // The steps of a refuting reproduction, side by side, each with a small picture. A phone shows one at a time.
 
-import { useEffect, useRef, type CSSProperties } from 'react';
 import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
 import type { Cell } from '../../../exercises/reproduction-rows.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
-import { useScreenKind } from '../../kit/use-size.ts';
+import { typeScale, useScreenKind, useSize } from '../../kit/use-size.ts';
+import { cardsInSight, cardWidth } from './strip-layout.ts';
+import { t } from '../../../language/translate.ts';
 
 interface Props {
   readonly steps: readonly StepPicture[];
   readonly at: number;
   readonly show: (step: number) => void;
 }
+
+/** The list's own padding, on both sides together. */
+const PADDING = 8;
 
 const LEGEND: readonly (readonly [Cell['look'], string])[] = [
   ['open', 'not committed'],
@@ -24,13 +28,10 @@ const captionOf = ({ decision, text }: StepPicture): string =>
 
 export function ReproductionStrip({ steps, at, show }: Props) {
   const { phone } = useScreenKind();
-  const list = useRef<HTMLOListElement>(null);
-  useEffect(() => {
-    const strip = list.current;
-    const step = list.current?.children[at];
-    if (strip !== null && step instanceof HTMLElement)
-      strip.scrollLeft = step.offsetLeft - (strip.clientWidth - step.offsetWidth) / 2;
-  }, [at]);
+  const [list, size] = useSize<HTMLOListElement>();
+  const widths = steps.map((step) => cardWidth(captionOf(step).length));
+  const room = phone ? 0 : (size?.width ?? 0) / typeScale() - PADDING;
+  const [from, to] = cardsInSight(widths, room, at);
   const rows = steps.flatMap((step) => step.rows);
   const cells = rows.flatMap((row) => row.cells);
   const first = cells.findLast(({ look, index }) => look === 'first' && index !== null);
@@ -47,7 +48,17 @@ export function ReproductionStrip({ steps, at, show }: Props) {
       <header>
         <h2 className="rule-caption">
           <strong>The shortest run that breaks your rule.</strong>{' '}
-          {!phone && <span>Click a step to see it above.</span>}
+          {!phone && (
+            <span>
+              {to - from + 1 === steps.length
+                ? t('Click a step to see it above.')
+                : t('These are steps {from} to {to} of {all}.', {
+                    from: from + 1,
+                    to: to + 1,
+                    all: steps.length,
+                  })}
+            </span>
+          )}
         </h2>
         <p className="rule-legend">
           {first !== undefined && (
@@ -79,8 +90,8 @@ export function ReproductionStrip({ steps, at, show }: Props) {
         {steps.map((step, i) => (
           <li
             key={i}
-            hidden={phone && i !== at}
-            style={{ '--letters': captionOf(step).length } as CSSProperties}
+            hidden={i < from || i > to}
+            style={phone ? undefined : { flexBasis: `calc(${widths[i]} * var(--px))` }}
           >
             <button
               type="button"

@@ -38,6 +38,7 @@ import {
   type PictureProps,
   type Sight,
 } from './picture-parts.tsx';
+import { useScene } from '../../world/scene-store.ts';
 
 const SAMPLE = ['put joe 30', 'put ann 100', 'put tom 80', 'put eve 55', 'put bob 70'];
 
@@ -182,11 +183,15 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
 
 function RegionBand({ band: { region, y, height } }: { band: Band }) {
   const { id, from, to, stores, leader } = region;
+  // A lesson's first question is about the ends of a range, and these words would answer it.
+  const mayExplain = useScene(
+    ({ scene, steps }) => scene === null || steps.some(({ answer }) => answer !== null),
+  );
   const leads = leader === null ? 'no leader' : `${nodeName(leader)} leads`;
   return (
     <div className="keys-band" data-region={id} style={{ top: y, height }}>
       <i className="keys-range" data-from={from !== null} data-to={to !== null} />
-      {height >= 128 && (
+      {height >= 128 && mayExplain && (
         <>
           <small>{from === null ? 'from the very start' : `from ${from}, included`}</small>
           <small>{to === null ? 'to the very end' : `up to ${to}, not included`}</small>

@@ -1,0 +1,24 @@
+// Which steps of a reproduction fit side by side. A card is shown whole or not at all.
+
+const GAP = 8;
+const NARROWEST = 172;
+const WIDEST = 520;
+
+/** A long sentence gets a wider card, so that it is whole and the strip stays low. */
+export const cardWidth = (letters: number): number =>
+  Math.min(WIDEST, Math.max(NARROWEST, letters * 2.7 + 24));
+
+/** The first and last index of the cards in sight. They include `at`, and begin as early in the run as that allows. */
+export function cardsInSight(
+  widths: readonly number[],
+  room: number,
+  at: number,
+): readonly [first: number, last: number] {
+  const fits = (first: number, last: number): boolean =>
+    widths.slice(first, last + 1).reduce((sum, width) => sum + GAP + width, -GAP) <= room;
+  let first = 0;
+  while (first < at && !fits(first, at)) first += 1;
+  let last = at;
+  while (last + 1 < widths.length && fits(first, last + 1)) last += 1;
+  return [first, last];
+}
