@@ -1,0 +1,201 @@
+// The road: the one place of every built-in item, and the order of all lists. It holds only names, so a page can ask for a
+// place without loading a lesson. To add an item, put its name in a list here.
+
+import { t } from '../language/translate.ts';
+
+/** The kinds under “Go deeper”, in their order there. */
+export const DEEPER_KINDS = ['lesson', 'experiment', 'rule', 'challenge', 'story'] as const;
+
+export type DeeperKind = (typeof DEEPER_KINDS)[number];
+
+export type ItemKind = DeeperKind | 'drill';
+
+export interface Chapter {
+  /** The name of its fold in an address, as in `?course=leaders`. */
+  readonly id: 'leaders' | 'log' | 'majorities' | 'regions' | 'growth' | 'transactions';
+  readonly title: () => string;
+  readonly about: () => string;
+  readonly stops: readonly [string, string];
+  readonly deeper: Readonly<Partial<Record<DeeperKind, readonly string[]>>>;
+}
+
+export const CHAPTERS: readonly Chapter[] = [
+  {
+    id: 'leaders',
+    title: () => t('Leaders'),
+    about: () => t('One computer leads. If it fails, the rest vote.'),
+    stops: ['elect', 'lose-the-leader'],
+    deeper: {
+      lesson: ['split-vote', 'disruptive', 'pre-vote'],
+      rule: ['vote-again'],
+      challenge: ['no-winner'],
+    },
+  },
+  {
+    id: 'log',
+    title: () => t('The log'),
+    about: () => t('A write counts once most disks have it.'),
+    stops: ['write-done', 'power-cut'],
+    deeper: {
+      lesson: ['who-can-win', 'figure-8', 'away-for-long'],
+      rule: ['vote', 'accept', 'fit', 'commit', 'truncate'],
+      challenge: ['force-snapshot', 'case-lost-write', 'lose-a-write'],
+    },
+  },
+  {
+    id: 'majorities',
+    title: () => t('Majorities'),
+    about: () => t('Only the side with more than half can go on.'),
+    stops: ['two-stores', 'partition'],
+    deeper: {
+      lesson: [
+        'lease',
+        'stale-read',
+        'new-leader-read',
+        'follower-read',
+        'two-of-three-lost',
+        'three-zones',
+      ],
+      rule: ['read'],
+      challenge: ['stop-writes', 'two-leaders', 'read-old'],
+      story: ['story-witness', 'story-letter'],
+    },
+  },
+  {
+    id: 'regions',
+    title: () => t('Keys and Regions'),
+    about: () => t('One sorted map, cut into ranges.'),
+    stops: ['one-map', 'first-split'],
+    deeper: {
+      lesson: ['range-or-hash', 'split-under-a-write', 'merge'],
+      story: ['story-region'],
+    },
+  },
+  {
+    id: 'growth',
+    title: () => t('A growing cluster'),
+    about: () => t('A planner, PD, decides where the data goes.'),
+    stops: ['client-map', 'store-joins'],
+    deeper: {
+      lesson: ['first-program', 'hot-region', 'store-dies', 'removed'],
+      challenge: ['keep-the-promise'],
+      story: ['story-voter', 'story-survivors'],
+    },
+  },
+  {
+    id: 'transactions',
+    title: () => t('Transactions'),
+    about: () => t('Many keys change together, or not at all.'),
+    stops: ['txn-two-keys', 'versions-seek'],
+    deeper: {
+      lesson: [
+        'txn-timestamps',
+        'txn-same-key',
+        'txn-reader',
+        'txn-client-dies',
+        'txn-unknown',
+        'txn-deadlock',
+        'txn-skew',
+        'txn-split',
+        'txn-async',
+        'txn-async-recovery',
+      ],
+      experiment: ['bank'],
+      rule: ['conflict', 'lock', 'commit-key'],
+      challenge: ['leave-a-lock', 'case-wrong-total', 'wrong-total'],
+      story: ['story-transfer', 'story-reader', 'story-oracle'],
+    },
+  },
+];
+
+/** The operators' door lists these, from routine work to the last resort. */
+const DRILLS: readonly string[] = [
+  'rolling-restart',
+  'scale-in',
+  'replace-store',
+  'slow-disk',
+  'full-disk',
+  'lose-a-zone',
+  'empty-regions',
+  'lose-pd-leader',
+  'lost-majority',
+];
+
+/** These deeper items use words that a stop of a later chapter teaches. */
+const AFTER_STOP: ReadonlyMap<string, number> = new Map([
+  ['disruptive', 4],
+  ['pre-vote', 4],
+  ['two-of-three-lost', 7],
+  ['away-for-long', 9],
+  ['three-zones', 9],
+  ['split-under-a-write', 9],
+  ['merge', 9],
+  ['story-region', 9],
+  ['first-program', 12],
+]);
+
+export interface ItemPlace {
+  readonly id: string;
+  readonly kind: ItemKind;
+  /** A drill has no chapter, because it is behind the operators' door. */
+  readonly chapter: Chapter | null;
+  /** Its number on the road, from 1. Only the stops have one. */
+  readonly stop: number | null;
+  /** The stop that a learner should see first. */
+  readonly after: number | null;
+}
+
+const offRoad = (id: string, kind: ItemKind, chapter: Chapter | null): ItemPlace => ({
+  id,
+  kind,
+  chapter,
+  stop: null,
+  after: AFTER_STOP.get(id) ?? null,
+});
+
+function itemsOf(chapter: Chapter, index: number): ItemPlace[] {
+  const { stops, deeper } = chapter;
+  return [
+    ...stops.map((id, i) => ({
+      ...offRoad(id, 'lesson', chapter),
+      stop: index * stops.length + i + 1,
+    })),
+    ...DEEPER_KINDS.flatMap((kind) => deeper[kind]?.map((id) => offRoad(id, kind, chapter)) ?? []),
+  ];
+}
+
+/** Each chapter's stops and then its deeper items, and at last the drills. */
+export const ITEMS: readonly ItemPlace[] = [
+  ...CHAPTERS.flatMap(itemsOf),
+  ...DRILLS.map((id) => offRoad(id, 'drill', null)),
+];
+
+/** Scenes, rules and experiments each have names of their own. */
+export type Family = 'scene' | 'rule' | 'experiment';
+
+export const familyOf = ({ kind }: ItemPlace): Family =>
+  kind === 'rule' || kind === 'experiment' ? kind : 'scene';
+
+/** Null for an item that does not come with Loom, such as a teacher's own lesson. */
+export const placeOf = (id: string, family: Family = 'scene'): ItemPlace | null =>
+  ITEMS.find((item) => item.id === id && familyOf(item) === family) ?? null;
+
+const KIND_NAMES: Readonly<Record<ItemKind, () => string>> = {
+  lesson: () => t('Lesson'),
+  experiment: () => t('Experiment'),
+  rule: () => t('Write the rule'),
+  challenge: () => t('Challenge'),
+  story: () => t('True story'),
+  drill: () => t('Drill'),
+};
+
+/** The label beside an item's title, such as “Stop 2” or “Challenge”. */
+export const placeLabel = ({ stop, kind }: ItemPlace): string =>
+  stop === null ? KIND_NAMES[kind]() : t('Stop {stop}', { stop });
+
+/** The stops that introduce the things that most pictures would otherwise show. */
+const TAUGHT_AT = { region: 7, pd: 9 } as const;
+
+/** Whether the scene is a stop that comes before this thing is taught, so that its picture leaves the thing out. */
+export const comesBefore = (id: string, thing: keyof typeof TAUGHT_AT): boolean =>
+  (placeOf(id)?.stop ?? Infinity) < TAUGHT_AT[thing];
