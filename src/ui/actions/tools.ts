@@ -1,7 +1,7 @@
 // The verbs behind buttons, keys and touches: each is a command, given to the session, and its line is said under the
 // stage.
 
-import type { Session } from '../../browser/protocol/session-types.ts';
+import type { Given, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
 import type { Command } from '../../sim/command.ts';
@@ -14,6 +14,7 @@ import { isCaseOpen, useScene } from '../world/scene-store.ts';
 import { speedWords } from '../viewer/speed.ts';
 import { showSnapshot } from '../viewer/chronicle-store.ts';
 import { showComparison } from '../viewer/compare-store.ts';
+import { logGiven, logLine } from './command-log.ts';
 import { addressOf } from './page-link.ts';
 import { select, setViewer, showStatus, type SaidLine } from '../viewer/viewer-store.ts';
 
@@ -26,9 +27,16 @@ async function lineOf(command: Command): Promise<string> {
   return printCommand(command);
 }
 
+/** Gives a command, and lists it among the visitor's last commands. */
+export async function giveLogged(session: Session, command: Command): Promise<Given> {
+  const given = await session.give(command);
+  await logGiven(session, lineOf(command), given);
+  return given;
+}
+
 /** Gives a command and says its line, with what came of it. */
 export async function act(session: Session, command: Command): Promise<void> {
-  const given = await session.give(command);
+  const given = await giveLogged(session, command);
   const line = await lineOf(command);
   setViewer({
     said: given.ok
@@ -48,7 +56,7 @@ export async function actAll(session: Session, commands: readonly Command[]): Pr
   if (commands.length === 1 && only !== undefined) return act(session, only);
   const lines: string[] = [];
   for (const command of commands) {
-    const given = await session.give(command);
+    const given = await giveLogged(session, command);
     lines.push(await lineOf(command));
     if (!given.ok) return showStatus(lines.join(' · '), given.reason, true);
   }
@@ -70,11 +78,20 @@ export async function runLine(
   session: Session,
   line: string,
 ): Promise<{ readonly said: SaidLine; readonly answer: RunAnswer }> {
-  const answer = (await session.run(line)) as RunAnswer;
+  const answered = logLine(session, line);
+  const answer = await withoutSecret(line, (await session.run(line)) as RunAnswer);
   const said = saidOf(line, answer);
+  answered(answer, said.answer);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) showLook(answer.look);
   setViewer({ said });
   return { said, answer };
+}
+
+async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer> {
+  const scene = useScene.getState();
+  if (scene.live === null || !isCaseOpen(scene)) return answer;
+  const { keepSecret } = await import('./keep-secret.ts');
+  return keepSecret(line, answer, scene.live.source.world);
 }
 
 /** What the page can show better than as text. */

@@ -10,6 +10,7 @@ import { settingDescription } from '../../../projections/cluster/setting-words.t
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
 import { Window } from '../../kit/window.tsx';
 import { useModel, useSession } from '../../world/live.ts';
+import { giveLogged } from '../../actions/tools.ts';
 
 const NAMES = Object.keys(SETTINGS) as SettingName[];
 const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];
@@ -103,7 +104,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
   const [text, setText] = useState(String(value));
   const [problem, setProblem] = useState<string | null>(null);
   const set = async (wanted: number | boolean): Promise<void> => {
-    const given = await session.give({ type: 'config-set', name, value: wanted });
+    const given = await giveLogged(session, { type: 'config-set', name, value: wanted });
     setProblem(given.ok ? null : given.reason);
   };
   const submit = (event: FormEvent) => {

@@ -29,7 +29,7 @@ import { ABORT_RECOVERY } from '../../controls/raft/lost-majority.ts';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useLive, useLiveModel } from '../../world/live.ts';
-import { actAll } from '../../actions/tools.ts';
+import { actAll, giveLogged } from '../../actions/tools.ts';
 import { select, setViewer, type ViewerState } from '../../viewer/viewer-store.ts';
 import { recoveryModel, type RecoveryModel } from './recovery-model.ts';
 import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
@@ -67,7 +67,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     )
       await session.run(`wait ${settings['pd.max-store-disconnect'] + 100}ms`);
     const at = source.shownAt();
-    const given = await session.give(command);
+    const given = await giveLogged(session, command);
     setRefusal(given.ok ? null : given.reason);
     if (!given.ok) return;
     setStartedAt(at);
@@ -142,7 +142,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
           </Big>
         )}
         {progress?.isRunning === true && (
-          <Big isPrimary={false} onClick={() => void session.give(ABORT_RECOVERY)}>
+          <Big isPrimary={false} onClick={() => void giveLogged(session, ABORT_RECOVERY)}>
             Abort the recovery
           </Big>
         )}

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { usageLeft, verbIn } from './line-verb.ts';
+
+test.each([
+  ['kill', 'NODE [at STEP]'],
+  ['KILL s1 ', '[at STEP]'],
+  ['kill s1 at', ''],
+  ['c2: set "first name"', 'VALUE'],
+  ['pd-ctl tso', '[TIMESTAMP]'],
+  ['wait until', '{EXPRESSION} [within DURATION]'],
+  ['transfer-leader s1', ''],
+  ['kil s1', null],
+  ['', null],
+])('after `%s` the usage still has `%s`', (line, left) => {
+  const found = verbIn(line);
+  expect(found && usageLeft(found)).toBe(left);
+});

@@ -1,0 +1,32 @@
+// The verb of a line that may be unfinished, and what its usage still expects.
+
+import { usageFor } from '../syntax/line-usage.ts';
+import { verbOf, type NamedVerb } from './all.ts';
+import { withoutTools } from './console.ts';
+
+export interface LineVerb {
+  readonly verb: NamedVerb;
+  /** What follows the verb. A quoted text or an expression is one word. */
+  readonly words: readonly string[];
+}
+
+const WORD = /"[^"]*"?|'[^']*'?|\{[^}]*\}?|\S+/g;
+
+/** Null if the line does not begin with a verb. */
+export function verbIn(line: string): LineVerb | null {
+  const bare = withoutTools(line).replace(/^\s*c\d+:/i, '');
+  const [first = '', ...words] = bare.match(WORD) ?? [];
+  const verb = verbOf(first.toLowerCase());
+  return verb === null ? null : { verb, words };
+}
+
+/** The part of the usage that the line has not reached: `[at STEP]` after `kill s1`. It is empty if that is unclear. */
+export function usageLeft({ verb, words }: LineVerb): string {
+  const typed = words.map((word) => word.toLowerCase());
+  const usage = usageFor(verb.usage, typed);
+  const [, ...parts] = usage.split(' ');
+  if (words.length === 0) return parts.join(' ').replace(/^\| /, '');
+  // An optional or repeated part may stand for any number of the words.
+  const isClear = !parts.includes('|') && !/[[…]/.test(parts.slice(0, words.length).join());
+  return isClear ? parts.slice(words.length).join(' ') : '';
+}

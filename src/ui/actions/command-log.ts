@@ -1,0 +1,80 @@
+// The commands that the visitor gave on this page, by typing, a button, a menu or a key, each with its answer.
+
+import { create } from 'zustand';
+import type { Given, Session } from '../../browser/protocol/session-types.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { lineRefused } from '../../lab/verbs/refusals.ts';
+import type { Consequences } from '../../projections/triggers/consequences.ts';
+
+export interface LogEntry {
+  readonly id: number;
+  readonly line: string;
+  /** It is null while the line is being carried out. */
+  readonly answer: RunAnswer | null;
+  /** The answer in words. */
+  readonly words: string;
+  /** The history in which it was answered. In any other, its record and its operation have other numbers. */
+  readonly history: object | null;
+  /** What the command caused first, as far as that is known. */
+  readonly caused: Pick<Consequences, 'own' | 'lines' | 'done'> | null;
+}
+
+const ENTRIES_MAX = 200;
+
+/** The oldest entry comes first, and goes when the log is full. */
+export const useCommandLog = create<{ readonly entries: readonly LogEntry[] }>()(() => ({
+  entries: [],
+}));
+
+const histories = new WeakMap<Session, object>();
+
+/** A token that stays the same until the session starts over or changes to another history. */
+export function historyOf(session: Session): object {
+  const known = histories.get(session);
+  if (known !== undefined) return known;
+  const renew = (): void => void histories.set(session, {});
+  renew();
+  session.onRecords({ reset: renew, rewind: renew, records: () => undefined });
+  return historyOf(session);
+}
+
+let lastId = 0;
+
+export function updateEntry(id: number, more: Partial<LogEntry>): void {
+  useCommandLog.setState(({ entries }) => ({
+    entries: entries.map((entry) => (entry.id === id ? { ...entry, ...more } : entry)),
+  }));
+}
+
+/** Lists a line at once, because it may take long. The returned function adds its answer. */
+export function logLine(
+  session: Session,
+  line: string,
+): (answer: RunAnswer, words: string) => void {
+  lastId += 1;
+  const id = lastId;
+  const entry = { id, line: line.trim(), answer: null, words: '', history: null, caused: null };
+  useCommandLog.setState(({ entries }) => ({ entries: [...entries, entry].slice(-ENTRIES_MAX) }));
+  return (answer, words) => updateEntry(id, { answer, words, history: historyOf(session) });
+}
+
+/** Lists a command that a control has just given, as if its line had been typed. */
+export async function logGiven(
+  session: Session,
+  printed: Promise<string>,
+  given: Given,
+): Promise<void> {
+  // A command's records reach the page before its answer does, and the next command's come later.
+  const record = session.kept().findLast(({ event }) => event.type === 'command/given');
+  const at = session.shownAt() / 1000;
+  const line = await printed;
+  const answered = logLine(session, line);
+  if (!given.ok) return answered(lineRefused(given, at), given.reason);
+  if (record?.event.type !== 'command/given')
+    return answered({ ok: true, kind: 'nothing', at }, '');
+  const { command } = record.event;
+  const { op } = given;
+  return answered({ ok: true, kind: 'command', line, command, record: record.n, op, at }, '');
+}
+
+export const clearCommandLog = (): void => useCommandLog.setState({ entries: [] });

@@ -1,0 +1,32 @@
+// The answer to a console line while a true story's rule is secret. The lab knows nothing of stories, and names the rule.
+
+import { readLine } from '../../lab/console/console.ts';
+import { verbIn } from '../../lab/console/line-verb.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { brokenName } from '../../projections/rules/mutation-words.ts';
+import type { World } from '../../projections/state/world.ts';
+import { recordsOf } from '../../projections/why/search.ts';
+import { secretRuleWords } from '../../projections/wording/voice.ts';
+import { RULE_NAMES } from '../../sim/broken-rules.ts';
+
+/** All names are hidden alike, because the one that is missing from a list would stand out. */
+const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')})(?![\\w/-])`, 'g');
+
+const withoutNames = (text: string): string => text.replace(NAMES, '???');
+
+export function keepSecret(line: string, answer: RunAnswer, world: World): RunAnswer {
+  // A line that cannot be read is answered with examples, which say nothing about this cluster.
+  if (!answer.ok)
+    return answer.kind === 'bad-line' ? answer : { ...answer, reason: withoutNames(answer.reason) };
+  if (answer.kind !== 'text' || answer.look?.type === 'help') return answer;
+  return { ...answer, text: rulesAnswer(line, world) ?? withoutNames(answer.text) };
+}
+
+/** Answers `rules` as if none were broken. Null for any other line. */
+function rulesAnswer(line: string, world: World): string | null {
+  if (verbIn(line)?.verb.word !== 'rules') return null;
+  const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });
+  if (!read.ok || read.action.type !== 'look') return null;
+  const text = read.action.tell({ world: { ...world, broken: [] }, records: recordsOf([]) });
+  return world.broken.length === 0 ? text : [secretRuleWords(), text].join('\n');
+}
