@@ -109,13 +109,22 @@ test('a tab works on when the next service worker activates under it', async ({ 
   await open(page, folderOf(site));
   await controlled(page);
   site.deployed = true;
-  await page.evaluate(async () => {
-    const changed = new Promise((resolve) =>
-      navigator.serviceWorker.addEventListener('controllerchange', resolve),
-    );
-    await (await navigator.serviceWorker.ready).update();
-    await changed;
+  const update = await page.evaluateHandle(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    const { controller } = navigator.serviceWorker;
+    await registration.update();
+    return { registration, controller };
   });
+  // If the page fetches anything just as the next worker is installed, Chromium lets that worker wait until the old one has
+  // stopped. A worker that a debugger is attached to does not stop by itself, so the test stops it.
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send('ServiceWorker.enable');
+  const hasChanged = async (): Promise<boolean> => {
+    if (await update.evaluate(({ registration }) => registration.waiting !== null))
+      await devtools.send('ServiceWorker.stopAllWorkers');
+    return update.evaluate(({ controller }) => navigator.serviceWorker.controller !== controller);
+  };
+  await expect.poll(hasChanged, { timeout: 60_000 }).toBe(true);
   await controlled(page);
   await openLesson(page);
   await page.reload();
