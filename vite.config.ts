@@ -66,7 +66,7 @@ const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
   { name: 'first', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
   // Each with all that it imports, so that a click waits for one or two requests.
   { name: 'second', test: /(?:open-address|scene-address|activity-list)\.tsx?$/ },
-  { name: 'tools', test: /(?:full-screen|target-menu|link-editor|chosen-thing)\.tsx$/ },
+  { name: 'tools', test: /(?:bench|thing-bar|link-editor|chosen-thing)\.tsx$/ },
   {
     name: 'lessons',
     test: /ui[\\/](?:lessons[\\/](?:learn|course)|views[\\/]cards|player[\\/](?:known|open|own|page|read|scene|stored|referee))|scene-(?:session|run)\.ts$/,
