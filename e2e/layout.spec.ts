@@ -22,7 +22,7 @@ const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
   ['overlapping cards', '.learn-card { transform: translate(300px, 300px) }', /S1.* and .*S2/],
   ['clipped text', '.lesson-head { height: 10px; overflow: hidden }', /cut off by lesson-head/],
   ['clipped text', '.lesson-head { margin-top: -50px }', /runs into lesson-head/],
-  ['hidden control', '.learn-parts { translate: 200px }', /All tools” is cut off/],
+  ['hidden control', '.learn-parts { translate: 200px }', /Workbench” is cut off/],
   ['hidden control', '.answers::after { content: ""; position: fixed; inset: 0 }', /is covered/],
   ['missing cluster', '.card-ring { display: none }', /no picture/],
   ['missing cluster', '.card-stage { flex: 0 0 40px }', /has only \d+ by 40 pixels/],

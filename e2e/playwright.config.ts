@@ -41,7 +41,7 @@ export default defineConfig({
     actionTimeout: 30_000,
     navigationTimeout: 120_000,
     viewport: { width: 1440, height: 900 },
-    // These tests use all tools. What a first visit shows is in lessons.spec.ts.
+    // These tests use the workbench. What a first visit shows is in lessons.spec.ts.
     storageState: {
       cookies: [],
       origins: [

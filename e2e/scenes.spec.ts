@@ -124,7 +124,7 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
 test('in a scene the console opens, time may pass, and no Next is lost', async ({ page }) => {
   await openElect(page, '&step=3');
   await standing(page, 3);
-  await page.getByRole('button', { name: 'All tools' }).click();
+  await page.getByRole('button', { name: 'Workbench' }).click();
   await expect(page.locator('.tools-bar')).toBeVisible();
   // A hovered link must not be red like a link that is cut.
   const lane = page.locator('[data-link=s2-s3] .lane-hit');

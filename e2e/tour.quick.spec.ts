@@ -39,8 +39,8 @@ test('data outlasts the leader’s death, a split and a reload', async ({ page }
     await run(page, 'put eve 70');
     await run(page, 'put zoe 30');
     expect(await complete(page, 'commit t1')).toMatchObject({ status: 'ok' });
-    await page.getByRole('button', { name: 'All tools' }).click();
-    await page.getByRole('button', { name: 'Weave', exact: true }).click();
+    await page.getByRole('button', { name: 'Workbench' }).click();
+    await page.getByRole('button', { name: 'All Regions', exact: true }).click();
     await expect(page.getByRole('grid', { name: /^Replicas/ })).toBeVisible();
   });
 

@@ -231,7 +231,7 @@ test('neither the event log nor restoring the rule names the guard of an open tr
   page,
 }) => {
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
-  await button(page, 'All tools').click();
+  await button(page, 'Workbench').click();
   await page.keyboard.press('l');
   const log = page.getByRole('region', { name: 'Event log' });
   await log.getByRole('searchbox').fill('rule');

@@ -41,7 +41,7 @@ export async function waitForPhase(page: Page, phase: string): Promise<SessionSt
   const status = (await found.jsonValue()) as SessionState;
   expect(status.phase, JSON.stringify(status.phase)).toMatchObject({ name: phase });
   if (phase !== 'running') return status;
-  // All tools, the wall of a talk, and notices come a moment after the cluster.
+  // The workbench, the wall of a talk, and notices come a moment after the cluster.
   await page.locator('.top-bar, .present').first().waitFor();
   return page.evaluate(() => window.lab.status());
 }

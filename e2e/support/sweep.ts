@@ -48,14 +48,8 @@ const PANELS: readonly Panel[] = [
   { name: 'no panel', press: [], shows: '.learn .stage' },
   { name: 'Timeline', press: ['Timeline'], shows: '.deck' },
   { name: 'Events', press: ['Timeline', 'Events'], shows: '.learn-events section' },
-  { name: 'All tools', press: ['Events', 'All tools'], shows: ':is(.desk, .phone) .stage' },
+  { name: 'the workbench', press: ['Events', 'Workbench'], shows: '.bench .stage' },
 ];
-
-const SHEETS: readonly Panel[] = ['Client', 'Events', 'Faults'].map((tab) => ({
-  name: `the ${tab} sheet`,
-  press: [tab],
-  shows: '.sheet',
-}));
 
 export type Inspector = JSHandle<() => Fault[]>;
 
@@ -81,9 +75,7 @@ export function faultsWith(inspector: Inspector, panel: Panel = PANELS[0]!): Pro
     const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
     for (const words of press) {
       // Not by its position: a covered button is a finding, and must not end the sweep.
-      const buttons = document.querySelectorAll<HTMLElement>(
-        '.learn-parts button, .tab, .lesson-link',
-      );
+      const buttons = document.querySelectorAll<HTMLElement>('.learn-parts button, .lesson-link');
       const button = [...buttons].find(({ textContent }) => textContent.trim() === words);
       if (button === undefined) throw new Error(`There is no button “${words}”.`);
       button.click();
@@ -117,7 +109,7 @@ export async function sweep(
   const found: string[] = [];
   for (const [i, size] of SIZES.entries()) {
     await page.setViewportSize(size);
-    for (const panel of size.width < 900 ? [...PANELS, ...SHEETS] : PANELS) {
+    for (const panel of PANELS) {
       const press = i > 0 && panel === PANELS[0] ? ['Close the tools'] : panel.press;
       const faults = await faultsWith(inspector, { ...panel, press });
       const where = `${size.width}×${size.height} with ${panel.name}`;

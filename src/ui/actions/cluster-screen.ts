@@ -27,7 +27,7 @@ let last: ClusterScreen = {
 /** The screen on which this tab last showed the cluster. At first it is the one that the visitor chose on an earlier day. */
 export const clusterScreen = (): ClusterScreen => last;
 
-/** Opens a screen of the cluster, and remembers for the next day whether it has all tools. */
+/** Opens a screen of the cluster, and remembers for the next day whether it is the workbench. */
 export function chooseScreen(screen: ClusterScreen['screen']): void {
   rememberTools(screen !== 'first');
   navigate({ screen });

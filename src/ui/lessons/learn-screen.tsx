@@ -2,6 +2,7 @@
 // click away.
 
 import { useMemo } from 'react';
+import { t } from '../../language/translate.ts';
 import { isKeyPicture, type Challenge } from '../../scenes/scene-format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
@@ -227,7 +228,7 @@ function Parts() {
         icon="panels"
         onClick={() => (scene ? setMode({ tools: true }) : chooseScreen('bench'))}
       >
-        All tools
+        {t('Workbench')}
       </Button>
       {phone && !scene && <OpenButton short />}
     </div>

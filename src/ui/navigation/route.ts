@@ -69,7 +69,7 @@ export interface Layers {
 /** Other ways to draw the same screen. */
 export interface Modes {
   readonly present?: boolean | undefined;
-  /** All tools are open beside a scene. */
+  /** The scene is shown in the workbench. */
   readonly tools?: boolean | undefined;
 }
 

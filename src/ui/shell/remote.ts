@@ -15,7 +15,7 @@ import { PINS_MAX } from '../world/pins.ts';
 import { useScene } from '../world/scene-store.ts';
 import { setViewer, useViewer, type ViewerState } from '../viewer/viewer-store.ts';
 
-/** The views that need all tools. The others are a talk, in large type. */
+/** The views that need the workbench. The others are a talk, in large type. */
 const WITH_TOOLS: Partial<Record<View, Partial<ViewerState>>> = {
   ring: { view: 'ring' },
   weave: { view: 'weave', weaveShows: 'stores' },

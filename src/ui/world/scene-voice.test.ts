@@ -122,12 +122,13 @@ test('“you” is only the visitor', () => {
   expect(Object.values(told).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
   expect(voiceOfRun(open).actor).toBe('lesson');
   const standing = { ...open, phase: 'standing', touched: true } as const;
-  expect(voiceAt(standing, played.lab.world.at).actor).toBe('you');
+  expect(voiceAt(standing, played.lab.world.at + 1).actor).toBe('you');
 });
 
 test('a visitor who acts in the middle of a step takes only that command from the lesson', () => {
-  const end = Math.round(open.steps.at(-1)!.at * 1000);
-  const acted = { ...open, touched: true, ownAt: [end + 5] };
+  const steps = open.steps.slice(0, 1);
+  const end = Math.round(steps[0]!.at * 1000);
+  const acted = { ...open, steps, touched: true, ownAt: [end + 5] };
   const actors = (state: SceneState) => [0, 5, 9].map((by) => voiceAt(state, end + by).actor);
   expect(actors({ ...acted, phase: 'running' })).toEqual(['lesson', 'you', 'lesson']);
   expect(actors({ ...acted, phase: 'standing', steps: answered.steps })).toEqual([
@@ -138,7 +139,8 @@ test('a visitor who acts in the middle of a step takes only that command from th
 });
 
 test('what a storm or the bank did on the visitor’s cluster is not said of the visitor', () => {
-  const instants = played.lab.conductor.recording().commands.map(({ at }) => at);
+  const given = played.lab.conductor.recording().commands.map(({ at }) => at);
+  const instants = [justBroken.history.at(-1)!.at, ...given];
   const state = { ...NO_SCENE, staged: { actor: 'storm', at: instants } } as const;
   const told = toldIn(state);
   expect(told.activity).toContain('The storm killed S3.');

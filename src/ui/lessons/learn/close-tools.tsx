@@ -1,4 +1,4 @@
-// The way back from all tools to the picture of a lesson.
+// The way back from the workbench to the picture of a lesson.
 
 import { useScreenKind } from '../../kit/use-size.ts';
 import { setMode, useRoute } from '../../navigation/navigate.ts';

@@ -1,4 +1,4 @@
-// Takes a written rule, or the reproduction that refutes it, into a cluster of its own, where all tools work.
+// Takes a written rule, or the reproduction that refutes it, into a cluster of its own, where the workbench shows it.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';

@@ -1,0 +1,122 @@
+// The layout sweep of the workbench: small and large clusters, with every panel and view, at every size.
+
+import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
+import { layoutInspector } from './support/layout-faults.ts';
+import { openStopped, run } from './support/live-page.ts';
+import { faultsWith, SIZES } from './support/sweep.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+/** The leader dies, and a write has to wait for the next one. */
+const SLOW_WRITE = ['put ann 100', 'put bob 70', 'put joe 30', 'wait 1s', 'kill leader'].concat(
+  'wait 700ms',
+  'put a 1',
+  'wait 2s',
+);
+
+/** Each split goes to the last Region, so it has to wait for the one before. */
+const splits = (regions: number): string[] =>
+  Array.from({ length: regions - 1 }, (_, i) => [
+    `split k${10 + i}`,
+    `wait until {regions().length == ${i + 2} && regions().every(r => r.leader != null)}`,
+    'wait 300ms',
+  ]).flat();
+
+async function openBench(page: Page, stores: number, lines: readonly string[]): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openStopped(page, `?bench&host=one&seed=1&stores=${stores}`);
+  for (const line of ['wait 4s', ...lines]) await run(page, line);
+}
+
+interface State {
+  readonly name: string;
+  /** It begins in the state before it, in a wide window. */
+  readonly open: (page: Page) => Promise<unknown>;
+  readonly shows?: string;
+}
+
+const panel = (name: string): State => ({ name, open: (page) => fromPanels(page, name) });
+const view = (name: string): State => ({ name, open: (page) => showView(page, name) });
+
+const STATES: readonly State[] = [
+  { name: 'nothing selected', open: async () => {} },
+  { name: 'a store selected', open: (page) => nodeOf(page, 's3').click(), shows: '[role=toolbar]' },
+  panel('Details of the selection'),
+  {
+    name: 'What happened',
+    open: (page) => page.keyboard.press('Escape').then(() => fromPanels(page, 'What happened')),
+  },
+  ...['Messages in flight', 'PD’s stores and moves'].map(panel),
+  { name: 'Legend', open: (page) => page.getByRole('button', { name: 'Legend' }).click() },
+  { name: 'Rules', open: (page) => page.locator('.invariants-chip').click() },
+  {
+    name: 'the palette',
+    open: (page) => page.getByRole('button', { name: /^Search or type/ }).click(),
+    shows: '[role=listbox]',
+  },
+  {
+    name: 'Events, Logs and Links',
+    async open(page) {
+      await page.keyboard.press('Escape');
+      for (const name of ['Events', 'Links', 'Logs']) await fromPanels(page, name);
+    },
+  },
+  {
+    name: 'Why',
+    async open(page) {
+      await fromPanels(page, 'Close all panels');
+      await page.getByRole('button', { name: 'Why so slow?' }).click();
+    },
+    shows: '.bench-side[data-job=why]',
+  },
+];
+
+const OTHER_VIEWS = ['Keys', 'Versions', 'Messages', 'All Regions', 'One Region'].map(view);
+
+async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
+  // Painting costs more than everything else, and nothing that is measured depends on it.
+  await page.addStyleTag({ content: 'html { opacity: 0 }' });
+  const inspector = await page.evaluateHandle(layoutInspector);
+  const found: string[] = [];
+  for (const { name, open, shows = '.bench .stage' } of states) {
+    await page.setViewportSize(SIZES[0]);
+    await open(page);
+    for (const size of SIZES) {
+      await page.setViewportSize(size);
+      for (const { kind, what } of await faultsWith(inspector, { name, press: [], shows }))
+        found.push(`${size.width}×${size.height} with ${name}: ${kind}: ${what}`);
+    }
+  }
+  return found;
+}
+
+for (const stores of [3, 5, 7])
+  test(`${stores} stores fit every size with every panel`, async ({ page }) => {
+    await openBench(page, stores, SLOW_WRITE);
+    expect(await sweep(page, STATES)).toEqual([]);
+  });
+
+test('40 Regions fit every size with every panel and in every view', async ({ page }) => {
+  await openBench(page, 5, [...splits(40), 'begin', 'put eve 1', 'commit', ...SLOW_WRITE]);
+  expect(
+    await sweep(page, [...STATES.slice(0, -1), panel('Close all panels'), ...OTHER_VIEWS]),
+  ).toEqual([]);
+});
+
+test('the calm workbench has at most 36 controls, and the picture has half of the screen', async ({
+  page,
+}) => {
+  await openBench(page, 3, SLOW_WRITE);
+  await expect(page.getByRole('button', { name: 'Why so slow?' })).toBeVisible();
+  await expect(sidePanel(page).getByRole('button', { name: /^Restart S/ })).toBeVisible();
+  const controls = page.locator('button, a[href], input, select, summary, [tabindex="0"]').filter({
+    visible: true,
+  });
+  const names = await controls.evaluateAll((all) =>
+    all.map((each) => each.getAttribute('aria-label') ?? each.textContent),
+  );
+  expect(names.length, names.join('\n')).toBeLessThanOrEqual(36);
+  const { width, height } = (await page.getByRole('main').boundingBox())!;
+  expect((width * height) / (1440 * 900)).toBeGreaterThanOrEqual(0.5);
+  await nodeOf(page, 's3').click();
+  await expect(thingBar(page).getByRole('button')).toHaveCount(5);
+});
