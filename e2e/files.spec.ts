@@ -6,6 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/files.ts';
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
+import { openDoor } from './support/road.ts';
 
 test('an old script opens, a dropped folder and a zip get their rows, and the editor warns', async ({
   page,
@@ -17,7 +18,7 @@ test('an old script opens, a dropped folder and a zip get their rows, and the ed
   await expect(page.getByText('It runs in its own cluster.').first()).toBeVisible();
   expect(await page.evaluate(() => window.lab.export())).toContain('"caf\u00C3\u00A9"');
 
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openDoor(page, 'teachers');
   await page.getByRole('button', { name: /^Hand-ins/ }).click();
   const folder = info.outputPath('class');
   mkdirSync(join(folder, 'Mia Park_1_assignsubmission_file'), { recursive: true });
@@ -31,7 +32,7 @@ test('an old script opens, a dropped folder and a zip get their rows, and the ed
   await expect(page.getByText('0 of 3 runs solved')).toBeVisible();
   expect(await savedTable(page)).toMatch(/^\uFEFFname,.*,challenge\r\n[^]*Zoë 李,.*a PDF file/);
 
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: 'For teachers' }).click();
   await page.getByRole('button', { name: 'Write a lesson' }).click();
   await page
     .getByRole('textbox', { name: 'Lesson' })

@@ -19,6 +19,7 @@ import {
 import { examplesOf } from '../src/testing/manual.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
+import { openDoor } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -78,7 +79,7 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
 }) => {
   test.slow();
   await page.goto(fast);
-  await button(page, 'Lessons').click();
+  await openDoor(page, 'teachers');
   await button(page, /^Assignments/).click();
   await page.getByLabel('Title').fill('Week 2: elections');
   for (const task of ['Two leaders at once', 'Who gets a vote?', 'The case of the missing write'])
@@ -149,12 +150,12 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   test.slow();
   const LONG = { timeout: 150_000 };
   await page.goto(fast);
-  await button(page, 'Lessons').click();
+  await openDoor(page, 'teachers');
   const chooser = page.waitForEvent('filechooser');
   await button(page, 'Open a rule exercise').click();
   await (await chooser).setFiles(fileOf('follow.yaml', OWN_RULE));
   await expect(button(page, 'Test my rule')).toBeVisible();
-  await button(page, 'Lessons').click();
+  await page.getByRole('button', { name: 'For teachers' }).click();
   await button(page, /^Assignments/).click();
   await page.getByRole('checkbox', { name: 'Whom do I follow?' }).check();
   await expect(page.getByText('Your answer passes the referee.')).toBeVisible(LONG);
@@ -185,7 +186,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   const work = await download(page, 'Save a file to hand in');
   expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain('answer: myTerm <=');
 
-  await button(page, 'All lessons').click();
+  await openDoor(page, 'teachers');
   await button(page, /^Gradebook/).click();
   await page.locator('main input[type=file]').setInputFiles(fileOf('zoe.json', work));
   await expect(button(page, /2 tries$/)).toBeVisible(LONG);
@@ -219,7 +220,7 @@ test.describe('with a touch screen', () => {
       'class.zip': classZip(students, 'moodle'),
     };
     await page.goto(fast);
-    await button(page, 'Lessons').click();
+    await openDoor(page, 'teachers');
     await button(page, /^Gradebook/).click();
     await page.locator('input[type=file]').setInputFiles(fileOf('week.yaml', given['week.yaml']));
     await button(page, 'Add the roster').click();
@@ -342,7 +343,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
     pass: 70,
   });
   await page.goto(fast);
-  await button(page, 'Lessons').click();
+  await openDoor(page, 'teachers');
   await button(page, /^Assignments/).click();
   await page
     .locator('input[type=file]')

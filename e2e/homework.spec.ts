@@ -9,6 +9,7 @@ import { savedTable } from './support/files.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
+import { openDoor } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -35,7 +36,7 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
   await page.getByRole('button', { name: 'Save a file to hand in' }).click();
   const work = readFileSync(await (await saving).path(), 'utf8');
 
-  await page.getByRole('button', { name: 'All lessons' }).click();
+  await openDoor(page, 'teachers');
   await page.getByRole('button', { name: /^Gradebook/ }).click();
   const file = (name: string, text: string) => ({
     name,
@@ -112,7 +113,7 @@ test('equal runs are marked in both rows, and open from the cell and the button'
       })),
     );
   await page.goto('/?host=one&storage=memory');
-  await button('Lessons').click();
+  await openDoor(page, 'teachers');
   await button(/^Gradebook/).click();
   await add({ 'week.yaml': writeAssignmentText(week) });
   await expect(page.getByRole('heading', { name: 'Who is in your class?' })).toBeVisible();
@@ -143,7 +144,7 @@ test('a classmate’s link in a student’s folder is a copy in Hand-ins and in 
   const link = readFileSync('src/testing/testdata/820c564/hand-in-link.txt', 'utf8');
   const signed = strToU8(link.replace(/by=[^&#]*/, 'by=Ann+Lee'));
   await page.goto('/?host=one&storage=memory');
-  await button('Lessons').click();
+  await openDoor(page, 'teachers');
   await button(/^Hand-ins/).click();
   await add('class.zip', zipSync({ 'Bo Kim_2_assignsubmission_onlinetext/text.txt': signed }));
   await expect(page.getByRole('row', { name: /^Bo Kim .* Copied/ })).toBeVisible();
@@ -152,7 +153,7 @@ test('a classmate’s link in a student’s folder is a copy in Hand-ins and in 
   expect(await savedTable(page)).toMatch(/\nBo Kim,Copied,[^]*\nAnn Lee,Solved,/);
   await shootThemes(page, 'hand-ins-copied');
 
-  await button('Lessons').click();
+  await page.getByRole('button', { name: 'For teachers' }).click();
   await button(/^Gradebook/).click();
   const week = assignmentWith([{ challenge: 'two-leaders', seed: 'fixed' }]);
   await add('week.yaml', strToU8(writeAssignmentText(week)));

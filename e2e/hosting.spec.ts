@@ -80,7 +80,7 @@ const controlled = (page: Page) =>
   });
 
 async function openLesson(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: 'Course' }).click();
   await page.getByRole('button', { name: /^What survives a power cut/ }).click({ timeout: 30_000 });
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
 }

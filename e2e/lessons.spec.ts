@@ -7,12 +7,13 @@ import { readScene } from '../src/scenes/scene-reader.ts';
 import { CHALLENGES, SCENES } from '../src/lessons/catalogue.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
+import { itemRow } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
 const fast = '?host=one&storage=memory';
 
-test('a first visit: kill the leader, nothing is lost, and all tools are one click away', async ({
+test('a first visit: kill the leader, nothing is lost, and the workbench is one click away', async ({
   page,
 }) => {
   await openLoom(page, fast);
@@ -46,12 +47,12 @@ test('a first visit: kill the leader, nothing is lost, and all tools are one cli
   await page.getByRole('button', { name: /^Bring S\d back$/ }).click();
   await expect(page.getByRole('heading', { name: 'All computers are back.' })).toBeVisible();
 
-  await page.getByRole('button', { name: 'All tools' }).click();
-  await expect(page.locator('.tools-bar')).toBeVisible();
+  await page.getByRole('button', { name: 'Workbench' }).click();
+  await expect(page.locator('.bench')).toBeVisible();
   await page.reload();
-  await expect(page.locator('.tools-bar')).toBeVisible();
-  await page.getByRole('button', { name: 'Fewer tools' }).click();
-  await expect(page.getByRole('button', { name: 'All tools' })).toBeVisible();
+  await expect(page.locator('.bench')).toBeVisible();
+  await page.getByRole('button', { name: 'Loom' }).click();
+  await expect(page.getByRole('button', { name: 'Workbench' })).toBeVisible();
 });
 
 test('a lesson asks, lets one be wrong, and plays the world in which one is right', async ({
@@ -74,10 +75,10 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await expect(page.getByRole('heading', { name: /^What happens to S3/ })).toBeVisible();
   // By mouse, in the picture of the earlier question: Back asks again.
   await page.getByRole('button', { name: 'It never gets joe' }).click();
-  await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('of 29 questions');
-  await expect(page.getByRole('button', { name: /^Hand-ins/ })).toBeInViewport();
+  await page.getByRole('button', { name: 'Pick the next lesson' }).click();
+  // The link skipped the first question, so the lesson is only seen.
+  await expect(page).toHaveURL(/course=log/);
+  await expect(itemRow(page, 'Who can be elected?')).toHaveText(/ Seen$/);
 });
 
 test('a challenge has a referee, a budget, and a result to hand in', async ({ page, context }) => {
@@ -115,8 +116,8 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await expect(page.getByRole('button', { name: 'Present' })).toBeHidden();
   await page.reload();
   await expect(page.getByText('You solved this before')).toBeVisible();
-  await page.getByRole('button', { name: 'All tools' }).click();
-  await expect(page.locator('.desk .challenge')).toContainText('0 of 4 actions');
+  await page.getByRole('button', { name: 'Workbench' }).click();
+  await expect(page.locator('.bench .challenge')).toContainText('0 of 4 actions');
 });
 
 test('the bank challenge coaches, from the first click to the reason for the win', async ({
@@ -173,7 +174,10 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
 test('by keyboard alone, without motion: a lesson, then a challenge', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLoom(page, fast);
-  await tabTo(page, /^Lessons/);
+  await tabTo(page, /^Course/);
+  await page.keyboard.press('Enter');
+  await tabTo(page, /^What survives a power cut/);
+  await tabTo(page, /^Go deeper/);
   await page.keyboard.press('Enter');
   await tabTo(page, /^Who can be elected/);
   await page.keyboard.press('Enter');
@@ -193,7 +197,10 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await page.keyboard.press('Enter');
   await expect(lesson.getByRole('heading', { name: 'Yes, joe is saved.' })).toBeVisible();
 
-  await tabTo(page, /^Lessons/);
+  await tabTo(page, /^Course/);
+  await page.keyboard.press('Enter');
+  await tabTo(page, /^What if the network splits/);
+  await tabTo(page, /^Go deeper/);
   await page.keyboard.press('Enter');
   await tabTo(page, /^Two leaders at once/);
   await page.keyboard.press('Enter');

@@ -2,6 +2,7 @@
 
 import { BLANK, complete, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { itemRow, openCourse, openItem } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -26,7 +27,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
 }) => {
   const screens = [
     { address: '?host=one', shows: page.locator('.first-visit') },
-    { address: '?course&host=one', shows: page.locator('.course') },
+    { address: '?course&host=one', shows: page.locator('.road') },
     { address: '?scene=one-map&step=1&host=one', shows: page.locator('.scene-next') },
     { address: '?scene=one-map&step=1&help=views&host=one', shows: page.locator('.help-manual') },
   ];
@@ -44,15 +45,17 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
       await afterEach(index);
     }
   };
-  const scrolled = () => page.locator('.course').evaluate((list) => list.scrollTop);
+  const scrolled = () => page.locator('.road').evaluate((list) => list.scrollTop);
 
+  // The road scrolls only in a low window.
+  await page.setViewportSize({ width: 1440, height: 620 });
   await openStopped(page, '?host=one');
   await run(page, 'kill s3');
   const own = await hash(page);
-  await button(page, 'Lessons').click();
+  await openCourse(page);
   await expectScreen(1);
-  const lesson = page.locator('.course-lesson').first();
-  await lesson.evaluate((first) => first.closest('.course')?.scrollTo(0, 60));
+  const lesson = itemRow(page, 'Where is a key kept?');
+  await lesson.evaluate((first) => first.closest('.road')?.scrollTo(0, 60));
   await lesson.click();
   await expectScreen(2);
   await run(page, 'kill s1');
@@ -84,8 +87,7 @@ test('a challenge keeps its work and its referee while another is played', async
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await run(page, 'pause s3');
   await expect(page.getByText('1 of 4 actions')).toBeVisible();
-  await button(page, 'Lessons').click();
-  await page.locator('.course-lesson').first().click();
+  await openItem(page, 'one-map');
   // The lesson is left in the middle of a step.
   await page.locator('.scene-next').click();
   await page.evaluate(() => history.go(-2));
@@ -126,8 +128,7 @@ test('the bench has addresses for its views, Why, What if and the bank', async (
     await expectAddress(page, `?bench${rest}`);
   }
 
-  await button(page, 'Lessons').click();
-  await button(page, /^Try it yourself/).click();
+  await openItem(page, 'bank', 'experiment');
   await expectAddress(page, `?bank${rest}`);
   await expect.poll(() => page.evaluate(() => window.lab.export())).toContain('"key":"bob"');
   await page.goBack();
@@ -140,7 +141,7 @@ test('the bench has addresses for its views, Why, What if and the bank', async (
 
 test('the editor keeps its text through Back and a reload', async ({ page }) => {
   await page.goto('/?teachers&storage=memory&host=one');
-  await button(page, 'Write a lesson').click();
+  await button(page, /^Write a lesson/).click();
   const editor = page.getByRole('textbox', { name: 'Lesson' });
   await editor.fill('title: Half a thought');
   await page.goBack();
@@ -160,10 +161,10 @@ test('an iframe adds nothing to the history of the page around it', async ({ pag
   );
   await page.goto('/around.html');
   const frame = page.frameLocator('iframe');
-  await frame.getByRole('button', { name: 'Lessons' }).click();
+  await frame.getByRole('button', { name: 'Course' }).click();
   await frame.getByRole('button', { name: 'Help', exact: true }).click();
   await frame.getByRole('button', { name: 'Close help' }).click();
-  await expect(frame.locator('.course')).toBeVisible();
+  await expect(frame.locator('.road')).toBeVisible();
   await page.goBack();
   expect(page.url()).toContain(BLANK);
 });

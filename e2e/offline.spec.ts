@@ -2,12 +2,13 @@
 
 import { expect, freshTest as test, type Page } from './support/test.ts';
 import { waitForPhase } from './support/live-page.ts';
+import { openCourse } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, serviceWorkers: 'allow' });
 
 /** A lesson that this page has not opened before, from its first step to its second. */
 async function playLesson(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openCourse(page);
   await page.getByRole('button', { name: /^What survives a power cut/ }).click();
   await expect(page.locator('.lesson[data-phase="standing"][data-step="1"]')).toBeVisible();
   await page.evaluate(() => window.lab.play('max'));

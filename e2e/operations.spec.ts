@@ -1,7 +1,7 @@
 // The operator's track from the page alone: the briefing, the command line under the picture, and the referee.
 
 import { expect, test, type Page } from './support/test.ts';
-import { openLoom, openStopped } from './support/live-page.ts';
+import { openLoom } from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -12,17 +12,6 @@ async function pick(page: Page, line: string): Promise<void> {
   await page.getByLabel('Pick a command').selectOption(line);
   await page.getByRole('button', { name: 'Send' }).click();
 }
-
-test('the first page leads to the track', async ({ page }) => {
-  await openStopped(page, '?host=one&storage=memory');
-  await page.getByRole('button', { name: 'Operations' }).click();
-  const first = page.getByRole('region', { name: 'Operations' }).getByRole('button').first();
-  await expect(first).toBeFocused();
-  await expect(first).toBeInViewport();
-  await page.getByRole('button', { name: 'Your cluster' }).click();
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(page.getByRole('button', { name: /^Operations/ })).toBeInViewport({ ratio: 1 });
-});
 
 test('a dead store is replaced with picked and typed commands', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=replace-store&step=2');
@@ -40,8 +29,8 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await expect(page.getByText('Every Region has three replicas again.')).toBeVisible({
     timeout: 120_000,
   });
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(page.getByRole('button', { name: /^Replace a dead store.*done/ })).toBeVisible();
+  await page.getByRole('button', { name: 'For operators' }).click();
+  await expect(page.getByRole('button', { name: /^Replace a dead store.*Solved/ })).toBeVisible();
 });
 
 test('a long answer opens, and killing a leader is foretold and fails', async ({ page }) => {
@@ -63,8 +52,7 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await send('scheduler add evict-leader-scheduler s2');
   await expect(page.locator('.weave-sides')).toContainText('evicts S2');
   await expect(page.locator('.weave-place')).toHaveText('evicted');
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await page.getByRole('button', { name: /^Operations/ }).click();
+  await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store/ })).toBeInViewport();
-  await expect(page.getByRole('button', { name: 'Your cluster' })).toBeInViewport();
+  await expect(page.getByRole('button', { name: 'Course' })).toBeInViewport();
 });

@@ -8,6 +8,7 @@ import { decodeText } from '../src/lab/files/decode.ts';
 import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/files.ts';
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
+import { openDoor } from './support/road.ts';
 
 const folder = process.env['LOOM_INPUTS'];
 const QUERY = '?seed=7&host=one&storage=memory';
@@ -92,7 +93,7 @@ if (folder !== undefined) {
 
   test('hand-ins', async ({ page }) => {
     await openStopped(page, QUERY);
-    await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+    await openDoor(page, 'teachers');
     await page.getByRole('button', { name: /^Hand-ins/ }).click();
     const rowsOf = (csv: string) => csv.trim().split('\r\n').slice(1);
     for (const { name, path, right } of filesOf('hand-ins', HAND_INS)) {
@@ -107,7 +108,7 @@ if (folder !== undefined) {
   test('lessons', async ({ page }) => {
     const files = filesOf('lessons', LESSONS);
     await openStopped(page, QUERY);
-    await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+    await openDoor(page, 'teachers');
     for (const { name, path, right } of files) {
       const [status, says] = right;
       expect
@@ -129,7 +130,7 @@ if (folder !== undefined) {
         await page.reload();
         await expect(page.locator('.lesson-say')).toContainText(/leads term \d/);
       }
-      await page.getByRole('button', { name: 'Lessons', exact: true }).click();
+      await page.getByRole('button', { name: 'For teachers' }).click();
     }
     await page.getByRole('button', { name: 'Write a lesson' }).click();
     for (const { path, right } of files.filter((file) => file.right[0] === 1)) {

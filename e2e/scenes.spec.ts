@@ -5,6 +5,7 @@ import { devices, expect, test, type Page } from './support/test.ts';
 import { termsOf } from '../src/projections/wording/terms.ts';
 import { frames, openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { backToCluster, openCourse, openDoor } from './support/road.ts';
 
 /** So many steps have come about, and time is stopped. */
 const standing = (page: Page, steps: number) =>
@@ -17,8 +18,7 @@ const next = (page: Page) => page.locator('.scene-next, .lesson-show').first();
 
 /** From a lesson, or from one's own cluster. */
 async function closeLesson(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Lessons' }).click();
-  await page.getByRole('button', { name: 'Your cluster' }).click();
+  await backToCluster(page, 'bench');
   await expect(page.locator('.lesson')).toHaveCount(0);
 }
 
@@ -42,7 +42,7 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
     await window.lab.hash(),
     await window.lab.export(),
   ]);
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openCourse(page);
   await page
     .getByRole('button', { name: /^How do three stores agree/ })
     .first()
@@ -198,7 +198,7 @@ script:
 `;
 
 async function chooseFile(page: Page, text: string): Promise<void> {
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openDoor(page, 'teachers');
   const chosen = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: 'Open a lesson from a file' }).click();
   await (
@@ -218,7 +218,7 @@ test('a scene from a file: a damaged one changes nothing and says where', async 
   await expect(notice).toContainText('Line 8, column 12');
   await expect(notice).toContainText('Did you mean `leader`?');
   expect(await hash(page)).toBe(before);
-  await page.getByRole('button', { name: 'Your cluster' }).click();
+  await backToCluster(page, 'bench');
 
   await chooseFile(page, OWN);
   await standing(page, 1);

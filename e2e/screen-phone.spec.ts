@@ -4,6 +4,7 @@ import { devices, expect, test } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
+import { openCourse } from './support/road.ts';
 
 const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
 test.use(pixel);
@@ -175,7 +176,7 @@ test('commands are typed, and a scene is played, by taps', async ({ page }) => {
   await expect.poll(() => smallTexts(page)).toEqual([]);
   await page.getByRole('button', { name: 'Client', exact: true }).tap();
 
-  await page.getByRole('button', { name: 'Lessons' }).tap();
+  await openCourse(page);
   await page
     .getByRole('button', { name: /^How do three stores agree/ })
     .first()

@@ -3,6 +3,7 @@
 import { expect, test } from './support/test.ts';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { openDoor } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -43,7 +44,7 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   await expect(page.locator('.challenge')).toContainText('Mia Park');
   await expect(page.locator('.handed-lines')).toHaveText(/pause s1.*campaign s2/);
 
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: 'For teachers' }).click();
   await page.getByRole('button', { name: /^Hand-ins/ }).click();
   await page
     .getByLabel('Links')
@@ -71,14 +72,14 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   await expect(page.locator('.teacher-note')).toContainText('Vote by raising hands.');
   await expect(page.getByText(/^Step \d+ of/)).toBeVisible();
   await expect(page.getByText('Time is paused until you answer.')).toBeVisible();
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openDoor(page, 'teachers');
   await page.getByRole('button', { name: /^Class links/ }).click();
   await page.getByRole('combobox', { name: /^Lesson/ }).selectOption('elect');
   await expect(page.getByLabel('Begins')).toContainText('question 2: S1 ');
 
   await page.goto('/');
   await page.getByRole('button', { name: 'Kill the leader' }).click();
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openDoor(page, 'teachers');
   await page.getByRole('button', { name: 'Save what I did as a lesson' }).click();
   await expect(page.getByText('Each thing that you did is a step.')).toBeVisible();
   await page.reload();
@@ -114,7 +115,7 @@ script:
 
 test('a handout fits one sheet of paper, with its answers and without', async ({ page }) => {
   await page.goto(`/${fast}`);
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openDoor(page, 'teachers');
   await page.getByRole('button', { name: /^Handouts/ }).click();
   await page.getByRole('combobox', { name: 'Lesson' }).selectOption('who-can-win');
   const sheet = page.getByRole('article', { name: 'Who can be elected?' });
@@ -140,7 +141,7 @@ test('a lesson is written beside its cluster: completion, a mistake in its place
   page,
 }) => {
   await page.goto(`/${fast}`);
-  await page.getByRole('button', { name: 'Lessons' }).click();
+  await openDoor(page, 'teachers');
   await page.getByRole('button', { name: 'Write a lesson' }).click();
   const editor = page.getByRole('textbox', { name: 'Lesson' });
   await editor.getByText('do: isolate s3').click();

@@ -5,6 +5,7 @@ import { openStopped, reload } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { openCourse, openDoor, openItem } from './support/road.ts';
 
 const CHEAP = '?seed=7&host=one&storage=memory';
 
@@ -65,7 +66,7 @@ test('a wrong rule is written, refuted by its reproduction, and kept across a re
   await reload(page);
   await expect(editor(page)).toHaveText('index >= myIndex && (');
   await expect(page.locator('.rule-hints')).toContainText('Can a longer log be older?');
-  await button(page, 'Lessons').click();
+  await openCourse(page);
   await expect(button(page, /Who gets a vote/)).toContainText('1 try');
   expect(page.url()).not.toContain('rule=');
 });
@@ -144,7 +145,7 @@ test('a teacher’s exercise opens from a file, and its link works in another br
 }) => {
   await openStopped(page, `${CHEAP}&rule=own-term`);
   await expect(page.getByText('There is no exercise')).toBeVisible();
-  await button(page, 'All exercises').click();
+  await openDoor(page, 'teachers');
   const choose = async (text: string): Promise<void> => {
     const chooser = page.waitForEvent('filechooser');
     await button(page, 'Open a rule exercise').click();
@@ -179,9 +180,8 @@ test.describe('on a phone', () => {
 
   test('every picture answers a tap, fits the screen and passes axe', async ({ page }) => {
     await openStopped(page, `${CHEAP}&rule=1`);
-    for (const { title, answer, facts } of builtInExercises()) {
-      await button(page, 'Lessons').tap();
-      await button(page, title).tap();
+    for (const { name, title, answer, facts } of builtInExercises()) {
+      await openItem(page, name, 'rule');
       await button(page, new RegExp(`^Insert ${facts[0]?.name}$`)).tap();
       await expect(editor(page)).toHaveText(facts[0]?.name ?? '');
       await editor(page).fill(answer);

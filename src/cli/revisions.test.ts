@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_CHALLENGES } from '../lessons/catalogue.ts';
+import { BUILT_IN } from '../lessons/catalogue.ts';
 import { revisionOf } from '../grading/challenge-revision.ts';
 import { retiredOf, sceneNamed } from './scenes.ts';
 
@@ -25,7 +25,7 @@ const RELEASED = {
 };
 
 test('every released revision of a challenge is still there to grade by', () => {
-  const known = ALL_CHALLENGES.filter(({ challenge }) => challenge !== undefined).map(({ id }) => [
+  const known = BUILT_IN.filter(({ challenge }) => challenge !== undefined).map(({ id }) => [
     id,
     [...retiredOf(id), sceneNamed(id)].map(revisionOf),
   ]);

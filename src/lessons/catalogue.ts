@@ -1,5 +1,6 @@
-// The lessons and challenges that come with Loom.
+// The scenes that come with Loom. Every list here has the order of `road.ts`.
 
+import { t } from '../language/translate.ts';
 import type { SceneSource } from '../scenes/scene-format.ts';
 import { twoLeaders } from './challenges/two-leaders.ts';
 import { stopWrites } from './challenges/stop-writes.ts';
@@ -55,99 +56,98 @@ import { txnAsyncRecovery } from './scenes/txn-async-recovery.ts';
 import { hotRegion } from './scenes/hot-region.ts';
 import { losePdLeader } from './scenes/lose-pd-leader.ts';
 import { OPERATIONS } from './operations/all.ts';
+import { CHAPTERS, familyOf, ITEMS, placeOf, type Chapter, type ItemKind } from './road.ts';
 import { STORIES } from './stories/all.ts';
 
-export interface Group {
-  readonly title: string;
-  readonly lessons: readonly SceneSource[];
-  /** For those who want to know more about one of them. */
-  readonly more: readonly SceneSource[];
-}
-
-/** All lessons, in the order in which a teacher would show them. */
-export const COURSE: readonly Group[] = [
-  {
-    title: 'Keys',
-    lessons: [oneMap, rangeOrHash, versionsSeek, clientMap],
-    more: [],
-  },
-  {
-    title: 'Elections',
-    lessons: [elect, loseTheLeader, whoCanWin, splitVote, disruptive],
-    more: [preVote],
-  },
-  {
-    title: 'The log',
-    lessons: [writeDone, powerCut, twoStores, figure8, awayForLong],
-    more: [newLeaderRead, followerRead],
-  },
-  {
-    title: 'Regions',
-    lessons: [firstSplit, splitUnderAWrite, storeJoins, hotRegion, threeZones],
-    more: [twoBecomeOne],
-  },
-  {
-    title: 'Transactions',
-    lessons: [txnTwoKeys, txnSameKey, txnReader, txnClientDies, txnTimestamps],
-    more: [txnDeadlock, txnSkew, txnAsync, txnAsyncRecovery, txnSplit, txnUnknown, firstProgram],
-  },
-  {
-    title: 'Disasters',
-    lessons: [partition, lease, storeDies, removed, twoOfThreeLost],
-    more: [staleRead],
-  },
-];
-
-export const SCENES: readonly SceneSource[] = COURSE.flatMap(({ lessons, more }) => [
-  ...lessons,
-  ...more,
-]);
-
-/** What visitors try to reach by themselves, under the eyes of the referee. */
-export const CHALLENGES: readonly SceneSource[] = [
-  twoLeaders,
-  stopWrites,
-  loseAWrite,
-  readOld,
-  noWinner,
-  forceSnapshot,
-  keepThePromise,
-  leaveALock,
-  wrongTotal,
+const SOURCES: readonly SceneSource[] = [
+  awayForLong,
   caseLostWrite,
   caseWrongTotal,
+  clientMap,
+  disruptive,
+  elect,
+  figure8,
+  firstProgram,
+  firstSplit,
+  followerRead,
+  forceSnapshot,
+  hotRegion,
+  keepThePromise,
+  lease,
+  leaveALock,
+  loseAWrite,
+  losePdLeader,
+  loseTheLeader,
+  newLeaderRead,
+  noWinner,
+  oneMap,
+  partition,
+  powerCut,
+  preVote,
+  rangeOrHash,
+  readOld,
+  removed,
+  splitUnderAWrite,
+  splitVote,
+  staleRead,
+  stopWrites,
+  storeDies,
+  storeJoins,
+  threeZones,
+  twoBecomeOne,
+  twoLeaders,
+  twoOfThreeLost,
+  twoStores,
+  txnAsync,
+  txnAsyncRecovery,
+  txnClientDies,
+  txnDeadlock,
+  txnReader,
+  txnSameKey,
+  txnSkew,
+  txnSplit,
+  txnTimestamps,
+  txnTwoKeys,
+  txnUnknown,
+  versionsSeek,
+  whoCanWin,
+  writeDone,
+  wrongTotal,
+  ...OPERATIONS,
+  ...STORIES.map(({ scene }) => scene),
 ];
 
-/** Scenes beside the course, with a section of their own in the list of lessons. It may repeat a lesson of the course. */
-export interface Track {
-  readonly title: string;
-  /** One sentence under the title. */
-  readonly about: string;
+const ORDER: readonly string[] = ITEMS.filter((item) => familyOf(item) === 'scene').map(
+  ({ id }) => id,
+);
+
+/** Everything that can be opened by its name. */
+export const BUILT_IN: readonly SceneSource[] = SOURCES.toSorted(
+  (a, b) => ORDER.indexOf(a.id) - ORDER.indexOf(b.id),
+);
+
+const ofKinds = (...kinds: ItemKind[]): SceneSource[] =>
+  BUILT_IN.filter(({ id }) => kinds.some((kind) => kind === placeOf(id)?.kind));
+
+/** The lessons: the stops, and those under “Go deeper”. */
+export const SCENES: readonly SceneSource[] = ofKinds('lesson');
+
+/** What visitors try to reach by themselves, with Loom as the referee. */
+export const CHALLENGES: readonly SceneSource[] = ofKinds('challenge');
+
+/** The scenes that play to their end by themselves. Each has golden values. */
+export const SCRIPTED: readonly SceneSource[] = ofKinds('lesson', 'story', 'drill');
+
+export interface SceneGroup {
+  readonly title: () => string;
   readonly scenes: readonly SceneSource[];
 }
 
-export const OPERATORS_TRACK: Track = {
-  title: 'Operations',
-  about: 'Rehearse what you will be paged for, with pd-ctl’s own commands.',
-  scenes: [...OPERATIONS, losePdLeader, twoBecomeOne],
-};
+const scenesIn = (chapter: Chapter | null): SceneSource[] =>
+  BUILT_IN.filter(({ id }) => placeOf(id)?.chapter === chapter);
 
-export const TRACKS: readonly Track[] = [
-  OPERATORS_TRACK,
-  {
-    title: 'True stories',
-    about: 'Real bugs from TiKV’s history. You are the detective.',
-    scenes: STORIES.map(({ scene }) => scene),
-  },
+/** Every scene once: by chapter, and then the drills. */
+export const SCENE_GROUPS: readonly SceneGroup[] = [
+  ...CHAPTERS.map((chapter) => ({ title: chapter.title, scenes: scenesIn(chapter) })),
+  { title: () => t('For operators'), scenes: scenesIn(null) },
 ];
-
-/** The scenes that play to their end by themselves. Each has golden values. */
-export const SCRIPTED: readonly SceneSource[] = [
-  ...new Set([...SCENES, ...TRACKS.flatMap(({ scenes }) => scenes)]),
-];
-
-/** Every scene that a referee can grade, or that is listed as a challenge. */
-export const ALL_CHALLENGES: readonly SceneSource[] = [...CHALLENGES, ...OPERATIONS];
-
-/** Everything that can be opened by its name. */
-export const BUILT_IN: readonly SceneSource[] = [...SCRIPTED, ...CHALLENGES];

@@ -1,12 +1,14 @@
 // The built-in scenes and rule exercises, as assignments name them.
 
-import { builtInExercises } from '../exercises/catalog.ts';
+import { must } from '../base/assert.ts';
+import { findExercise } from '../exercises/catalog.ts';
 import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Library, RuleTask } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';
+import { ITEMS } from './road.ts';
 
 const read = new Map<string, Scene[]>();
 
@@ -24,10 +26,10 @@ export const LIBRARY: Library = {
   },
   needFixedSeed: ['lose-a-write', 'read-old', 'full-disk'],
   get rules() {
-    return builtInExercises().map(({ name, title }): RuleTask => ({
+    return ITEMS.filter(({ kind }) => kind === 'rule').map(({ id }): RuleTask => ({
       kind: 'rule',
-      id: name,
-      title,
+      id,
+      title: must(findExercise(id), 'a rule of the road').title,
       own: null,
     }));
   },

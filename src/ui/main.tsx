@@ -93,6 +93,8 @@ async function start(root: HTMLElement): Promise<void> {
     const { route, by } = useNavigation.getState();
     if (route.screen === 'bank' && by === 'address')
       void import('./views/bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
+    void import('./shell/tab-title.ts').then(({ followTitle }) => followTitle());
+    void import('./lessons/learn/follow-runs.ts').then(({ followRuns }) => followRuns());
     const { keepAddress } = await import('./player/scene-address.ts');
     keepAddress();
   } catch (error) {

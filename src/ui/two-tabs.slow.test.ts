@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
 import { readScene } from '../scenes/scene-reader.ts';
+import type { Progress } from './lessons/learn/progress.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
 
@@ -145,7 +146,9 @@ const OLD_PROGRESS = { lessons: { old: { answered: ['q'], done: true } }, challe
 
 const step = fc.record({
   tab: fc.constantFrom(0, 1),
-  does: fc.constantFrom(...'keep keep remove undo answer finish solve send receive'.split(' ')),
+  does: fc.constantFrom(
+    ...'keep keep remove undo answer finish solve miss send receive'.split(' '),
+  ),
   id: fc.constantFrom('old', 'x', 'y', 'constructor'),
   count: fc.integer({ min: 1, max: 6 }),
 });
@@ -160,6 +163,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
     const wanted = new Set(['old', 'x']);
     const facts = new Set(['old answered q', 'old done']);
     const best = new Map([['old', 2]]);
+    const fewest = new Map<string, number>();
     const undos = new Map<Tab, { title: string; undo: () => void }>();
     steps.forEach(({ tab: index, does, id, count }, turn) => {
       const tab = index === 0 ? a : b;
@@ -181,13 +185,15 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
         if (does === 'finish') facts.add(`${id} done`);
         if (does === 'solve') page.noteSolved(id, count);
         if (does === 'solve') best.set(id, Math.min(count, best.get(id) ?? count));
+        if (does === 'miss') page.noteMissed(id, count - 1);
+        if (does === 'miss') fewest.set(id, Math.min(count - 1, fewest.get(id) ?? count));
       });
       if (does === 'send' || does === 'receive') for (let i = 0; i < count; i++) tab[does]();
     });
     settle();
     expect(titles(a)).toEqual(expect.arrayContaining([...wanted]));
     expect(titles(b)).toEqual(titles(a));
-    const summary = JSON.parse(disk.get('loom.progress') ?? '') as typeof OLD_PROGRESS;
+    const summary = JSON.parse(disk.get('loom.progress') ?? '') as Progress;
     for (const progress of [summary, ...tabs.map(({ page }) => page.useProgress.getState())]) {
       const found = Object.entries(progress.lessons).flatMap(([id, { answered, done }]) => [
         ...answered.map((question: string) => `${id} answered ${question}`),
@@ -195,6 +201,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
       ]);
       expect(new Set(found)).toEqual(facts);
       expect(new Map(Object.entries(progress.challenges))).toEqual(best);
+      expect(new Map(Object.entries(progress.missed ?? {}))).toEqual(fewest);
     }
   });
   fc.assert(property, { seed: 29, numRuns: 200, endOnFailure: true });
@@ -272,7 +279,13 @@ test.each([
   settle();
   const challenges = { ...readable, new: 1 };
   expect(disk.get('loom.progress')).toBe(text);
-  expect(b.page.useProgress.getState()).toEqual({ lessons: {}, challenges, hints: {}, last: null });
+  expect(b.page.useProgress.getState()).toEqual({
+    lessons: {},
+    challenges,
+    hints: {},
+    missed: {},
+    last: null,
+  });
   expect(b.page.useUnreadableProgress.getState().unreadable?.text).toBe(text);
   b.act((page) => page.removeUnreadableProgress());
   settle();

@@ -1,7 +1,9 @@
 // The built-in lessons and challenges, the fields of a scene, and the glossary.
 
+import { must } from '../../base/assert.ts';
 import { inLanguage, type SceneSource } from '../../scenes/scene-format.ts';
-import { CHALLENGES, COURSE, TRACKS, type Group } from '../../lessons/catalogue.ts';
+import { BUILT_IN, CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
+import { CHAPTERS, placeOf, type ItemKind } from '../../lessons/road.ts';
 import { capital } from '../../projections/state/format.ts';
 import { TERMS } from '../../projections/wording/terms.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
@@ -10,14 +12,19 @@ import { blocks, code, table, type Parts } from './markup.ts';
 const ACRONYMS: ReadonlySet<string> = new Set(['pd', 'mvcc', 'gc']);
 
 export const lessonParts = (): Parts => ({
-  ...Object.fromEntries(COURSE.map((group) => [group.title, lessonTable(group)])),
   ...Object.fromEntries(
-    TRACKS.map(({ title, scenes }) => [title, lessonTable({ title, lessons: scenes, more: [] })]),
+    CHAPTERS.map((chapter) => [
+      chapter.title(),
+      lessonTable(SCENES.filter(({ id }) => placeOf(id)?.chapter === chapter)),
+    ]),
   ),
+  drills: lessonTable(ofKind('drill')),
+  stories: lessonTable(ofKind('story')),
   challenges: table(
-    ['Challenge', 'Minutes', 'Task', 'Link'],
+    ['Challenge', 'Place', 'Minutes', 'Task', 'Link'],
     CHALLENGES.map((source) => [
       inLanguage(source.title),
+      placeWords(source),
       `${source.minutes ?? 5}`,
       inLanguage(
         source.challenge?.task ?? source.script.findLast(({ ask }) => ask)?.ask?.question ?? '',
@@ -45,11 +52,22 @@ export const lessonParts = (): Parts => ({
   ),
 });
 
-const lessonTable = ({ lessons, more }: Group): string =>
+const ofKind = (kind: ItemKind): SceneSource[] =>
+  BUILT_IN.filter(({ id }) => placeOf(id)?.kind === kind);
+
+function placeWords({ id }: SceneSource): string {
+  const { stop, chapter, after, kind } = must(placeOf(id), 'a place on the road');
+  if (stop !== null) return `Stop ${stop}`;
+  const list = kind === 'lesson' ? 'Go deeper' : (chapter?.title() ?? 'For operators');
+  return after === null ? list : `${list}, after stop ${after}`;
+}
+
+const lessonTable = (sources: readonly SceneSource[]): string =>
   table(
-    ['Lesson', 'Minutes', 'What the class can say afterwards', 'Link'],
-    [...lessons, ...more].map((source) => [
-      `${inLanguage(source.title)}${more.includes(source) ? ' (extra)' : ''}`,
+    ['Lesson', 'Place', 'Minutes', 'What the class can say afterwards', 'Link'],
+    sources.map((source) => [
+      inLanguage(source.title),
+      placeWords(source),
       `${source.minutes ?? ''}`,
       rulesOf(source).join(' '),
       `\`?scene=${source.id}\``,

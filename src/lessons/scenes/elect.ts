@@ -15,7 +15,7 @@ export const elect = defineScene({
       id: 'nobody-leads',
       expect: ["leader('r1') == null"],
       highlight: ['store:s1', 'store:s2', 'store:s3'],
-      say: 'Three stores each hold a replica of Region 1. It has no leader yet, so clients can neither read nor write.',
+      say: 'Three computers, called stores, each hold a replica: a copy of the same data. They have no leader yet, so nobody can read or write.',
     },
     {
       id: 'silence',

@@ -39,7 +39,7 @@ export const firstSplit = defineScene({
       bind: { $full: "region('r1').keys", $found: "last('raftstore/split-asked').count" },
       expect: ['regions().length == 1', '$full > 24'],
       highlight: ['store:{{$leader}}'],
-      say: '{{$leader}} checks the size now and then. It found {{$found}} keys, so it chose where to cut and asked PD for new ids. The limit is 24 keys here; in TiKV it is 384 MB.',
+      say: '{{$leader}} checks the size now and then. It found {{$found}} keys, so it chose where to cut. The limit is 24 keys here; in TiKV it is 384 MB.',
     },
     {
       id: 'first-cut',

@@ -33,6 +33,12 @@ export function chooseScreen(screen: ClusterScreen['screen']): void {
   navigate({ screen });
 }
 
+/** Returns to the workbench as this tab left it, with its view or the bank. */
+export function openWorkbench(): void {
+  rememberTools(true);
+  navigate(last.screen === 'first' ? { screen: 'bench' } : last);
+}
+
 export const rememberTools = (all: boolean): void =>
   void remember('localStorage', 'tools', { all });
 

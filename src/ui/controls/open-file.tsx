@@ -14,18 +14,17 @@ export async function chooseRecording(live: Live): Promise<void> {
   if (file !== null) await open(live, file);
 }
 
-/** `short` leaves out the word. */
-export function OpenButton({ short = false }: { readonly short?: boolean }) {
+export function OpenButton() {
   const live = useLive();
   return (
     <Button
-      look={short ? 'bare' : 'plain'}
+      look="plain"
       icon="folder"
       hint="Open a recording or a script"
       aria-label="Open a recording"
       onClick={() => void chooseRecording(live)}
     >
-      {short ? undefined : 'Open'}
+      Open
     </Button>
   );
 }

@@ -5,10 +5,12 @@ import { forClass } from '../../scenes/for-students.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { useAttempt } from '../player/referee-store.ts';
+import { t } from '../../language/translate.ts';
 import { Button } from '../kit/button.tsx';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { clock } from '../../projections/state/format.ts';
+import { useScreenKind } from '../kit/use-size.ts';
 import { Window } from '../kit/window.tsx';
 import { offerFile } from '../actions/say-done.ts';
 import { saveScene } from '../player/scene-file.ts';
@@ -97,16 +99,17 @@ function lastingWarning(session: Session): string | null {
 
 export function ShareButton() {
   const session = useSession();
+  const { phone } = useScreenKind();
   return (
     <Button
-      look="plain"
+      look={phone ? 'bare' : 'plain'}
       icon="upload"
       hint="Copy a link to the moment on the screen"
       shortcut="C"
       aria-label="Copy a link to this moment"
       onClick={() => void share(session)}
     >
-      Share
+      {!phone && t('Share')}
     </Button>
   );
 }

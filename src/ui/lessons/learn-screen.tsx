@@ -10,7 +10,7 @@ import { Button } from '../kit/button.tsx';
 import { CloseButton } from '../kit/close-button.tsx';
 import { later } from '../kit/later.ts';
 import { useScreenKind } from '../kit/use-size.ts';
-import { navigate, openList, setMode } from '../navigation/navigate.ts';
+import { openList, setMode } from '../navigation/navigate.ts';
 import { chooseScreen } from '../actions/cluster-screen.ts';
 import { answer } from '../player/scene-player.ts';
 import { isChallengeOpen, useInScene, useScene, type SceneState } from '../world/scene-store.ts';
@@ -21,7 +21,6 @@ import { hasProgram } from '../actions/program-run.ts';
 import { setViewer, useViewer } from '../viewer/viewer-store.ts';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { Notices } from '../controls/notices.tsx';
-import { OpenButton } from '../controls/open-file.tsx';
 import { CardStage, type Parts } from '../views/cards/card-stage.tsx';
 import { useSides } from '../views/sides/use-sides.ts';
 import { FirstVisit } from './learn/first-visit.tsx';
@@ -186,22 +185,15 @@ function PlainBar() {
   return (
     <LearnBar>
       <HistoriesMenu short={phone} />
-      {!phone && <OpenButton />}
       <Button look="plain" icon="book" onClick={openList}>
-        Lessons
+        {t('Course')}
       </Button>
-      {!phone && (
-        <Button look="plain" icon="disk" onClick={() => navigate({ screen: 'operators' })}>
-          Operations
-        </Button>
-      )}
     </LearnBar>
   );
 }
 
 /** What is closed, and one click away. */
 function Parts() {
-  const { phone } = useScreenKind();
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
@@ -230,7 +222,6 @@ function Parts() {
       >
         {t('Workbench')}
       </Button>
-      {phone && !scene && <OpenButton short />}
     </div>
   );
 }

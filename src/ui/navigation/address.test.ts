@@ -8,6 +8,7 @@ import { BENCH_VIEWS, TEACHERS_PAGES, type Route } from './route.ts';
 const ADDRESSES: readonly [string, Route][] = [
   ['', { screen: 'first' }],
   ['?course', { screen: 'course' }],
+  ['?course=leaders', { screen: 'course', fold: 'leaders' }],
   ['?operators', { screen: 'operators' }],
   ['?teachers', { screen: 'teachers' }],
   ...TEACHERS_PAGES.map((page): [string, Route] => [
@@ -59,7 +60,7 @@ test.each([
   ['?present=1', '?present'],
   ['?present=0', ''],
   ['?bench=nothing&why=4&what-if=x', '?bench'],
-  ['?course=leaders&why=op-4&step=2#top', '?course'],
+  ['?course=leaders&why=op-4&step=2#top', '?course=leaders'],
 ])('“%s” means “%s”', (address, same) => {
   expect(print(parse(address))).toBe(same);
 });

@@ -66,7 +66,7 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
     return { screen: 'rule', name, answer: query.get('answer') ?? undefined, link };
   if (query.has('teachers')) return teachersScreen(query);
   if (query.has('operators')) return { screen: 'operators' };
-  if (query.has('course')) return { screen: 'course' };
+  if (query.has('course')) return { screen: 'course', fold: query.get('course') || undefined };
   if (query.has('bank')) return { screen: 'bank' };
   return query.has('bench') ? { screen: 'bench', view: viewOf(query) } : { screen: 'first' };
 }
@@ -123,8 +123,9 @@ function written(route: Route): Written {
       return { link: route.moment };
     case 'bench':
       return { parameters: { bench: route.view ?? true }, link: route.moment };
-    case 'bank':
     case 'course':
+      return { parameters: { course: route.fold ?? true } };
+    case 'bank':
     case 'operators':
       return { parameters: { [route.screen]: true } };
     case 'teachers':

@@ -34,7 +34,8 @@ export type ClusterScreen =
 
 type Screen =
   | ClusterScreen
-  | { readonly screen: 'course' }
+  /** `fold` is the id of the chapter whose “Go deeper” is open. */
+  | { readonly screen: 'course'; readonly fold?: string | undefined }
   | { readonly screen: 'operators' }
   | { readonly screen: 'teachers'; readonly page?: TeachersPage | undefined }
   | { readonly screen: 'editor' }

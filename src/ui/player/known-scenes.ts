@@ -5,14 +5,7 @@ import type { Scene, SceneSource } from '../../scenes/scene-format.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { problemWords } from '../../lab/syntax/field-path.ts';
-import {
-  ALL_CHALLENGES,
-  BUILT_IN,
-  CHALLENGES,
-  COURSE,
-  SCENES,
-  TRACKS,
-} from '../../lessons/catalogue.ts';
+import { BUILT_IN, SCENE_GROUPS, SCENES } from '../../lessons/catalogue.ts';
 import { useOwnScenes } from './own-scenes.ts';
 
 /** A scene by its id, read; or which ones there are. */
@@ -34,28 +27,17 @@ const readAll = (sources: readonly SceneSource[]): Scene[] =>
   sources.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : []));
 
 export const builtInChallenges = (): Scene[] =>
-  readAll(ALL_CHALLENGES).filter(({ challenge }) => challenge !== null);
+  readAll(BUILT_IN.filter(({ challenge }) => challenge !== undefined));
 
 interface Known {
   readonly title: string;
   readonly scenes: readonly Scene[];
 }
 
-function builtInGroups(): Known[] {
-  return [
-    ...COURSE.map(({ title, lessons, more }) => ({
-      title,
-      scenes: readAll([...lessons, ...more]),
-    })),
-    ...TRACKS.map(({ title, scenes }) => ({
-      title,
-      scenes: readAll(scenes.filter((each) => !SCENES.includes(each))),
-    })),
-    { title: 'Challenges', scenes: readAll(CHALLENGES) },
-  ];
-}
+const builtInGroups = (): Known[] =>
+  SCENE_GROUPS.map(({ title, scenes }) => ({ title: title(), scenes: readAll(scenes) }));
 
-/** Everything that can be opened, grouped as in the list of lessons. It follows changes in other tabs. */
+/** Everything that can be opened, by chapter. It follows changes in other tabs. */
 export function useKnownGroups(): readonly Known[] {
   const [builtIn] = useState(builtInGroups);
   const scenes = useOwnScenes((own) => own.scenes);

@@ -49,6 +49,10 @@ export function lendExercise({ id, own }: RuleTask): string {
 const ownNamed = (name: string): OwnExercise | undefined =>
   lent.get(name) ?? entryNamed(name)?.value;
 
+/** Null if this browser has no exercise with this name or number. */
+export const exerciseTitle = (name: string): string | null =>
+  (findExercise(name) ?? ownNamed(name)?.exercise)?.title ?? null;
+
 /** A new version replaces the one of the same name, which the user can take back. The learner's rule stays. */
 export function keepExercise(text: string): Found {
   const read = readExerciseText(text);

@@ -46,7 +46,7 @@ export function keepScene(given: Scene): Scene {
   if (problem !== null)
     showNotice({
       topic: 'lesson',
-      text: `“${scene.title}” is not stored. ${problem} It works until you close this tab. To keep it, save it as a file under Lessons, or remove another lesson and open it again.`,
+      text: `“${scene.title}” is not stored. ${problem} It works until you close this tab. To keep it, save it as a file under For teachers, or remove another lesson and open it again.`,
     });
   return scene;
 }

@@ -26,7 +26,9 @@ import { useDroppedRecording } from '../controls/open-file.tsx';
 import { ShareDialog } from '../controls/share.tsx';
 import { Spoken } from './spoken.tsx';
 
-const Course = later(() => import('../lessons/course.tsx'), 'Course');
+const Road = later(() => import('../lessons/road/road.tsx'), 'Road');
+const OperatorsDoor = later(() => import('../lessons/road/operators-door.tsx'), 'OperatorsDoor');
+const TeachersDoor = later(() => import('../lessons/teach/teachers-door.tsx'), 'TeachersDoor');
 const Bench = later(() => import('./bench/bench.tsx'), 'Bench');
 const ClassLinks = later(() => import('../lessons/teach/class-links.tsx'), 'ClassLinks');
 const LessonEditor = lazy(async () => ({
@@ -107,10 +109,11 @@ const TEACHERS: Readonly<Record<TeachersPage, ReactNode>> = {
 function pageOf(route: Route): ReactNode {
   switch (route.screen) {
     case 'course':
+      return <Road />;
     case 'operators':
-      return <Course />;
+      return <OperatorsDoor />;
     case 'teachers':
-      return route.page === undefined ? <Course /> : TEACHERS[route.page];
+      return route.page === undefined ? <TeachersDoor /> : TEACHERS[route.page];
     case 'work':
       return <Gradebook />;
     case 'rule':

@@ -29,7 +29,7 @@ import { copy } from '../../platform/copy.ts';
 import { addressOf } from '../../actions/page-link.ts';
 import { usePublicAddress } from '../../platform/public-address.ts';
 import { offerFile } from '../../actions/say-done.ts';
-import { TeachBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/teach-bar.tsx';
 import {
   keepAssignment,
   openAssignmentFiles,
@@ -74,7 +74,7 @@ export function Assignments() {
   const findings = useFindings(draft);
   return (
     <div className="desk-page">
-      <TeachBar title="Assignments" />
+      <TeachBar page="assignments" />
       <main className="desk-split">
         <section className="desk-words" aria-label="The assignment">
           <h1 className="lesson-head">Set homework with one link.</h1>

@@ -20,7 +20,7 @@ import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { offerFile } from '../../actions/say-done.ts';
-import { TeachBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/teach-bar.tsx';
 import { openAssignmentFiles, useAssignments } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
@@ -43,7 +43,7 @@ export function Gradebook() {
   );
   return (
     <div className="desk-page">
-      <TeachBar title="Gradebook" />
+      <TeachBar page="gradebook" />
       <main className="desk-split">
         <section className="desk-words" aria-label="What needs a look">
           {book === null ? <NoAssignment /> : <Words book={book} students={people.length} />}

@@ -25,7 +25,7 @@ import { Button } from '../../kit/button.tsx';
 import { builtInChallenges } from '../../player/known-scenes.ts';
 import { keepScene, useOwnScenes, wouldReplace } from '../../player/own-scenes.ts';
 import { offerFile } from '../../actions/say-done.ts';
-import { TeachBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/teach-bar.tsx';
 import { useEntries, useGradebook } from './gradebook-store.ts';
 import { Inbox, useDrops } from './inbox.tsx';
 import { replayListed } from './open-cell.ts';
@@ -62,7 +62,7 @@ function withoutChallenge(
   const problem = read.ok
     ? unread('nothing', () =>
         t(
-          'This file differs from your challenge {challenge}, so it is ignored. To use it instead, open it under Lessons.',
+          'This file differs from your challenge {challenge}, so it is ignored. To use it instead, open it under For teachers.',
           { challenge: read.scene.id },
         ),
       )
@@ -81,7 +81,7 @@ export function HandIns() {
   const isOver = useDrops(sift);
   return (
     <div className="teach-page">
-      <TeachBar title="Hand-ins" />
+      <TeachBar page="hand-ins" />
       <main className="teach">
         <h1>Check the whole class at once.</h1>
         <p>

@@ -1,6 +1,7 @@
 // A student's assignment: the name, the tasks with how far each is, and one hand-in for all of them.
 
 import { useState } from 'react';
+import { t } from '../../../language/translate.ts';
 import { plural } from '../../../projections/state/format.ts';
 import { fileNameOf, keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
 import { isSolved, scoreOf, type Sheet } from '../../../grading/sheet.ts';
@@ -22,9 +23,8 @@ export function HomeworkScreen({ body }: { readonly body: string }) {
   return (
     <div className="desk-page">
       <LearnBar
-        back={platform === null ? 'All lessons' : null}
-        onBack={openList}
-        group="Assignment"
+        back={platform === null ? { words: t('Course'), go: openList } : null}
+        group={t('Assignment')}
         title={assignment.title}
       />
       <main className="desk-split">

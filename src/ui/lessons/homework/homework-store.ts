@@ -18,6 +18,7 @@ import {
 } from '../../../grading/sheet.ts';
 import { tidyName, type TaskWork } from '../../../grading/work.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
+import type { RouteTo } from '../../navigation/route.ts';
 import { joined } from './joined.ts';
 import { NO_ROOM, recall, watchOtherTabs, writeText } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -59,6 +60,15 @@ export function loadHomework(body: string): Done {
   const before = joined.use.getState().entries.find(({ name }) => name === assignment.id);
   if (lms === null) signAs(before?.value.by ?? '');
   return { ok: true };
+}
+
+/** The title of the assignment or the task that the route names. It is null if the link cannot be read. */
+export function homeworkTitle(route: RouteTo<'assignment' | 'task'>): string | null {
+  const { body, assignment: open } = useHomework.getState();
+  const read = body === route.body ? null : readAssignmentBody(route.body, LIBRARY);
+  const assignment = read === null ? open : read.ok ? read.assignment : null;
+  const task = assignment?.tasks.find((each) => 'task' in route && keyOf(each) === route.task);
+  return (task ?? assignment)?.title ?? null;
 }
 
 /** An empty name asks for one again. */

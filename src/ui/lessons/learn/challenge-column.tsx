@@ -7,7 +7,9 @@ import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { inLanguage, type Challenge, type Scene } from '../../../scenes/scene-format.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
-import { ALL_CHALLENGES } from '../../../lessons/catalogue.ts';
+import { t } from '../../../language/translate.ts';
+import { BUILT_IN } from '../../../lessons/catalogue.ts';
+import { placeOf } from '../../../lessons/road.ts';
 import { attemptFailureWords } from '../../../scenes/attempt.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { Button } from '../../kit/button.tsx';
@@ -24,6 +26,7 @@ import { LinkNote } from '../../player/link-note.tsx';
 import { useScene } from '../../world/scene-store.ts';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from './close-tools.tsx';
+import { itemAfter, listOf } from './item-list.ts';
 import { isOperated } from './operator-lines.ts';
 import { hintsOf, noteHints, noteSolved, useProgress } from './progress.ts';
 import { useAttempt } from '../../player/referee-store.ts';
@@ -213,23 +216,37 @@ function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
   );
 }
 
+function Onward({ id }: { readonly id: string }) {
+  const screen = useRoute((route) => route.screen);
+  const place = placeOf(id);
+  const next = itemAfter(place);
+  const { go } = listOf(place, { screen });
+  return (
+    <button
+      type="button"
+      className="lesson-link"
+      onClick={next === null ? go : () => navigate({ screen: 'scene', source: next.id })}
+    >
+      {next !== null
+        ? t('Next drill: {title}', { title: sceneTitle(next.id) })
+        : place?.kind === 'drill'
+          ? t('This is the last drill. Choose another')
+          : t('Choose what to do next')}
+    </button>
+  );
+}
+
+const sceneTitle = (id: string): string =>
+  inLanguage(BUILT_IN.find((scene) => scene.id === id)?.title ?? id);
+
 function Result({ scene, challenge }: Props) {
   const { attempt } = useAttempt();
   const hints = useHintsRead(scene.id, challenge.hints);
   const homework = useRoute(({ screen }) => screen === 'task');
   if (attempt === null) return null;
   const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
-  const next = ALL_CHALLENGES[ALL_CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
-  // An operator goes on to the next challenge; a student hands in first.
-  const goOn = () =>
-    next === undefined ? openList() : navigate({ screen: 'scene', source: next.id });
-  const onward = !homework && (
-    <button type="button" className="lesson-link" onClick={goOn}>
-      {next === undefined
-        ? 'This is the last challenge. Choose another'
-        : `Next challenge: ${inLanguage(next.title)}`}
-    </button>
-  );
+  // An operator goes on to the next drill; a student hands in first.
+  const onward = !homework && <Onward id={scene.id} />;
   return (
     <>
       {isOperated(challenge) && onward}

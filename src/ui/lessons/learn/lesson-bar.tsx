@@ -1,31 +1,34 @@
 // The bar above a lesson.
 
-import { COURSE, TRACKS } from '../../../lessons/catalogue.ts';
-import { capital } from '../../../projections/state/format.ts';
+import { placeLabel, placeOf } from '../../../lessons/road.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
-import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { teachersPageName } from '../../navigation/page-names.ts';
 import { useScene } from '../../world/scene-store.ts';
+import { listOf, wayTo } from './item-list.ts';
 import { LearnBar } from './learn-bar.tsx';
 
 export function LessonBar() {
   const scene = useScene((state) => state.scene);
-  const isOpen = ({ id }: { readonly id: string }): boolean => id === scene?.id;
-  const group =
-    COURSE.find(({ lessons, more }) => [...lessons, ...more].some(isOpen)) ??
-    TRACKS.find(({ scenes }) => scenes.some(isOpen));
   const { phone } = useScreenKind();
-  const homework = useRoute(({ screen }) => screen === 'task');
+  const screen = useRoute((route) => route.screen);
   const table = useRoute((route) => (route.screen === 'run' ? route.table : undefined));
+  // The editor may play a changed copy of a built-in lesson.
+  const place = scene === null || screen === 'editor' ? null : placeOf(scene.id);
+  const back =
+    table === undefined
+      ? listOf(place, { screen })
+      : wayTo(teachersPageName(table), {
+          screen: 'teachers',
+          page: table,
+        });
   return (
     <LearnBar
-      back={capital(table ?? 'lessons')}
-      onBack={() =>
-        table === undefined ? openList() : navigate({ screen: 'teachers', page: table })
-      }
-      group={group?.title ?? (scene?.challenge ? 'Challenges' : undefined)}
+      back={back}
+      group={place === null ? undefined : placeLabel(place)}
       title={scene?.title ?? ''}
-      share={!homework}
+      share={screen !== 'task'}
     >
       <HistoriesMenu short={phone} />
     </LearnBar>

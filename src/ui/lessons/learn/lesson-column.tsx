@@ -17,7 +17,6 @@ import { LinkNote } from '../../player/link-note.tsx';
 import { CloseTools } from './close-tools.tsx';
 import { LessonMerge } from './lesson-merge.tsx';
 import { LessonTurns } from './lesson-turns.tsx';
-import { noteAnswer, noteDone } from './progress.ts';
 import { StoryTools } from './story-tools.tsx';
 import { Terms } from './terms.tsx';
 
@@ -25,7 +24,6 @@ export function LessonColumn() {
   const state = useScene();
   const { scene, steps } = state;
   useEffect(() => listenToPages(), []);
-  useNoted(state);
   if (scene === null) return null;
   return (
     <section
@@ -43,15 +41,6 @@ export function LessonColumn() {
       <LessonTurns state={state} isQuiet={worldOfOwnAnswer(state) !== undefined} />
     </section>
   );
-}
-
-/** What was answered and seen counts, also where the lesson is left in the middle. */
-function useNoted({ scene, steps, phase }: SceneState): void {
-  useEffect(() => {
-    if (scene === null) return;
-    for (const { id, answer: right } of steps) if (right !== null) noteAnswer(scene.id, id);
-    if (steps.length === scene.script.length && phase === 'standing') noteDone(scene.id);
-  }, [scene, steps, phase]);
 }
 
 const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== null;

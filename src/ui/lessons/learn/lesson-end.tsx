@@ -1,24 +1,33 @@
 // The button that takes the place of Next after a lesson's last step.
 
-import { SCENES, TRACKS } from '../../../lessons/catalogue.ts';
+import { t } from '../../../language/translate.ts';
+import { placeOf, type ItemPlace } from '../../../lessons/road.ts';
 import { Icon } from '../../kit/icon.tsx';
-import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import type { Route } from '../../navigation/route.ts';
+import { itemAfter, listOf, wayTo, type Way } from './item-list.ts';
 
-export function LessonEnd({ id, look }: { id: string; look: string }) {
-  const isThis = (scene: { readonly id: string }): boolean => scene.id === id;
-  const homework = useRoute(({ screen }) => screen === 'task');
-  // A lesson of one's own is in no order, and neither is a task of an assignment.
-  const order = [SCENES, ...TRACKS.map(({ scenes }) => scenes)].find((each) => each.some(isThis));
-  const next = homework ? undefined : order?.[order.findIndex(isThis) + 1];
+function wayOn(place: ItemPlace | null, screen: Route['screen']): Way {
+  const { go } = listOf(place, { screen });
+  if (screen === 'task') return { words: t('All tasks'), go };
+  if (place === null) return { words: t('Your lessons'), go };
+  const isDrill = place.kind === 'drill';
+  const next = itemAfter(place);
+  if (next !== null)
+    return wayTo(isDrill ? t('Next drill') : t('Next lesson'), {
+      screen: 'scene',
+      source: next.id,
+    });
+  if (isDrill) return { words: t('All drills'), go };
+  return { words: place.stop === null ? t('Pick the next lesson') : t('Back to the road'), go };
+}
+
+export function LessonEnd({ id, look }: { readonly id: string; readonly look: string }) {
+  const screen = useRoute((route) => route.screen);
+  const { words, go } = wayOn(placeOf(id), screen);
   return (
-    <button
-      type="button"
-      className={look}
-      onClick={() =>
-        next === undefined ? openList() : navigate({ screen: 'scene', source: next.id })
-      }
-    >
-      <strong>{homework ? 'All tasks' : next === undefined ? 'All lessons' : 'Next lesson'}</strong>
+    <button type="button" className={look} onClick={go}>
+      <strong>{words}</strong>
       <Icon name="right" />
     </button>
   );

@@ -4,6 +4,7 @@ import { memo, useState } from 'react';
 import type { Following } from '../../../browser/protocol/session-types.ts';
 import type { Call } from '../../../projections/programs/call.ts';
 import type { CallLog } from '../../../projections/programs/program-calls.ts';
+import { t } from '../../../language/translate.ts';
 import { plural } from '../../../projections/state/format.ts';
 import { explainCall } from '../../../projections/programs/call-explanation.ts';
 import { purposeOf } from '../../../projections/programs/wire-words.ts';
@@ -50,7 +51,7 @@ export function ProgramBar() {
         </Button>
       )}
       <Button look="plain" icon="book" onClick={openList}>
-        Lessons
+        {t('Course')}
       </Button>
     </LearnBar>
   );

@@ -26,6 +26,8 @@ export interface Progress {
   readonly challenges: Readonly<Record<string, number>>;
   /** By challenge: how many of its hints were opened. */
   readonly hints?: Readonly<Record<string, number>>;
+  /** By lesson: the fewest wrong first answers in a run that answered every question. */
+  readonly missed?: Readonly<Record<string, number>>;
   /** The lesson that was opened last. */
   readonly last: string | null;
 }
@@ -39,18 +41,21 @@ export interface LessonProgress {
 type Fact =
   | `answered.${string}.${string}`
   | `done.${string}`
-  | `${'solved' | 'hints'}.${string}.${number}`;
+  | `${'solved' | 'hints' | 'missed'}.${string}.${number}`;
 
 const KEY = 'progress';
 const NONE: LessonProgress = { answered: [], done: false };
 
-export const progressOf = ({ lessons }: Pick<Progress, 'lessons'>, id: string): LessonProgress =>
+const progressOf = ({ lessons }: Pick<Progress, 'lessons'>, id: string): LessonProgress =>
   (Object.hasOwn(lessons, id) ? lessons[id] : undefined) ?? NONE;
 
 export function hintsOf({ hints }: Pick<Progress, 'hints'>, id: string): number {
   const count = isRecord(hints) && Object.hasOwn(hints, id) ? hints[id] : 0;
   return typeof count === 'number' ? count : 0;
 }
+
+const fewestMissed = ({ missed = {} }: Progress, id: string): number =>
+  (Object.hasOwn(missed, id) ? missed[id] : undefined) ?? Infinity;
 
 /** The same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
 function withFacts(progress: Progress, added: readonly string[]): Progress {
@@ -69,6 +74,8 @@ function withFacts(progress: Progress, added: readonly string[]): Progress {
       return { ...sum, challenges: { ...sum.challenges, [id]: Number(detail) } };
     if (kind === 'hints' && Number(detail) > hintsOf(sum, id))
       return { ...sum, hints: { ...sum.hints, [id]: Number(detail) } };
+    if (kind === 'missed' && Number(detail) < fewestMissed(sum, id))
+      return { ...sum, missed: { ...sum.missed, [id]: Number(detail) } };
     return sum;
   }, progress);
 }
@@ -101,6 +108,7 @@ function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
     ...fields,
     lessons: entriesOf('lessons', isLesson),
     challenges: entriesOf('challenges', isCount),
+    missed: entriesOf('missed', isCount),
     last: typeof fields['last'] === 'string' ? fields['last'] : null,
   };
   const [reason] = problems;
@@ -129,8 +137,8 @@ function refresh(last?: string): void {
   const stored = last === undefined || last === sum.last ? sum : { ...sum, last };
   if (stored !== summary && unreadable === null) remember('localStorage', KEY, stored);
   const shown = withFacts(stored, factsThat(false));
-  const { lessons, challenges, hints = {} } = shown;
-  useProgress.setState({ lessons, challenges, hints, last: shown.last });
+  const { lessons, challenges, hints = {}, missed = {} } = shown;
+  useProgress.setState({ lessons, challenges, hints, missed, last: shown.last });
   useUnreadableProgress.setState({ unreadable });
 }
 
@@ -156,6 +164,8 @@ function note(fact: Fact, lesson?: string): void {
 export const noteAnswer = (id: string, step: string): void => note(`answered.${id}.${step}`, id);
 
 export const noteDone = (id: string): void => note(`done.${id}`, id);
+
+export const noteMissed = (id: string, count: number): void => note(`missed.${id}.${count}`, id);
 
 export const noteSolved = (id: string, actions: number): void => note(`solved.${id}.${actions}`);
 

@@ -3,11 +3,15 @@
 
 import { useEffect, useState } from 'react';
 import type { Exercise } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
+import { placeOf } from '../../../lessons/road.ts';
 import { Button } from '../../kit/button.tsx';
-import { openList, replaceRoute, routeNow } from '../../navigation/navigate.ts';
+import { useScreenKind } from '../../kit/use-size.ts';
+import { openList, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { exerciseAddress, exerciseAt, type Found } from '../../player/own-exercises.ts';
 import { workOn } from '../../player/rule-work.ts';
 import { copy } from '../../platform/copy.ts';
+import { listOf } from '../learn/item-list.ts';
 import { LearnBar } from '../learn/learn-bar.tsx';
 import { Refuted } from './refuted.tsx';
 import { useAttempt } from './use-attempt.ts';
@@ -40,12 +44,12 @@ export function RulePage(props: Props) {
     return <Open key={found.exercise.name} exercise={found.exercise} offered={offered} />;
   return (
     <div className="rules">
-      <LearnBar back="Lessons" onBack={openList} title="Rules" />
+      <LearnBar back={{ words: t('Course'), go: openList }} title={t('Write the rule')} />
       <main className="rule-words">
         <h1 className="lesson-head">Loom could not open this exercise.</h1>
         <p className="lesson-say rule-refusal">{found.reason}</p>
         <button type="button" className="big-button big-primary" onClick={openList}>
-          <strong>All exercises</strong>
+          <strong>{t('Open the course')}</strong>
         </button>
       </main>
     </div>
@@ -62,11 +66,20 @@ function Open({ exercise, offered }: { exercise: Exercise; offered: string | nul
       link: {},
     });
   const { refuted } = attempt;
+  const { phone } = useScreenKind();
+  const screen = useRoute((route) => route.screen);
+  const back = listOf(placeOf(exercise.name, 'rule'), { screen });
   return (
     <div className="rules" data-screen={refuted === null ? 'write' : 'refuted'}>
-      <LearnBar back="Lessons" onBack={openList} group="Rules" title={exercise.title}>
-        <Button look="plain" icon="upload" hint="Copy a link to your rule" onClick={share}>
-          Share
+      <LearnBar back={back} group={t('Write the rule')} title={exercise.title}>
+        <Button
+          look={phone ? 'bare' : 'plain'}
+          icon="upload"
+          hint={t('Copy a link to your rule')}
+          aria-label={t('Share')}
+          onClick={share}
+        >
+          {!phone && t('Share')}
         </Button>
       </LearnBar>
       {refuted === null ? (

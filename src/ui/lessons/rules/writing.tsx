@@ -8,10 +8,13 @@ import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { mistakeWords } from '../../../projections/wording/expression-mistake-words.ts';
 import { Button } from '../../kit/button.tsx';
+import { t } from '../../../language/translate.ts';
+import { placeOf } from '../../../lessons/road.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Ticked } from '../../kit/ticked.tsx';
-import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
+import { listOf } from '../learn/item-list.ts';
+import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { noteWork, useRuleWork, workOn } from '../../player/rule-work.ts';
 import { useLive } from '../../world/live.ts';
 import { Terms } from '../learn/terms.tsx';
@@ -193,8 +196,8 @@ function mainAction(attempt: Attempt, homework: boolean): MainAction {
   const next = builtInExercises().find(({ number }) => number === (exercise.number ?? -1) + 1);
   return next === undefined || homework
     ? {
-        label: homework ? 'All tasks' : 'All lessons',
-        act: openList,
+        label: homework ? t('All tasks') : t('Choose what to do next'),
+        act: listOf(placeOf(exercise.name, 'rule'), routeNow()).go,
       }
     : {
         label: 'Next rule',

@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { forClass } from '../../../scenes/for-students.ts';
 import { Button } from '../../kit/button.tsx';
-import { TeachBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/teach-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';
 import { saveScene } from '../../player/scene-file.ts';
 import { openScene } from '../../player/scene-player.ts';
@@ -33,7 +33,7 @@ export function ClassLinks() {
   };
   return (
     <div className="teach-page">
-      <TeachBar title="Class links" />
+      <TeachBar page="links" />
       <main className="teach class-links">
         <h1>Open a lesson at any question.</h1>
         <p>

@@ -5,7 +5,7 @@ import { useMemo, useState } from 'react';
 import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
-import { TeachBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/teach-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';
 import { isOwn } from '../../player/own-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
@@ -40,7 +40,7 @@ export function Handouts() {
   const ready = scenes.every(({ id }) => made[id] !== undefined);
   return (
     <div className="teach-page handouts">
-      <TeachBar title="Handouts" />
+      <TeachBar page="handouts" />
       <main className="teach">
         <div className="teach-line handout-choice">
           <label>

@@ -1,6 +1,7 @@
 // Rows of "Your own lessons" that cannot be played: drafts, and data that this version cannot read.
 
 import { Button } from '../../kit/button.tsx';
+import { Icon, type IconName } from '../../kit/icon.tsx';
 import { joined } from '../homework/joined.ts';
 import { storedRules } from '../../player/rule-work.ts';
 import { storedExercises } from '../../player/own-exercises.ts';
@@ -12,6 +13,19 @@ import type { Item, Unreadable } from '../../platform/memory.ts';
 import { drafts, removeDraft } from './editor-store.ts';
 
 export type Say = (words: string, undo?: () => void) => void;
+
+interface OwnTitleProps {
+  readonly icon: IconName;
+  readonly title: string;
+  readonly open: () => void;
+}
+
+export const OwnTitle = ({ icon, title, open }: OwnTitleProps) => (
+  <button type="button" className="road-item" onClick={open}>
+    <Icon name={icon} />
+    <span>{title}</span>
+  </button>
+);
 
 interface SaveAndRemoveProps {
   readonly name: string;
@@ -44,9 +58,7 @@ export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null;
         {edit === null ? (
           <span className="own-text">{name}</span>
         ) : (
-          <button type="button" className="lesson-link" onClick={() => edit(draft)}>
-            {name}
-          </button>
+          <OwnTitle icon="console" title={name} open={() => edit(draft)} />
         )}
         <SaveAndRemove
           name={name}

@@ -3,6 +3,7 @@
 
 import { useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Phase } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { Logo } from '../../kit/icon.tsx';
 import { navigate, openList, reloadPage } from '../../navigation/navigate.ts';
@@ -93,7 +94,7 @@ function WaysOn({ first }: { first: 'reload' | 'new' }) {
         {first === 'reload' ? ways : ways.toReversed()}
         {first === 'new' && (
           <Button icon="book" onClick={openList}>
-            Lessons
+            {t('Course')}
           </Button>
         )}
       </div>

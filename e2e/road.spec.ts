@@ -1,0 +1,120 @@
+// The road, its marks, and its two doors.
+
+import { openStopped } from './support/live-page.ts';
+import { itemRow, openCourse, openDoor, openItem } from './support/road.ts';
+import { axeFindings, smallTexts } from './support/screen-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+const FAST = 'host=one&storage=memory';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+const overflow = (page: Page): Promise<number> =>
+  page.locator('main').evaluate((main) => main.scrollHeight - main.clientHeight);
+
+test('the road fits its window with few controls, and its folds and doors have addresses', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openStopped(page, `?${FAST}`);
+  await openCourse(page);
+  await expect(page).toHaveTitle('Course · Loom');
+  await expect(button(page, /^Start with stop 1/)).toBeVisible();
+  const controls = page.locator('button, a[href], input, select, summary, [tabindex="0"]');
+  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(30);
+  expect([await overflow(page), await smallTexts(page)]).toEqual([0, []]);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect.poll(() => overflow(page)).toBe(0);
+
+  const entries = await page.evaluate(() => history.length);
+  await button(page, 'Go deeper').first().click();
+  await expect(itemRow(page, 'Can a returning store cause trouble?')).toContainText('After stop 4');
+  await button(page, 'Go deeper').last().click();
+  await expect(page).toHaveURL(/\?course=transactions&/);
+  await expect(page.locator('.road-sheet')).toHaveCount(1);
+  await expect(itemRow(page, 'Move money')).toBeInViewport();
+  expect(await page.evaluate(() => history.length)).toBe(entries);
+  expect(await axeFindings(page)).toEqual([]);
+
+  await openItem(page, 'lock', 'rule');
+  await expect(page).toHaveTitle('Must a reader stop at this lock? · Loom');
+  await button(page, 'Course').click();
+  await expect(page).toHaveURL(/\?course=transactions&/);
+  await openDoor(page, 'operators');
+  await expect(page.locator('.road-item')).toHaveCount(9);
+  await openDoor(page, 'teachers');
+  expect(await axeFindings(page)).toEqual([]);
+  await button(page, /^Gradebook/).click();
+  await expect(page).toHaveTitle('Gradebook · Loom');
+  await button(page, 'For teachers').click();
+  await expect(page).toHaveURL(/\?teachers&/);
+});
+
+/** Presses on until the lesson waits for this button. */
+async function playUntil(page: Page, goal: string): Promise<void> {
+  await expect(async () => {
+    const done = page.locator('.lesson[data-phase=standing]').locator(goal);
+    if (!(await done.isVisible()) && !(await page.locator('.answer:enabled').first().isVisible()))
+      await page.keyboard.press('PageDown');
+    await expect(done).toBeVisible({ timeout: 300 });
+  }).toPass({ intervals: [0] });
+}
+
+test('a wrong first answer is only seen, also after a reload, and a retake earns the mark', async ({
+  page,
+}) => {
+  const title = 'Why are two stores not enough?';
+  const [RIGHT, WRONG] = ['.answer >> nth=0', '.answer >> nth=1'];
+  const END = 'button:has-text("Next lesson")';
+  const answer = async (option: string): Promise<void> => {
+    await playUntil(page, option);
+    await page.locator(option).click();
+    await playUntil(page, END);
+  };
+  await page.goto(`/?scene=two-stores&step=9&${FAST}`);
+  await expect(page.locator(END)).toBeVisible();
+  await expect(page.locator('.learn-title')).toHaveText(`Stop 5 · ${title}`);
+  await openCourse(page);
+  await expect(page.getByText('No stop seen yet')).toBeVisible();
+
+  await itemRow(page, title).click();
+  await playUntil(page, WRONG);
+  const question = page.url();
+  await answer(WRONG);
+  // The same visit returns to the question, and is loaded again.
+  await page.evaluate((address) => history.replaceState(history.state, '', address), question);
+  await page.reload();
+  await answer(RIGHT);
+  await openCourse(page);
+  await expect(itemRow(page, title)).toContainText('Seen, one answer missed');
+  await expect(page.getByText('1 seen, 0 answered correctly')).toBeVisible();
+
+  await itemRow(page, title).click();
+  await answer(RIGHT);
+  await page.locator(END).click();
+  await expect(page).toHaveTitle('What if the network splits in two? · Loom');
+  await openCourse(page);
+  await expect(itemRow(page, title)).toContainText('Answered correctly');
+  await expect(button(page, /^Continue with stop 1/)).toBeVisible();
+});
+
+test('on a phone the road opens at the next stop, and a lesson shows its title', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openStopped(page, `?${FAST}`);
+  await page.evaluate(() => {
+    const early = 'elect lose-the-leader write-done power-cut two-stores partition one-map';
+    for (const id of early.split(' ')) localStorage.setItem(`loom.progress.done.${id}`, '');
+  });
+  await openStopped(page, `?course&${FAST}`);
+  const next = button(page, /^What happens when a Region grows.*Continue/);
+  await expect(next).toBeInViewport({ ratio: 1 });
+  expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
+  await next.click();
+  await expect(page.locator('.learn-title')).toHaveText(/^Stop 8 · What happens/);
+  await expect(page.locator('.learn-title')).toBeInViewport({ ratio: 1 });
+  expect((await button(page, 'Help').boundingBox())?.x).toBeGreaterThan(330);
+});

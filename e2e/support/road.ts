@@ -1,0 +1,55 @@
+// The road and its doors, as a person finds their way to them.
+
+import type { Locator, Page } from 'playwright/test';
+import { placeOf, type Family } from '../../src/lessons/road.ts';
+import { titleOf } from '../../src/ui/lessons/road/items.ts';
+import { menuEntry } from './bench.ts';
+
+/** It works from any screen that has a way there, and on the road itself. */
+export async function openCourse(page: Page): Promise<void> {
+  const road = page.locator('main.road');
+  const course = page.getByRole('button', { name: 'Course', exact: true });
+  const back = page.locator('.learn-back');
+  const menu = page.locator('.bench-bar').getByRole('button', { name: 'Menu', exact: true });
+  await road.or(course).or(back).or(menu).first().waitFor();
+  if (await road.isVisible()) return;
+  if (await menu.isVisible()) {
+    await menu.click();
+    await menuEntry(page, 'Course').click();
+  } else {
+    if (!(await course.isVisible())) await back.click();
+    await course.click();
+  }
+  await road.waitFor();
+}
+
+export async function openDoor(page: Page, who: 'teachers' | 'operators'): Promise<void> {
+  await openCourse(page);
+  await page.getByRole('button', { name: `For ${who}` }).click();
+  await page.getByRole('heading', { name: `For ${who}` }).waitFor();
+}
+
+/** The button of a stop, or the row of an item in an open sheet. */
+export const itemRow = (page: Page, title: string): Locator =>
+  page.locator('.road-stop, .road-item').filter({ hasText: title });
+
+/** Opens a built-in lesson, challenge, story, drill or rule by clicking through the road. */
+export async function openItem(page: Page, id: string, family: Family = 'scene'): Promise<void> {
+  const place = placeOf(id, family);
+  if (place === null) throw new Error(`The road has no ${family} ${id}.`);
+  if (place.chapter === null) await openDoor(page, 'operators');
+  else {
+    await openCourse(page);
+    const chapter = page.getByRole('region', { name: place.chapter.title(), exact: true });
+    const closed = chapter.getByRole('button', { name: 'Go deeper', expanded: false });
+    if (place.stop === null && (await closed.isVisible())) await closed.click();
+  }
+  await itemRow(page, titleOf(place)).click();
+}
+
+/** Goes through the road to the visitor's own cluster. */
+export async function backToCluster(page: Page, screen: 'first' | 'bench'): Promise<void> {
+  await openCourse(page);
+  const name = screen === 'first' ? 'Loom' : 'Workbench';
+  await page.getByRole('button', { name, exact: true }).click();
+}

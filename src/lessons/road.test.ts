@@ -1,0 +1,60 @@
+// Every built-in item has one place on the road, and the lists follow it.
+
+import { expect, test } from 'vitest';
+import { builtInExercises } from '../exercises/catalog.ts';
+import { BUILT_IN, SCENE_GROUPS } from './catalogue.ts';
+import { KEYWORDS, keywordsOf } from './keywords.ts';
+import { LIBRARY } from './library.ts';
+import { comesBefore, familyOf, ITEMS, placeLabel, placeOf, type Family } from './road.ts';
+
+const idsOf = (family: Family): string[] =>
+  ITEMS.filter((item) => familyOf(item) === family).map(({ id }) => id);
+
+test('every built-in scene and rule appears exactly once, and the lists have the road’s order', () => {
+  const scenes = idsOf('scene');
+  expect(new Set(scenes).size).toBe(scenes.length);
+  expect(BUILT_IN.map(({ id }) => id)).toEqual(scenes);
+  expect(SCENE_GROUPS.flatMap((group) => group.scenes.map(({ id }) => id))).toEqual(scenes);
+  const rules = builtInExercises().map(({ name }) => name);
+  expect(idsOf('rule').toSorted()).toEqual(rules.toSorted());
+  expect(LIBRARY.rules.map(({ id }) => id)).toEqual(idsOf('rule'));
+});
+
+test('twelve stops are numbered in order, and each asks a question', () => {
+  const stops = BUILT_IN.filter(({ id }) => placeOf(id)?.stop);
+  expect(stops.map(({ id }) => placeOf(id)?.stop)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+  expect(stops.filter(({ script }) => !script.some(({ ask }) => ask))).toEqual([]);
+});
+
+test('an item waits only for a stop of a later chapter', () => {
+  const waiting = ITEMS.filter(({ after }) => after !== null);
+  expect(waiting).not.toEqual([]);
+  for (const { id, after, chapter } of waiting)
+    expect(after, id).toBeGreaterThan(placeOf(chapter?.stops[1] ?? '')?.stop ?? Infinity);
+});
+
+test.each([
+  ['lose-the-leader', 'scene', 'Stop 2'],
+  ['merge', 'scene', 'Lesson'],
+  ['two-leaders', 'scene', 'Challenge'],
+  ['lose-pd-leader', 'scene', 'Drill'],
+  ['vote', 'rule', 'Write the rule'],
+  ['vote', 'scene', null],
+  ['constructor', 'scene', null],
+] as const)('%s, as a %s, is labeled %s', (id, family, label) => {
+  const place = placeOf(id, family);
+  expect(place && placeLabel(place)).toBe(label);
+});
+
+test('only the early stops come before Regions and PD', () => {
+  const ids = ['partition', 'one-map', 'first-split', 'client-map', 'lease', 'my-own'];
+  expect(ids.filter((id) => comesBefore(id, 'region'))).toEqual(['partition']);
+  expect(ids.filter((id) => comesBefore(id, 'pd'))).toEqual(ids.slice(0, 3));
+});
+
+test('keywords belong to items that exist', () => {
+  for (const [family, byId] of Object.entries(KEYWORDS))
+    expect(idsOf(family as Family)).toEqual(expect.arrayContaining(Object.keys(byId)));
+  const found = ITEMS.filter((item) => keywordsOf(item).includes('pessimistic'));
+  expect(found.map(({ id }) => id)).toContain('txn-deadlock');
+});

@@ -1,0 +1,33 @@
+// The ways out of a lesson, a challenge or a rule: to the list that has it, and on to the next item.
+
+import { t } from '../../../language/translate.ts';
+import { ITEMS, type ItemPlace } from '../../../lessons/road.ts';
+import { isPackaged, navigate, openList } from '../../navigation/navigate.ts';
+import type { Route } from '../../navigation/route.ts';
+
+export interface Way {
+  readonly words: string;
+  readonly go: () => void;
+}
+
+export const wayTo = (words: string, route: Route): Way => ({ words, go: () => navigate(route) });
+
+export const toTeachers = (): Way => wayTo(t('For teachers'), { screen: 'teachers' });
+
+/** The list that has this item. One without a place is the visitor's own, so the teachers' page lists it. */
+export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'>): Way {
+  if (screen === 'task' || isPackaged()) return { words: t('Assignment'), go: openList };
+  if (place === null) return toTeachers();
+  if (place.chapter === null) return wayTo(t('For operators'), { screen: 'operators' });
+  const fold = place.stop === null ? place.chapter.id : undefined;
+  return wayTo(t('Course'), { screen: 'course', fold });
+}
+
+/** The next stop or the next drill. Deeper items are not a sequence, so nothing follows them. */
+export function itemAfter(place: ItemPlace | null): ItemPlace | null {
+  if (place === null || (place.stop === null && place.kind !== 'drill')) return null;
+  const sequence = ITEMS.filter(({ stop, kind }) =>
+    place.stop === null ? kind === 'drill' : stop !== null,
+  );
+  return sequence[sequence.indexOf(place) + 1] ?? null;
+}

@@ -1,0 +1,44 @@
+// What a run through a lesson earns.
+
+import { expect, test } from 'vitest';
+import { elect } from '../../../lessons/scenes/elect.ts';
+import { readScene } from '../../../scenes/scene-reader.ts';
+import type { StepDone } from '../../../scenes/scene-run.ts';
+import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type RunState } from './lesson-run.ts';
+
+const read = readScene(elect);
+if (!read.ok) throw new Error(read.problem.message);
+const { scene } = read;
+
+const RIGHT: Readonly<Record<string, string>> = { silence: 's1', leads: 'one' };
+
+/** The lesson rests after so many steps. Its questions are steps 2 and 6 of 8. */
+const at = (count: number, answers: RunState['answers'] = {}): RunState => ({
+  scene,
+  answers,
+  phase: 'standing',
+  steps: scene.script
+    .slice(0, count)
+    .map(({ id }) => ({ id, answer: RIGHT[id] ?? null }) as StepDone),
+});
+
+const WRONG = { silence: 's2' };
+const HALF = { silence: 's1' };
+
+test.each<[string, RunState[], boolean, number | null]>([
+  ['right first answers', [at(1), at(2, HALF), at(8, RIGHT)], true, 0],
+  ['a wrong answer', [at(1), at(2, WRONG), at(8, { ...RIGHT, ...WRONG })], true, 1],
+  ['“show me”', [at(1), at(8, { silence: null, leads: null })], true, 2],
+  ['answering again after Back', [at(1), at(2, WRONG), at(1, WRONG), at(8, RIGHT)], true, 1],
+  ['leaving in the middle', [at(1), at(5, HALF)], false, null],
+  ['leaving after the last question', [at(1), at(6, RIGHT)], false, 0],
+  ['a link to the last step', [at(8)], false, null],
+  ['a link past a question', [at(5), at(8, { leads: 'one' })], true, null],
+  ['a link past a question, and Back to it', [at(5), at(1), at(8, RIGHT)], true, null],
+  ['a reload after a right answer', [at(1), at(2, HALF), at(2), at(8, { leads: 'one' })], true, 0],
+  ['a reload after a wrong answer', [at(1), at(2, WRONG), at(1), at(8, RIGHT)], true, 1],
+])('%s', (_, states, isSeen, misses) => {
+  const run = states.reduce(runAfter, NEW_RUN);
+  const last = states.at(-1) ?? at(0);
+  expect([hasReachedEnd(run, last), missesOf(run, last)]).toEqual([isSeen, misses]);
+});

@@ -1,0 +1,17 @@
+// Opens an item of the road.
+
+import { familyOf, type ItemPlace } from '../../../lessons/road.ts';
+import { navigate } from '../../navigation/navigate.ts';
+import { goToBank } from '../../views/bank/open-bank.ts';
+import type { Live } from '../../world/live.ts';
+
+export function openItem(place: ItemPlace, live: Live): void {
+  switch (familyOf(place)) {
+    case 'scene':
+      return navigate({ screen: 'scene', source: place.id });
+    case 'rule':
+      return navigate({ screen: 'rule', name: place.id });
+    case 'experiment':
+      return goToBank(live);
+  }
+}

@@ -1,0 +1,51 @@
+// Gives the browser's tab the name of the screen, so that tabs, bookmarks and the history can be told apart.
+
+import { t } from '../../language/translate.ts';
+import { routeNow, useNavigation } from '../navigation/navigate.ts';
+import { teachersPageName } from '../navigation/page-names.ts';
+import type { Route } from '../navigation/route.ts';
+import { useScene } from '../world/scene-store.ts';
+
+/** It is null on the first screen, and while a screen's own title is not known. */
+async function nameOf(route: Route): Promise<string | null> {
+  switch (route.screen) {
+    case 'first':
+      return null;
+    case 'bench':
+      return t('Workbench');
+    case 'bank':
+      return t('The bank');
+    case 'course':
+      return t('Course');
+    case 'operators':
+      return t('For operators');
+    case 'teachers':
+      return route.page === undefined ? t('For teachers') : teachersPageName(route.page);
+    case 'work':
+      return teachersPageName('gradebook');
+    case 'editor':
+      return t('Write a lesson');
+    case 'scene':
+    case 'hand-in':
+    case 'run':
+      return useScene.getState().scene?.title ?? null;
+    case 'rule':
+      return (await import('../player/own-exercises.ts')).exerciseTitle(route.name);
+    case 'assignment':
+    case 'task':
+      return (await import('../lessons/homework/homework-store.ts')).homeworkTitle(route);
+  }
+}
+
+async function showTitle(): Promise<void> {
+  const route = routeNow();
+  // A screen whose code cannot be loaded says so itself.
+  const name = await nameOf(route).catch(() => null);
+  if (route === routeNow()) document.title = name === null ? 'Loom' : t('{name} · Loom', { name });
+}
+
+export function followTitle(): void {
+  useNavigation.subscribe(() => void showTitle());
+  useScene.subscribe(({ scene }, before) => scene !== before.scene && void showTitle());
+  void showTitle();
+}
