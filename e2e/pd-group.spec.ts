@@ -20,9 +20,7 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
 
   await page.keyboard.press('k');
   await member(page, 'pd1').click();
-  await expect(page.locator('.rail')).toContainText(
-    'PD has no leader. No timestamps or new orders.',
-  );
+  await expect(page.locator('.rail')).toContainText('PD has no leader.');
   await run(page, "wait until {seen('pd/lease-awaited')}");
   await shootThemes(page, 'pd-ring-election');
   for (const line of ['wait until {pdLeader()}', 'restart pd1', 'wait 1s', 'split m', 'wait 2s'])

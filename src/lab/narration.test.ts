@@ -26,7 +26,7 @@ test('the guide leads with the worst fact about any Region, and a broken invaria
   await runAll(lab, ['kill s4', 'wait 5s']);
   expect(told(lab).what).toBe('Six Regions have no replica to spare.');
   expect(told(lab).then).toMatch(
-    /^S4 is down, so each is left with 2 of 3\. In about 10\ss, PD starts/,
+    /^S4 is down, so 6 Regions have 2 of their 3 replicas\. In about 10\ss, PD starts/,
   );
   expect(costWords(lab.world, 'kill', 's5').result).toBe('4 of 10 Regions stop.');
   const doomed = costOfLosing(lab.world, 's5').filter(({ fate }) => fate === 'stops');
@@ -83,7 +83,31 @@ test('a leader that is cut off is said to commit nothing, and a follower is not'
 test('a refusal of PD is told with its reason', async () => {
   const lab = await ready();
   await lab.run('store delete s3');
-  expect(told(lab).what).toMatch(/^PD refused\. S3 .{20,}/);
+  expect(told(lab)).toMatchObject({
+    what: 'PD refused.',
+    then: expect.stringMatching(/^S3 .{20,}/),
+  });
+});
+
+test('what is too long for a headline leads the explanation', async () => {
+  const lab = await ready();
+  await runAll(lab, [`put ${'k'.repeat(40)} ${'v'.repeat(40)}`, 'wait 1s']);
+  expect(told(lab).what).toBe('c1’s request worked.');
+  expect(told(lab).then).toMatch(/^c1 wrote k+… = v+…\. A write is confirmed/);
+  await runAll(lab, ['move 5 ann bob', 'wait 2s']);
+  expect(told(lab).what).toMatch(/^c1 could not move 5 from ann to bob\.$/);
+  expect(told(lab).then).toMatch(/^That is because .*ann/);
+});
+
+test('a Region with no replica to spare is said to work only while it has a leader', async () => {
+  const lab = await ready();
+  await lab.run('kill leader');
+  expect(told(lab).what).toBe('Region 1 needs a new leader.');
+  await lab.run('wait 4s');
+  expect(told(lab).what).toBe('It still works, with no replica to spare.');
+  expect(told(lab).then).toMatch(
+    /^S\d is down, so Region 1 has 2 of its 3 replicas\. One more failure stops it\.$/,
+  );
 });
 
 test('a paused leader that was replaced long ago does not decide who the voters are', async () => {
@@ -93,5 +117,5 @@ test('a paused leader that was replaced long ago does not decide who the voters 
   expect(lab.world.regions[1]?.region.peers.map(({ storeId }) => storeId)).toContain(4);
   const { store } = leaderOf(lab.world, 1) ?? {};
   await lab.run(`kill ${store}`);
-  expect(told(lab).what).toBe('Region 1 has no replica to spare.');
+  expect(told(lab).what).toBe('Region 1 needs a new leader.');
 });

@@ -211,9 +211,9 @@ test('the guide tells each stage of a change of leader, and only what is true', 
       await lab.pass(200_000);
       const { what, then } = narrate(lab.world, lab.conductor.now);
       if (facts.pd() !== null) continue;
-      expect(what).toBe('PD has no leader. No timestamps or new orders.');
+      expect(what).toBe('PD has no leader.');
       expect(wrongSentences(facts, then ?? '', lab.conductor.now)).toEqual([]);
-      told.add(then?.split(' ')[1] ?? '');
+      told.add(then?.split('. ')[1]?.split(' ')[1] ?? '');
     }
   }
   expect([...told].toSorted()).toEqual(['members', 'needs', 'won']);

@@ -25,7 +25,7 @@ test('a paused leader is not said to take every write', async () => {
     cards: 'S1 is paused | It is still the leader, but it answers no requests.',
     ring: 'Term 6 | S1 is the leader, but paused.',
     weave: 'Region 1 has a leader in trouble: S1 is paused.',
-    guide: 'S1 is paused, so the Region is left with 2 of 3. It needs a new leader.',
+    guide: 'S1 is paused, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
   });
 });
 
@@ -34,7 +34,7 @@ test('an isolated leader is not said to take every write', async () => {
     cards: 'S1 is cut off | It is still the leader, but it cannot finish a write.',
     ring: 'Term 6 | S1 is the leader, but cut off.',
     weave: 'S1 is cut off from every other store.',
-    guide: 'S1 is cut off, so the Region is left with 2 of 3. It needs a new leader.',
+    guide: 'S1 is cut off, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
   });
 });
 

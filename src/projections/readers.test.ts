@@ -78,8 +78,10 @@ describe('the picture "ring", in words', () => {
 
   test('what happened, in two sentences, and what is easily misunderstood', () => {
     const { what, then, aside } = narrate(world, 13_705_000);
-    expect(what).toBe('Region 1 has no replica to spare.');
-    expect(then).toBe('S1 is down, so the Region is left with 2 of 3. It needs a new leader.');
+    expect(what).toBe('Region 1 needs a new leader.');
+    expect(then).toBe(
+      'S1 is down, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
+    );
     expect(aside).toMatch(/^S2 .*term 7\. .*two of three.* so .*Entry 12 .*two disks.*: S1 /);
   });
 

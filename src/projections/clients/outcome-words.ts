@@ -30,33 +30,45 @@ export interface Ended {
 
 /** An operation that has ended, as a line of the event list. What happened is strong, and the last period is left out. */
 export function endedLine(client: string, ended: Ended): Part[] {
-  const { request, outcome, unseen, isUnlocked = false, fallback, setback = null } = ended;
+  const { request, outcome } = ended;
+  const detail = endedDetail(ended);
   if (outcome.status === 'ok') {
     const what = doneStatement(client, request, outcome.result);
-    const [note, ...more] = [
-      fallbackNote(request, fallback),
-      idleWaitNote(request, outcome.result),
-      setback && setbackStatement(setback),
-      isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
-    ].filter((each) => each !== null);
-    return note === undefined
+    return detail === null
       ? [{ text: what, tone: 'strong' }]
-      : rich('<strong>{what}</strong>. {notes}', { what, notes: statements(note, ...more) });
+      : rich('<strong>{what}</strong>. {notes}', { what, notes: detail });
   }
   const operation = requestWords(request);
-  const reason = whyWords(outcome, setback);
-  if (outcome.status === 'undetermined')
-    return rich('<strong>Outcome unknown: {client} tried to {operation}</strong>, but {reason}', {
-      client,
-      operation,
-      reason,
-    });
-  const hint = outcome.why.type === 'no-account' ? unseenNote(request, unseen) : null;
-  return rich('<strong>{client} could not {operation}</strong>: {reason}', {
-    client,
-    operation,
-    reason: statements(reason, hint),
-  });
+  const reason = detail ?? '';
+  return outcome.status === 'undetermined'
+    ? rich('<strong>Outcome unknown: {client} tried to {operation}</strong>, but {reason}', {
+        client,
+        operation,
+        reason,
+      })
+    : rich('<strong>{client} could not {operation}</strong>: {reason}', {
+        client,
+        operation,
+        reason,
+      });
+}
+
+/** What follows the strong part of that line: the reason for a failure, or the notes on a success. */
+export function endedDetail(ended: Ended): string | null {
+  const { request, outcome, unseen, isUnlocked = false, fallback, setback = null } = ended;
+  if (outcome.status === 'undetermined') return whyWords(outcome, setback);
+  if (outcome.status === 'failed')
+    return statements(
+      whyWords(outcome, setback),
+      outcome.why.type === 'no-account' ? unseenNote(request, unseen) : null,
+    );
+  const [note, ...more] = [
+    fallbackNote(request, fallback),
+    idleWaitNote(request, outcome.result),
+    setback && setbackStatement(setback),
+    isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
+  ].filter((each) => each !== null);
+  return note === undefined ? null : statements(note, ...more);
 }
 
 /** The same as plain text, for use in a frame: `c1 wrote a = 3`, `c1 read a: not found`. */

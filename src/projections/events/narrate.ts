@@ -11,33 +11,29 @@ import { openOperations } from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { lastLeadership, regionStatus } from '../status/region-status.ts';
 import { transactionsInSight } from '../transactions/transaction.ts';
-import { capital, clock, commas, counted } from '../state/format.ts';
+import { capital, commas, counted, shortClock } from '../state/format.ts';
 import type { ActivityItem } from '../state/activity.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
 import { brokenWords } from '../rules/broken-words.ts';
 import { electionWords, type Vacancy } from '../status/election-words.ts';
-import { explanationOf, itemText, type BrokenInvariant } from './activity-words.ts';
+import { explanationOf, type BrokenInvariant } from './activity-words.ts';
+import { headed, itemHeadline, type Told } from './headline.ts';
 import { planWords, reasonWords } from '../pd/operator-words.ts';
 import {
   forcedSentence,
+  lacksSpareStore,
   missingVoters,
   repairWords,
   troubleSentence,
   troubleWords,
 } from '../status/outage-words.ts';
-import { canElect, noPdLeader, vacancyWords } from '../pd/pd-group-words.ts';
+import { canElect, vacancyWords } from '../pd/pd-group-words.ts';
 import { callErrorWords } from '../clients/failure-words.ts';
 import { loadWords, requestWords } from '../clients/request-words.ts';
 import { transactionsSentence } from '../transactions/txn-sentence.ts';
 import { OWN_VOICE, type VoiceAt } from '../wording/voice.ts';
 import { asSentence } from '../wording/line.ts';
-
-interface Told {
-  readonly what: string;
-  /** Why it is so, or what follows. Null if there is nothing to add. */
-  readonly then: string | null;
-}
 
 interface News extends Told {
   /** The item of the activity that it tells, if it tells one. */
@@ -109,8 +105,8 @@ function starting(world: World): News {
 
 const brokenInvariant = ({ name, at }: BrokenInvariant): News => ({
   what: asSentence(brokenWords(name)),
-  then: t('That broke a safety rule at {time}\u00a0s. The list of rules shows the evidence.', {
-    time: clock(at),
+  then: t('That broke a safety rule at {time}\u00a0s.', {
+    time: shortClock(at),
   }),
 });
 
@@ -120,7 +116,7 @@ interface Troubles {
   readonly vacant: { readonly id: RegionId; readonly status: Vacancy }[];
 }
 
-/** Sorts the Regions by what the guide has to say about them. */
+/** Sorts the Regions by what Now has to say about them. */
 const troublesOf = untilChange((world): Troubles => {
   const troubles: Troubles = { stopped: [], forced: [], vacant: [] };
   for (const { id } of mapRegions(world)) {
@@ -199,42 +195,51 @@ const noSpare: Source = (world, at) => {
   const regions = shortfallsOf(world).noSpare;
   const count = regions.length;
   if (count === 0) return null;
-  const ids = idsOf(regions);
-  const vacant = troublesOf(world)
-    .vacant.map(({ id }) => id)
-    .filter((id) => ids.includes(id));
+  const repair = lacksSpareStore(world, regions) ? null : repairWords(world, regions, at);
   return {
-    what: t('{regions} {count, plural, one {has} other {have}} no replica to spare.', {
-      regions: regionsName(ids),
-      count,
-    }),
+    what: noSpareHeadline(world, idsOf(regions)),
     then: paragraph([
       remainderSentence(world, regions),
-      vacant.length === 0 ? repairWords(world, regions, at) : newLeaderSentence(vacant, count),
+      repair ??
+        t(
+          '{count, plural, one {One more failure stops it.} other {One more failure can stop them.}}',
+          {
+            count,
+          },
+        ),
     ]),
   };
 };
+
+function noSpareHeadline(world: World, ids: readonly RegionId[]): string {
+  const vacant = troublesOf(world)
+    .vacant.map(({ id }) => id)
+    .filter((id) => ids.includes(id));
+  if (vacant.length > 0)
+    return t('{regions} {count, plural, one {needs} other {need}} a new leader.', {
+      regions: regionsName(vacant),
+      count: vacant.length,
+    });
+  const [only, ...others] = mapRegions(world);
+  if (only !== undefined && others.length === 0 && regionStatus(world, only.id).kind === 'led')
+    return t('It still works, with no replica to spare.');
+  return t('{regions} {count, plural, one {has} other {have}} no replica to spare.', {
+    regions: regionsName(ids),
+    count: ids.length,
+  });
+}
 
 function remainderSentence(world: World, regions: readonly Availability[]): string {
   const trouble = troubleWords(world, missingVoters(world, regions));
   const working = regions[0]?.working.length ?? 0;
   const voters = regions[0]?.voters.length ?? 0;
-  return regions.every((each) => each.working.length === working && each.voters.length === voters)
-    ? t(
-        '{trouble}, so {count, plural, one {the Region} other {each}} is left with {working} of {voters}.',
-        { trouble, count: regions.length, working, voters },
-      )
-    : t('{trouble}, so one more failure could stop them.', { trouble });
+  if (regions.some((each) => each.working.length !== working || each.voters.length !== voters))
+    return asSentence(trouble);
+  return t(
+    '{trouble}, so {count, plural, one {{regions} has {working} of its {voters} replicas} other {# Regions have {working} of their {voters} replicas}}.',
+    { trouble, regions: regionsName(idsOf(regions)), count: regions.length, working, voters },
+  );
 }
-
-/** `mentioned` is how many Regions the sentence before this one is about. */
-const newLeaderSentence = (vacant: readonly RegionId[], mentioned: number): string =>
-  mentioned > 1
-    ? t('{regions} {count, plural, one {needs} other {need}} a new leader.', {
-        regions: regionsName(vacant),
-        count: vacant.length,
-      })
-    : t('It needs a new leader.');
 
 const elections: Source = (world, at) => {
   const { vacant } = troublesOf(world);
@@ -257,7 +262,10 @@ const pdOut: Source = (world) =>
   pdLeader(world) !== null
     ? null
     : isPdGroup(world)
-      ? { what: noPdLeader(), then: vacancyWords(world) }
+      ? {
+          what: t('PD has no leader.'),
+          then: paragraph([t('It issues no timestamps or new orders.'), vacancyWords(world)]),
+        }
       : {
           what: troubleSentence(world, [PD_NODE]),
           then: t(
@@ -268,10 +276,11 @@ const pdOut: Source = (world) =>
 const reduced: Source = (world) => {
   const regions = shortfallsOf(world).reduced;
   if (regions.length === 0) return null;
-  return {
-    what: troubleSentence(world, missingVoters(world, regions)),
-    then: t('Every Region still has a majority, and a replica to spare.'),
-  };
+  return headed(
+    troubleSentence(world, missingVoters(world, regions)),
+    t('Several stores are out.'),
+    t('Every Region still has a majority, and a replica to spare.'),
+  );
 };
 
 const LASTING: ReadonlySet<Source> = new Set([stopped, forced, noSpare, pdOut, reduced]);
@@ -283,7 +292,9 @@ function recent(world: World, at: Micros, types: readonly ActivityItem['type'][]
   const item = world.history.findLast(({ type }) => type === 'single' || types.includes(type));
   if (item === undefined || item.type === 'single' || at - item.at > STILL_NEWS) return null;
   const isAskedSince = ownRequests(world).some(({ startedAt }) => startedAt >= item.at);
-  return isAskedSince ? null : { what: itemText(item), then: explanationOf(world, item), item };
+  return isAskedSince
+    ? null
+    : { ...itemHeadline(item, OWN_VOICE, explanationOf(world, item)), item };
 }
 
 const moves: Source = (world, at) => {
@@ -317,18 +328,16 @@ const requests: Source = (world, at) => {
     .at(-1);
   if (asked !== undefined) {
     const status = operationStatus(asked);
-    return {
-      what: t('{client} is waiting to {operation}.', {
-        client: asked.client,
-        operation: requestWords(asked.request),
-      }),
-      then:
-        status.kind === 'retrying'
-          ? t('It will try again soon, because {reason}.', {
-              reason: callErrorWords(status.backoff.error),
-            })
-          : transactions(world, at),
-    };
+    const { client, request } = asked;
+    return headed(
+      t('{client} is waiting to {operation}.', { client, operation: requestWords(request) }),
+      t('{client} is waiting for an answer.', { client }),
+      status.kind === 'retrying'
+        ? t('It will try again soon, because {reason}.', {
+            reason: callErrorWords(status.backoff.error),
+          })
+        : transactions(world, at),
+    );
   }
   const loaded = Object.values(world.clients).find(({ load }) => load !== null);
   if (!loaded?.load) return null;
@@ -341,9 +350,6 @@ const requests: Source = (world, at) => {
 const newest: Source = (world, at, voiceAt) => {
   const item = world.history.at(-1);
   if (item === undefined) return null;
-  return {
-    what: itemText(item, voiceAt(item.at)),
-    then: explanationOf(world, item) ?? transactions(world, at),
-    item,
-  };
+  const explanation = explanationOf(world, item) ?? transactions(world, at);
+  return { ...itemHeadline(item, voiceAt(item.at), explanation), item };
 };

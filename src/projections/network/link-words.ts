@@ -44,11 +44,11 @@ export function squareName(square: LinkSquare): string {
   ]);
 }
 
-/** `S1 to S2: 30 ms ± 10 ms, 14 messages a second`. */
-export function squareWords(square: LinkSquare): string {
+/** `S1 to S2: 30 ms ± 10 ms, 14 messages a second`. The rate is left out where the square shows it. */
+export function squareWords(square: LinkSquare, withRate = true): string {
   const quality = square.state === 'cut' ? t('cut') : linkWords(square.properties);
   return t('{link}: {state}', {
     link: wayWords(square),
-    state: series([quality, ...trafficWords(square)]),
+    state: series([quality, ...(withRate ? trafficWords(square) : [])]),
   });
 }

@@ -15,7 +15,7 @@ import type { NodeStatus } from '../state/cluster.ts';
 import { nameIn } from '../state/format.ts';
 import type { StableWorld } from '../state/world.ts';
 
-export const noPdLeader = (): string => t('PD has no leader. No timestamps or new orders.');
+const noPdLeader = (): string => t('PD has no leader. No timestamps or new orders.');
 
 const STEP_DOWN_REASONS: Readonly<Record<StepDownReason, () => string>> = {
   'lease-expired': () => t('no majority renewed its lease in time'),

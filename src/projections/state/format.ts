@@ -70,6 +70,12 @@ export function clock(at: Micros): string {
   return `${commas(Math.floor(ms / 1000))}.${String(ms % 1000).padStart(3, '0')}`;
 }
 
+/** A moment in seconds, rounded to two decimals: `86.05`. */
+export function shortClock(at: Micros): string {
+  const hundredths = Math.round(at / 10_000);
+  return `${commas(Math.floor(hundredths / 100))}.${String(hundredths % 100).padStart(2, '0')}`;
+}
+
 /** `430 ms`, `1.2 s`, `2 min 5 s`: how long something takes. */
 export function duration(micros: Micros): string {
   const ms = Math.max(0, Math.round(micros / 1000));

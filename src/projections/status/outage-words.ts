@@ -80,6 +80,16 @@ const SECOND = 1_000_000;
 /** Commands that cannot delay a store's heartbeats, or restart PD's count. */
 const HARMLESS: readonly string[] = ['load', 'load-stop', 'join', 'pd'];
 
+/** PD works, but every store that it can use already has a replica of each of these Regions. */
+export function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): boolean {
+  const pd = pdLeader(world);
+  if (pd === null || regions.length === 0) return false;
+  const free = Object.values(world.pd.stores).filter(
+    ({ node, state }) => state === 'Up' && reaches(world, pd, node),
+  );
+  return !regions.some(({ region }) => free.some(({ node }) => !region.stores.includes(node)));
+}
+
 /** What PD will do for Regions that still have a majority. Null if its next step is not certain. */
 export function repairWords(
   world: StableWorld,
@@ -97,9 +107,7 @@ export function repairWords(
     });
   const missing = missingVoters(world, regions);
   const known = Object.values(world.pd.stores);
-  const free = known.filter(({ node, state }) => state === 'Up' && reaches(world, pd, node));
-  if (!regions.some(({ region }) => free.some(({ node }) => !region.stores.includes(node))))
-    return t('PD has no other store for a new replica.');
+  if (lacksSpareStore(world, regions)) return t('PD has no other store for a new replica.');
   // PD counts from the last heartbeat. Only for a store that was heard until it failed is that time known.
   const [store, ...others] = missing;
   const node = store === undefined ? undefined : world.nodes[store];

@@ -1,4 +1,4 @@
-// Checks the guide's sentences against the journal. A sentence that no pattern here knows counts as wrong.
+// Checks the sentences of Now against the journal. A sentence that no pattern here knows counts as wrong.
 
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
@@ -111,9 +111,14 @@ const NOW: Claims = [
   [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
   [RegExp(`^${SUBJECT} ha(?:s|ve) no replica to spare\\.$`), (f, [who]) => names(who, f.noSpare())],
   [
-    RegExp(`^${TROUBLE}, so (?:the Region|each) is left with (\\d) of (\\d)\\.$`),
-    (f, [why, left, of]) =>
+    /^It still works, with no replica to spare\.$/,
+    (f) => f.ids().length === 1 && f.noSpare().length === 1 && f.leaderless().length === 0,
+  ],
+  [
+    RegExp(`^${TROUBLE}, so ${SUBJECT} ha(?:s|ve) (\\d) of (?:its|their) (\\d) replicas\\.$`),
+    (f, [why, who, left, of]) =>
       troubles(f, why, f.noSpare()) &&
+      names(who, f.noSpare()) &&
       f
         .noSpare()
         .every(
@@ -121,11 +126,12 @@ const NOW: Claims = [
             f.mostReached(id) === count(left) && f.holders(id, 'Learner').length === count(of),
         ),
   ],
+  [/^One more failure (stops it|can stop them)\.$/, (f) => f.noSpare().length > 0],
+  [/^Several stores are out\.$/, (f) => f.ids().some(f.isShort)],
   [
-    RegExp(`^${TROUBLE}, so one more failure could stop them\\.$`),
-    (f, [why]) => troubles(f, why, f.noSpare()),
+    /^(c\d) is waiting for an answer\.$/,
+    (f, [who]) => [...f.open.values()].some((each) => each.node === who),
   ],
-  [/^It needs a new leader\.$/, (f) => f.noSpare().every((id) => f.leaderless().includes(id))],
   [
     RegExp(`^${SUBJECT} needs? a new leader\\.$`),
     (f, [who]) =>
@@ -169,7 +175,6 @@ const NOW: Claims = [
             node(who),
         ),
   ],
-  [/^PD has no other store for a new replica\.$/, (f) => !hasRoom(f)],
   [
     /^PD is replacing the missing/,
     (f) =>
@@ -189,7 +194,7 @@ const NOW: Claims = [
         (out) => Math.abs(out.at + 15e6 - at - count(seconds) * 1e6) <= 5e5,
       ),
   ],
-  [/^(PD has no leader|No timestamps or new orders)\.$/, (f) => f.pd() === null],
+  [/^(PD has no leader|It issues no timestamps or new orders)\.$/, (f) => f.pd() === null],
   [/^Its members are electing one\.$/, (f) => f.pd() === null && canElectPd(f)],
   [
     /^It needs (\d) of its (\d) members, running and connected/,
@@ -302,9 +307,9 @@ export const wrongSentences = (facts: JournalFacts, text: string, at: number): s
 /** What the headline must be about, where something more important than requests is going on. */
 export function headlineOf(facts: JournalFacts): RegExp {
   if (facts.stopped().length > 0) return /stopped\.$/;
-  if (facts.noSpare().length > 0) return /no replica to spare\.$/;
+  if (facts.noSpare().length > 0) return /(no replica to spare|a new leader)\.$/;
   if (facts.leaderless().length > 0) return /a leader\.$/;
   if (facts.pd() === null) return /PD/;
-  if (facts.ids().some(facts.isShort)) return /(down|paused|cut off)\.$/;
+  if (facts.ids().some(facts.isShort)) return /(down|paused|cut off|are out)\.$/;
   return facts.operators.size > 0 ? /^PD is changing/ : /./;
 }

@@ -3,6 +3,7 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
+import { LONGEST_HEADLINE } from '../../projections/events/headline.ts';
 import { narrate } from '../../projections/events/narrate.ts';
 import { alarmsOf } from '../../projections/status/alarms.ts';
 import { storesOf } from '../../projections/cluster/questions.ts';
@@ -222,7 +223,9 @@ async function checkMoment(
     checkReaders(world, region, place, tally);
   }
   const isStopped = regions.some((region) => regionStatus(world, region).kind === 'no-majority');
-  if (isStopped !== /^\S+ \S+ ha(s|ve) stopped\.$/.test(narrate(world, world.at).what))
+  const { what } = narrate(world, world.at);
+  if (what.length > LONGEST_HEADLINE) tally.wrong.push(`${moment}: "${what}" is too long`);
+  if (isStopped !== /^\S+ \S+ ha(s|ve) stopped\.$/.test(what))
     tally.wrong.push(`${moment}: the guide is wrong about stopped Regions`);
   for (const store of storesOf(world)) {
     const { kind } = storeStatus(world, store);
