@@ -27,11 +27,7 @@ const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'Playg
 const SKIPPED =
   'The cluster goes on from its disks. You can replay the history later, under All clusters.';
 
-const WrittenRules = later(() => import('./raft/written-rules.tsx'), 'WrittenRules');
-const writtenOf = (world: World): World['written'] => world.written;
-
 export function Notices() {
-  const written = useModel(writtenOf);
   const session = useSession();
   const { notices, storage, phase, linking, violations, edition, cluster, playground } =
     useSessionState();
@@ -83,7 +79,6 @@ export function Notices() {
           text="Loom goes on without it, but do not load this page again until the network is back."
         />
       )}
-      <Suspense>{Object.keys(written).length > 0 && <WrittenRules written={written} />}</Suspense>
       {violations.length > 0 && <EarlierEdition key={cluster?.id} edition={edition} />}
       <LostMajority />
       <Recovering />

@@ -19,18 +19,19 @@ export function stopwatch(micros: Micros): string {
   return `${seconds < 10 ? seconds.toFixed(2) : seconds.toFixed(1)}${NBSP}s`;
 }
 
-/** What an entry does, as short as it stands above its column: `a=3`, `no-op`. */
-export const entryWord = (content: EntryContent): string => byType(CONTENTS, content);
+/** What an entry does, in at most `most` characters: `a=3`, `no-op`. */
+export const entryWord = (content: EntryContent, most = 6): string =>
+  clipped(byType(CONTENTS, content), most);
 
 const CONTENTS: ByType<EntryContent, string> = {
   empty: () => 'no-op',
-  put: ({ key, value }) => clipped(`${textOf(key)}=${textOf(value)}`, 6),
-  delete: ({ key }) => clipped(`del ${textOf(key)}`, 6),
-  cas: ({ key }) => clipped(`cas ${textOf(key)}`, 6),
+  put: ({ key, value }) => `${textOf(key)}=${textOf(value)}`,
+  delete: ({ key }) => `del ${textOf(key)}`,
+  cas: ({ key }) => `cas ${textOf(key)}`,
   batch: () => 'batch',
   'delete-range': () => 'clear',
   txn: ({ does }) => TXN_WORDS[does],
-  admin: ({ command }) => ADMIN_WORDS[command] ?? clipped(command, 6),
+  admin: ({ command }) => ADMIN_WORDS[command] ?? command,
 };
 
 /** Commands that change the Region itself. */

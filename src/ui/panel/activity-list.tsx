@@ -1,6 +1,7 @@
-// The activity, titled "What happened", newest first. A click on a line leads to its moment.
+// What happened, newest first. A click on a line leads to its moment.
 
-import { clock } from '../../projections/state/format.ts';
+import { t } from '../../language/translate.ts';
+import { shortClock } from '../../projections/state/format.ts';
 import { activityLines } from '../../projections/events/activity-words.ts';
 import { useLive, useLiveModel, useLooking } from '../world/live.ts';
 import { leadTo } from '../actions/lead-to.ts';
@@ -8,38 +9,46 @@ import { useScene } from '../world/scene-store.ts';
 import { voiceAt } from '../world/scene-voice.ts';
 import { useBrokenInvariants } from './use-violations.ts';
 
-/** `brief`: without the explanations, for where "Now" gives them. */
-export function ActivityList({ brief = false }: { readonly brief?: boolean }) {
+/** The list with its heading, beside a lesson or the first screen. */
+export const ActivityList = () => (
+  <section aria-label={t('What happened')}>
+    <h2 className="panel-heading">{t('What happened')}</h2>
+    <ActivityLines />
+  </section>
+);
+
+/** With `most`, only the newest lines are shown, each on one line and without its explanation. */
+export function ActivityLines({ most }: { readonly most?: number }) {
   const live = useLive();
   const broken = useBrokenInvariants();
   const scene = useScene();
   const lines = useLiveModel(
-    (world) => activityLines(world, broken, (at) => voiceAt(scene, at)),
-    [broken, scene],
+    (world) => activityLines(world, broken, (at) => voiceAt(scene, at)).slice(0, most),
+    [broken, scene, most],
   );
   const looking = useLooking();
+  const isBrief = most !== undefined;
   const shown = looking === null ? undefined : lines.find(({ at }) => at <= looking.at);
+  if (lines.length === 0)
+    return <p className="activity panel-empty">{t('Nothing has happened yet.')}</p>;
   return (
-    <section className="activity" aria-label="What happened">
-      <h2 className="panel-heading">What happened</h2>
-      {lines.length === 0 && <p className="panel-empty">Nothing yet.</p>}
-      <ol aria-label="Newest first">
-        {lines.map((line, i) => (
-          <li key={lines.length - i}>
-            <button
-              type="button"
-              aria-current={line === shown || undefined}
-              onClick={() => leadTo(live, line.at)}
-            >
-              <time>{clock(line.at)}</time>
-              <span>
-                {line.text}
-                {!brief && line.why !== null && <small> {line.why}</small>}
-              </span>
-            </button>
-          </li>
-        ))}
-      </ol>
-    </section>
+    <ol className="activity" aria-label={t('Newest first')} data-brief={isBrief}>
+      {lines.map((line, i) => (
+        <li key={lines.length - i}>
+          <button
+            type="button"
+            aria-current={line === shown || undefined}
+            title={isBrief ? line.text : undefined}
+            onClick={() => leadTo(live, line.at)}
+          >
+            <time>{shortClock(line.at)}</time>
+            <span className={isBrief ? 'ellipsis' : undefined}>
+              {line.text}
+              {!isBrief && line.why !== null && <small> {line.why}</small>}
+            </span>
+          </button>
+        </li>
+      ))}
+    </ol>
   );
 }

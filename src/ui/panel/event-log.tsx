@@ -3,16 +3,17 @@
 // in view are in the page.
 
 import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
+import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
 import { clock, nameAmong } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/wording/line.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
-import { CloseButton } from '../kit/close-button.tsx';
 import { useAllLines, useLive, useLiveModel, useLooking } from '../world/live.ts';
 import { useInSceneVoice } from '../world/scene-voice.ts';
-import { setViewer } from '../viewer/viewer-store.ts';
+import { toggleEventColumns } from '../viewer/panels.ts';
 import { GlyphMark } from './glyph.tsx';
+import { JobHead } from './job-frame.tsx';
 import { LogFilters } from './log-filters.tsx';
 import { columnsOf, EVERYTHING, filtered, marksOf, type LogFilter } from '../kit/log-rows.ts';
 import { goTo, LINK_WORDS, linkOf, useLinks, type Link } from './log-links.ts';
@@ -46,12 +47,17 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
     </button>
   ));
   return (
-    <section className={phone ? 'log-list' : 'event-log'} aria-label="Event log">
-      <header className="event-log-head">
-        <h2 className="panel-heading">Event log</h2>
-        <Happened lines={lines} />
-        <CloseButton closes="Close the event log" onClose={() => setViewer({ logOpen: false })} />
-      </header>
+    <section className={phone ? 'job log-list' : 'job event-log'} aria-label={t('Event log')}>
+      <JobHead title={t('Events')}>
+        <Button
+          look="plain small"
+          hint={t('Back to the plain list')}
+          shortcut="L"
+          onClick={toggleEventColumns}
+        >
+          {t('List')}
+        </Button>
+      </JobHead>
       <LogFilters filter={filter} onFilter={setFilter} regions={regions} shown={shown.length} />
       {phone ? (
         <div className="log-nodes" role="group" aria-label="Which node">
@@ -66,19 +72,6 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
       )}
       {phone ? <List lines={shown} /> : <Rows lines={shown} columns={columns} />}
     </section>
-  );
-}
-
-/** The sentence of what happened last at the moment that is drawn. */
-function Happened({ lines }: { lines: readonly Line[] }) {
-  const looking = useLooking();
-  const last = lines.findLast(
-    (line) => line.glyph !== 'heartbeats' && (looking === null || line.n < looking.records),
-  );
-  return (
-    <p className="log-happened ellipsis">
-      {last === undefined ? 'Nothing has happened yet.' : `${clock(last.at)} s: ${lineText(last)}.`}
-    </p>
   );
 }
 

@@ -1,18 +1,28 @@
-// What happened, newest first, in sentences. A line leads to what it is about.
+// Events: every line of the history, newest first. A line selects what it is about.
 
 import { memo, useMemo, useState, type CSSProperties } from 'react';
+import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
 import { lineKey, lineText, type Family, type Line } from '../../projections/wording/line.ts';
-import { Kinds } from './log-filters.tsx';
+import { leadTo } from '../actions/lead-to.ts';
+import { WhyButton } from '../controls/why-button.tsx';
 import { Button } from '../kit/button.tsx';
+import { regionBefore } from '../kit/log-rows.ts';
 import { useRowWindow } from '../kit/row-window.ts';
 import { useScreenKind } from '../kit/use-size.ts';
-import { useManyRegions } from '../world/use-view.ts';
-import { useLines, useSessionState } from '../world/live.ts';
+import { WholeLines } from '../kit/whole-lines.tsx';
+import { showSide, toggleEventColumns, usePanels } from '../viewer/panels.ts';
+import { select, useViewer, type Selection } from '../viewer/viewer-store.ts';
+import { useTempo } from '../views/ring/tempo.ts';
+import { useLines, useLive, useModel, useSessionState } from '../world/live.ts';
+import { usePinned } from '../world/pins.ts';
 import { useInSceneVoice } from '../world/scene-voice.ts';
-import { select, setViewer, useViewer } from '../viewer/viewer-store.ts';
+import { useManyRegions } from '../world/use-view.ts';
+import { EventLog } from './event-log.tsx';
 import { GlyphMark } from './glyph.tsx';
-import { regionBefore } from '../kit/log-rows.ts';
+import { JobHead } from './job-frame.tsx';
+import { Kinds } from './log-filters.tsx';
 import { Slots } from './row-recycling.ts';
 
 /** Lines drawn; the console and `window.lab.events` have the rest. */
@@ -20,38 +30,99 @@ const MOST = 150;
 /** Rendered before you scroll. The list changes twelve times a second, so it has to be short. */
 const AT_FIRST = 30;
 /** `row` is the least height of `.event-button`. One row below the edge is rendered, so that Tab reaches it and scrolls. */
-const WINDOW = { row: 26, anchor: 'top', around: 1 } as const;
+const WINDOW = { row: 34, anchor: 'top', around: 1 } as const;
 
-interface EventsListProps {
-  readonly title: string;
-  /** The kinds that are shown at first; else all. */
-  readonly first?: readonly Family[] | null;
+/** In the bank, replication goes on in the background. */
+const OF_THE_BANK: readonly Family[] = ['clients', 'faults'];
+
+export function EventsJob() {
+  const hasColumns = usePanels((panels) => panels.hasColumns);
+  const isBank = usePinned().length > 0;
+  const { phone } = useScreenKind();
+  if (hasColumns) return <EventLog phone={phone} />;
+  return <EventsList key={`${isBank}`} first={isBank ? OF_THE_BANK : null} />;
 }
 
-export function EventsList({ title, first = null }: EventsListProps) {
-  const [families, setFamilies] = useState<readonly Family[] | null>(first);
+/** A line, and the selection that it made. It stays chosen until something else is selected. */
+interface Chosen {
+  readonly line: Line;
+  readonly selection: Selection;
+}
+
+/** `first` has the kinds that are shown at first. Null shows all. */
+function EventsList({ first }: { readonly first: readonly Family[] | null }) {
+  const [families, setFamilies] = useState(first);
+  const [last, setLast] = useState<Chosen | null>(null);
+  const chosen = useViewer(({ selection }) => (selection === last?.selection ? last : null));
   const lines = useInSceneVoice(useLines());
   const shown = families === null ? lines : lines.filter((line) => families.includes(line.family));
   return (
-    <section className="events" aria-label="Events">
-      <Head title={title} families={families} onChoose={setFamilies} />
+    <section className="job events" aria-label={t('Events')}>
+      <Head families={families} onChoose={setFamilies} />
       {shown.length === 0 ? (
-        <p className="panel-empty">
-          {families === null ? 'Nothing has happened yet.' : 'No such event yet. '}
+        <div className="job-body">
+          <p className="job-note">
+            {families === null
+              ? t('Nothing has happened yet.')
+              : t('No such event has happened yet.')}
+          </p>
           {families !== null && (
             <Button look="text" onClick={() => setFamilies(null)}>
-              Show all kinds
+              {t('Show all kinds')}
             </Button>
           )}
-        </p>
+        </div>
       ) : (
-        <Rows lines={shown} />
+        <Rows lines={shown} chosen={chosen && lineKey(chosen.line)} onChoose={setLast} />
       )}
+      {chosen === null ? <HiddenHeartbeats /> : <ChosenLine {...chosen} />}
     </section>
   );
 }
 
-function Rows({ lines }: { readonly lines: readonly Line[] }) {
+/** It stays at the foot, because the row itself moves on while time runs. */
+function ChosenLine({ line, selection }: Chosen) {
+  const live = useLive();
+  return (
+    <div className="job-foot event-chosen" role="group" aria-label={t('The chosen event')}>
+      <p className="ellipsis">{lineText(line)}</p>
+      <WhyButton selection={selection} />
+      <Button look="small" onClick={() => leadTo(live, line.at)}>
+        {t('Go there')}
+      </Button>
+      {selection.type !== 'event' && (
+        <Button look="small" onClick={() => showSide('details')}>
+          {t('Details')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+const HiddenHeartbeats = () => !useTempo().heartbeats && <HeartbeatCount />;
+
+const heartbeatsOf = ({ heartbeats }: World): World['heartbeats'] => heartbeats;
+
+function HeartbeatCount() {
+  const { sent, lost } = useModel(heartbeatsOf);
+  return (
+    <p className="job-foot events-hidden">
+      {t(
+        'Heartbeats are hidden at this speed: {sent, number} sent, {lost, plural, =0 {none} other {#}} lost.',
+        { sent, lost },
+      )}
+    </p>
+  );
+}
+
+interface RowsProps {
+  readonly lines: readonly Line[];
+  /** The key of the chosen line. */
+  readonly chosen: string | null;
+  readonly onChoose: (chosen: Chosen) => void;
+}
+
+function Rows({ lines, chosen, onChoose }: RowsProps) {
   const { violations, playing } = useSessionState();
   const witnesses = useMemo(
     () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
@@ -59,23 +130,19 @@ function Rows({ lines }: { readonly lines: readonly Line[] }) {
   );
   const [room, setRoom] = useState(AT_FIRST);
   const listed = Math.min(room, lines.length);
-  const { box, onScroll, top, to } = useRowWindow<HTMLOListElement>(listed, WINDOW);
+  const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listed, WINDOW);
   // While time runs, rows below the edge would change twelve times a second, unseen. An empty space keeps their height.
   const drawn = playing && top === 0 ? to : listed;
   const shown = lines.slice(-drawn).toReversed();
   const [slots] = useState(() => new Slots());
   const keys = shown.map(lineKey);
   const rows = slots.of(keys);
-  const chosen = useViewer(({ selection }) => (selection?.type === 'event' ? selection.key : null));
   const many = useManyRegions();
   return (
-    // The list scrolls: it takes the focus so that keys can scroll it.
-    <ol
+    <WholeLines
       ref={box}
-      className="event-rows"
+      className="job-body event-rows"
       style={{ '--left-out': (listed - drawn) * WINDOW.row } as CSSProperties}
-      tabIndex={0}
-      aria-label="Newest first"
       onScroll={({ currentTarget: list }) => {
         const below = list.scrollHeight - list.scrollTop - list.clientHeight;
         onScroll();
@@ -83,43 +150,42 @@ function Rows({ lines }: { readonly lines: readonly Line[] }) {
         else if (below < list.clientHeight) setRoom(Math.min(MOST, room + AT_FIRST));
       }}
     >
-      {shown.map((line, i) => (
-        <EventRow
-          key={rows[i]}
-          line={line}
-          many={many}
-          chosen={keys[i] === chosen}
-          witness={witnesses.some((n) => line.n <= n && n <= line.lastN)}
-        />
-      ))}
-    </ol>
+      <ol aria-label={t('Newest first')}>
+        {shown.map((line, i) => (
+          <EventRow
+            key={rows[i]}
+            line={line}
+            many={many}
+            onChoose={onChoose}
+            chosen={keys[i] === chosen}
+            witness={witnesses.some((n) => line.n <= n && n <= line.lastN)}
+          />
+        ))}
+      </ol>
+    </WholeLines>
   );
 }
 
 interface HeadProps {
-  readonly title: string;
   readonly families: readonly Family[] | null;
   readonly onChoose: (families: readonly Family[] | null) => void;
 }
 
 /** Its menu and tooltip are dozens of components, so it must not follow the lines. */
-const Head = memo(function Head({ title, families, onChoose }: HeadProps) {
+const Head = memo(function Head({ families, onChoose }: HeadProps) {
   const { phone } = useScreenKind();
   return (
-    <header className="panel-head">
-      <h2 className="panel-heading">{title}</h2>
-      <Button
-        look="text"
-        className="log-open"
-        icon="list"
-        hint="One column per node, with causes and effects"
-        shortcut="L"
-        onClick={() => setViewer({ logOpen: !useViewer.getState().logOpen })}
-      >
-        {phone ? 'Event log' : 'Columns'}
-      </Button>
+    <JobHead title={t('Events')}>
       <Kinds families={families} onChoose={onChoose} align="end" />
-    </header>
+      <Button
+        look="plain small"
+        hint={t('One column for each node, with causes and effects')}
+        shortcut="L"
+        onClick={toggleEventColumns}
+      >
+        {phone ? t('Causes') : t('Columns')}
+      </Button>
+    </JobHead>
   );
 });
 
@@ -129,22 +195,23 @@ interface EventRowProps {
   readonly many: boolean;
   readonly witness: boolean;
   readonly chosen: boolean;
+  readonly onChoose: (chosen: Chosen) => void;
 }
 
-const EventRow = memo(function EventRow({ line, many, witness, chosen }: EventRowProps) {
-  const strong = line.parts.some((part) => part.tone === 'strong');
+const EventRow = memo(function EventRow({ line, many, witness, chosen, onChoose }: EventRowProps) {
+  const choose = (): void => {
+    const selection = selectionOf(line);
+    select(selection);
+    onChoose({ line, selection });
+  };
   const region = many ? regionBefore(line) : null;
   return (
-    <li
-      className={strong ? 'event-row event-strong' : 'event-row'}
-      data-chosen={chosen || undefined}
-      data-witness={witness || undefined}
-    >
-      <button type="button" className="event-button" onClick={() => chooseLine(line)}>
+    <li className="event-row" data-witness={witness || undefined}>
+      <button type="button" className="job-row event-button" aria-pressed={chosen} onClick={choose}>
         <time className="event-time">{clock(line.at)}</time>
         <GlyphMark glyph={line.glyph} />
         <span className="event-text">
-          {region !== null && <span className="event-region">{`R${region}: `}</span>}
+          {region !== null && <span className="part-muted">{`R${region}: `}</span>}
           {line.parts.map((part, i) => (
             <span key={i} className={`part-${part.tone}`}>
               {part.text}
@@ -156,12 +223,12 @@ const EventRow = memo(function EventRow({ line, many, witness, chosen }: EventRo
   );
 });
 
-/** To the entry that it is about, else to the node. */
-function chooseLine(line: Line): void {
+/** The entry or the operation that a line is about, or else its node. */
+function selectionOf(line: Line): Selection {
   const [node] = line.nodes;
   const via = { n: line.n, text: lineText(line) };
-  if (line.index !== null) return select({ type: 'entry', index: line.index, via });
-  if (line.op !== null) return select({ type: 'operation', op: line.op });
-  if (node !== undefined) return select({ type: 'node', node, via });
-  return setViewer({ selection: { type: 'event', key: lineKey(line), via } });
+  if (line.index !== null) return { type: 'entry', index: line.index, via };
+  if (line.op !== null) return { type: 'operation', op: line.op };
+  if (node !== undefined) return { type: 'node', node, via };
+  return { type: 'event', key: lineKey(line), via };
 }

@@ -280,7 +280,7 @@ function inspectEntry(world: World, region: RegionId, index: number): Inspected 
     fields: fieldsOf(OF_ENTRY, {
       index: commas(index),
       term: commas(entry.term),
-      data: entryWord(entry.content),
+      data: entryWord(entry.content, 40),
     }),
     tables: [
       {

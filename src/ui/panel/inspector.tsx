@@ -1,6 +1,7 @@
-// The chosen thing: what it is, its fields under TiKV's names, and what can be done with it.
+// The selected thing: how it is doing, and then its fields under TiKV's names.
 
 import { useState, type ReactNode } from 'react';
+import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { usePinned } from '../world/pins.ts';
@@ -11,7 +12,6 @@ import { WhyButton } from '../controls/why-button.tsx';
 import { CompareButton } from '../views/compare/compare-button.tsx';
 import { EntryButton } from '../controls/faults/entry-button.tsx';
 import { menuOf } from '../controls/faults/menu-model.ts';
-import { MessageActions } from '../controls/faults/message-actions.tsx';
 import { openAt } from '../controls/faults/open-menu.ts';
 import { quorumModel } from '../views/logs/quorum-model.ts';
 import { QuorumRow } from '../views/logs/quorum-row.tsx';
@@ -20,8 +20,10 @@ import { MvccInspector } from '../views/mvcc/mvcc-inspector.tsx';
 import { useLive, useModel } from '../world/live.ts';
 import { select, type Selection } from '../viewer/viewer-store.ts';
 import { inspect } from './inspect.ts';
-import type { Field, Inspected, InspectedTable, Way } from './inspected.ts';
+import { NOTHING, type Field, type Inspected, type InspectedTable, type Way } from './inspected.ts';
+import { MergePart } from './merge-part.tsx';
 import { OperationWay } from './operation-way.tsx';
+import { RegionFacts, SplitPart } from './region-parts.tsx';
 
 /** How a chosen thing last was: a message that has arrived is still looked at. */
 const lastSeen = new WeakMap<Selection, Inspected>();
@@ -38,59 +40,85 @@ function lookAt(
   if (found !== null || last === undefined) return found;
   const isMessage = selection.type === 'message';
   const remark = isMessage
-    ? 'It is not in flight at this moment.'
-    : 'It does not exist at this moment.';
+    ? t('It is not in flight at this moment.')
+    : t('It does not exist at this moment.');
   return { ...last, remark };
 }
 
-export function Inspector({ selection }: { selection: Selection }) {
+interface InspectorProps {
+  readonly selection: Selection;
+  /** What can be done with the thing, for a screen that has no bar. */
+  readonly buttons?: ReactNode;
+}
+
+/** These have Why on their bar. */
+const WITH_BAR: readonly Selection['type'][] = ['node', 'link', 'message', 'region'];
+
+export function Inspector({ selection, buttons }: InspectorProps) {
   const bank = usePinned().length > 0;
+  const why = !WITH_BAR.includes(selection.type) && <WhyButton selection={selection} />;
+  const row = <div className="inspector-actions">{buttons ?? why}</div>;
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
   if (selection.type === 'transaction' && bank)
     return (
       <>
         <TransferPanel startTs={selection.startTs} />
-        <WhyButton selection={selection} />
+        {row}
       </>
     );
   if (selection.type === 'key')
     return (
       <MvccInspector key={selection.key} name={selection.key}>
-        <WhyButton selection={selection} />
+        {row}
       </MvccInspector>
     );
-  return <ThingInspector selection={selection} />;
+  return <ThingInspector selection={selection} buttons={row} />;
 }
 
-function ThingInspector({ selection }: { selection: Selection }) {
-  const inspected = useModel(
+function ThingInspector({ selection, buttons }: InspectorProps) {
+  const found = useModel(
     (world, now, region) => lookAt(world, now, region, selection),
     [selection],
   );
-  if (inspected === null) return null;
+  const inspected = found ?? unknown(selection);
   return (
-    <section className="inspector" aria-label="Inspector">
+    <section className="inspector" aria-label={t('Inspector')}>
       <header className="inspector-head">
         <h2 className="inspector-title">{inspected.title}</h2>
-        <CloseButton closes="Close inspector" onClose={() => select(null)} />
+        <CloseButton closes={t('Close inspector')} onClose={() => select(null)} />
       </header>
       <p className="inspector-under">{inspected.under}</p>
-      {inspected.node !== null && <Actions node={inspected.node} />}
-      <WhyButton selection={selection} />
+      {inspected.remark !== null && <p className="inspector-remark">{inspected.remark}</p>}
+      {inspected.entry !== null && <Quorum index={inspected.entry} />}
+      {buttons}
+      {selection.type === 'region' && <RegionParts region={selection.region} />}
       {inspected.fields.length > 0 && <Fields fields={inspected.fields} />}
-      {inspected.ways.length > 0 && <Ways ways={inspected.ways} />}
-      {selection.type === 'message' && <MessageActions key={selection.id} id={selection.id} />}
       {inspected.tables.map((table) => (
         <Table key={table.title} table={table} />
       ))}
       {selection.type === 'transaction' && <CompareButton startTs={selection.startTs} />}
       {selection.type === 'operation' && <OperationWay op={selection.op} />}
       {inspected.entry !== null && <EntryKeys index={inspected.entry} />}
-      {inspected.entry !== null && <Quorum index={inspected.entry} />}
-      {inspected.remark !== null && <p className="inspector-remark">{inspected.remark}</p>}
+      {inspected.ways.length > 0 && <Ways ways={inspected.ways} />}
     </section>
   );
 }
+
+/** An event has only its sentence, and a thing that was never seen has not even that. */
+const unknown = ({ type, via }: Selection): Inspected => ({
+  ...NOTHING,
+  title: type === 'event' ? t('Event') : t('Details'),
+  under: via?.text ?? '',
+  remark: type === 'event' ? null : t('It does not exist at this moment.'),
+});
+
+const RegionParts = ({ region }: { readonly region: RegionId }) => (
+  <>
+    <SplitPart focus={region} />
+    <MergePart focus={region} />
+    <RegionFacts region={region} />
+  </>
+);
 
 /** Kept from one chosen thing to the next. */
 let explains = false;
@@ -120,7 +148,7 @@ function Fields({ fields }: { fields: readonly Field[] }) {
         ))}
       </dl>
       <Button look="text" className="fields-explain" aria-pressed={explained} onClick={toggle}>
-        {explained ? 'Hide explanations' : 'Explain these fields'}
+        {explained ? t('Hide explanations') : t('Explain these fields')}
       </Button>
     </>
   );
@@ -134,7 +162,7 @@ const hintOf = ({ means, real }: Field): string =>
   real === null ? means : `${means} A default TiKV: ${real}.`;
 
 const Ways = ({ ways }: { ways: readonly Way[] }) => (
-  <ul className="ways" aria-label="Related things">
+  <ul className="ways" aria-label={t('Related things')}>
     {ways.map((way) => (
       <li key={way.words}>
         <Button look="chip" className="way" onClick={() => select(way.to)}>
@@ -183,11 +211,16 @@ export function Table({ table }: { table: InspectedTable }) {
 
 function Quorum({ index }: { index: number }) {
   const model = useModel((world, _now, region) => quorumModel(world, region, index), [index]);
-  if (model === null) return null;
+  if (model === null)
+    return (
+      <p className="inspector-remark">
+        {t('There is no leader, so nothing can be committed now.')}
+      </p>
+    );
   return (
     <div className="inspector-quorum">
-      <p className="inspector-why">{model.head}</p>
-      <p className="inspector-remark">{model.text}</p>
+      <p className="job-answer">{model.head}</p>
+      <p className="job-note">{model.text}</p>
       <QuorumRow model={model} />
     </div>
   );

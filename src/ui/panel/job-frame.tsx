@@ -30,7 +30,7 @@ export function JobFrame({ title, name = title, controls, foot, children }: JobF
 }
 
 /** The frame's head alone, for a job that does its own scrolling. */
-export function JobHead({ title, children }: { title: string; children?: ReactNode }) {
+export function JobHead({ title, children }: { title?: string; children?: ReactNode }) {
   const isInScene = useInScene();
   return (
     <header className="job-head">
@@ -41,7 +41,7 @@ export function JobHead({ title, children }: { title: string; children?: ReactNo
         </button>
         {!isInScene && <Headline />}
       </p>
-      <h2 className="job-title">{title}</h2>
+      {title !== undefined && <h2 className="job-title">{title}</h2>}
       {children && <div className="job-controls">{children}</div>}
     </header>
   );

@@ -1,7 +1,7 @@
 // What of the event log is shown: kinds, one Region, words. Stores are chosen at the heads of their columns.
 
 import { DropdownMenu } from 'radix-ui';
-import { commas } from '../../projections/state/format.ts';
+import { t } from '../../language/translate.ts';
 import type { Family } from '../../projections/wording/line.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
@@ -28,17 +28,17 @@ export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps
       <input
         className="input log-search"
         type="search"
-        placeholder="words"
-        aria-label="Filter events by text"
+        placeholder={t('Search')}
+        aria-label={t('Filter events by text')}
         value={filter.text}
         onChange={(event) => onFilter({ ...filter, text: event.target.value })}
       />
       <span className="log-count" role="status">
-        {commas(shown)} {shown === 1 ? 'line' : 'lines'}
+        {t('{shown, plural, one {# line} other {# lines}}', { shown })}
       </span>
       {!isOpen && (
         <Button look="text" onClick={() => onFilter(EVERYTHING)}>
-          Show all
+          {t('Show all')}
         </Button>
       )}
     </div>
@@ -61,10 +61,10 @@ export function Kinds({ families, onChoose, align = 'start' }: KindsProps) {
     onChoose(next.length === 0 ? null : next);
   };
   const [only] = FAMILIES.filter(([id]) => chosen.includes(id));
-  const words = chosen.length === 1 ? only?.[1] : `${chosen.length} kinds`;
+  const words = chosen.length === 1 ? only?.[1]() : t('{count} kinds', { count: chosen.length });
   const opener = (
-    <Button look="text" icon="filter">
-      {families === null ? 'All kinds' : words}
+    <Button look="plain small" icon="filter">
+      {families === null ? t('All kinds') : words}
       <Icon name="down" />
     </Button>
   );
@@ -79,27 +79,27 @@ export function Kinds({ families, onChoose, align = 'start' }: KindsProps) {
           onSelect={(event) => event.preventDefault()}
         >
           <span className="menu-check">{chosen.includes(id) && <Icon name="check" />}</span>
-          {word}
+          {word()}
         </DropdownMenu.CheckboxItem>
       ))}
     </Menu>
   );
 }
 
-const FAMILIES: readonly (readonly [Family, string])[] = [
-  ['faults', 'Faults'],
-  ['elections', 'Elections'],
-  ['replication', 'Replication'],
-  ['clients', 'Clients'],
-  ['pd', 'Placement driver'],
-  ['messages', 'Messages'],
+const FAMILIES: readonly (readonly [Family, () => string])[] = [
+  ['faults', () => t('Faults')],
+  ['elections', () => t('Elections')],
+  ['replication', () => t('Replication')],
+  ['clients', () => t('Clients')],
+  ['pd', () => t('PD')],
+  ['messages', () => t('Messages')],
 ];
 
 function Regions({ filter, onFilter, regions }: Omit<LogFiltersProps, 'shown'>) {
   return (
     <select
       className="input log-region"
-      aria-label="Region"
+      aria-label={t('Region')}
       value={filter.region ?? ''}
       onChange={(event) =>
         onFilter({
@@ -108,10 +108,10 @@ function Regions({ filter, onFilter, regions }: Omit<LogFiltersProps, 'shown'>) 
         })
       }
     >
-      <option value="">All Regions</option>
+      <option value="">{t('All Regions')}</option>
       {regions.map((region) => (
         <option key={region} value={region}>
-          Region {region}
+          {t('Region {region}', { region })}
         </option>
       ))}
     </select>

@@ -2,6 +2,7 @@
 // each a line of the event list that leads to its moment.
 
 import { useMemo } from 'react';
+import { t } from '../../language/translate.ts';
 import { wayOf } from '../../projections/triggers/triggers.ts';
 import { clock } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/wording/line.ts';
@@ -15,8 +16,8 @@ export function OperationWay({ op }: { op: number }) {
   const way = useMemo(() => wayOf({ ...source.told(), lines }, op), [source, lines, op]);
   if (way.length === 0) return null;
   return (
-    <section className="op-way" aria-label="How it went">
-      <h3 className="panel-heading">How it went</h3>
+    <section className="job-part" aria-label={t('How it went')}>
+      <h3 className="panel-heading">{t('How it went')}</h3>
       <ol>
         {way.map((line) => (
           <Step key={lineKey(line)} line={line} onGo={() => source.lookBack.toRecord(line.lastN)} />
@@ -28,7 +29,7 @@ export function OperationWay({ op }: { op: number }) {
 
 const Step = ({ line, onGo }: { line: Line; onGo: () => void }) => (
   <li className="event-row">
-    <button type="button" className="event-button" onClick={onGo}>
+    <button type="button" className="job-row event-button" onClick={onGo}>
       <time className="event-time">{clock(line.at)}</time>
       <GlyphMark glyph={line.glyph} />
       <span className="event-text">{lineText(line)}</span>

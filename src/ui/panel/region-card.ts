@@ -1,6 +1,10 @@
-// What the panel says of the Weave: which Regions ask for attention, the selected Region, and what PD
-// knows and wants. Plain data, made from a world.
+// What the side panel says about Regions and PD, as plain data: which Regions need attention, the facts about one, and what PD
+// is doing.
 
+import { t } from '../../language/translate.ts';
+import { pdLeader } from '../../projections/cluster/pd-group.ts';
+import { shortfallsOf } from '../../projections/status/availability.ts';
+import { repairWords } from '../../projections/status/outage-words.ts';
 import { alarmsOf } from '../../projections/status/alarms.ts';
 import { rangeWords } from '../../projections/cluster/region.ts';
 import { votersWho, votesOf } from '../../projections/raft/vote.ts';
@@ -117,10 +121,24 @@ function flowRows(flow: RegionFlow): Row[] {
   ];
 }
 
+function pdAnswer(world: World, now: Micros): { answer: string; repair: string | null } {
+  if (pdLeader(world) === null)
+    return { answer: t('PD is not working, so nothing moves.'), repair: null };
+  const { noSpare } = shortfallsOf(world);
+  return {
+    answer: t(
+      '{count, plural, =0 {PD is not moving anything.} one {PD is making # change.} other {PD is making # changes.}}',
+      { count: Object.keys(world.pd.operators).length },
+    ),
+    repair: noSpare.length === 0 ? null : repairWords(world, noSpare, now),
+  };
+}
+
 export function pdCard(world: World, now: Micros) {
   const { pd } = world;
   const operators = Object.values(pd.operators);
   return {
+    ...pdAnswer(world, now),
     operators: operators.slice(0, LISTED).map((operator) => ({
       id: operator.plan.id,
       region: operator.plan.regionId,
@@ -137,8 +155,10 @@ export function pdCard(world: World, now: Micros) {
         ? what
         : `${what}, paused for ${duration(pausedUntil - now)}`;
     }),
-    evictsSlow: pd.schedulers.some(({ name }) => name === 'evict-slow-store-scheduler'),
-    timestamps: pd.given === 0 ? 'none issued yet' : `${commas(pd.given)} issued`,
+    timestamps: t(
+      'PD has issued {count, plural, =0 {no timestamps yet} one {# timestamp} other {# timestamps}}.',
+      { count: pd.given },
+    ),
     refused:
       pd.refused === null || now - pd.refused.at > REFUSAL_SHOWN
         ? null

@@ -1,46 +1,37 @@
 // The side panel, which has one job at a time.
 
 import type { ReactNode } from 'react';
-import { MessageList } from '../controls/faults/message-list.tsx';
-import { ActivityList } from './activity-list.tsx';
-import { Now, TryNext } from './guide.tsx';
 import { usePanels } from '../viewer/panels.ts';
-import { useViewer } from '../viewer/viewer-store.ts';
-import { EventsList } from './events-list.tsx';
-import { Inspector } from './inspector.tsx';
+import { ActivityJob } from './activity-job.tsx';
+import { DetailsJob } from './details-job.tsx';
+import { EventsJob } from './events-list.tsx';
 import { Legend } from './legend.tsx';
-import { WeavePanel } from './weave-panel.tsx';
+import { MessagesJob } from './messages-job.tsx';
+import { Now } from './now.tsx';
+import { PdJob } from './pd-job.tsx';
+import { RulesJob } from './rules-job.tsx';
 import { WhyPanel } from './why/why-panel.tsx';
 
 /** `now` takes the place of Now: a lesson's words, or a program's. */
 export function SidePanel({ now }: { readonly now?: ReactNode }) {
   const job = usePanels(({ side }) => side);
-  const selection = useViewer((viewer) => viewer.selection);
   switch (job) {
     case 'now':
-      return (
-        now ?? (
-          <>
-            <Now />
-            <TryNext most={2} />
-            <ActivityList brief />
-          </>
-        )
-      );
+      return now ?? <Now />;
     case 'details':
-      return selection && <Inspector selection={selection} />;
+      return <DetailsJob />;
     case 'activity':
-      return <ActivityList />;
+      return <ActivityJob />;
     case 'events':
-      return <EventsList title="Events" />;
+      return <EventsJob />;
     case 'messages':
-      return <MessageList />;
+      return <MessagesJob />;
     case 'pd':
-      return <WeavePanel />;
+      return <PdJob />;
     case 'legend':
       return <Legend />;
     case 'rules':
-      return null;
+      return <RulesJob />;
     case 'why':
       return <WhyPanel />;
   }

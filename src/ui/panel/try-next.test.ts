@@ -13,12 +13,8 @@ describe('what is worth trying', () => {
     expect(tryNext(newWorld(), 1)).toEqual([]);
   });
 
-  test('the dead leader can be restarted; a read can be tried without one; who does not ask yet can ask', () => {
-    expect(words(worldOf(ringFixture()))).toEqual([
-      'Restart S1',
-      'Read a without a leader',
-      'Let S3 start an election',
-    ]);
+  test('the dead leader can be restarted', () => {
+    expect(words(worldOf(ringFixture()))[0]).toBe('Restart S1');
   });
 
   test('a fresh leader is given something to write first', () => {
@@ -27,13 +23,20 @@ describe('what is worth trying', () => {
     fixture.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
     expect(words(worldOf(fixture)).slice(0, 2)).toEqual([
       'Write a = 1',
-      'Move money between two accounts',
+      'Move money between accounts',
     ]);
   });
 
   test('where there are several Regions, it is said which one the store leads', async () => {
     const lab = await labOf(7, { clients: 1 });
-    await runAll(lab, ["wait until {leader('r1')}", 'put z 1', 'put a 1', 'wait 1s']);
+    await runAll(lab, [
+      "wait until {leader('r1')}",
+      'put z 1',
+      'put a 1',
+      'wait 1s',
+      'get a',
+      'wait 1s',
+    ]);
     expect(words(lab.world).join()).toMatch(/Kill S\d, the leader/);
     await runAll(lab, ['split m', 'wait 2s']);
     expect(words(lab.world).join()).toMatch(/Kill S\d, the leader of Region 1/);
@@ -43,11 +46,26 @@ describe('what is worth trying', () => {
     const lab = await labOf(7, { clients: 1 });
     await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'destroy s2', 'wait 20s']);
     const [first] = tryNext(lab.world, 1);
-    expect(first?.words).toBe('Add S4');
+    expect(first?.words).toBe('Add a store');
     if (first !== undefined && first.command !== 'bank')
       expect((await lab.give(first.command)).ok).toBe(true);
     await runAll(lab, ['wait 5s']);
-    expect(words(lab.world)).not.toContain('Add S5');
+    expect(words(lab.world)).not.toContain('Add a store');
+  });
+
+  test('the cluster’s own actions are offered when they are useful', async () => {
+    const lab = await labOf(7, { clients: 1 });
+    const after = async (...lines: string[]) => {
+      await runAll(lab, lines);
+      return words(lab.world);
+    };
+    expect((await after('wait 3s', 'put a 1', 'wait 1s'))[1]).toBe('Write many keys');
+    expect((await after('load append 1/s for 1s', 'wait 100ms'))[0]).toBe('Stop writing');
+    expect(await after('wait 2s', 'kill s3')).toEqual(['Restart S3', 'Add a store']);
+    const twice = ['begin', 'put ann 1', 'commit', 'wait 1s', 'begin', 'put ann 2', 'commit'];
+    expect((await after('restart s3', 'wait 3s', ...twice, 'wait 1s'))[1]).toBe(
+      'Collect old versions',
+    );
   });
 
   test('stores that wait for a PD that is down need it first', async () => {

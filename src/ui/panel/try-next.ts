@@ -1,45 +1,51 @@
-// What to try now: commands that would work at this moment, the most interesting first.
+// What to try now: commands that would work at this moment, the most useful first.
 
 import { assertNever } from '../../base/assert.ts';
+import { t } from '../../language/translate.ts';
 import { hasManyRegions, openOperations, storesOf } from '../../projections/cluster/questions.ts';
+import { shortfallsOf } from '../../projections/status/availability.ts';
+import { lacksSpareStore } from '../../projections/status/outage-words.ts';
 import { regionStatus } from '../../projections/status/region-status.ts';
 import { canServe } from '../../projections/cluster/store-status.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import { withoutRoom } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 import { nameIn, nodeName, shown } from '../../projections/state/format.ts';
-import { STORES_AT_ONCE } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
-import { nextStore } from '../../sim/commands/nodes.ts';
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { RegionId } from '../../tikv/ids.ts';
+import { clusterActions, type ClusterAction } from '../controls/faults/cluster-actions.ts';
 import type { IconName } from '../kit/icon.tsx';
-import { hasCuts, isIsolated, statusOf } from '../world/readings.ts';
+import { hasCuts, statusOf } from '../world/readings.ts';
 
 export interface Suggestion {
-  readonly key: string;
   readonly words: string;
   readonly icon: IconName;
-  /** `bank`: accounts, and two clients that move money between them. */
+  /** `bank` opens two accounts, and two clients that move money between them. */
   readonly command: Command | 'bank';
 }
 
-const BANK: Suggestion = {
-  key: 'bank',
-  words: 'Move money between two accounts',
-  icon: 'twin',
-  command: 'bank',
-};
-
-const MOST = 3;
+const MOST = 2;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
-/** At most three, the most telling first. */
 export function tryNext(world: World, region: RegionId): Suggestion[] {
-  const suggestions = suggestionsFor(world, region);
-  return [...mending(world), ...suggestions].slice(0, MOST);
+  const isLoaded = Object.values(world.clients).some(({ load }) => load !== null);
+  return [
+    ...mending(world),
+    ...(isLoaded ? ofCluster(world, 'load') : []),
+    ...suggestionsFor(world, region, isLoaded),
+  ]
+    .filter(({ words }, place, all) => all.findIndex((each) => each.words === words) === place)
+    .slice(0, MOST);
 }
 
-function suggestionsFor(world: World, region: RegionId): Suggestion[] {
+/** An entry of the cluster's menu, if it can be done now. */
+function ofCluster(world: World, key: ClusterAction['key']): Suggestion[] {
+  const { words, icon, command } =
+    clusterActions(world, null).find((each) => each.key === key) ?? {};
+  return words && icon && command && command !== 'retire' ? [{ words, icon, command }] : [];
+}
+
+function suggestionsFor(world: World, region: RegionId, isLoaded: boolean): Suggestion[] {
   const status = regionStatus(world, region);
   switch (status.kind) {
     // There is nothing to read or write yet, or the Region serves no requests.
@@ -50,51 +56,56 @@ function suggestionsFor(world: World, region: RegionId): Suggestion[] {
     case 'no-majority':
       return status.leader === null
         ? [withoutLeader(world, region)]
-        : withLeader(world, status.leader);
+        : withLeader(world, status.leader, isLoaded);
     case 'electing':
     case 'leaderless':
       return [withoutLeader(world, region), ...campaign(world, region)];
     case 'impaired':
     case 'rivals':
     case 'led':
-      return withLeader(world, status.leader);
+      return withLeader(world, status.leader, isLoaded);
   }
   return assertNever(status);
 }
 
-function withLeader(world: World, { region, store }: Replica): Suggestion[] {
-  const found = led(world, region, store, openOperations(world).length > 0);
-  return found.toSpliced(1, 0, BANK);
+/** The first suggestion uses the Region, and the second changes the cluster. */
+function withLeader(world: World, leader: Replica, isLoaded: boolean): Suggestion[] {
+  return using(world, leader).toSpliced(1, 0, ...(isLoaded ? [] : growing(world, leader.region)));
 }
 
-/** What is broken can be mended. */
+function growing(world: World, region: RegionId): Suggestion[] {
+  const collect = ofCluster(world, 'gc');
+  if (collect.length > 0) return collect;
+  const bank = of(t('Move money between accounts'), 'twin', 'bank');
+  if (!hasManyRegions(world))
+    return keyOf(world, region) === null ? [bank] : ofCluster(world, 'load');
+  // With as many stores as replicas, every store has every Region and PD has nothing to balance.
+  const replicas = world.regions[region]?.region.peers.length ?? 0;
+  return storesOf(world).length <= replicas ? ofCluster(world, 'add') : [bank];
+}
+
 function mending(world: World): Suggestion[] {
-  const stores = storesOf(world);
-  const found: Suggestion[] = [];
   const nodes = Object.values(world.nodes).filter(({ kind }) => kind !== 'client');
-  for (const { id: node } of nodes.filter(({ status }) => status === 'down'))
-    found.push(
-      of(`restart ${node}`, `Restart ${nameIn(world, node)}`, 'restart', { type: 'restart', node }),
-    );
-  for (const { id: node } of nodes.filter(({ status }) => status === 'paused'))
-    found.push(
-      of(`resume ${node}`, `Resume ${nameIn(world, node)}`, 'play', { type: 'resume', node }),
-    );
-  if (withoutRoom(world.pd).length > 0 && stores.length < STORES_AT_ONCE) {
-    const node = nextStore(stores);
-    const words = `Add ${nodeName(node)}`;
-    found.push(of('join', words, 'add', { type: 'join', node, labels: [] }));
-  }
-  if (hasCuts(world))
-    found.push(of('heal', 'Heal the network', 'heal', { type: 'heal', node: null }));
-  return found;
+  const having = (wanted: string) => nodes.filter(({ status }) => status === wanted);
+  const needsStore =
+    withoutRoom(world.pd).length > 0 || lacksSpareStore(world, shortfallsOf(world).noSpare);
+  return [
+    ...having('down').map(({ id: node }) =>
+      of(t('Restart {node}', { node: nameIn(world, node) }), 'restart', { type: 'restart', node }),
+    ),
+    ...having('paused').map(({ id: node }) =>
+      of(t('Resume {node}', { node: nameIn(world, node) }), 'play', { type: 'resume', node }),
+    ),
+    ...(hasCuts(world) ? [of(t('Heal the network'), 'heal', { type: 'heal', node: null })] : []),
+    ...(needsStore ? ofCluster(world, 'add') : []),
+  ];
 }
 
 function withoutLeader(world: World, region: RegionId): Suggestion {
-  const written = keyOf(world, region);
-  return written === null
-    ? of('write', 'Write a key without a leader', 'send', put('a', '1'))
-    : of('read', `Read ${shown(written)} without a leader`, 'send', get(written));
+  const key = keyOf(world, region);
+  return key === null
+    ? of(t('Write a key without a leader'), 'send', put('a', '1'))
+    : of(t('Read {key} without a leader', { key: shown(key) }), 'send', get(key));
 }
 
 function campaign(world: World, region: RegionId): Suggestion[] {
@@ -102,42 +113,30 @@ function campaign(world: World, region: RegionId): Suggestion[] {
     (store) => canServe(world, store) && world.replicas[store]?.[region]?.campaign === null,
   );
   if (node === undefined) return [];
-  const words = `Let ${nodeName(node)} start an election`;
-  return [of('campaign', words, 'target', { type: 'campaign', node, region })];
+  const words = t('Let {store} start an election', { store: nodeName(node) });
+  return [of(words, 'flag', { type: 'campaign', node, region })];
 }
 
-function led(world: World, region: RegionId, leader: NodeId, waits: boolean): Suggestion[] {
-  const written = keyOf(world, region);
-  const found: Suggestion[] = [];
-  if (!waits && written === null) found.push(of('write', 'Write a = 1', 'send', put('a', '1')));
-  if (!waits && written !== null && !asked(world, 'get'))
-    found.push(of('read', `Read ${shown(written)} from ${nodeName(leader)}`, 'send', get(written)));
-  if (statusOf(world, leader) === 'up' && written !== null)
-    found.push(
-      of('kill', `Kill ${nodeName(leader)}, ${theLeader(world, region)}`, 'kill', {
-        type: 'kill',
-        node: leader,
-      }),
-    );
-  if (!waits && written !== null) {
-    const next = LETTERS[(world.regions[region]?.data.length ?? 0) % LETTERS.length] ?? 'b';
-    found.push(of('more', `Write ${next} = 2`, 'send', put(next, '2')));
-  }
-  if (!isIsolated(world, leader) && !hasCuts(world) && storesOf(world).length > 1)
-    found.push(
-      of('isolate', `Cut ${nodeName(leader)} off from all others`, 'cut', {
-        type: 'isolate',
-        node: leader,
-      }),
-    );
-  return found;
+function using(world: World, { region, store: node }: Replica): Suggestion[] {
+  const key = keyOf(world, region);
+  const isWaiting = openOperations(world).length > 0;
+  const store = nodeName(node);
+  const write = (name: string, value: string): Suggestion =>
+    of(t('Write {key} = {value}', { key: name, value }), 'send', put(name, value));
+  if (key === null) return isWaiting ? [] : [write('a', '1')];
+  const read = of(t('Read {key} from {store}', { key: shown(key), store }), 'send', get(key));
+  const kill = hasManyRegions(world)
+    ? t('Kill {store}, the leader of Region {region}', { store, region })
+    : t('Kill {store}, the leader', { store });
+  const next = LETTERS[(world.regions[region]?.data.length ?? 0) % LETTERS.length] ?? 'b';
+  return [
+    ...(isWaiting || asked(world, 'get') ? [] : [read]),
+    ...(statusOf(world, node) === 'up' ? [of(kill, 'kill', { type: 'kill', node })] : []),
+    ...(isWaiting ? [] : [write(next, '2')]),
+  ];
 }
 
-const theLeader = (world: World, region: RegionId): string =>
-  hasManyRegions(world) ? `the leader of Region ${region}` : 'the leader';
-
-const of = (key: string, words: string, icon: IconName, command: Command): Suggestion => ({
-  key,
+const of = (words: string, icon: IconName, command: Suggestion['command']): Suggestion => ({
   words,
   icon,
   command,

@@ -1,4 +1,4 @@
-// What the guide reads beside the world.
+// The rules that were found broken. The checks run beside the journal, so the world does not hold them.
 
 import { useMemo } from 'react';
 import type { BrokenInvariant } from '../../projections/events/activity-words.ts';

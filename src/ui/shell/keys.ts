@@ -21,7 +21,7 @@ import { toggleTime } from '../actions/playground.ts';
 import { nodesOf } from '../world/readings.ts';
 import { act, runLine } from '../actions/tools.ts';
 import { setTheme, setViewer, useViewer, type StageView } from '../viewer/viewer-store.ts';
-import { toggleSide, toggleSideHidden } from '../viewer/panels.ts';
+import { toggleEventColumns, toggleSide, toggleSideHidden } from '../viewer/panels.ts';
 
 type Act = (live: Live) => void;
 
@@ -64,7 +64,7 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   w: () => document.getElementById('client-key')?.focus(),
   '/': openConsole,
   '\\': toggleSideHidden,
-  l: () => setViewer({ logOpen: !useViewer.getState().logOpen }),
+  l: toggleEventColumns,
   g: () => toggleSide('legend'),
   D: () => setTheme(useViewer.getState().theme === 'dark' ? 'light' : 'dark'),
   T: () => {

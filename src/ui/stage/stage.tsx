@@ -7,8 +7,6 @@ import { Button } from '../kit/button.tsx';
 import { isKeyPicture } from '../../scenes/scene-format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { typeScale, useSize } from '../kit/use-size.ts';
-import { EventLog } from '../panel/event-log.tsx';
-import { PointedStyle } from '../panel/legend.tsx';
 import { hasRoomForPd } from '../views/ring/ring-view.tsx';
 import { BankStage } from '../views/bank/bank-stage.tsx';
 import { usePinned } from '../world/pins.ts';
@@ -20,7 +18,7 @@ import { SceneMarks } from '../player/scene-marks.tsx';
 import { useToolTargets } from '../controls/faults/use-touch.ts';
 import { useModel } from '../world/live.ts';
 import { useRegionShown, useManyRegions, useView } from '../world/use-view.ts';
-import { setViewer, useViewer } from '../viewer/viewer-store.ts';
+import { setViewer } from '../viewer/viewer-store.ts';
 import { Unroll } from '../views/weave/region-transition.tsx';
 import { MergeStage } from '../views/weave/merge-stage.tsx';
 import { WeavePhone } from '../views/weave/weave-phone.tsx';
@@ -40,7 +38,6 @@ export const Stage = memo(function Stage({ phone, tools }: StageProps) {
   const [ref, size] = useSize<HTMLDivElement>();
   const [head, setHead] = useState<HTMLElement | null>(null);
   const targets = useToolTargets();
-  const logOpen = useViewer((viewer) => viewer.logOpen);
   return (
     <PictureHeadSlot value={head}>
       <div className="stage-head">
@@ -48,10 +45,8 @@ export const Stage = memo(function Stage({ phone, tools }: StageProps) {
         {tools}
       </div>
       <div className="stage" ref={ref} data-tool-on={targets}>
-        <PointedStyle />
         <SceneMarks />
         {size !== null && <WithPd {...size} phone={phone} />}
-        {logOpen && !phone && <EventLog />}
       </div>
     </PictureHeadSlot>
   );

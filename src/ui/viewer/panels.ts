@@ -20,6 +20,8 @@ export interface Panels {
   readonly side: SideJob;
   /** The side panel is hidden, so that the picture has the whole width. */
   readonly isSideHidden: boolean;
+  /** Events has a column for each node, and a wider panel. */
+  readonly hasColumns: boolean;
   /** A phone shows the side panel as a sheet, and only its headline while that is closed. */
   readonly isSheetOpen: boolean;
   /** In the order in which they were opened. */
@@ -31,6 +33,7 @@ export interface Panels {
 export const CALM: Panels = {
   side: 'now',
   isSideHidden: false,
+  hasColumns: false,
   isSheetOpen: false,
   drawer: [],
   drawerHeight: null,
@@ -50,6 +53,12 @@ export function toggleSide(job: SideJob): void {
   const { side, isSideHidden } = usePanels.getState();
   if (side === job && !isSideHidden) closeSide(job);
   else showSide(job);
+}
+
+export function toggleEventColumns(): void {
+  const { side, isSideHidden, hasColumns } = usePanels.getState();
+  usePanels.setState({ hasColumns: side !== 'events' || isSideHidden || !hasColumns });
+  showSide('events');
 }
 
 export const toggleSideHidden = (): void =>

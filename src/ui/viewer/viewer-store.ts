@@ -100,8 +100,6 @@ export interface ViewerState {
   readonly weaveShows: WeaveShows;
   /** The log column under the pointer. */
   readonly hoveredIndex: number | null;
-  /** The mark of the legend under the pointer. */
-  readonly pointedMark: string | null;
   readonly tool: Tool | null;
   /** It stays in hand after a touch. */
   readonly toolKept: boolean;
@@ -112,8 +110,6 @@ export interface ViewerState {
   readonly timelineOpen: boolean;
   /** The panel beside a lesson or the first screen. The workbench has its panels in `panels.ts`. */
   readonly panelOpen: boolean;
-  /** The event log with its columns. */
-  readonly logOpen: boolean;
   /** The unsafe recovery that the page asks about. Null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   readonly recoveryStagesOpen: boolean;
@@ -141,13 +137,11 @@ export const useViewer = create<ViewerState>()(() => ({
   draft: null,
   weaveShows: 'stores',
   hoveredIndex: null,
-  pointedMark: null,
   tool: null,
   toolKept: false,
   toolEnd: null,
   opened: null,
   panelOpen: false,
-  logOpen: false,
   recovery: null,
   recoveryStagesOpen: false,
   said: null,

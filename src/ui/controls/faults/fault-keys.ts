@@ -5,11 +5,10 @@ import { mendAll } from '../../../projections/network/broken.ts';
 import type { Live } from '../../world/live.ts';
 import { select, setViewer, showStatus, useViewer } from '../../viewer/viewer-store.ts';
 import { act } from '../../actions/tools.ts';
-import { closeMessages } from './message-list.tsx';
 import { stopOrStart } from './stop-start.ts';
 import { TOOLS } from './tool-work.ts';
 import { EMPTY_HAND, give, takeTool } from './touch.ts';
-import { showSide, usePanels } from '../../viewer/panels.ts';
+import { closeSide, showSide, usePanels } from '../../viewer/panels.ts';
 
 type Act = (live: Live) => void;
 
@@ -49,7 +48,8 @@ export const FAULT_KEYS: Readonly<Record<string, Act>> = {
   r: stopStart,
   h: ({ session }) => void act(session, { type: 'heal', node: null }),
   H: (live) => give(live, mendAll(live.source.world)),
-  v: (live) => (usePanels.getState().side === 'messages' ? closeMessages() : showMessages(live)),
+  v: (live) =>
+    usePanels.getState().side === 'messages' ? closeSide('messages') : showMessages(live),
   q: () => {
     const { tool, toolKept } = useViewer.getState();
     if (tool !== null) setViewer({ toolKept: !toolKept });
@@ -59,7 +59,7 @@ export const FAULT_KEYS: Readonly<Record<string, Act>> = {
 /** Esc: puts the tool down, else lets the chosen thing go, else closes the list. */
 export function putDown(): void {
   const { tool, selection } = useViewer.getState();
-  if (tool === 'drop' || (tool === null && selection === null)) return closeMessages();
+  if (tool === 'drop' || (tool === null && selection === null)) return closeSide('messages');
   if (tool !== null) return setViewer(EMPTY_HAND);
   select(null);
 }

@@ -1,18 +1,21 @@
-// The squares of the links, display and control at once: a row for each store that sends, a column for each that receives.
-// A click cuts or mends one way, with Shift both ways; drawn across several squares, all of them are cut.
+// The links as squares: a row for each store that sends, and a column for each that receives. A click selects one direction
+// of a link, and dragging across several squares cuts them all.
 
 import { memo, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { linkSquares, type LinkSquare } from '../../../projections/network/link.ts';
 import { isPdGroup, pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { squareName, squareWords } from '../../../projections/network/link-words.ts';
-import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { useLive, useModel } from '../../world/live.ts';
 import { openAt } from './open-menu.ts';
-import { give, touchLink } from './touch.ts';
+import { give, touch } from './touch.ts';
 
 const squaresOf = (world: World, now: Micros) => {
   const stores = [...storesOf(world), ...(isPdGroup(world) ? pdMembers(world) : [])];
@@ -26,32 +29,39 @@ export const LinkSquares = memo(function LinkSquares() {
   const [place, setPlace] = useState<readonly [number, number]>([0, 1]);
   const grid = useRef<HTMLDivElement>(null);
   const drag = useDragToCut();
-  if (stores.length < 2) return null;
-  const chosen = rows[place[0]]?.[place[1]] ?? rows[0]?.[1];
+  const selection = useViewer((viewer) => viewer.selection);
+  if (stores.length < 2) return <p className="links">{t('A single store has no links.')}</p>;
+  const stop = rows[place[0]]?.[place[1]] ?? rows[0]?.[1];
+  const isSelected = ({ from, to }: LinkSquare): boolean =>
+    selection?.type === 'link' && selection.from === from && selection.to === to;
+  const chosen = rows.flat().find(isSelected) ?? stop;
+  const choose = ({ from, to }: LinkSquare, both: boolean): void => {
+    if (!touch(live, { type: 'link', from, to, both }, both)) select({ type: 'link', from, to });
+  };
   const move = (event: KeyboardEvent) => {
     const next = neighbour(place, event.key, stores.length);
     if (next === null) return;
     event.preventDefault();
+    event.stopPropagation();
     setPlace(next);
     grid.current?.querySelector<HTMLElement>(`[data-place="${next.join('-')}"]`)?.focus();
   };
   return (
-    <section className="links" aria-label="Links">
-      <h2 className="panel-heading">Messages per second on each link</h2>
+    <div className="links">
       <div
         className="link-grid"
         role="grid"
-        aria-label="Links: rows send, columns receive"
+        aria-label={t('Links: rows send, columns receive')}
         ref={grid}
-        style={{ gridTemplateColumns: `auto repeat(${stores.length}, var(--square))` }}
+        style={{ gridTemplateColumns: `auto repeat(${stores.length}, var(--square-width))` }}
         onKeyDown={move}
       >
         <div role="row" className="link-row">
           <span role="columnheader" className="link-corner">
-            from, to
+            {t('from, to')}
           </span>
           {stores.map((store) => (
-            <span key={store} role="columnheader" className="link-head" data-long={isPdNode(store)}>
+            <span key={store} role="columnheader" className="link-head">
               {names[store]}
             </span>
           ))}
@@ -66,10 +76,12 @@ export const LinkSquares = memo(function LinkSquares() {
                 key={square.to}
                 square={square}
                 place={`${i}-${j}`}
-                isStop={square === chosen}
+                isStop={square === stop}
+                isChosen={square === chosen}
+                isSelected={isSelected(square)}
                 drag={drag}
                 onPlace={() => setPlace([i, j])}
-                onAct={(event) => touchLink(live, square, event.shiftKey)}
+                onAct={(event) => choose(square, event.shiftKey)}
               />
             ))}
           </div>
@@ -77,11 +89,10 @@ export const LinkSquares = memo(function LinkSquares() {
       </div>
       {chosen !== undefined && chosen.state !== 'self' && (
         <p className="link-words">
-          <span>{squareWords(chosen)}</span>
-          <button
-            type="button"
-            className="button button-small"
-            aria-label={`Set ${names[chosen.from]} to ${names[chosen.to]}`}
+          <span>{squareWords(chosen, false)}</span>
+          <Button
+            look="small"
+            aria-haspopup="dialog"
             onClick={({ currentTarget }) =>
               openAt(
                 live,
@@ -93,11 +104,11 @@ export const LinkSquares = memo(function LinkSquares() {
               )
             }
           >
-            Set …
-          </button>
+            {t('Change…')}
+          </Button>
         </p>
       )}
-    </section>
+    </div>
   );
 });
 
@@ -170,17 +181,21 @@ interface SquareProps {
   readonly place: string;
   /** The one that the Tab key comes to. */
   readonly isStop: boolean;
+  /** The line below the squares is about it. */
+  readonly isChosen: boolean;
+  readonly isSelected: boolean;
   readonly drag: DragToCut;
   readonly onPlace: () => void;
   readonly onAct: (event: MouseEvent) => void;
 }
 
-function Square({ square, place, isStop, drag, onPlace, onAct }: SquareProps) {
+function Square(props: SquareProps) {
+  const { square, place, isStop, isChosen, isSelected, drag, onPlace, onAct } = props;
   const { from, to, state, slow, lossy, rate } = square;
   const name = squareName(square);
   if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
   const way = `${from}>${to}`;
-  const ground = `color-mix(in srgb, var(--re) ${rate === 0 ? 6 : Math.min(42, 12 + rate)}%, var(--paper))`;
+  const ground = `color-mix(in srgb, var(--re) ${rate === 0 ? 5 : Math.min(22, 8 + rate / 2)}%, var(--paper))`;
   return (
     <button
       type="button"
@@ -192,11 +207,13 @@ function Square({ square, place, isStop, drag, onPlace, onAct }: SquareProps) {
       data-slow={slow}
       data-lossy={lossy}
       data-marked={drag.marked.has(way)}
+      data-chosen={isChosen}
+      aria-selected={isSelected}
       aria-label={name}
       tabIndex={isStop ? 0 : -1}
       style={state === 'open' ? { background: ground } : undefined}
       onFocus={onPlace}
-      onPointerEnter={(event) => (event.buttons === 1 ? drag.enter(square) : onPlace())}
+      onPointerEnter={(event) => event.buttons === 1 && drag.enter(square)}
       onPointerDown={(event) => event.button === 0 && drag.begin(square)}
       onClick={(event) => {
         if (event.detail === 0 || !drag.wasDrag()) onAct(event);

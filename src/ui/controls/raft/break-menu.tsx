@@ -1,30 +1,35 @@
-// Breaks a rule on purpose, on every node: the way to see what it is for.
+// The menu that switches a rule off on every node, so that you can see what it is for.
 
 import { DropdownMenu } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { brokenName, mutations } from '../../../projections/rules/mutation-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu } from '../../kit/menu.tsx';
+import { useRuleTools } from '../../viewer/rule-tools.ts';
 import { useModel, useSession } from '../../world/live.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 import { act } from '../../actions/tools.ts';
 
 const brokenOf = (world: World): readonly string[] => world.broken;
 
+const onOpenChange = (isBreaking: boolean): void => useRuleTools.setState({ isBreaking });
+
 export function BreakMenu() {
   const session = useSession();
   const off = useModel(brokenOf);
   // A check mark would name the guard of a true story.
   const broken = useScene(isCaseOpen) ? [] : off;
+  const open = useRuleTools(({ isBreaking }) => isBreaking);
   const opener = (
     <Button look="small">
-      Break a rule
+      {t('Break a rule')}
       <Icon name="down" />
     </Button>
   );
   return (
-    <Menu opener={opener} className="menu floating break-menu" align="end">
+    <Menu opener={opener} root={{ open, onOpenChange }} className="menu floating break-menu">
       {mutations().map(([rule, words]) => (
         <DropdownMenu.CheckboxItem
           key={rule}
@@ -34,7 +39,7 @@ export function BreakMenu() {
         >
           <span className="break-name">{brokenName(rule)}</span>
           <span>{words}</span>
-          {broken.includes(rule) && <span className="menu-aside">broken</span>}
+          {broken.includes(rule) && <span className="menu-aside">{t('off')}</span>}
         </DropdownMenu.CheckboxItem>
       ))}
     </Menu>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { PeerProgress } from '../../../projections/state/raft.ts';
 import { newWorld } from '../../../projections/state/world.ts';
-import { progressCells, progressWords, shortProgress } from './progress-words.ts';
+import { progressCells, progressWords } from './progress-words.ts';
 
 const line: PeerProgress = {
   peer: 102,
@@ -17,16 +17,14 @@ const line: PeerProgress = {
 
 describe('what a leader knows of a follower', () => {
   test.each([
-    [{}, /^Replicate.* 1 /, 'sending'],
-    [{ paused: true, inflight: 4 }, /^Replicate.* full/, 'waiting'],
-    [{ state: 'probe', paused: true }, /^Probe, ./, 'probing'],
-    [{ state: 'snapshot', paused: true, pendingSnapshot: 40 }, /^Snapshot.* 40$/, 'snapshot'],
-  ] as const)('%j: its state, and the number that matters there', (change, full, short) => {
+    [{}, /^Replicate.* 1 /],
+    [{ paused: true, inflight: 4 }, /^Replicate.* full/],
+    [{ state: 'probe', paused: true }, /^Probe, ./],
+    [{ state: 'snapshot', paused: true, pendingSnapshot: 40 }, /^Snapshot.* 40$/],
+  ] as const)('%j: its state, and the number that matters there', (change, full) => {
     const known = { ...line, ...change };
     const world = newWorld();
     expect(progressWords(known)).toMatch(full);
-    expect(shortProgress(known)).toContain(short);
-    expect(shortProgress(known).length).toBeLessThan(10);
     expect(progressCells(world, known)[0]?.toLowerCase()).toContain(known.state);
   });
 });

@@ -1,5 +1,4 @@
-// What a leader knows of a follower, in words: raft-rs's states by their names, the window. In full, and
-// for narrow places.
+// What a leader knows of a follower, in words. The states have the names that raft-rs gives them.
 
 import type { PeerProgress, Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -15,12 +14,6 @@ export const progressWords = ({ state, paused, inflight, pendingSnapshot }: Peer
     probe: `Probe${paused ? ', waiting' : ''}`,
     snapshot: `Snapshot to ${commas(pendingSnapshot)}`,
   })[state];
-
-/** One plain word for what the leader is doing for this follower. */
-export function shortProgress({ state, paused, inflight }: PeerProgress): string {
-  if (state !== 'replicate') return state === 'probe' ? 'probing' : 'snapshot';
-  return paused ? 'waiting' : inflight > 0 ? 'sending' : 'idle';
-}
 
 /** Each part with its name, for the table of a leader. */
 export const progressCells = (world: World, line: PeerProgress): string[] => [

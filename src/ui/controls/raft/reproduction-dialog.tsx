@@ -6,9 +6,10 @@ import {
   type SearchProgress,
   type ReproductionAnswer,
 } from '../../../browser/page/replays.ts';
+import { t } from '../../../language/translate.ts';
 import { clock, commas, plural } from '../../../projections/state/format.ts';
-import { brokenName, brokenWords, mutations } from '../../../projections/rules/mutation-words.ts';
-import { RULE_NAMES } from '../../../sim/broken-rules.ts';
+import { brokenWords, mutations } from '../../../projections/rules/mutation-words.ts';
+import { ruleGroups } from '../../../projections/rules/rule-groups.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { copy } from '../../platform/copy.ts';
@@ -23,8 +24,6 @@ type State =
   | { readonly type: 'searching'; readonly progress: SearchProgress | null };
 
 type Reproduction = Extract<ReproductionAnswer, { readonly type: 'reproduction' }>;
-
-const NAMED_RULES = RULE_NAMES.filter((rule) => !rule.startsWith('mut:')).toSorted();
 
 interface ReproductionDialogProps {
   readonly open: boolean;
@@ -95,16 +94,22 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
               reset();
             }}
           >
-            <optgroup label="Classic bugs">
+            <optgroup label={t('Classic bugs')}>
               {mutations().map(([id, words]) => (
-                <option key={id} value={id}>{`${brokenName(id)}: ${words}`}</option>
+                <option key={id} value={id}>
+                  {words}
+                </option>
               ))}
             </optgroup>
-            <optgroup label="Rules by name">
-              {NAMED_RULES.map((id) => (
-                <option key={id}>{id}</option>
-              ))}
-            </optgroup>
+            {ruleGroups().map(({ heading, rules }) => (
+              <optgroup key={heading} label={heading}>
+                {rules.map(({ id, words }) => (
+                  <option key={id} value={id}>
+                    {words}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
           </select>
         </label>
         {/* One button in all its roles, so that the focus stays on it. */}

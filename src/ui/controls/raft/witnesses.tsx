@@ -1,30 +1,27 @@
-// The records that prove a broken promise. Each leads to its entry in the logs, or to its node.
+// The records that prove that a rule broke. Each selects its entry or its node, and shows it in Details.
 
 import type { Objection } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { witnessOf } from '../../../projections/rules/witness-words.ts';
+import { showSide } from '../../viewer/panels.ts';
 import { select } from '../../viewer/viewer-store.ts';
 
-export function Witnesses({ objection }: { objection: Objection }) {
-  const { witnesses } = objection;
+export function Witnesses({ objection: { witnesses } }: { readonly objection: Objection }) {
   if (witnesses.length === 0) return null;
   return (
-    <ol className="witnesses" aria-label="Witnesses">
+    <ol aria-label={t('Witnesses')}>
       {witnesses.map((record) => {
         const { words, index } = witnessOf(record);
+        const show = (): void => {
+          select(
+            index === null ? { type: 'node', node: record.id.node } : { type: 'entry', index },
+          );
+          showSide('details');
+        };
         return (
           <li key={record.n}>
-            <button
-              type="button"
-              className="witness"
-              onClick={() =>
-                select(
-                  index === null
-                    ? { type: 'node', node: record.id.node }
-                    : { type: 'entry', index },
-                )
-              }
-            >
+            <button type="button" className="job-row witness" onClick={show}>
               <time>{clock(record.at)}</time>
               <span>{words}</span>
             </button>

@@ -5,6 +5,7 @@ import { longName } from '../../../projections/state/format.ts';
 import { TERMS } from '../../../projections/wording/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { MessageActions } from '../../controls/faults/message-actions.tsx';
 import { WhyButton } from '../../controls/why-button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Actions, Inspector } from '../../panel/inspector.tsx';
@@ -16,7 +17,16 @@ export function ChosenThing({ selection }: { selection: Selection }) {
   return selection.type === 'node' && selection.node.startsWith('s') ? (
     <ChosenStore key={selection.node} node={selection.node} selection={selection} />
   ) : (
-    <Inspector selection={selection} />
+    <Inspector
+      selection={selection}
+      buttons={
+        <>
+          {selection.type === 'node' && <Actions node={selection.node} />}
+          {selection.type === 'message' && <MessageActions key={selection.id} id={selection.id} />}
+          <WhyButton selection={selection} />
+        </>
+      }
+    />
   );
 }
 

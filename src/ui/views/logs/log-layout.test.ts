@@ -1,45 +1,37 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { layoutLogs } from './log-layout.ts';
 
-const wide = {
-  rows: 3,
-  firstIndex: 6,
-  lastIndex: 12,
-  width: 768,
-  height: 186,
-  noteWidth: 130,
-};
+const drawer = { rows: 3, firstIndex: 6, lastIndex: 12, from: null, width: 625, height: 226 };
+const indexes = (input: Parameters<typeof layoutLogs>[0]) =>
+  layoutLogs(input).columns.map(({ index }) => index);
 
-describe('the logs’ window', () => {
-  test('a young log starts at its compacted block, and two empty columns follow the newest entry', () => {
-    const { columns, mode } = layoutLogs(wide);
-    expect(mode).toBe('wide');
-    expect(columns[0]?.index).toBe(5);
-    expect(columns.at(-1)?.index).toBe(14);
-  });
+test('a young log starts at its compacted block', () => {
+  expect(indexes(drawer)).toEqual([5, 6, 7, 8, 9, 10, 11, 12]);
+  expect(layoutLogs(drawer)).toMatchObject({ density: 'roomy', hidden: 0 });
+});
 
-  test('an old log shows its end', () => {
-    const { columns } = layoutLogs({ ...wide, rows: 5, lastIndex: 1042, width: 460, height: 380 });
-    expect(columns.at(-1)?.index).toBe(1044);
-    expect((columns[0]?.index ?? 0) > 1000).toBe(true);
-  });
+test('a long log shows its end, and can be scrolled to its start but no further', () => {
+  const long = { ...drawer, lastIndex: 40 };
+  expect(indexes(long)).toEqual([34, 35, 36, 37, 38, 39, 40]);
+  expect(layoutLogs(long)).toMatchObject({ hidden: 28, older: 28 });
+  expect(indexes({ ...long, from: 20 })[0]).toBe(20);
+  expect(indexes({ ...long, from: 1 })[0]).toBe(5);
+  expect(indexes({ ...long, from: 99 }).at(-1)).toBe(40);
+});
 
-  test('nothing leaves its space, at any size', () => {
-    for (const rows of [1, 2, 3, 4, 5, 6, 7])
-      for (const width of [340, 400, 460, 620, 768, 1100])
-        for (const lastIndex of [5, 6, 12, 40, 4000]) {
-          const layout = layoutLogs({ ...wide, rows, width, lastIndex, height: 420 });
-          const last = layout.columns.at(-1);
-          expect((last?.x ?? 0) + layout.entry.width).toBeLessThanOrEqual(width);
-          expect((last?.index ?? 0) > lastIndex).toBe(true);
-          expect(layout.bottom).toBeLessThanOrEqual(420);
-          if (layout.noteX !== null)
-            expect(layout.noteX).toBeGreaterThan((last?.x ?? 0) + layout.entry.width);
-        }
-  });
+test('seven replicas fit in the drawer', () => {
+  expect(layoutLogs({ ...drawer, rows: 7 }).height).toBeLessThanOrEqual(drawer.height);
+});
 
-  test('the same index stands at the same place for all', () => {
-    const { columns, pitch } = layoutLogs(wide);
-    columns.slice(1).forEach((column, i) => expect(column.x - (columns[i]?.x ?? 0)).toBe(pitch));
-  });
+test('cells keep their width however long the log is, and none leaves the drawing', () => {
+  for (const rows of [1, 3, 5, 7])
+    for (const width of [240, 358, 460, 625, 1100]) {
+      const lasts = [6, 12, 40, 4000].map((lastIndex) => {
+        const last = layoutLogs({ ...drawer, rows, width, lastIndex }).columns.at(-1);
+        expect(last?.index).toBe(lastIndex);
+        expect((last?.x ?? 0) + (last?.width ?? 0)).toBeLessThanOrEqual(width);
+        return last?.width;
+      });
+      expect(new Set(lasts).size).toBe(1);
+    }
 });

@@ -1,89 +1,93 @@
-// Where the logs stand: all replicas over one window of indexes, one row each. Pure: numbers in, numbers out.
+// Where the logs are drawn: one row for each replica, over one window of indexes. Cells keep their width, so a long log shows
+// only a part of its entries.
 
-export type LogMode = 'wide' | 'narrow';
+/** `roomy` and `tight` cells have two lines. A `flat` cell has its words and its term on one. */
+export type LogDensity = 'roomy' | 'tight' | 'flat';
 
 export interface LogLayoutInput {
   readonly rows: number;
-  /** First index that may be shown: the compacted block stands before it. */
+  /** The first entry that any log still has. The compacted block comes before it. */
   readonly firstIndex: number;
   /** The newest entry anywhere. */
   readonly lastIndex: number;
+  /** The first entry to show, after scrolling back. Null shows the newest. */
+  readonly from: number | null;
   readonly width: number;
   readonly height: number;
-  /** Words to the right of each row need this much; 0: none. */
-  readonly noteWidth: number;
 }
 
 export interface LogColumn {
   readonly index: number;
   readonly x: number;
+  readonly width: number;
 }
 
 export interface LogLayout {
-  readonly mode: LogMode;
-  readonly entry: { readonly width: number; readonly height: number };
+  readonly density: LogDensity;
+  /** The names are too narrow for a second fact, such as `next`. */
+  readonly isNarrow: boolean;
+  readonly cellHeight: number;
   readonly pitch: number;
   readonly columns: readonly LogColumn[];
-  /** Baseline of the index, of the command below it (null: no room), and the top of each row's entries. */
-  readonly headY: number;
-  readonly commandY: number | null;
+  /** How many entries do not fit, and how many of those come before the window. */
+  readonly hidden: number;
+  readonly older: number;
   readonly rowTops: readonly number[];
-  readonly rowPitch: number;
-  /** Where the names begin, and the notes. */
-  readonly nameX: number;
-  readonly noteX: number | null;
-  /** The lower end of the hot column. */
-  readonly bottom: number;
+  /** The height of the drawing. If it exceeds the room, the logs scroll down too. */
+  readonly height: number;
 }
 
-/** Between two entries. */
-const GAP = 2;
-const NAMES = { wide: 126, narrow: 92 };
-/** Match and next stand below a row. */
-const FOOT = 14;
-/** Beside a narrow row stand its name, its commit index and a word about its progress. */
-const THREE_LINES = 50;
-/** At least one empty column follows the newest entry; two where there is room. */
-const AHEAD = 2;
+const GAP = 2.4;
+/** The row of indexes. */
+const HEAD = 24;
+const COMPACTED = 29;
+const NARROW = 420;
+
+const SIZES = {
+  roomy: { cell: 65, height: 50, pitch: 62, names: 108 },
+  tight: { cell: 65, height: 34, pitch: 38, names: 108 },
+  flat: { cell: 98, height: 23, pitch: 27, names: 206 },
+} as const;
+
+/** A narrow cell still holds `ann=100`. */
+const NARROW_SIZES = { cell: 57, names: 86 } as const;
+
+const heightOf = (density: LogDensity, rows: number): number =>
+  HEAD + (rows - 1) * SIZES[density].pitch + SIZES[density].height + 4;
+
+function densityOf({ rows, width, height }: LogLayoutInput): LogDensity {
+  if (heightOf('roomy', rows) <= height) return 'roomy';
+  // Flat cells are wide, so they are no help where few would fit.
+  return heightOf('tight', rows) <= height || width < 560 ? 'tight' : 'flat';
+}
 
 export function layoutLogs(input: LogLayoutInput): LogLayout {
-  const { rows, width, height, noteWidth } = input;
-  const mode: LogMode = rows <= 3 && width >= 560 ? 'wide' : 'narrow';
-  const wide = mode === 'wide';
-  const low = height / Math.max(1, rows) < 60;
-  const entry = { width: wide ? 42 : 27, height: low ? 24 : wide ? 28 : 30 };
-  const headY = low ? 20 : wide ? 26 : 20;
-  const commandY = wide ? headY + 17 : null;
-  const top = wide ? headY + 26 : 30;
-  const room = (height - top - (wide ? entry.height + FOOT : THREE_LINES)) / Math.max(1, rows - 1);
-  const rowPitch = Math.max(38, Math.min(wide ? 47 : 66, Math.floor(room)));
-  const nameX = wide ? 8 : 0;
-  const start = NAMES[mode];
-  const pitch = entry.width + GAP;
-  const notes = wide && width - start - noteWidth >= 6 * pitch ? noteWidth : 0;
-  const fit = Math.max(3, Math.floor((width - start - notes) / pitch));
-  const indexes = windowOf(input.firstIndex, input.lastIndex, fit);
+  const { rows, firstIndex, lastIndex, width } = input;
+  const density = densityOf(input);
+  const isNarrow = width < NARROW;
+  const { cell, names } = isNarrow ? NARROW_SIZES : SIZES[density];
+  const pitch = cell + GAP;
+  const entries = Math.max(1, lastIndex - firstIndex + 1);
+  const fit = Math.max(1, Math.floor((width - names + GAP) / pitch));
+  const count = Math.min(fit, entries);
+  const hidden = entries - count;
+  const older = Math.min(hidden, Math.max(0, (input.from ?? Infinity) - firstIndex));
+  const hasBlock = older === 0 && names + COMPACTED + count * pitch <= width;
+  const start = hasBlock ? names + COMPACTED + GAP : names;
+  const cells = Array.from({ length: count }, (_, i) => ({
+    index: firstIndex + older + i,
+    x: start + i * pitch,
+    width: cell,
+  }));
   return {
-    mode,
-    entry,
+    density,
+    isNarrow,
+    cellHeight: SIZES[density].height,
     pitch,
-    columns: indexes.map((index, i) => ({ index, x: start + i * pitch })),
-    headY,
-    commandY,
-    rowTops: Array.from({ length: rows }, (_, row) => top + row * rowPitch),
-    rowPitch,
-    nameX,
-    noteX: notes > 0 ? start + indexes.length * pitch + 14 : null,
-    bottom: top + (rows - 1) * rowPitch + entry.height + FOOT,
+    columns: hasBlock ? [{ index: firstIndex - 1, x: names, width: COMPACTED }, ...cells] : cells,
+    hidden,
+    older,
+    rowTops: Array.from({ length: rows }, (_, row) => HEAD + row * SIZES[density].pitch),
+    height: heightOf(density, Math.max(1, rows)),
   };
-}
-
-/** The indexes shown: a young log from its compacted block on, an older one its end. */
-function windowOf(firstIndex: number, lastIndex: number, fit: number): number[] {
-  const begin = firstIndex - 1;
-  const most = Math.min(fit, 26);
-  const ahead = most >= 10 ? AHEAD : 1;
-  const end = Math.max(lastIndex + ahead, begin + Math.min(most, 10) - 1);
-  const start = Math.max(begin, end - most + 1);
-  return Array.from({ length: end - start + 1 }, (_, i) => start + i);
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { logModel } from './log-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
@@ -25,7 +26,8 @@ describe('the logs of the first picture', () => {
 
   test('match and next are what the dead leader last knew', () => {
     expect(row('s3')).toMatchObject({ match: 11, next: 13, stale: true });
-    expect(row('s3')?.note).toEqual(['S1 last knew', 'match 11, next 13']);
+    expect(row('s3')?.under).toBe('match 11, next 13');
+    expect(row('s3')?.note).toContain('S1 last knew');
   });
 
   test('the column in question is the oldest that nobody knows committed', () => {
@@ -34,4 +36,15 @@ describe('the logs of the first picture', () => {
       word: 'a=3',
     });
   });
+});
+
+test('a cell has its entry’s words, and a store without a disk has no entries', async () => {
+  const lab = await labOf(7, { clients: 1 });
+  await runAll(lab, ['wait 3s', 'put ann 100', 'wait 1s', 'destroy s3']);
+  const { rows, written } = logModel(lab.world, 1, 5, 7);
+  expect(written).toBe(7);
+  expect(rows[0]?.cells.map(({ word }) => word)).toEqual([null, 'no-op', 'ann=100']);
+  const destroyed = rows.find(({ store }) => store === 's3');
+  expect(destroyed).toMatchObject({ under: 'no disk', facts: 'no disk' });
+  expect(destroyed?.cells.map(({ state }) => state)).toEqual(['missing', 'missing', 'missing']);
 });

@@ -1,5 +1,6 @@
 // What the logs show of a world: per replica which entries are where, and what the leader knows of each.
 
+import { t } from '../../../language/translate.ts';
 import {
   entryState,
   lastIndexOf,
@@ -8,25 +9,30 @@ import {
 } from '../../../projections/raft/entry.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import type { Replica } from '../../../projections/state/raft.ts';
+import type { LogEntry, PeerProgress, Replica } from '../../../projections/state/raft.ts';
 import { majoritiesOf } from '../../../projections/state/membership.ts';
 import { isAlive, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { commas, nodeName } from '../../../projections/state/format.ts';
+import { nodeName } from '../../../projections/state/format.ts';
 import { neededWords } from '../../../projections/raft/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { entryWord } from '../../kit/words.ts';
 import { standingOf } from '../../../projections/raft/replica-status.ts';
 import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
-import { progressWords, shortProgress } from '../../controls/raft/progress-words.ts';
+import { progressWords } from '../../controls/raft/progress-words.ts';
 import { lastLeaderOf } from '../../world/readings.ts';
 
 export interface LogCell {
   readonly index: number;
   readonly state: EntryState;
   readonly term: number | null;
+  /** What this replica's entry does. Logs that have diverged differ here. */
+  readonly word: string | null;
 }
+
+/** A cell shows fewer characters, and its tooltip shows these. */
+const LONGEST_WORD = 24;
 
 export type LogRow = ReturnType<typeof logRow>;
 export type LogModel = ReturnType<typeof logModel>;
@@ -43,20 +49,28 @@ export function logModel(world: World, region: RegionId, from: number, to: numbe
     /** The command of each column, as the newest log has it. */
     heads: Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => {
       const entry = newestEntry(world, region, from + i);
-      return { index: from + i, word: entry === null ? null : entryWord(entry.content) };
+      return {
+        index: from + i,
+        word: entry === null ? null : entryWord(entry.content, LONGEST_WORD),
+      };
     }),
     /** The entry that the moment is about: the oldest that is not known to be committed. */
     question: lastIndex > commit ? commit + 1 : null,
+    /** The newest entry, if it is a client's write. */
+    written: isWrite(newestEntry(world, region, lastIndex)) ? lastIndex : null,
   };
 }
 
-/** How many logs there are, and which part of them is shown; a replica that waits for its first snapshot has none. */
+const isWrite = (entry: LogEntry | null): boolean =>
+  entry !== null && entry.content.type !== 'empty' && entry.content.type !== 'admin';
+
+/** Which stores have a log, and which entries there are. A replica that waits for its first snapshot has none. */
 export function logBounds(world: World, _now: Micros, region: RegionId) {
   const replicas = replicasOf(world, region);
   const last = Math.max(RAFT_INIT_LOG_INDEX, ...replicas.map((each) => lastIndexOf(world, each)));
   const begin = Math.max(RAFT_INIT_LOG_INDEX + 1, last);
   const firsts = replicas.filter(({ initialized }) => initialized).map(({ log }) => log.firstIndex);
-  return { rows: replicas.length, first: Math.min(begin, ...firsts), last };
+  return { stores: replicas.map(({ store }) => store), first: Math.min(begin, ...firsts), last };
 }
 
 interface RowInput {
@@ -70,71 +84,80 @@ interface RowInput {
 
 function logRow({ world, replica, leader, leads, from, to }: RowInput) {
   const alive = isAlive(world, replica.store);
-  const isDestroyed = storeStatus(world, replica.store).kind === 'destroyed';
+  const hasDisk = storeStatus(world, replica.store).kind !== 'destroyed';
   const progress =
-    leader === null || leader.store === replica.store
-      ? undefined
-      : leader.progress.find((line) => line.store === replica.store);
+    alive && leader !== null && leader.store !== replica.store
+      ? leader.progress.find((line) => line.store === replica.store)
+      : undefined;
   const stale = leads === null || leads.store !== leader?.store;
+  const known = progress && leader ? { stale, leader, progress } : null;
+  const under = alive ? liveWords(replica, known) : diskWords(world, replica, hasDisk);
   return {
     store: replica.store,
     name: nodeName(replica.store),
     word: standingWord(standingOf(world, replica)),
     shortWord: shortStandingWord(standingOf(world, replica)),
-    under: alive ? `commit ${commas(replica.commit)}` : isDestroyed ? 'no disk' : 'disk only',
+    under,
+    /** For names that have room for only one number. */
+    shortUnder: progress ? t('match {match, number}', { match: progress.matched }) : under,
     leads: leads?.store === replica.store,
     down: !alive,
-    cells: cellsOf(world, replica, from, to),
+    cells: cellsOf(world, hasDisk ? replica : null, from, to),
     /** What a leader knows of it: the last index that surely matches, and the next to send. */
-    match: alive && progress ? progress.matched : null,
-    next: alive && progress ? progress.next : null,
+    match: progress?.matched ?? null,
+    next: progress?.next ?? null,
     /** The leader that knew it is gone. */
     stale,
-    note: isDestroyed
-      ? ['memory is gone', 'disk is gone']
-      : noteOf(replica, alive, progress && leader ? { stale, leader, progress } : null),
-    /** Where its log begins, and how far it has come; `short` has room for a few letters only. */
-    facts: isDestroyed ? 'no log' : factsOf(replica, alive),
-    short: alive && progress && !stale ? shortProgress(progress) : null,
+    note: alive ? noteOf(replica, known) : t('its memory is gone'),
+    facts: alive ? factsOf(replica) : under,
   };
 }
 
-function cellsOf(world: World, replica: Replica, from: number, to: number): LogCell[] {
-  const cells: LogCell[] = [];
-  for (let index = from; index <= to; index++) {
-    const state = entryState(world, replica, index);
-    const term = state === 'missing' ? null : (entryAt(replica.log, index)?.term ?? null);
-    cells.push({ index, state, term });
-  }
-  return cells;
-}
-
-function factsOf(
-  { log, applied, persistedIndex, disk, initialized }: Replica,
-  alive: boolean,
-): string {
-  if (!initialized) return 'waiting for a snapshot';
-  const begins = `from ${commas(log.firstIndex)}`;
-  return alive
-    ? `${begins}, applied ${commas(applied)}, disk ${commas(persistedIndex)}`
-    : `${begins}, disk ${commas(disk.lastIndex)}`;
+/** A store that has lost its disk has no replica, and therefore no entries. */
+function cellsOf(world: World, replica: Replica | null, from: number, to: number): LogCell[] {
+  return Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => {
+    const index = from + i;
+    const state = replica === null ? 'missing' : entryState(world, replica, index);
+    const entry = replica === null || state === 'missing' ? null : entryAt(replica.log, index);
+    const word = entry === null ? null : entryWord(entry.content, LONGEST_WORD);
+    return { index, state, term: entry?.term ?? null, word };
+  });
 }
 
 interface Known {
   readonly stale: boolean;
   readonly leader: Replica;
-  readonly progress: Replica['progress'][number];
+  readonly progress: PeerProgress;
 }
 
-function noteOf(replica: Replica, alive: boolean, known: Known | null): string[] {
-  if (!alive) return ['memory is gone', `disk ends at ${commas(replica.disk.lastIndex)}`];
-  if (known !== null) {
-    const { stale, leader, progress } = known;
-    return [
-      stale ? `${nodeName(leader.store)} last knew` : progressWords(progress),
-      `match ${commas(progress.matched)}, next ${commas(progress.next)}`,
-    ];
-  }
-  if (replica.role !== 'leader') return [];
-  return [`commits once ${neededWords(majoritiesOf(replica.members))}`, 'disks have an entry'];
+function liveWords({ commit }: Replica, known: Known | null): string {
+  if (known === null) return t('commit {commit, number}', { commit });
+  const { matched: match, next } = known.progress;
+  return t('match {match, number}, next {next, number}', { match, next });
+}
+
+function diskWords(world: World, replica: Replica, hasDisk: boolean): string {
+  if (!hasDisk) return t('no disk');
+  const last = lastIndexOf(world, replica);
+  return replica.initialized && last > 0 ? t('ends at {last, number}', { last }) : t('no log');
+}
+
+function factsOf({ log, commit, applied, persistedIndex, initialized }: Replica): string {
+  if (!initialized) return t('waiting for a snapshot');
+  return t(
+    'from {first, number}, commit {commit, number}, applied {applied, number}, disk {disk, number}',
+    { first: log.firstIndex, commit, applied, disk: persistedIndex },
+  );
+}
+
+function noteOf(replica: Replica, known: Known | null): string | null {
+  if (known?.stale)
+    return t('match and next are what {leader} last knew', {
+      leader: nodeName(known.leader.store),
+    });
+  if (known !== null) return progressWords(known.progress);
+  if (replica.role !== 'leader') return null;
+  return t('commits an entry once {needed} disks have it', {
+    needed: neededWords(majoritiesOf(replica.members)),
+  });
 }

@@ -2,6 +2,7 @@
 // each says its place in the whole.
 
 import { useState } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { EntryState } from '../../../projections/raft/entry.ts';
 import { STATE_WORDS } from '../../../projections/raft/entry-words.ts';
 import { commas } from '../../../projections/state/format.ts';
@@ -32,22 +33,39 @@ export function LogTableButton() {
           <Icon name="list" size={14} />
         </button>
       </Hint>
-      <Window
-        className="log-table-dialog"
-        title="The log on every store"
-        closes="Close the table"
-        open={open}
-        onClose={() => setOpen(false)}
-      >
-        <LogTable onChoose={() => setOpen(false)} />
-      </Window>
+      <LogTableDialog open={open} onClose={() => setOpen(false)} />
     </>
+  );
+}
+
+interface LogTableDialogProps {
+  readonly open: boolean;
+  readonly onClose: () => void;
+  /** It is called after an entry has been selected. */
+  readonly onChoose?: () => void;
+}
+
+export function LogTableDialog({ open, onClose, onChoose }: LogTableDialogProps) {
+  const choose = (): void => {
+    onClose();
+    onChoose?.();
+  };
+  return (
+    <Window
+      className="log-table-dialog"
+      title={t('The log on every store')}
+      closes={t('Close the table')}
+      open={open}
+      onClose={onClose}
+    >
+      <LogTable onChoose={choose} />
+    </Window>
   );
 }
 
 function LogTable({ onChoose }: { onChoose: () => void }) {
   const bounds = useModel(logBounds);
-  if (bounds.rows === 0) return <p className="panel-empty">No log has an entry yet.</p>;
+  if (bounds.stores.length === 0) return <p className="panel-empty">No log has an entry yet.</p>;
   // The entry before the log's first one represents everything that is compacted.
   return <Entries first={bounds.first - 1} last={bounds.last} onChoose={onChoose} />;
 }
@@ -124,7 +142,7 @@ function Head({ row }: { row: LogRow }) {
     <th scope="col" className={row.leads ? 'log-table-leads' : undefined}>
       <span className="log-table-name">{row.name}</span> {row.word}
       <span className="log-table-facts">{row.facts}</span>
-      <span className="log-table-facts">{row.leads ? '' : (row.note[0] ?? '')}</span>
+      <span className="log-table-facts">{row.leads ? '' : row.note}</span>
     </th>
   );
 }

@@ -22,8 +22,8 @@ describe('the commit rule', () => {
       ['S2', expect.any(Number), true],
       ['S3', expect.any(Number), false],
     ]);
-    expect(model?.sets[0]?.rule).toBe('second of three = 0');
-    expect(model?.head).toBe('Why is 6 not committed?');
+    expect(model?.sets[0]?.rule).toBe('The leader has not heard from a majority (2 of 3) yet.');
+    expect(model?.head).toBe('Entry 6 is not committed.');
   });
 
   test('a committed entry is explained with what the leader knows now, not with the least it needed', async () => {
@@ -45,8 +45,10 @@ describe('the commit rule', () => {
     const quiet = { paused: false, inflight: 0, pendingSnapshot: 0, recentActive: true };
     fixture.raft('s1', { ...progress, ...quiet, peer: 102, matched: 6 });
     const model = quorumModel(worldOf(fixture), 1, 6);
-    expect(model?.text).toMatch(/^It is on two of three disks: S1, S2\. .* of term 5/);
-    expect(model?.sets[0]?.rule).toBe('second of three = 6, of term 5: commit stays 5');
+    expect(model?.text).toMatch(/^It is on two of three disks: S1 and S2\. .* from term 5/);
+    expect(model?.sets[0]?.rule).toBe(
+      'A majority (2 of 3) has entry 6. That entry is from term 5, so the commit index stays at 5.',
+    );
   });
 
   test('while the configuration is joint there are two rows, and both have to allow it', () => {
@@ -71,10 +73,10 @@ describe('the commit rule', () => {
     fixture.raft('s1', { ...progress, ...quiet, peer: 103, matched: 5 });
     const model = quorumModel(worldOf(fixture), 1, 6);
     expect(model?.sets.map(({ side, rule }) => [side, rule])).toEqual([
-      ['old', 'second of two = 5'],
-      ['new', 'second of two = 6'],
+      ['old', 'A majority (2 of 2) has entry 5.'],
+      ['new', 'A majority (2 of 2) has entry 6.'],
     ]);
-    expect(model?.both).toBe('both allow = commit 5');
+    expect(model?.both).toBe('Both majorities have entry 5. The log is committed up to there.');
     expect(model?.text).toContain('2 of 2 old and 2 of 2 new');
   });
 });

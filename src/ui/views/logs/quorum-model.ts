@@ -1,19 +1,18 @@
 // The commit rule as a sorted row: what the leader knows of each voter's disk, and which number decides. While the
 // configuration is joint there are two rows, and the smaller of their two numbers decides.
 
+import { paragraph, t } from '../../../language/translate.ts';
 import { majoritiesOf, type Majority } from '../../../projections/state/membership.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import { leaderOf, replicasOf, votingReplicas } from '../../../projections/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { commas, counted, nodeName } from '../../../projections/state/format.ts';
+import { counted, nodeName, nodeNames } from '../../../projections/state/format.ts';
 import { neededWords } from '../../../projections/raft/quorum-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 
 export type QuorumModel = NonNullable<ReturnType<typeof quorumModel>>;
 export type QuorumSet = QuorumModel['sets'][number];
-
-const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh'];
 
 /** Null where nobody leads: nobody counts. */
 export function quorumModel(world: World, region: RegionId, chosen: number | null) {
@@ -31,7 +30,7 @@ export function quorumModel(world: World, region: RegionId, chosen: number | nul
     /** One set of voters, or the old and the new one. */
     sets,
     /** Of two sets: what both allow. */
-    both: sets.length > 1 ? `both allow = ${allowed(leader, least)}` : null,
+    both: sets.length > 1 ? bothWords(leader, least) : null,
     ...explain(leader, { entry, disks, majorities }),
   };
 }
@@ -44,13 +43,30 @@ function hasOnDisk(replica: Replica, leader: Replica, index: number): boolean {
   return own === null || leaders === null || own.term === leaders.term;
 }
 
-/** What follows from the number that a majority has: only an entry of the leader's own term is committed by counting. */
-function allowed({ log, commit, term }: Replica, index: number): string {
+const shareWords = (needed: number, voters: number, index: number): string =>
+  index === 0
+    ? t('The leader has not heard from a majority ({needed} of {voters}) yet.', { needed, voters })
+    : t('A majority ({needed} of {voters}) has entry {index, number}.', { needed, voters, index });
+
+const bothWords = (leader: Replica, index: number): string =>
+  index === 0
+    ? t('The leader has not heard from both majorities yet.')
+    : paragraph([
+        t('Both majorities have entry {index, number}.', { index }),
+        commitWords(leader, index),
+      ]);
+
+/** What follows from the entry that a majority has. Only an entry of the leader's own term is committed by counting. */
+function commitWords({ log, commit, term }: Replica, index: number): string | null {
+  if (index < commit) return null;
+  if (index === commit) return t('The log is committed up to there.');
   const of = entryAt(log, index)?.term ?? term;
-  if (index <= commit) return index === commit ? `commit ${commas(index)}` : commas(index);
   return of === term
-    ? `commit ${commas(index)}`
-    : `${commas(index)}, of term ${of}: commit stays ${commas(commit)}`;
+    ? t('The leader can commit up to there.')
+    : t('That entry is from term {of}, so the commit index stays at {commit, number}.', {
+        of,
+        commit,
+      });
 }
 
 /** The newest entry on a peer's disk, as far as the leader knows. */
@@ -71,12 +87,12 @@ function setOf(world: World, leader: Replica, { side, voters, needed }: Majority
     })
     .toSorted((a, b) => b.index - a.index);
   const decided = sorted[needed - 1]?.index ?? 0;
-  const rule = `${ORDINALS[needed - 1] ?? needed} of ${counted(sorted.length)}`;
+  const share = shareWords(needed, sorted.length, decided);
   return {
     side,
     /** In the order of their indexes, the highest first. */
     boxes: sorted.map((box, i) => ({ ...box, decides: i === needed - 1 })),
-    rule: `${rule} = ${side === 'only' ? allowed(leader, decided) : commas(decided)}`,
+    rule: side === 'only' ? paragraph([share, commitWords(leader, decided)]) : share,
     decided,
   };
 }
@@ -86,45 +102,78 @@ function knownWords(leader: Replica, entry: number, majorities: readonly Majorit
   const has = (peer: number) => matchedBy(leader, peer) >= entry;
   const me = nodeName(leader.store);
   if (!majorities.every(({ voters, needed }) => voters.filter(has).length >= needed))
-    return `${me} knows that a majority had it when it was committed.`;
+    return t('{me} knows that a majority had it when it was committed.', { me });
   const [only, joint] = majorities;
   if (only === undefined || joint !== undefined)
-    return `${me} knows of at least ${neededWords(majorities)}, and that is a majority of both.`;
+    return t('{me} knows of at least {needed}, and that is a majority of both.', {
+      me,
+      needed: neededWords(majorities),
+    });
   const count = only.voters.filter(has).length;
-  const enough = count === only.needed ? 'that is' : `${counted(only.needed)} are`;
-  return `${me} knows that it is on ${counted(count)} ${count === 1 ? 'disk' : 'disks'}, and ${enough} a majority.`;
+  return count === only.needed
+    ? t(
+        '{me} knows that it is on {number} {count, plural, one {disk} other {disks}}, and that is a majority.',
+        { me, number: counted(count), count },
+      )
+    : t('{me} knows that it is on {number} disks, and {needed} are a majority.', {
+        me,
+        number: counted(count),
+        needed: counted(only.needed),
+      });
 }
 
-function explain(
-  leader: Replica,
-  of: {
-    readonly entry: number;
-    readonly disks: readonly Replica[];
-    readonly majorities: readonly Majority[];
-  },
-) {
-  const { entry, disks, majorities } = of;
-  const voters = new Set(majorities.flatMap((majority) => majority.voters)).size;
-  const names = disks.map(({ store }) => nodeName(store));
-  const where = `It is on ${disks.length === 0 ? 'none' : counted(disks.length)} of ${counted(voters)} disks${names.length === 0 ? '' : `: ${names.join(', ')}`}.`;
-  const needed =
-    majorities.length === 1 ? counted(majorities[0]?.needed ?? 1) : neededWords(majorities);
-  if (entry <= leader.commit)
-    return {
-      head: `Why is ${commas(entry)} committed?`,
-      text: `${where} ${knownWords(leader, entry, majorities)} Any later majority includes one of them.`,
-    };
-  if (entry > leader.log.lastIndex)
-    return { head: `Entry ${commas(entry)}`, text: 'No log has it yet.' };
-  const enough = majorities.every(
+interface Count {
+  readonly entry: number;
+  /** The voters that really have it, whatever the leader knows. */
+  readonly disks: readonly Replica[];
+  readonly majorities: readonly Majority[];
+}
+
+function whereWords({ disks, majorities }: Count): string {
+  const voters = counted(new Set(majorities.flatMap((majority) => majority.voters)).size);
+  if (disks.length === 0) return t('It is not on any disk yet.');
+  return t('It is on {number} of {voters} disks: {stores}.', {
+    number: counted(disks.length),
+    voters,
+    stores: nodeNames(disks.map(({ store }) => store)),
+  });
+}
+
+function missingWords(leader: Replica, { entry, disks, majorities }: Count): string {
+  const isEnough = majorities.every(
     (set) => disks.filter(({ peer }) => set.voters.includes(peer)).length >= set.needed,
   );
+  if (!isEnough)
+    return t('It needs {needed}.', {
+      needed:
+        majorities.length === 1 ? counted(majorities[0]?.needed ?? 1) : neededWords(majorities),
+    });
   const me = nodeName(leader.store);
   const term = entryAt(leader.log, entry)?.term ?? leader.term;
-  const rest = !enough
-    ? `It needs ${needed}.`
-    : term === leader.term
-      ? `That is a majority. ${me} commits the entry when it hears that.`
-      : `That is a majority, but the entry is of term ${term}, and ${me} counts disks only for entries of its own term ${leader.term}. When one of those is committed, so is this one.`;
-  return { head: `Why is ${commas(entry)} not committed?`, text: `${where} ${rest}` };
+  return term === leader.term
+    ? t('That is a majority. {me} commits the entry when it hears that.', { me })
+    : t(
+        'That is a majority, but the entry is from term {term}, and {me} counts disks only for entries of its own term {own}. When one of those is committed, so is this one.',
+        { me, term, own: leader.term },
+      );
+}
+
+function explain(leader: Replica, count: Count) {
+  const { entry, majorities } = count;
+  if (entry <= leader.commit)
+    return {
+      head: t('Entry {entry, number} is committed.', { entry }),
+      text: paragraph([
+        whereWords(count),
+        knownWords(leader, entry, majorities),
+        t('Any later majority includes one of them.'),
+      ]),
+    };
+  return {
+    head: t('Entry {entry, number} is not committed.', { entry }),
+    text:
+      entry > leader.log.lastIndex
+        ? t('The leader’s log does not have it.')
+        : paragraph([whereWords(count), missingWords(leader, count)]),
+  };
 }

@@ -1,15 +1,18 @@
 // The commit rule as a drawing: what the leader knows of each disk, sorted down, and the number that decides. While the
 // configuration is joint there is a row for the old voters and one for the new ones.
 
+import { t } from '../../../language/translate.ts';
 import type { QuorumModel, QuorumSet } from './quorum-model.ts';
 
-const SIDES = { only: null, old: 'Old voters', new: 'New voters' } as const;
+const SIDES = { only: () => null, old: () => t('Old voters'), new: () => t('New voters') } as const;
 
 export function QuorumRow({ model }: { model: QuorumModel }) {
   return (
     <div className={model.sets.length > 1 ? 'quorum quorum-joint' : 'quorum'}>
       {model.sets.length === 1 && (
-        <p className="quorum-label">Newest entry on each disk, as far as the leader knows</p>
+        <p className="quorum-label">
+          {t('The newest entry on each disk, as far as the leader knows')}
+        </p>
       )}
       {model.sets.map((set) => (
         <SetRow key={set.side} set={set} />
@@ -20,15 +23,14 @@ export function QuorumRow({ model }: { model: QuorumModel }) {
 }
 
 function SetRow({ set }: { set: QuorumSet }) {
-  const decides = set.boxes.findIndex((box) => box.decides);
   const count = set.boxes.length;
-  const side = SIDES[set.side];
+  const side = SIDES[set.side]();
   return (
     <div className={`quorum-set quorum-${set.side}`}>
       {side !== null && <p className="quorum-side">{side}</p>}
       <ol
         className="quorum-row"
-        aria-label={side ?? 'Voters'}
+        aria-label={side ?? t('Voters')}
         style={{ gridTemplateColumns: `repeat(${count}, 1fr)` }}
       >
         {set.boxes.map((box) => (
@@ -38,16 +40,7 @@ function SetRow({ set }: { set: QuorumSet }) {
           </li>
         ))}
       </ol>
-      <p
-        className="quorum-rule"
-        style={
-          decides * 2 < count
-            ? { marginInlineStart: `${(decides / count) * 100}%` }
-            : { textAlign: 'end', marginInlineEnd: `${((count - 1 - decides) / count) * 100}%` }
-        }
-      >
-        {set.rule}
-      </p>
+      <p className="quorum-rule">{set.rule}</p>
     </div>
   );
 }

@@ -59,14 +59,12 @@ export const RingView = memo(function RingView(props: RingViewProps) {
   const model = useMemo(() => (left === null ? whole : { ...whole, ...left }), [whole, left]);
   const layout = useRingLayout(model, { width: ringWidth, height, bare });
   const tool = useViewer((viewer) => viewer.tool);
-  const pointed = useViewer((viewer) => viewer.pointedMark);
   return (
     <svg
       className={`ring ${tool === null ? '' : 'tool-in-hand'}`}
       viewBox={`0 0 ${width} ${height}`}
       role="group"
       aria-label={`Region ${model.region}: ${plural(model.stores.length, 'store')} in a ring`}
-      data-pointed={pointed ?? undefined}
     >
       <Patterns prefix="ring" />
       {!bare && <RingTitle model={model} width={width} />}

@@ -10,7 +10,6 @@ import { useLive, useModel } from '../../world/live.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import type { Column } from './columns.ts';
-import { lookAtRegion } from '../../panel/weave-panel.tsx';
 import {
   isArrow,
   stepFrom,
@@ -145,7 +144,7 @@ function ColumnHeads({ layout, shape }: TwinProps) {
                 width: Math.max(16, column.width - 4),
                 height: regionsY === null ? cloth.y - top : 22,
               })}
-              onClick={() => lookAtRegion(id === chosen ? null : id)}
+              onClick={() => setViewer({ region: id === chosen ? null : id, selection: null })}
             />
           </span>
         );

@@ -1,0 +1,54 @@
+// The actions that break a rule, restore one, and search for the harm that breaking one does.
+
+import { t } from '../../../language/translate.ts';
+import { brokenWords } from '../../../projections/rules/mutation-words.ts';
+import type { Command } from '../../../sim/command.ts';
+import { showSide } from '../../viewer/panels.ts';
+import { useRuleTools } from '../../viewer/rule-tools.ts';
+import { act } from '../tools.ts';
+import type { Action } from './action.ts';
+
+export const findTheHarm = (): void => useRuleTools.setState({ isFinding: true });
+
+/** `off` lists the rules that are switched off. While they are secret, no action names them. */
+export const ruleActions = (off: readonly string[], isSecret: boolean): Action[] => [
+  {
+    id: 'break-a-rule',
+    label: t('Break a rule'),
+    icon: 'cut',
+    place: 'own',
+    section: 'rules',
+    keywords: ['mutate', 'mutation'],
+    run: () => {
+      showSide('rules');
+      useRuleTools.setState({ isBreaking: true });
+    },
+  },
+  {
+    id: 'find-the-harm',
+    label: t('Find the harm'),
+    title: t('Find the harm that breaking a rule does'),
+    icon: 'search',
+    place: 'own',
+    section: 'rules',
+    keywords: ['storm', 'reproduction'],
+    run: findTheHarm,
+  },
+  ...off.map((rule, place) => restoreAction(rule, place, isSecret)),
+];
+
+export function restoreAction(rule: string, place: number, isSecret: boolean): Action {
+  const command: Command = { type: 'mutate', rule, on: false };
+  return {
+    id: `restore-rule-${place}`,
+    label: t('Restore the rule'),
+    icon: 'restart',
+    place: 'own',
+    section: 'rules',
+    ...(!isSecret && {
+      title: t('Restore the rule that prevents this: {effect}', { effect: brokenWords(rule) }),
+      commands: [command],
+    }),
+    run: ({ session }) => void act(session, command),
+  };
+}
