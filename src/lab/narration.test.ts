@@ -28,7 +28,7 @@ test('the guide leads with the worst fact about any Region, and a broken invaria
   expect(told(lab).then).toMatch(
     /^S4 is down, so 6 Regions have 2 of their 3 replicas\. In about 10\ss, PD starts/,
   );
-  expect(costWords(lab.world, 'kill', 's5').result).toBe('4 of 10 Regions stop.');
+  expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 4 of 10 Regions stop.');
   const doomed = costOfLosing(lab.world, 's5').filter(({ fate }) => fate === 'stops');
   await lab.run('kill s5');
   expect(told(lab).what).toBe('Four Regions have stopped.');

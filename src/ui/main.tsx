@@ -92,7 +92,7 @@ async function start(root: HTMLElement): Promise<void> {
     if (packaged === undefined && !isPlayground()) keepPage();
     const { route, by } = useNavigation.getState();
     if (route.screen === 'bank' && by === 'address')
-      void import('./views/bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
+      void import('./actions/open-bank.ts').then((bank) => bank.openBankAddress(live));
     void import('./shell/tab-title.ts').then(({ followTitle }) => followTitle());
     void import('./lessons/learn/follow-runs.ts').then(({ followRuns }) => followRuns());
     const { keepAddress } = await import('./player/scene-address.ts');

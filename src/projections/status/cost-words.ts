@@ -1,64 +1,50 @@
-// What it would cost to kill, pause, cut off or retire a store, before one does it.
+// What it would cost to kill, pause, cut off, destroy or retire a store or PD, before one does it.
 
-import { paragraph, rich, t, type Part } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { needsPdWords } from '../pd/pd-group-words.ts';
-import { pdLeader, pdNode } from '../cluster/pd-group.ts';
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { availabilityOf, costOfLosing, type Fate, type RegionCost } from './availability.ts';
+import { pdLeader, pdMembers, pdNode } from '../cluster/pd-group.ts';
+import { isPdNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import {
+  availabilityOf,
+  costOfLosing,
+  shortfallsOf,
+  type Fate,
+  type RegionCost,
+} from './availability.ts';
 import { mapRegions, reaches } from '../cluster/region-map.ts';
-import { listed, nodeName } from '../state/format.ts';
+import { listed, nameIn, nodeName } from '../state/format.ts';
 import type { StableWorld } from '../state/world.ts';
 import { missingVoters, troubleWords } from './outage-words.ts';
 import { asSentence } from '../wording/line.ts';
 
-export type Loss = 'kill' | 'pause' | 'cut' | 'retire';
+export type Loss = 'kill' | 'pause' | 'cut' | 'destroy' | 'retire';
 
 export interface CostPoint {
-  readonly tone: 'bad' | 'change' | 'good';
   readonly title: string;
   readonly text: string;
 }
 
 export interface Cost {
-  /** `Kill S5`. */
-  readonly action: string;
-  /** `What killing S5 would cost`. */
-  readonly heading: string;
-  /** `If you kill S5, 4 of 10 Regions stop.`, with the result emphasized. */
-  readonly summary: readonly Part[];
-  /** `4 of 10 Regions stop.` */
-  readonly result: string;
+  /** For a row of a list: `Region 1 would stop`. */
+  readonly brief: string;
+  /** `If you kill S3, Region 1 stops: 1 of 3 is not a majority.` */
+  readonly sentence: string;
   readonly isHarmful: boolean;
+  /** What becomes of which Regions, the worst first. */
   readonly points: readonly CostPoint[];
   readonly note: string | null;
 }
 
-/** What a loss leads to, whichever way the store is lost. */
-type Effect = Omit<Cost, 'action' | 'heading' | 'summary'>;
+/** What a loss leads to, whichever way the node is lost. `result` is the clause that ends the sentence. */
+type Effect = Omit<Cost, 'sentence'> & { readonly result: string };
 
-const FRAMES: Readonly<Record<Loss, (store: string, result: string) => Omit<Cost, keyof Effect>>> =
-  {
-    kill: (store, result) => ({
-      action: t('Kill {store}', { store }),
-      heading: t('What killing {store} would cost', { store }),
-      summary: rich('If you kill {store}, <strong>{result}</strong>', { store, result }),
-    }),
-    pause: (store, result) => ({
-      action: t('Pause {store}', { store }),
-      heading: t('What pausing {store} would cost', { store }),
-      summary: rich('If you pause {store}, <strong>{result}</strong>', { store, result }),
-    }),
-    cut: (store, result) => ({
-      action: t('Cut off {store}', { store }),
-      heading: t('What cutting off {store} would cost', { store }),
-      summary: rich('If you cut off {store}, <strong>{result}</strong>', { store, result }),
-    }),
-    retire: (store, result) => ({
-      action: t('Retire {store}', { store }),
-      heading: t('What retiring {store} would cost', { store }),
-      summary: rich('If you retire {store}, <strong>{result}</strong>', { store, result }),
-    }),
-  };
+const FRAMES: Readonly<Record<Loss, (node: string, result: string) => string>> = {
+  kill: (node, result) => t('If you kill {node}, {result}', { node, result }),
+  pause: (node, result) => t('If you pause {node}, {result}', { node, result }),
+  cut: (node, result) => t('If you cut off {node}, {result}', { node, result }),
+  destroy: (node, result) => t('If you destroy {node}, {result}', { node, result }),
+  retire: (node, result) => t('If you retire {node}, {result}', { node, result }),
+};
 
 type Outage = Exclude<Loss, 'retire'>;
 
@@ -66,11 +52,17 @@ const REMEDIES: Readonly<Record<Outage, (store: string) => string>> = {
   kill: (store) => t('Restarting {store} would bring the majority back.', { store }),
   pause: (store) => t('Resuming {store} would bring the majority back.', { store }),
   cut: (store) => t('Reconnecting {store} would bring the majority back.', { store }),
+  destroy: (store) => t('{store} and its data would be gone for good.', { store }),
 };
 
-export function costWords(world: StableWorld, loss: Loss, store: NodeId): Cost {
-  const effect = loss === 'retire' ? retiring(world, store) : losing(world, loss, store);
-  return { ...FRAMES[loss](nodeName(store), effect.result), ...effect };
+export function costWords(world: StableWorld, loss: Loss, node: NodeId): Cost {
+  const { result, ...effect } = effectOf(world, loss, node);
+  return { ...effect, sentence: FRAMES[loss](nameIn(world, node), result) };
+}
+
+function effectOf(world: StableWorld, loss: Loss, node: NodeId): Effect {
+  if (loss === 'retire') return retiring(world, node);
+  return isPdNode(node) ? losingPd(world, node) : losing(world, loss, node);
 }
 
 function losing(world: StableWorld, outage: Outage, store: NodeId): Effect {
@@ -83,28 +75,102 @@ function losing(world: StableWorld, outage: Outage, store: NodeId): Effect {
     const why = () => stopsWords(world, store, regions);
     return [POINTS[fate](regions.length, first.id, why)];
   });
-  const isSafe = world.broken.length === 0 && world.nodes[store]?.diskFault.type !== 'lying';
+  const isSafe =
+    outage !== 'destroy' &&
+    world.broken.length === 0 &&
+    world.nodes[store]?.diskFault.type !== 'lying';
   const note = isHarmful
     ? paragraph([
         isSafe ? t('No committed write would be lost.') : null,
         REMEDIES[outage](nodeName(store)),
       ])
     : null;
-  return { result: resultWords(costs), isHarmful, points, note };
+  return { ...resultWords(costs), isHarmful, points, note };
 }
 
-function resultWords(costs: readonly RegionCost[]): string {
-  const stops = costs.filter(({ fate }) => fate === 'stops');
-  const [first] = stops;
-  if (first === undefined)
-    return costs.some(({ fate }) => fate === 'stopped')
-      ? t('no more Regions stop.')
-      : t('every Region keeps a majority.');
-  if (costs.length === 1) return t('Region {region} stops.', { region: first.id });
-  return t(
-    '{count, plural, one {# of {total, number} Regions stops.} other {# of {total, number} Regions stop.}}',
-    { count: stops.length, total: costs.length },
+type Result = Pick<Effect, 'brief' | 'result'>;
+
+function resultWords(costs: readonly RegionCost[]): Result {
+  const having = (wanted: Fate) => costs.filter(({ fate }) => fate === wanted);
+  const stops = having('stops');
+  const elects = having('elects');
+  const [stopping] = stops;
+  const [electing] = elects;
+  const only = costs.length === 1 ? costs[0] : undefined;
+  if (stopping !== undefined)
+    return {
+      brief: t('{count, plural, =1 {Region {region} would stop} other {# Regions would stop}}', {
+        count: stops.length,
+        region: stopping.id,
+      }),
+      result:
+        only === undefined
+          ? t(
+              '{count, plural, one {# of {total, number} Regions stops.} other {# of {total, number} Regions stop.}}',
+              { count: stops.length, total: costs.length },
+            )
+          : onlyRegionWords(only),
+    };
+  if (electing !== undefined)
+    return {
+      brief: t(
+        '{count, plural, =1 {Region {region} would elect a new leader} other {# Regions would elect new leaders}}',
+        { count: elects.length, region: electing.id },
+      ),
+      result: t(
+        '{count, plural, =1 {Region {region} elects a new leader.} other {# Regions elect new leaders.}}',
+        { count: elects.length, region: electing.id },
+      ),
+    };
+  if (having('stopped').length > 0)
+    return { brief: t('No more Regions would stop'), result: t('no more Regions stop.') };
+  return {
+    brief: keepWorkingWords(costs),
+    result: only === undefined ? t('every Region keeps a majority.') : onlyRegionWords(only),
+  };
+}
+
+const keepWorkingWords = (regions: readonly { readonly id: RegionId }[]): string =>
+  t('{count, plural, =1 {Region {region} would keep working} other {No Region would stop}}', {
+    count: regions.length,
+    region: regions[0]?.id ?? 0,
+  });
+
+function onlyRegionWords({ id: region, after }: RegionCost): string {
+  const left = after.working.length;
+  const voters = after.voters.length;
+  // A joint configuration needs two majorities, so one count cannot explain it.
+  if (after.hasMajority !== left * 2 > voters)
+    return after.hasMajority
+      ? t('Region {region} keeps working.', { region })
+      : t('Region {region} stops.', { region });
+  return after.hasMajority
+    ? t('Region {region} keeps working: {left} of {voters} is a majority.', {
+        region,
+        left,
+        voters,
+      })
+    : t('Region {region} stops: {left} of {voters} is not a majority.', { region, left, voters });
+}
+
+/** Regions do not need PD to serve requests, so losing it stops none. */
+function losingPd(world: StableWorld, lost: NodeId): Effect {
+  const members = pdMembers(world);
+  const running = members.filter((each) => each !== lost && world.nodes[each]?.status === 'up');
+  const hasMajority = running.some(
+    (hub) => running.filter((each) => reaches(world, hub, each)).length * 2 > members.length,
   );
+  const plain = { isHarmful: false, points: [], note: null };
+  if (hasMajority)
+    return pdLeader(world) === lost
+      ? { ...plain, brief: t('PD would elect a new leader'), result: t('PD elects a new leader.') }
+      : { ...plain, brief: t('PD would keep working'), result: t('PD keeps its majority.') };
+  const hasStopped = shortfallsOf(world).stopped.length > 0;
+  return {
+    ...plain,
+    brief: hasStopped ? t('No more Regions would stop') : keepWorkingWords(mapRegions(world)),
+    result: t('no Region stops, but there are no timestamps or moves.'),
+  };
 }
 
 /** The worst comes first. */
@@ -115,7 +181,6 @@ const POINTS: Readonly<
   Record<Fate, (count: number, region: RegionId, whyStops: () => string) => CostPoint>
 > = {
   stops: (count, region, whyStops) => ({
-    tone: 'bad',
     title: t(
       '{count, plural, =1 {Region {region} loses its majority} other {# Regions lose their majority}}',
       { count, region },
@@ -123,7 +188,6 @@ const POINTS: Readonly<
     text: whyStops(),
   }),
   stopped: (count, region) => ({
-    tone: 'bad',
     title: t(
       '{count, plural, =1 {Region {region} has stopped already} other {# Regions have stopped already}}',
       { count, region },
@@ -131,7 +195,6 @@ const POINTS: Readonly<
     text: t('There is no majority even now.'),
   }),
   elects: (count, region) => ({
-    tone: 'change',
     title: t(
       '{count, plural, =1 {Region {region} elects a new leader} other {# Regions elect new leaders}}',
       { count, region },
@@ -139,7 +202,6 @@ const POINTS: Readonly<
     text: t('Requests wait briefly, then carry on.'),
   }),
   works: (count, region) => ({
-    tone: 'good',
     title: t('{count, plural, =1 {Region {region} keeps working} other {# Regions keep working}}', {
       count,
       region,
@@ -200,7 +262,13 @@ function retiring(world: StableWorld, store: NodeId): Effect {
     retireProblem(world) ??
     (isMember ? null : t('{store} is not part of the cluster.', { store: name }));
   if (problem !== null)
-    return { result: t('nothing happens.'), isHarmful: true, points: [], note: problem };
+    return {
+      brief: t('PD would refuse'),
+      result: t('nothing happens.'),
+      isHarmful: true,
+      points: [],
+      note: problem,
+    };
   const held = mapRegions(world).filter(({ stores }) => stores.includes(store));
   const free = membersOfPd(world).filter(({ node }) => reaches(world, pdNode(world), node));
   const waiting = held.filter(
@@ -213,13 +281,11 @@ function retiring(world: StableWorld, store: NodeId): Effect {
   const points: CostPoint[] = [];
   if (waiting > 0)
     points.push({
-      tone: 'bad',
       title: t('{waiting, plural, one {# replica} other {# replicas}} can’t move yet', { waiting }),
       text: t('A move needs a majority, and a running store that doesn’t have the Region.'),
     });
   if (moved > 0)
     points.push({
-      tone: 'change',
       title: t('PD moves {moved, plural, one {# replica} other {# replicas}}', { moved }),
       text: t('A new replica catches up on another store before the one on {store} is removed.', {
         store: name,
@@ -234,5 +300,18 @@ function retiring(world: StableWorld, store: NodeId): Effect {
       : moved > 0
         ? t('PD moves its {moved, plural, one {# replica} other {# replicas}}.', { moved })
         : t('it leaves at once, because it is empty.');
-  return { result, isHarmful: waiting > 0, points, note: t('Retiring a store stops no Region.') };
+  const brief =
+    waiting > 0
+      ? t('{waiting, plural, one {# replica} other {# replicas}} could not move yet', { waiting })
+      : t(
+          '{moved, plural, =0 {It would leave at once} one {PD would move # replica} other {PD would move # replicas}}',
+          { moved },
+        );
+  return {
+    brief,
+    result,
+    isHarmful: waiting > 0,
+    points,
+    note: t('Retiring a store stops no Region.'),
+  };
 }

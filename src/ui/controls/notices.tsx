@@ -19,7 +19,7 @@ import { Suspense, useState } from 'react';
 import { storeNode } from '../../tikv/ids.ts';
 import { isRecovering } from '../../projections/state/recovery.ts';
 import { useInScene } from '../world/scene-store.ts';
-import { recoveryWithout } from './raft/lost-majority.ts';
+import { recoveryWithout } from '../actions/lost-majority.ts';
 import { Box } from './notice-box.tsx';
 
 const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');

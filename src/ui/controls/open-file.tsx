@@ -2,17 +2,9 @@
 
 import { useEffect } from 'react';
 import { Button } from '../kit/button.tsx';
-import { chooseFile } from '../platform/choose-file.ts';
-import { useLive, type Live } from '../world/live.ts';
+import { chooseRecording, openFile } from '../actions/cluster-files.ts';
+import { useLive } from '../world/live.ts';
 import { showNotice } from '../platform/notices.ts';
-
-const open = async (live: Live, file: File): Promise<void> =>
-  (await import('../actions/open-recording.ts')).openRecording(live, file);
-
-export async function chooseRecording(live: Live): Promise<void> {
-  const file = await chooseFile('.json,.txt,.loom,application/json');
-  if (file !== null) await open(live, file);
-}
 
 export function OpenButton() {
   const live = useLive();
@@ -42,7 +34,7 @@ export function useDroppedRecording(isOn: boolean): void {
       event.preventDefault();
       const [file, another] = event.type === 'drop' ? event.dataTransfer.files : [];
       if (another !== undefined) showNotice({ topic: 'file', text: ONE_FILE });
-      else if (file !== undefined) void open(live, file);
+      else if (file !== undefined) void openFile(live, file);
     };
     const stop = new AbortController();
     for (const type of ['dragover', 'drop'] as const)

@@ -3,21 +3,18 @@
 import { useState, type ReactNode } from 'react';
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
-import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { usePinned } from '../world/pins.ts';
 import { DyingPanel, TransferPanel } from '../views/bank/transfer-panel.tsx';
 import { Button } from '../kit/button.tsx';
 import { CloseButton } from '../kit/close-button.tsx';
 import { WhyButton } from '../controls/why-button.tsx';
 import { CompareButton } from '../views/compare/compare-button.tsx';
-import { EntryButton } from '../controls/faults/entry-button.tsx';
-import { menuOf } from '../controls/faults/menu-model.ts';
-import { openAt } from '../controls/faults/open-menu.ts';
 import { quorumModel } from '../views/logs/quorum-model.ts';
 import { QuorumRow } from '../views/logs/quorum-row.tsx';
 import { EntryKeys } from '../views/mvcc/entry-keys.tsx';
 import { MvccInspector } from '../views/mvcc/mvcc-inspector.tsx';
-import { useLive, useModel } from '../world/live.ts';
+import { useModel } from '../world/live.ts';
 import { select, type Selection } from '../viewer/viewer-store.ts';
 import { inspect } from './inspect.ts';
 import { NOTHING, type Field, type Inspected, type InspectedTable, type Way } from './inspected.ts';
@@ -222,34 +219,6 @@ function Quorum({ index }: { index: number }) {
       <p className="job-answer">{model.head}</p>
       <p className="job-note">{model.text}</p>
       <QuorumRow model={model} />
-    </div>
-  );
-}
-
-/** The first entries of its menu as buttons, and the way to the others. */
-export function Actions({ node }: { node: NodeId }) {
-  const live = useLive();
-  const menu = useModel(
-    (world, _now, region) => menuOf(world, region, { type: 'node', node }),
-    [node],
-  );
-  const [first = [], ...others] = menu?.groups ?? [];
-  if (others.length === 0) return null;
-  return (
-    <div className="inspector-actions">
-      {first.slice(0, 2).map((entry) => (
-        <EntryButton key={entry.word} entry={entry} />
-      ))}
-      <Button
-        look="small"
-        icon="more"
-        hint="Links, disk, clock, Region"
-        aria-label={`More for ${node}`}
-        aria-haspopup="menu"
-        onClick={({ currentTarget }) =>
-          openAt(live, { what: 'menu', target: { type: 'node', node } }, currentTarget)
-        }
-      />
     </div>
   );
 }

@@ -5,9 +5,9 @@ import { useRef, type KeyboardEvent } from 'react';
 import { t } from '../../language/translate.ts';
 import { isHolding } from '../../projections/network/broken.ts';
 import type { Command } from '../../sim/command.ts';
-import { MessageActions } from '../controls/faults/message-actions.tsx';
+import { ThingButtons } from '../controls/actions/thing-buttons.tsx';
 import { messageList, type MessageRow } from '../controls/faults/message-model.ts';
-import { chooseMessage, give, touch } from '../controls/faults/touch.ts';
+import { chooseMessage, give, touch } from '../actions/touch.ts';
 import { Button } from '../kit/button.tsx';
 import { useViewer } from '../viewer/viewer-store.ts';
 import { useLive, useModel, useSessionState } from '../world/live.ts';
@@ -91,7 +91,7 @@ function Row({ row, first }: { row: MessageRow; first: boolean }) {
       </button>
       {chosen && state !== 'lost' && (
         <div className="message-row-buttons">
-          <MessageActions id={id} />
+          <ThingButtons thing={{ type: 'message', id }} />
         </div>
       )}
     </li>

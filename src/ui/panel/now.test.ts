@@ -17,8 +17,9 @@ import { headlineOf, plain, wrongSentences } from '../../testing/harness/guide-o
 import { isTrueLine } from '../../testing/harness/activity-oracle.ts';
 import { JournalFacts } from '../../testing/harness/journal-facts.ts';
 import { mendAll } from '../../projections/network/broken.ts';
-import { clusterActions } from '../controls/faults/cluster-actions.ts';
-import { commandsOf } from '../controls/faults/tool-work.ts';
+import { clusterChanges } from '../actions/table/cluster-changes.ts';
+import { regionActions } from '../actions/table/region-actions.ts';
+import { commandsOf } from '../actions/tool-work.ts';
 import { tryNext } from './try-next.ts';
 
 const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 1);
@@ -63,9 +64,11 @@ function click(
         commandsOf(world, 'cut', { type: 'link', from: one(stores, a), to: node, both: true }) ?? []
       );
     case 'button': {
-      const { command } = one(clusterActions(world, null), a);
-      if (command === 'retire') return commandsOf(world, command, { type: 'node', node }) ?? [];
-      return command === null ? [] : [command];
+      const retire = { commands: commandsOf(world, 'retire', { type: 'node', node }) ?? [] };
+      const changes = clusterChanges(world, true).filter(({ id }) => !id.startsWith('heal'));
+      const region = one(Object.keys(world.regions), b);
+      const onBar = regionActions(world, Number(region)).filter((each) => each.section === 'act');
+      return one([retire, ...changes, ...onBar], a).commands ?? [];
     }
     case 'suggestion': {
       const command = tryNext(world, 1)[0]?.command;

@@ -7,7 +7,7 @@ import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { act } from '../actions/tools.ts';
 import { Button } from '../kit/button.tsx';
-import { openBank } from '../views/bank/open-bank.ts';
+import { openBank } from '../actions/open-bank.ts';
 import { useLive, useModel } from '../world/live.ts';
 import { tryNext, type Suggestion } from './try-next.ts';
 

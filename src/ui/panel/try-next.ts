@@ -13,7 +13,7 @@ import type { World } from '../../projections/state/world.ts';
 import { nameIn, nodeName, shown } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { clusterActions, type ClusterAction } from '../controls/faults/cluster-actions.ts';
+import { clusterChanges } from '../actions/table/cluster-changes.ts';
 import type { IconName } from '../kit/icon.tsx';
 import { hasCuts, statusOf } from '../world/readings.ts';
 
@@ -39,10 +39,10 @@ export function tryNext(world: World, region: RegionId): Suggestion[] {
 }
 
 /** An entry of the cluster's menu, if it can be done now. */
-function ofCluster(world: World, key: ClusterAction['key']): Suggestion[] {
-  const { words, icon, command } =
-    clusterActions(world, null).find((each) => each.key === key) ?? {};
-  return words && icon && command && command !== 'retire' ? [{ words, icon, command }] : [];
+function ofCluster(world: World, id: 'add-store' | 'load' | 'gc'): Suggestion[] {
+  const action = clusterChanges(world, false).find((each) => each.id === id);
+  const [command] = action?.commands ?? [];
+  return action && command ? [of(action.label, action.icon, command)] : [];
 }
 
 function suggestionsFor(world: World, region: RegionId, isLoaded: boolean): Suggestion[] {
@@ -81,7 +81,7 @@ function growing(world: World, region: RegionId): Suggestion[] {
     return keyOf(world, region) === null ? [bank] : ofCluster(world, 'load');
   // With as many stores as replicas, every store has every Region and PD has nothing to balance.
   const replicas = world.regions[region]?.region.peers.length ?? 0;
-  return storesOf(world).length <= replicas ? ofCluster(world, 'add') : [bank];
+  return storesOf(world).length <= replicas ? ofCluster(world, 'add-store') : [bank];
 }
 
 function mending(world: World): Suggestion[] {
@@ -97,7 +97,7 @@ function mending(world: World): Suggestion[] {
       of(t('Resume {node}', { node: nameIn(world, node) }), 'play', { type: 'resume', node }),
     ),
     ...(hasCuts(world) ? [of(t('Heal the network'), 'heal', { type: 'heal', node: null })] : []),
-    ...(needsStore ? ofCluster(world, 'add') : []),
+    ...(needsStore ? ofCluster(world, 'add-store') : []),
   ];
 }
 

@@ -19,6 +19,7 @@ import { KeepScroll } from './keep-scroll.ts';
 import { listenToClusterKeys } from './keys.ts';
 import { useLive, useLiveModel } from '../world/live.ts';
 import { hasProgram } from '../actions/program-run.ts';
+import { useDialog } from '../viewer/dialogs.ts';
 import { useViewer } from '../viewer/viewer-store.ts';
 import { useScene } from '../world/scene-store.ts';
 import { HistoryToast } from '../controls/histories/history-toast.tsx';
@@ -43,7 +44,7 @@ const HelpDialog = later(() => import('./help-dialog.tsx'), 'HelpDialog');
 const Present = later(() => import('../lessons/present/present.tsx'), 'Present');
 const RulePage = later(() => import('../lessons/rules/rule-page.tsx'), 'RulePage');
 const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
-const ThingBar = later(() => import('../controls/actions/thing-bar.tsx'), 'ThingBar');
+const ClusterDialogs = later(() => import('./clusters/cluster-dialogs.tsx'), 'ClusterDialogs');
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
 const CallKeeper = later(() => import('../views/program/program-store.ts'), 'CallKeeper');
 const RecoveryView = later(() => import('../views/recovery/recovery-view.tsx'), 'RecoveryView');
@@ -63,6 +64,7 @@ export function Screen() {
   const { why, whatIf } = useRoute((route) => route);
   // A scene that is on its way to a step has not given all its commands yet.
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
+  const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);
   useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
@@ -75,9 +77,7 @@ export function Screen() {
       <Suspense>
         <Frame />
       </Suspense>
-      <Suspense>
-        <ThingBar />
-      </Suspense>
+      <Suspense>{hasDialog && <ClusterDialogs />}</Suspense>
       <ShareDialog />
       <HistoryToast />
       <Spoken />

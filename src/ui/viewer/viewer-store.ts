@@ -26,8 +26,8 @@ type Selectable =
   | { readonly type: 'event'; readonly key: string }
   | { readonly type: 'operation'; readonly op: number }
   | { readonly type: 'region'; readonly region: RegionId }
-  /** One direction. */
-  | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId };
+  /** It is one direction, unless `both` is set. */
+  | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both?: boolean };
 
 /** A tool that waits for a target. */
 export type Tool =
@@ -46,8 +46,9 @@ export type Tool =
   | 'campaign'
   | 'retire';
 
-/** What can be touched: a node, one direction of a link or both, a message under way, a transaction. */
+/** A thing that has actions. */
 export type Target =
+  | { readonly type: 'region'; readonly region: RegionId }
   | { readonly type: 'transaction'; readonly startTs: number }
   /** `region`: its replica of this Region is meant; else the Region in focus. */
   | { readonly type: 'node'; readonly node: NodeId; readonly region?: RegionId }
@@ -60,8 +61,8 @@ export type Target =
 export interface Opened {
   readonly what: 'menu' | 'link';
   readonly target: Target;
-  readonly x: number;
-  readonly y: number;
+  /** Without a point, it opens beside its thing. */
+  readonly at?: { readonly x: number; readonly y: number };
 }
 
 /** What the Weave shows: replicas by store, or transactions by time. */
@@ -103,7 +104,7 @@ export interface ViewerState {
   readonly tool: Tool | null;
   /** It stays in hand after a touch. */
   readonly toolKept: boolean;
-  /** The first of two stores that a tool for links was pointed at by their numbers. */
+  /** One end of the link that the tool is meant for. The next node is the other. */
   readonly toolEnd: NodeId | null;
   readonly opened: Opened | null;
   /** Beside a lesson, or the plain cluster. */
@@ -124,7 +125,9 @@ function firstTheme(): ViewerState['theme'] {
   // The first release stored the bare word under `theme`.
   const kept = recall('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
   if (kept === 'light' || kept === 'dark') return kept;
-  return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+  // Tests in Node have no media queries.
+  const isDark = 'matchMedia' in globalThis && matchMedia('(prefers-color-scheme: dark)').matches;
+  return isDark ? 'dark' : 'light';
 }
 
 export const useViewer = create<ViewerState>()(() => ({

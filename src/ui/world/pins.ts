@@ -41,7 +41,7 @@ export function keepPins(session: Session): void {
     cluster = id;
     const kept = recall('sessionStorage', `pins.${id}`)?.['keys'];
     const keys = Array.isArray(kept) ? kept.filter((key) => typeof key === 'string') : [];
-    setViewer({ pinned: [] });
+    setViewer({ pinned: [], draft: null });
     if (keys.length > 0) setViewer(withPins(...keys));
   };
   follow();

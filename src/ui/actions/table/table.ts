@@ -1,21 +1,138 @@
 // The table of actions, as they stand at the moment on the screen.
 
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { routeNow, useNavigation } from '../../navigation/navigate.ts';
+import { kindOf } from '../../navigation/route.ts';
 import { usePanels } from '../../viewer/panels.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
+import { thingId, thingOf, thingWithBar } from '../../viewer/things.ts';
+import { useViewer, type Target } from '../../viewer/viewer-store.ts';
 import type { Live } from '../../world/live.ts';
+import { nodesOf } from '../../world/readings.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
+import { pinsNow, regionNow } from '../../world/use-view.ts';
 import type { Action, MenuName } from './action.ts';
+import { keyActions, transactionActions } from './client-actions.ts';
+import { clusterActions } from './cluster-actions.ts';
+import { handActions } from './hand-actions.ts';
+import { linkActions, messageActions } from './network-actions.ts';
+import { nodeActions } from './node-actions.ts';
+import { pageActions } from './page-actions.ts';
 import { panelActions } from './panel-actions.ts';
+import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
 import { viewActions } from './view-actions.ts';
 
-export const allActions = (live: Live): Action[] => [
-  ...viewActions(useViewer.getState().view ?? 'ring'),
-  ...panelActions(usePanels.getState()),
-  ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
-  evictionAction(live.source.world),
-];
+/** A page such as the course shows no cluster, so nothing may act on one there. */
+const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
+
+/** The actions that belong to no thing. */
+export function generalActions(live: Live): Action[] {
+  if (!showsCluster()) return pageActions();
+  return [
+    ...clusterActions(live),
+    ...viewActions(useViewer.getState().view ?? 'ring'),
+    ...panelActions(usePanels.getState()),
+    ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
+    evictionAction(live.source.world),
+    ...pageActions(),
+    ...handActions(live),
+  ];
+}
+
+/** Calls `changed` whenever an action may have changed, until the returned function is called. */
+export function watchActions({ session, source }: Live, changed: () => void): () => void {
+  const stops = [
+    source.subscribe(changed),
+    session.subscribe(changed),
+    useViewer.subscribe(changed),
+    usePanels.subscribe(changed),
+    useScene.subscribe(changed),
+    useNavigation.subscribe(changed),
+  ];
+  return () => stops.forEach((stop) => stop());
+}
+
+/** Those of the bar come first, and then those under More. There are none for a thing that is gone. */
+export function actionsOn(live: Live, thing: Target): Action[] {
+  const { world } = live.source;
+  switch (thing.type) {
+    case 'node':
+      return nodeActions(world, regionNow(live), thing);
+    case 'link':
+      return linkActions(world, thing);
+    case 'message':
+      return messageActions(world, thing.id);
+    case 'region':
+      return regionActions(world, thing.region);
+    case 'key':
+      return keyActions(world, thing.key);
+    case 'transaction':
+      return transactionActions(world, thing.startTs);
+  }
+}
+
+/** With more Regions than this, only the one in focus and those that the text names are listed. */
+const REGIONS_LISTED = 12;
+const TRANSACTIONS_LISTED = 8;
+
+function regionsListed(world: World, focus: RegionId, text: string): RegionId[] {
+  const map = mapRegions(world);
+  if (map.length <= REGIONS_LISTED) return map.map(({ id }) => id);
+  return [focus, ...(text.match(/\d+/g) ?? []).slice(0, REGIONS_LISTED).map(Number)];
+}
+
+/** Messages come and go too quickly for a list, so only a selected one is in it. */
+function thingsListed(live: Live, text: string): Target[] {
+  const { world } = live.source;
+  const stores = storesOf(world);
+  const nodes = [
+    ...stores,
+    ...[...nodesOf(world, 'pd'), ...nodesOf(world, 'client')].map(({ id }) => id),
+  ];
+  const open = world.transactions.list.filter(({ endedAt }) => endedAt === null);
+  const selected = thingOf(useViewer.getState().selection);
+  const things: Target[] = [
+    ...(selected === null ? [] : [selected]),
+    ...nodes.map((node) => ({ type: 'node', node }) as const),
+    ...regionsListed(world, regionNow(live), text).map(
+      (region) => ({ type: 'region', region }) as const,
+    ),
+    ...stores.flatMap((from, i) =>
+      stores.slice(i + 1).map((to) => ({ type: 'link', from, to, both: true }) as const),
+    ),
+    ...open
+      .slice(-TRANSACTIONS_LISTED)
+      .map(({ startTs }) => ({ type: 'transaction', startTs }) as const),
+    ...pinsNow().map((key) => ({ type: 'key', key }) as const),
+  ];
+  return [...new Map(things.map((thing) => [thingId(thing), thing])).values()];
+}
+
+/** Everything that the palette lists, beginning with the selection's actions. `text` is what has been typed there. */
+export function allActions(live: Live, text = ''): Action[] {
+  const things = showsCluster() ? thingsListed(live, text) : [];
+  return [...things.flatMap((thing) => actionsOn(live, thing)), ...generalActions(live)];
+}
 
 export const menuActions = (live: Live, menu: MenuName): Action[] =>
-  allActions(live).filter(({ place }) => place === menu);
+  generalActions(live).filter(({ place }) => place === menu);
+
+/** One of the actions that belong to no thing. */
+export const actionById = (live: Live, id: string): Action | undefined =>
+  generalActions(live).find((action) => action.id === id);
+
+/** A shortcut goes to the thing whose bar is on the screen, then to the general actions, and then to the Region in focus. */
+export function actionByShortcut(live: Live, shortcut: string): Action | undefined {
+  const find = (actions: readonly Action[]) => actions.find((each) => each.shortcut === shortcut);
+  if (!showsCluster()) return find(generalActions(live));
+  const thing = thingWithBar();
+  return (
+    find(thing === null ? [] : actionsOn(live, thing)) ??
+    find(generalActions(live)) ??
+    find(actionsOn(live, { type: 'region', region: regionNow(live) }))
+  );
+}

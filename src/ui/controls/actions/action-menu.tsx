@@ -1,10 +1,17 @@
 // A menu whose entries come from the table of actions.
 
-import type { ReactElement, ReactNode } from 'react';
-import type { MenuName } from '../../actions/table/action.ts';
+import { DropdownMenu, Portal } from 'radix-ui';
+import { Popper } from 'radix-ui/internal';
+import { useId, type ReactElement, type ReactNode } from 'react';
+import type { Action, MenuName } from '../../actions/table/action.ts';
 import { menuActions } from '../../actions/table/table.ts';
-import { Menu, MenuItem } from '../../kit/menu.tsx';
-import { useLive } from '../../world/live.ts';
+import { Icon } from '../../kit/icon.tsx';
+import { Menu, MenuLine } from '../../kit/menu.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
+import { withCommandKey } from '../../navigation/keys.ts';
+import { ActionNote } from './action-note.tsx';
+import { useActions } from './use-actions.ts';
+import { useAsking, type Asking } from './use-asking.ts';
 
 interface Props {
   readonly menu: MenuName;
@@ -21,11 +28,102 @@ export const ActionMenu = ({ menu, opener, align = 'start', children }: Props) =
   </Menu>
 );
 
-export function ActionItems({ menu }: { readonly menu: MenuName }) {
-  const live = useLive();
-  return menuActions(live, menu).map(({ id, icon, label, shortcut, run }) => (
-    <MenuItem key={id} icon={icon} aside={shortcut} onSelect={() => run(live)}>
-      {label}
-    </MenuItem>
-  ));
+export const ActionItems = ({ menu }: { readonly menu: MenuName }) => (
+  <ActionList actions={useActions((live) => menuActions(live, menu))} />
+);
+
+function sectionsOf(actions: readonly Action[]): Action[][] {
+  const sections: Action[][] = [];
+  for (const action of actions) {
+    const last = sections.at(-1);
+    if (last?.[0]?.section === action.section) last.push(action);
+    else sections.push([action]);
+  }
+  return sections;
 }
+
+/** A longer menu stands in two columns, so that it needs neither submenus nor scrolling. */
+const ONE_COLUMN = 16;
+
+/** The entries alone, for any `Menu`. */
+export function ActionList({ actions }: { readonly actions: readonly Action[] }) {
+  const asking = useAsking(actions);
+  const sections = sectionsOf(actions);
+  const isAllChoices = (section: readonly Action[] = []) =>
+    section.length > 0 && section.every(({ isOn }) => isOn !== undefined);
+  return (
+    <div className="action-list" role="none" data-long={actions.length > ONE_COLUMN || undefined}>
+      {sections.map((section, i) => {
+        const { id, heading, place } = section[0] ?? {};
+        const label = place === 'page' ? undefined : heading;
+        // A heading is border enough, except between two lists of check marks.
+        const hasLine = i > 0 && (label === undefined || isAllChoices(sections[i - 1]));
+        return (
+          <DropdownMenu.Group key={id} aria-label={label}>
+            {hasLine && <MenuLine />}
+            {label !== undefined && (
+              <DropdownMenu.Label className="menu-label" aria-hidden="true">
+                {label}
+              </DropdownMenu.Label>
+            )}
+            {section.map((action) => (
+              <Entry key={action.id} action={action} asking={asking} />
+            ))}
+          </DropdownMenu.Group>
+        );
+      })}
+    </div>
+  );
+}
+
+function Entry({ action, asking }: { readonly action: Action; readonly asking: Asking }) {
+  const { phone } = useScreenKind();
+  const noteId = useId();
+  const { label, icon, shortcut, unavailable, staysOpen, place } = action;
+  const isOn = place === 'page' ? undefined : action.isOn;
+  const isPointed = asking.pointed === action;
+  const role = place === 'views' ? 'menuitemradio' : 'menuitemcheckbox';
+  return (
+    <Popper.Root>
+      <Popper.Anchor asChild>
+        <DropdownMenu.Item
+          className="menu-item action-item"
+          role={isOn === undefined ? 'menuitem' : role}
+          aria-checked={isOn}
+          // It can still be reached, so that it can say why it cannot be done.
+          aria-disabled={unavailable !== undefined || undefined}
+          aria-describedby={isPointed ? noteId : undefined}
+          {...asking.pointing(action)}
+          onSelect={(event) => {
+            if (!asking.press(action) || staysOpen === true) event.preventDefault();
+          }}
+        >
+          <Icon name={isOn === undefined ? icon : 'check'} />
+          <span>{label}</span>
+          {shortcut !== undefined && <KeyCap shortcut={shortcut} />}
+        </DropdownMenu.Item>
+      </Popper.Anchor>
+      {isPointed && (
+        <Portal.Root asChild>
+          <Popper.Content
+            id={noteId}
+            role="tooltip"
+            className="action-aside"
+            side={phone ? 'bottom' : 'right'}
+            align="start"
+            sideOffset={phone ? 0 : 10}
+            collisionPadding={8}
+          >
+            <ActionNote action={action} isAsked={asking.isAsked} hasRoom />
+          </Popper.Content>
+        </Portal.Root>
+      )}
+    </Popper.Root>
+  );
+}
+
+const KeyCap = ({ shortcut }: { readonly shortcut: string }) => (
+  <kbd className="key">
+    {shortcut.startsWith('Ctrl ') ? withCommandKey(shortcut.slice('Ctrl '.length)) : shortcut}
+  </kbd>
+);

@@ -12,7 +12,7 @@ import { copy } from '../../platform/copy.ts';
 import { useLive, useModel } from '../../world/live.ts';
 import { addressOf } from '../../actions/page-link.ts';
 import { usePublicAddress } from '../../platform/public-address.ts';
-import { copyMoment } from '../share.tsx';
+import { copyMoment } from '../../player/share.ts';
 import { clearLog, keepWith, openConsole, type LogEntry } from './console-log.ts';
 import { WhyAnswerView } from './why-answer.tsx';
 import { outcomeOf } from './operation-words.ts';

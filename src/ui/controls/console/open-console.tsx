@@ -7,7 +7,7 @@ import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { storeNode } from '../../../tikv/ids.ts';
-import type { RecoveryRequest } from '../raft/lost-majority.ts';
+import type { RecoveryRequest } from '../../actions/lost-majority.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive, useSessionState, type Live } from '../../world/live.ts';

@@ -4,18 +4,15 @@
 import { Button } from '../../kit/button.tsx';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { brokenThings, mendAll, type Broken } from '../../../projections/network/broken.ts';
-import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { faultWords, type FaultWords } from '../../../projections/network/fault-words.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu, MenuItem } from '../../kit/menu.tsx';
 import { useLive, useModel } from '../../world/live.ts';
-import { setViewer, useViewer, type Tool } from '../../viewer/viewer-store.ts';
+import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { Hint } from '../../kit/hint.tsx';
-import { useAiming, useCost } from './aim.ts';
-import { CostSentence } from './cost-panel.tsx';
-import { toolKind } from './tool-work.ts';
-import { EMPTY_HAND, give } from './touch.ts';
+import { useHandLine } from '../actions/hand-line.ts';
+import { EMPTY_HAND, give } from '../../actions/touch.ts';
 
 type Worded = Pick<Broken, 'key' | 'mend'> & FaultWords;
 
@@ -35,7 +32,7 @@ export function BrokenStrip({ always }: { always: boolean }) {
   if (!always && tool === null && things.length === 0) return null;
   return (
     <section className="broken" aria-label="What is broken" data-testid="broken">
-      {tool === null ? <Things things={things} lines={lines} /> : <InHand tool={tool} />}
+      {tool === null ? <Things things={things} lines={lines} /> : <InHand />}
     </section>
   );
 }
@@ -130,30 +127,13 @@ function Thing({ thing }: { thing: Worded }) {
 }
 
 /** What the tool can be used on, by mouse and by key. */
-function InHand({ tool }: { tool: Tool }) {
+function InHand() {
   const kept = useViewer((viewer) => viewer.toolKept);
-  const end = useViewer((viewer) => viewer.toolEnd);
-  const { word, icon, on } = toolKind(tool);
-  useAiming();
-  const cost = useCost();
-  const keys = on.includes('message')
-    ? 'or choose one in the list'
-    : !on.includes('store')
-      ? end === null
-        ? 'or press the numbers of two stores'
-        : `or press the number of the store at the other end from ${nodeName(end)}`
-      : 'or press its number';
+  const hand = useHandLine();
   return (
     <>
       <p className="broken-hand ellipsis" aria-live="polite">
-        <Icon name={icon} size={14} />
-        {cost === null ? (
-          <>
-            <strong>{word}:</strong> click a {on.join(' or a ')}, {keys}.
-          </>
-        ) : (
-          <CostSentence cost={cost} />
-        )}
+        {hand?.text}
       </p>
       <Button
         look="small"

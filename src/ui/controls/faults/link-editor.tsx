@@ -15,9 +15,9 @@ import type { LinkProperties } from '../../../sim/network.ts';
 import { useLive } from '../../world/live.ts';
 import { setViewer, useViewer, type Opened, type Target } from '../../viewer/viewer-store.ts';
 import { LINK_PRESETS } from './link-presets.ts';
-import { giveFocusBack } from './open-menu.ts';
-import { wholeLink } from './tool-work.ts';
-import { give } from './touch.ts';
+import { giveFocusBack, pointOf } from './open-menu.ts';
+import { wholeLink } from '../../actions/tool-work.ts';
+import { give } from '../../actions/touch.ts';
 
 type LinkTarget = Extract<Target, { type: 'link' }>;
 
@@ -33,7 +33,7 @@ function OpenEditor({ opened, target }: { opened: Opened; target: LinkTarget }) 
   return (
     <Popover.Root open onOpenChange={(open) => !open && close()}>
       <Popover.Anchor asChild>
-        <span className="menu-anchor" style={{ left: opened.x, top: opened.y }} />
+        <span className="menu-anchor" style={pointOf(opened)} />
       </Popover.Anchor>
       <Popover.Portal>
         <Popover.Content

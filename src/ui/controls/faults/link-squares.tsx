@@ -15,7 +15,7 @@ import { Icon } from '../../kit/icon.tsx';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { useLive, useModel } from '../../world/live.ts';
 import { openAt } from './open-menu.ts';
-import { give, touch } from './touch.ts';
+import { give, touch } from '../../actions/touch.ts';
 
 const squaresOf = (world: World, now: Micros) => {
   const stores = [...storesOf(world), ...(isPdGroup(world) ? pdMembers(world) : [])];

@@ -1,7 +1,7 @@
-// The menu of whatever is touched with the other button, pressed for long, or in focus when the menu key comes: stores,
-// lanes, squares and messages carry their names in the document, so that one listener is enough for all of them.
+// Opens a thing's menu on a right-click, a long press or the menu key.
 
-import { setViewer, type Opened, type Target } from '../../viewer/viewer-store.ts';
+import { elementOf, targetOf } from '../../actions/thing-element.ts';
+import { setViewer, type Opened } from '../../viewer/viewer-store.ts';
 import type { Live } from '../../world/live.ts';
 
 const LONG_MS = 450;
@@ -26,37 +26,27 @@ export function openAt(
   const active = document.activeElement;
   if (returnTo === null && (active instanceof HTMLElement || active instanceof SVGElement))
     returnTo = active === document.body ? null : active;
-  if (!(at instanceof Element)) return setViewer({ opened: { ...opened, x: at.x, y: at.y } });
+  if (!(at instanceof Element))
+    return setViewer({ opened: { ...opened, at: { x: at.x, y: at.y } } });
   const box = at.getBoundingClientRect();
-  setViewer({ opened: { ...opened, x: box.left + box.width / 2, y: box.bottom } });
+  setViewer({ opened: { ...opened, at: { x: box.left + box.width / 2, y: box.bottom } } });
 }
 
-/** What an element of the picture stands for. */
-export function targetOf(element: EventTarget | null): [Target, Element] | null {
-  if (!(element instanceof Element)) return null;
-  const found = element.closest(
-    '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node]',
-  );
-  if (!(found instanceof HTMLElement || found instanceof SVGElement)) return null;
-  const { key, message, txn, way, link, cell, menuOf, node = menuOf } = found.dataset;
-  if (key !== undefined) return [{ type: 'key', key }, found];
-  if (message !== undefined) return [{ type: 'message', id: message }, found];
-  if (txn !== undefined) return [{ type: 'transaction', startTs: Number(txn) }, found];
-  const [from, to] = way?.split('>') ?? link?.split('-') ?? [];
-  if (from !== undefined && to !== undefined)
-    return [{ type: 'link', from, to, both: link !== undefined }, found];
-  const [store, region] = cell?.split(' ') ?? [];
-  if (store !== undefined) return [{ type: 'node', node: store, region: Number(region) }, found];
-  return node === undefined ? null : [{ type: 'node', node }, found];
+/** Where something opens that was given no point: beside its thing, or else in the middle of the window. */
+export function pointOf({ at, target }: Opened): { readonly left: number; readonly top: number } {
+  if (at !== undefined) return { left: at.x, top: at.y };
+  const box = elementOf(target, document.body)?.getBoundingClientRect();
+  if (box === undefined) return { left: innerWidth / 2, top: innerHeight / 4 };
+  return { left: box.left + box.width / 2, top: box.top + box.height / 2 };
 }
 
-/** Listens until the answer is called. */
+/** Listens until the returned function is called. */
 export function listenToMenus(live: Live): () => void {
   const stop = new AbortController();
   const { signal } = stop;
   const onMenu = (event: MouseEvent) => {
     const found = targetOf(event.target);
-    if (found === null) return;
+    if (found === null || event.defaultPrevented) return;
     event.preventDefault();
     const [target, element] = found;
     const byKey = event.clientX === 0 && event.clientY === 0;

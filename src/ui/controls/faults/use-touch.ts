@@ -1,37 +1,37 @@
-// What a touch of a store or a lane of the stage does: the work of the tool in hand, or choosing it.
+// What a click on a thing of the picture does: it uses the tool in hand, or selects the thing.
 
 import { useMemo } from 'react';
-import type { NodeId } from '../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { toolTargets } from '../../actions/tool-work.ts';
+import { choose } from '../../actions/touch.ts';
+import { useViewer, type Tool } from '../../viewer/viewer-store.ts';
 import { useLive } from '../../world/live.ts';
-import { select, useViewer, type Tool } from '../../viewer/viewer-store.ts';
-import { openAt } from './open-menu.ts';
-import { toolKind } from './tool-work.ts';
-import { touch } from './touch.ts';
 
 export interface AtPoint {
   readonly shiftKey: boolean;
-  readonly x: number;
-  readonly y: number;
+  readonly x?: number;
+  readonly y?: number;
 }
 
-/** For `data-tool-on`: what the tool in hand can be pointed at. */
+/** For `data-tool-on`: what the tool in hand can be used on. */
 export const useToolTargets = (): string | undefined =>
-  useViewer(({ tool }) => (tool === null ? undefined : toolKind(tool).on.join(' ')));
+  useViewer(({ tool, toolEnd }) => {
+    if (tool === null) return undefined;
+    return toolEnd === null ? toolTargets(tool).join(' ') : 'store link';
+  });
 
 export function useTouch(tool: Tool | null) {
   const live = useLive();
-  const isNodeTarget = tool !== null && toolKind(tool).on.includes('store');
+  const isNodeTarget = tool !== null && toolTargets(tool).includes('store');
   return useMemo(
     () => ({
-      /** The tool in hand can be pointed at stores. */
+      /** The tool in hand can be used on stores. */
       isNodeTarget,
-      chooseNode: (node: NodeId, keep = false) => {
-        if (!touch(live, { type: 'node', node }, keep)) select({ type: 'node', node });
-      },
-      chooseLink: (from: NodeId, to: NodeId, at: AtPoint) => {
-        const target = { type: 'link', from, to, both: true } as const;
-        if (!touch(live, target, at.shiftKey)) openAt(live, { what: 'menu', target }, at);
-      },
+      chooseNode: (node: NodeId, keep = false) => choose(live, { type: 'node', node }, keep),
+      chooseLink: (from: NodeId, to: NodeId, { shiftKey }: AtPoint) =>
+        choose(live, { type: 'link', from, to, both: true }, shiftKey),
+      chooseRegion: (region: RegionId, keep = false) =>
+        choose(live, { type: 'region', region }, keep),
     }),
     [live, isNodeTarget],
   );

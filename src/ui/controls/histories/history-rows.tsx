@@ -15,7 +15,7 @@ import { noteDone } from '../../actions/history-note.ts';
 import { useSession, useSessionState } from '../../world/live.ts';
 import { offerFile, saveHistory, say } from '../../actions/say-done.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
-import { copyMoment } from '../share.tsx';
+import { copyMoment } from '../../player/share.ts';
 
 interface Props {
   readonly cluster: { readonly id: string; readonly name: string };

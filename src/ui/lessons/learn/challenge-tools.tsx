@@ -10,35 +10,22 @@ import type { World } from '../../../projections/state/world.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
-import { Icon, type IconName } from '../../kit/icon.tsx';
+import { Icon } from '../../kit/icon.tsx';
 import { isOwn } from '../../player/own-scenes.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../world/live.ts';
 import { act } from '../../actions/tools.ts';
-import { useViewer, type Tool } from '../../viewer/viewer-store.ts';
-import { takeTool } from '../../controls/faults/touch.ts';
+import { t } from '../../../language/translate.ts';
+import { toolActions } from '../../actions/table/hand-actions.ts';
+import { useActions } from '../../controls/actions/use-actions.ts';
 import { bankModel } from '../../world/bank-model.ts';
 import { pinsNow } from '../../world/use-view.ts';
 import { offerKillSteps } from '../../views/bank/kill-at.ts';
-import { moveWords, readAccounts, startTransfer } from '../../views/bank/move-money.ts';
+import { moveWords, readAccounts, startTransfer } from '../../actions/move-money.ts';
 import { ChallengeLine } from './challenge-line.tsx';
 import { OperatorConsole } from './operator-console.tsx';
 import { isOperated } from './operator-lines.ts';
 import { useAttempt } from '../../player/referee-store.ts';
-
-/** Tools that are pointed at a store or a link. */
-const POINTED: readonly {
-  readonly verb: string;
-  readonly tool: Tool;
-  readonly word: string;
-  readonly icon: IconName;
-}[] = [
-  { verb: 'kill', tool: 'kill', word: 'Kill', icon: 'kill' },
-  { verb: 'restart', tool: 'restart', word: 'Restart', icon: 'restart' },
-  { verb: 'pause', tool: 'pause', word: 'Freeze', icon: 'freeze' },
-  { verb: 'cut', tool: 'cut', word: 'Cut', icon: 'cut' },
-  { verb: 'campaign', tool: 'campaign', word: 'Start election', icon: 'target' },
-];
 
 const NAMES = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];
 
@@ -71,10 +58,8 @@ interface Asks {
 }
 
 export function ChallengeTools({ challenge }: { challenge: Challenge }) {
-  const live = useLive();
-  const { session } = live;
+  const session = useSession();
   const { playing } = useSessionState();
-  const inHand = useViewer((viewer) => viewer.tool);
   const { allow } = challenge;
   const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
   return (
@@ -88,23 +73,32 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
         {playing ? 'Pause' : 'Run'}
       </Button>
       <span className="top-line" aria-hidden="true" />
-      {POINTED.filter(({ verb }) => allow.includes(verb)).map(({ tool, word, icon }) => (
-        <Button
-          key={tool}
-          icon={icon}
-          data-on={inHand === tool}
-          aria-pressed={inHand === tool}
-          onClick={() => takeTool(live, tool)}
-        >
-          {word}
-        </Button>
-      ))}
+      <Tools allow={allow} />
       {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
       <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
       <BankTools allow={allow} />
       <Budget most={challenge.budget.actions} />
     </div>
   );
+}
+
+/** A challenge allows a tool by its verb on the console. */
+const POINTED: readonly string[] = ['kill', 'restart', 'pause', 'cut', 'campaign'];
+
+/** Each tool asks for its target, so that no action of the budget is spent on a forgotten selection. */
+function Tools({ allow }: { allow: readonly string[] }) {
+  const live = useLive();
+  const tools = useActions(() =>
+    POINTED.filter((verb) => allow.includes(verb)).flatMap(
+      (verb) => toolActions().find(({ tool }) => tool === verb) ?? [],
+    ),
+  );
+  return tools.map(({ id, tool, label, icon, isOn, run }) => (
+    <Button key={id} icon={icon} data-on={isOn} aria-pressed={isOn} onClick={() => run(live)}>
+      {/* The Pause beside it stops time. */}
+      {tool === 'pause' ? t('Freeze') : label}
+    </Button>
+  ));
 }
 
 const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';

@@ -5,26 +5,24 @@ import { longName } from '../../../projections/state/format.ts';
 import { TERMS } from '../../../projections/wording/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { MessageActions } from '../../controls/faults/message-actions.tsx';
+import { ThingButtons } from '../../controls/actions/thing-buttons.tsx';
 import { WhyButton } from '../../controls/why-button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { Actions, Inspector } from '../../panel/inspector.tsx';
+import { Inspector } from '../../panel/inspector.tsx';
 import { useModel } from '../../world/live.ts';
+import { thingOf } from '../../viewer/things.ts';
 import { select, type Selection } from '../../viewer/viewer-store.ts';
 import { cardsModel } from '../../views/cards/card-model.ts';
 
 export function ChosenThing({ selection }: { selection: Selection }) {
+  const thing = thingOf(selection);
   return selection.type === 'node' && selection.node.startsWith('s') ? (
     <ChosenStore key={selection.node} node={selection.node} selection={selection} />
   ) : (
     <Inspector
       selection={selection}
       buttons={
-        <>
-          {selection.type === 'node' && <Actions node={selection.node} />}
-          {selection.type === 'message' && <MessageActions key={selection.id} id={selection.id} />}
-          <WhyButton selection={selection} />
-        </>
+        thing === null ? <WhyButton selection={selection} /> : <ThingButtons thing={thing} />
       }
     />
   );
@@ -50,7 +48,7 @@ function ChosenStore({ node, selection }: { node: NodeId; selection: Selection }
           {term.is} {term.why}
         </p>
       )}
-      <Actions node={node} />
+      <ThingButtons thing={{ type: 'node', node }} hasWhy={false} />
       <WhyButton selection={selection} label={`Why is it ${role}?`} />
     </section>
   );

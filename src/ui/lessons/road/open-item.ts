@@ -2,7 +2,7 @@
 
 import { familyOf, type ItemPlace } from '../../../lessons/road.ts';
 import { navigate } from '../../navigation/navigate.ts';
-import { goToBank } from '../../views/bank/open-bank.ts';
+import { goToBank } from '../../actions/open-bank.ts';
 import type { Live } from '../../world/live.ts';
 
 export function openItem(place: ItemPlace, live: Live): void {

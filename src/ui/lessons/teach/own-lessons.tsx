@@ -13,7 +13,7 @@ import { saveScene, sceneText } from '../../player/scene-file.ts';
 import { openScene } from '../../player/scene-player.ts';
 import { sceneAddress } from '../../player/scene-address.ts';
 import { checkPersistence, usePersistence } from '../../platform/persistence.ts';
-import { showLessonLink } from '../../controls/share.tsx';
+import { showLessonLink } from '../../player/share.ts';
 import { Rows } from '../road/rows.tsx';
 import { openEditor } from './editor-store.ts';
 import { DraftRows, OwnTitle, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';

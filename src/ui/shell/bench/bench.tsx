@@ -3,7 +3,8 @@
 
 import { Suspense, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
-import { toolKind } from '../../controls/faults/tool-work.ts';
+import { toolKind } from '../../actions/tool-work.ts';
+import { ThingBar } from '../../controls/actions/thing-bar.tsx';
 import { PaletteField } from '../../controls/palette-field.tsx';
 import { StatusLine } from '../../controls/status/status-line.tsx';
 import { iconCursor } from '../../kit/icon.tsx';
@@ -64,6 +65,7 @@ export function Bench() {
       )}
       <main className="bench-picture" aria-label={t('Cluster')}>
         <Stage phone={phone} tools={phone ? undefined : PICTURE_TOOLS} />
+        <ThingBar />
         <Drawer />
       </main>
       {!phone && (

@@ -5,7 +5,9 @@ import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/se
 import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
-import { useModel, useSession, useSessionState } from '../../world/live.ts';
+import { t } from '../../../language/translate.ts';
+import { chooseRecording } from '../../actions/cluster-files.ts';
+import { useLive, useModel, useSession, useSessionState } from '../../world/live.ts';
 import { storeCount } from '../../world/readings.ts';
 import { offerUndo } from '../../controls/undo-toast.tsx';
 import { HistoryRows } from '../../controls/histories/history-rows.tsx';
@@ -25,10 +27,20 @@ interface ClusterListProps {
 }
 
 export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
+  const live = useLive();
   return (
     <Window title="Clusters in this browser" open={open} onClose={onClose}>
       <ClusterRows onOpened={onClose} />
       <div className="dialog-actions">
+        <Button
+          icon="folder"
+          onClick={() => {
+            onClose();
+            void chooseRecording(live);
+          }}
+        >
+          {t('Open a recording')}
+        </Button>
         <Button icon="add" onClick={onNew}>
           New cluster
         </Button>

@@ -7,7 +7,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { button } from '../../kit/press.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { stopwatch } from '../../kit/words.ts';
-import { chooseMessage, touch } from '../../controls/faults/touch.ts';
+import { chooseMessage, touch } from '../../actions/touch.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
 import type { Lane } from '../../kit/lane-route.ts';
 import { laneLength, progressOf, remainsOf, spotOn } from '../../kit/message-path.ts';

@@ -10,9 +10,9 @@ import { useLive, useSessionState, type Live } from '../../world/live.ts';
 import { runLine } from '../../actions/tools.ts';
 import type { BankLayout } from './bank-layout.ts';
 import type { BankModel } from '../../world/bank-model.ts';
-import { moveTogether, readAccounts, startTransfer } from './move-money.ts';
+import { moveTogether, readAccounts, startTransfer } from '../../actions/move-money.ts';
 import { offerKillSteps } from './kill-at.ts';
-import { openBank, useOpening } from './open-bank.ts';
+import { openBank, useOpening } from '../../actions/open-bank.ts';
 
 export function Middle({ model, layout }: { model: BankModel; layout: BankLayout }) {
   const scene = useInScene();

@@ -12,7 +12,7 @@ import { runLine } from '../../actions/tools.ts';
 import { pinsNow } from '../../world/use-view.ts';
 import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
 import { isChallengeOpen, useScene } from '../../world/scene-store.ts';
-import { startTransfer } from './move-money.ts';
+import { startTransfer } from '../../actions/move-money.ts';
 
 /** Opens the list of those places, also where the panel is a drawer. */
 export const offerKillSteps = (client: NodeId): void =>

@@ -9,8 +9,8 @@ import { useInScene, useScene } from '../../world/scene-store.ts';
 import { useLive } from '../../world/live.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { AMOUNT, TONES, type TellerModel } from '../../world/bank-model.ts';
-import { moveWords, startTransfer } from './move-money.ts';
-import { useOpening } from './open-bank.ts';
+import { moveWords, startTransfer } from '../../actions/move-money.ts';
+import { useOpening } from '../../actions/open-bank.ts';
 
 interface TellerProps {
   readonly teller: TellerModel;

@@ -5,7 +5,7 @@ import { memo, useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { placeOf } from '../../kit/place.ts';
-import { touch } from '../../controls/faults/touch.ts';
+import { touch } from '../../actions/touch.ts';
 import { useMotion, useParts } from '../../world/animation.ts';
 import { useFrameAndLayout, useLive, useModel } from '../../world/live.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';

@@ -13,7 +13,7 @@ import { Window } from '../../kit/window.tsx';
 import { useLive, useLiveModel } from '../../world/live.ts';
 import { act } from '../../actions/tools.ts';
 import { setViewer } from '../../viewer/viewer-store.ts';
-import { ABORT_RECOVERY } from '../../controls/raft/lost-majority.ts';
+import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
 
 const close = (): void => setViewer({ recoveryStagesOpen: false });
 

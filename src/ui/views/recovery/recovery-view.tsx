@@ -25,7 +25,7 @@ import {
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
-import { ABORT_RECOVERY } from '../../controls/raft/lost-majority.ts';
+import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useLive, useLiveModel } from '../../world/live.ts';

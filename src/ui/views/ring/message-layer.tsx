@@ -13,7 +13,7 @@ import { textWidth } from '../../kit/text-width.ts';
 import { useReducedMotion } from '../../kit/use-size.ts';
 import { useMessageAnimator, useParts, useVisible, type Parts } from '../../world/animation.ts';
 import { useLive } from '../../world/live.ts';
-import { chooseMessage, touch } from '../../controls/faults/touch.ts';
+import { chooseMessage, touch } from '../../actions/touch.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import { placeLabels, type LabelWish } from './label-layout.ts';
 import { Cross, pathOf } from './lanes-view.tsx';

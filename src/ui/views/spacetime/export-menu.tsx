@@ -1,54 +1,48 @@
-// The menu entries that save the view or the journal for other programs. The code that does it is fetched on demand.
+// The ways to save the view or the journal for other programs. The code that does it is fetched on demand.
 
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
+import type { IconName } from '../../kit/icon.tsx';
 import { Menu, MenuItem } from '../../kit/menu.tsx';
-import { useLive } from '../../world/live.ts';
 import { showStatus } from '../../viewer/viewer-store.ts';
+import { useLive, type Live } from '../../world/live.ts';
 
-const FORMATS = [
-  ['svg', 'stage', 'This view as SVG'],
-  ['mermaid', 'zigzag', 'Messages as a Mermaid diagram'],
-  ['perfetto', 'list', 'Journal as a Perfetto trace'],
-] as const;
-
-export function ExportItems() {
-  const live = useLive();
-  return FORMATS.map(([format, icon, words]) => (
-    <MenuItem
-      key={format}
-      icon={icon}
-      onSelect={() =>
-        void import('./export-view.ts')
-          .then(({ SAVE }) => SAVE[format](live))
-          .catch((error: unknown) =>
-            showStatus('export', `The export failed: ${String(error)}`, true),
-          )
-      }
-    >
-      {words}
-    </MenuItem>
-  ));
+interface ExportFormat {
+  readonly icon: IconName;
+  readonly label: string;
+  readonly save: () => void;
 }
 
-/** Beside Share it is only an arrow. */
-export const ExportMenu = ({ brief = false }: { brief?: boolean }) => (
-  <Menu
-    align="end"
-    opener={
-      brief ? (
-        <Button
-          look="bare small"
-          className="share-more"
-          icon="down"
-          aria-label="More ways to share"
-        />
-      ) : (
+export function exportFormats(live: Live): ExportFormat[] {
+  const as = (format: 'svg' | 'mermaid' | 'perfetto') => () =>
+    void import('./export-view.ts')
+      .then(({ SAVE }) => SAVE[format](live))
+      .catch((error: unknown) =>
+        showStatus('export', t('The export failed: {reason}', { reason: String(error) }), true),
+      );
+  return [
+    { icon: 'stage', label: t('This view as SVG'), save: as('svg') },
+    { icon: 'zigzag', label: t('Messages as a Mermaid diagram'), save: as('mermaid') },
+    { icon: 'list', label: t('Journal as a Perfetto trace'), save: as('perfetto') },
+  ];
+}
+
+export function ExportMenu() {
+  const live = useLive();
+  return (
+    <Menu
+      align="end"
+      opener={
         <Button look="small" icon="download">
-          Export
+          {t('Export')}
         </Button>
-      )
-    }
-  >
-    <ExportItems />
-  </Menu>
-);
+      }
+    >
+      {exportFormats(live).map(({ icon, label, save }) => (
+        <MenuItem key={label} icon={icon} onSelect={save}>
+          {label}
+        </MenuItem>
+      ))}
+    </Menu>
+  );
+}

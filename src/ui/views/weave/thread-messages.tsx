@@ -3,7 +3,7 @@
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { chooseMessage } from '../../controls/faults/touch.ts';
+import { chooseMessage } from '../../actions/touch.ts';
 import { progressOf } from '../../kit/message-path.ts';
 import { useTempo } from '../ring/tempo.ts';
 import { useMessageAnimator, useVisible } from '../../world/animation.ts';

@@ -8,8 +8,8 @@ import { plural } from '../../../projections/state/format.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { useAim } from '../../controls/faults/aim.ts';
-import { lossOf } from '../../controls/faults/tool-work.ts';
+import { useAimedLoss } from '../../controls/faults/aim.ts';
+import { lossOf } from '../../actions/tool-work.ts';
 import { useModel } from '../../world/live.ts';
 import { cellBox, type WeaveLayout } from './weave-layout.ts';
 
@@ -45,7 +45,7 @@ const storeCosts = (world: StableWorld, tool: OutageTool): StoreCost[] =>
 
 export function WeaveCost({ tool, layout, width, height }: Props) {
   const costs = useModel(useMemo(() => untilChange((world) => storeCosts(world, tool)), [tool]));
-  const aimed = useAim((aim) => aim.store);
+  const aimed = useAimedLoss()?.store;
   const cost = costs.find(({ store }) => store === aimed);
   const x = width - 24;
   const y = layout.rulerY;

@@ -6,9 +6,9 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import type { LinkSquare } from '../../../projections/network/link.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
 import { squareName, squareWords } from '../../../projections/network/link-words.ts';
-import { toolKind } from '../../controls/faults/tool-work.ts';
+import { toolTargets } from '../../actions/tool-work.ts';
 import { placeOf, px } from '../../kit/place.ts';
-import { touchLink } from '../../controls/faults/touch.ts';
+import { touchLink } from '../../actions/touch.ts';
 import { useLive } from '../../world/live.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import type { WeaveLayout } from './weave-layout.ts';
@@ -87,7 +87,7 @@ function noteOf(row: readonly LinkSquare[]): string | null {
 
 function Square({ square, style }: { square: LinkSquare; style: CSSProperties }) {
   const live = useLive();
-  const linking = useViewer(({ tool }) => tool !== null && toolKind(tool).on.includes('link'));
+  const linking = useViewer(({ tool }) => tool !== null && toolTargets(tool).includes('link'));
   const { from, to, state, rate } = square;
   const name = squareName(square);
   const words = squareWords(square);

@@ -7,7 +7,7 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { placeOf, px } from '../../kit/place.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { clipped } from '../../kit/words.ts';
-import { touch } from '../../controls/faults/touch.ts';
+import { touch } from '../../actions/touch.ts';
 import { useLive, useModel } from '../../world/live.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { keyPlaces } from './key-places.ts';

@@ -17,8 +17,6 @@ import { Heat } from './paint-heat.ts';
 import { penFor, useInk, type Ink } from './pen.ts';
 import { useGlide } from './use-glide.ts';
 import { layoutWeave, type WeaveLayout } from './weave-layout.ts';
-import { useCost } from '../../controls/faults/aim.ts';
-import { CostSentence } from '../../controls/faults/cost-panel.tsx';
 import { WeaveCost } from './weave-cost.tsx';
 import { WeaveFoot } from './weave-foot.tsx';
 import { WeaveLinks } from './weave-links.tsx';
@@ -85,11 +83,10 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
 });
 
 function Headline({ sentence }: { sentence: string }) {
-  const cost = useCost();
   return (
     <>
       <p className="weave-sentence" title={sentence}>
-        {cost === null ? sentence : <CostSentence cost={cost} />}
+        {sentence}
       </p>
       <WeaveSwitch />
     </>

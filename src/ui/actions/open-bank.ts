@@ -2,21 +2,21 @@
 // bank gets a cluster of its own. Every step is a line of the recording, as if somebody had typed it.
 
 import { create } from 'zustand';
-import type { Session } from '../../../browser/protocol/session-types.ts';
-import type { RunAnswer } from '../../../lab/verbs/answers.ts';
-import { heldKeys, leaderOfKey, regionOfKey } from '../../../projections/transactions/key-home.ts';
-import { storesOf } from '../../../projections/cluster/questions.ts';
-import type { World } from '../../../projections/state/world.ts';
-import type { Bytes } from '../../../base/bytes.ts';
-import { chooseScreen, rememberTools } from '../../actions/cluster-screen.ts';
-import type { Live } from '../../world/live.ts';
-import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
-import { showNotice } from '../../platform/notices.ts';
-import { hasCuts } from '../../world/readings.ts';
-import { useRunOn } from '../../actions/run-on.ts';
-import { withPins } from '../../world/pins.ts';
-import { closeSheet } from '../../viewer/panels.ts';
-import { asActor } from '../../world/staged.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { heldKeys, leaderOfKey, regionOfKey } from '../../projections/transactions/key-home.ts';
+import { storesOf } from '../../projections/cluster/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { chooseScreen, rememberTools } from './cluster-screen.ts';
+import type { Live } from '../world/live.ts';
+import { setViewer, showStatus } from '../viewer/viewer-store.ts';
+import { showNotice } from '../platform/notices.ts';
+import { hasCuts } from '../world/readings.ts';
+import { useRunOn } from './run-on.ts';
+import { withPins } from '../world/pins.ts';
+import { closeSheet } from '../viewer/panels.ts';
+import { asActor } from '../world/staged.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 /** A transfer takes about ten seconds of the wall: slow enough to read what happens. */

@@ -1,11 +1,11 @@
 // Finds the stores without which Regions have no majority, for the controls that offer or abort an unsafe recovery.
 
-import type { World } from '../../../projections/state/world.ts';
-import type { Command } from '../../../sim/command.ts';
-import type { StoreId } from '../../../tikv/ids.ts';
-import { RECOVERY_TIMEOUT } from '../../../tikv/pd/recovery-plan.ts';
-import { canElect } from '../../../tikv/raftstore/recovery.ts';
-import type { ViewerState } from '../../viewer/viewer-store.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import type { StoreId } from '../../tikv/ids.ts';
+import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
+import { canElect } from '../../tikv/raftstore/recovery.ts';
+import type { ViewerState } from '../viewer/viewer-store.ts';
 
 export type RecoveryRequest = NonNullable<ViewerState['recovery']>;
 

@@ -1,144 +1,124 @@
-// What each tool is, and the commands that it is when it is pointed at something. A second touch takes the fault away
-// again. The same commands stand on the menus of the targets.
+// What each tool is, and the commands that it gives for a target. Using it again takes its fault away.
 
-import { flightById } from '../../../projections/state/flights.ts';
-import { isAlive } from '../../../projections/cluster/questions.ts';
-import { txnOf } from '../../../projections/transactions/transaction.ts';
-import { newLink } from '../../../projections/state/world.ts';
-import { linkKey, type StableWorld, type World } from '../../../projections/state/world.ts';
-import type { Command } from '../../../sim/command.ts';
-import type { Loss } from '../../../projections/status/cost-words.ts';
-import { parseNodeId, type Micros, type NodeId } from '../../../tikv/ids.ts';
-import type { IconName } from '../../kit/icon.tsx';
-import { isCut, isIsolated, statusOf } from '../../world/readings.ts';
-import type { Target, Tool } from '../../viewer/viewer-store.ts';
+import { t } from '../../language/translate.ts';
+import { duration, percent } from '../../projections/state/format.ts';
+import { flightById } from '../../projections/state/flights.ts';
+import { isAlive } from '../../projections/cluster/questions.ts';
+import { txnOf } from '../../projections/transactions/transaction.ts';
+import { newLink } from '../../projections/state/world.ts';
+import { linkKey, type StableWorld, type World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { costWords, type Cost, type Loss } from '../../projections/status/cost-words.ts';
+import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
+import type { IconName } from '../kit/icon.tsx';
+import { isCut, isIsolated, statusOf } from '../world/readings.ts';
+import type { Target, Tool } from '../viewer/viewer-store.ts';
 
 type ToolTarget = 'store' | 'link' | 'message';
 
-export interface ToolKind {
-  readonly tool: Tool;
+interface ToolKind {
   readonly word: string;
   readonly icon: IconName;
-  /** As it is shown. */
+  /** Its shortcut, as it is shown. */
   readonly key?: string;
+  /** What it does, in a sentence. */
   readonly means: string;
-  /** What it is pointed at, where that is not a store. */
-  readonly on?: readonly ToolTarget[];
 }
 
 export const SLOW_LINK: Micros = 400_000;
-export const LOSS = 200_000;
-export const SLOW_DISK: Micros = 200_000;
+const LOSS = 200_000;
+const SLOW_DISK: Micros = 200_000;
 export const SKEW: Micros = 250_000;
 export const DELAY: Micros = 50_000;
 
-export const TOOLS: readonly ToolKind[] = [
-  {
-    tool: 'kill',
-    word: 'Kill',
+const KINDS: Readonly<Record<Tool, () => ToolKind>> = {
+  kill: () => ({
+    word: t('Kill'),
     icon: 'kill',
     key: 'K',
-    means: 'Cut a store’s power. Its memory is gone, its disk stays',
-  },
-  {
-    tool: 'pause',
-    word: 'Pause',
+    means: t('Cuts its power. Its memory is gone, and its disk stays.'),
+  }),
+  pause: () => ({
+    word: t('Pause'),
     icon: 'freeze',
     key: 'F',
-    means: 'Freeze a store: it processes nothing, but loses nothing. Use it again to resume',
-  },
-  {
-    tool: 'cut',
-    word: 'Cut',
+    means: t('Freezes it. It processes nothing, but loses nothing.'),
+  }),
+  cut: () => ({
+    word: t('Cut'),
     icon: 'cut',
     key: 'X',
-    means:
-      'Cut a link in both directions, or cut a store off from all others. Use it again to undo',
-    on: ['store', 'link'],
-  },
-  {
-    tool: 'drop',
-    word: 'Drop',
-    icon: 'drop',
-    key: 'D',
-    means: 'Drop a message in flight. Its menu can also duplicate, delay, hold or deliver it',
-    on: ['message'],
-  },
-  {
-    tool: 'restart',
-    word: 'Restart',
-    icon: 'restart',
-    means: 'Start a store from its disk. The R key starts the one that is down',
-  },
-  {
-    tool: 'slow',
-    word: 'Slow link',
+    means: t('Cuts one link, or all links of a node.'),
+  }),
+  drop: () => ({ word: t('Drop'), icon: 'drop', key: 'D', means: t('The message never arrives.') }),
+  restart: () => ({ word: t('Restart'), icon: 'restart', means: t('Starts it from its disk.') }),
+  slow: () => ({
+    word: t('Slow link'),
     icon: 'slow',
     key: 'S',
-    means: 'Make messages on a link take 400 ms, both ways. Use it again to undo',
-    on: ['link'],
-  },
-  {
-    tool: 'lossy',
-    word: 'Lossy link',
+    means: t('Each message takes {time}.', { time: duration(SLOW_LINK) }),
+  }),
+  lossy: () => ({
+    word: t('Lossy link'),
     icon: 'lossy',
     key: 'O',
-    means: 'Make a link lose 20% of its messages, both ways. Use it again to undo',
-    on: ['link'],
-  },
-  {
-    tool: 'disk-slow',
-    word: 'Slow disk',
-    icon: 'disk',
+    means: t('The link loses {share} of its messages.', { share: percent(LOSS) }),
+  }),
+  'disk-slow': () => ({
+    word: t('Slow disk'),
+    icon: 'slow',
     key: 'U',
-    means: 'Make every fsync take 200 ms longer. Use it again to undo',
-  },
-  {
-    tool: 'disk-full',
-    word: 'Full disk',
+    means: t('Every sync takes {time} longer.', { time: duration(SLOW_DISK) }),
+  }),
+  'disk-full': () => ({
+    word: t('Full disk'),
     icon: 'disk',
-    means:
-      'Fill a store’s disk: it rejects writes, and its leaders move away. Use it again to undo',
-  },
-  {
-    tool: 'disk-stuck',
-    word: 'Stuck disk',
+    means: t('The store rejects writes, and its leaders move away.'),
+  }),
+  'disk-stuck': () => ({
+    word: t('Stuck disk'),
     icon: 'disk',
-    means: 'Stop all writes to a disk. Use it again to undo',
-  },
-  {
-    tool: 'disk-lying',
-    word: 'Lying disk',
+    means: t('No write to the disk finishes.'),
+  }),
+  'disk-lying': () => ({
+    word: t('Lying disk'),
     icon: 'disk',
-    means: 'Make a disk report writes as durable too early: a power cut loses the last half second',
-  },
-  {
-    tool: 'skew',
-    word: 'Skew clock',
+    means: t('The disk confirms writes too early, so a power cut loses the last half second.'),
+  }),
+  skew: () => ({
+    word: t('Skew clock'),
     icon: 'clock',
     key: 'J',
-    means: 'Set a store’s clock 250 ms ahead. Use it again to undo',
-  },
-  {
-    tool: 'campaign',
-    word: 'Start election',
-    icon: 'target',
-    means: 'Make a store ask for votes now, without waiting for its election timer',
-  },
-  {
-    tool: 'retire',
-    word: 'Retire',
+    means: t('Sets its clock {time} ahead.', { time: duration(SKEW) }),
+  }),
+  campaign: () => ({
+    word: t('Start an election'),
+    icon: 'flag',
+    key: 'E',
+    means: t('The store asks for votes now, without waiting for its election timer.'),
+  }),
+  retire: () => ({
+    word: t('Retire'),
     icon: 'retire',
-    means: 'Have PD move every replica off a store. Use it again to keep the store',
-  },
-];
+    means: t('PD moves every replica off the store.'),
+  }),
+};
 
-export const toolKind = (tool: Tool) => ({
-  on: ['store'] as readonly ToolTarget[],
-  ...(TOOLS.find((kind) => kind.tool === tool) as ToolKind),
-});
+export const TOOLS = Object.keys(KINDS) as readonly Tool[];
 
-/** The commands of a tool at a target; null: it cannot be pointed there. */
+export const toolKind = (tool: Tool): ToolKind => KINDS[tool]();
+
+const TARGETS: Readonly<Partial<Record<Tool, readonly ToolTarget[]>>> = {
+  cut: ['store', 'link'],
+  drop: ['message'],
+  slow: ['link'],
+  lossy: ['link'],
+};
+
+/** What the tool can be used on. */
+export const toolTargets = (tool: Tool): readonly ToolTarget[] => TARGETS[tool] ?? ['store'];
+
+/** The commands that a tool gives for a target. It is null if the tool does not fit the target. */
 export function commandsOf(world: World, tool: Tool, target: Target): readonly Command[] | null {
   switch (target.type) {
     case 'node':
@@ -156,6 +136,7 @@ export function commandsOf(world: World, tool: Tool, target: Target): readonly C
       return [{ type: 'drop', message: flight.sent }];
     }
     case 'key':
+    case 'region':
       return null;
   }
 }
@@ -167,6 +148,7 @@ function onNode(
 ): readonly Command[] | null {
   switch (tool) {
     case 'campaign': {
+      if (parseNodeId(node)?.kind !== 'store') return null;
       const [first] = Object.keys(world.replicas[node] ?? {}).map(Number);
       return [{ type: tool, node, region: region ?? first ?? 1 }];
     }
@@ -202,14 +184,22 @@ function onNode(
   }
 }
 
-/** How the tool would take this store away. Null where it would not: it is another tool, it would undo a fault, or the store is down. */
+/** How the tool would take a store or PD away. It is null for any other tool, for a repair, and for a node that is out already. */
 export function lossOf(world: StableWorld, tool: Tool, store: NodeId): Loss | null {
   const node = world.nodes[store];
-  if (node?.kind !== 'store') return null;
-  if (tool === 'retire') return world.pd.stores[node.number]?.state === 'Offline' ? null : tool;
+  if (node === undefined || node.kind === 'client') return null;
+  if (tool === 'retire')
+    return node.kind === 'pd' || world.pd.stores[node.number]?.state === 'Offline' ? null : tool;
   if (tool === 'kill') return isAlive(world, store) ? tool : null;
   if (tool === 'pause') return node.status === 'up' ? tool : null;
   return tool === 'cut' && !isIsolated(world, store) ? tool : null;
+}
+
+/** What using the tool on the target would cost. It is null if nothing would be taken away. */
+export function costOf(world: StableWorld, tool: Tool, target: Target): Cost | null {
+  if (target.type !== 'node') return null;
+  const loss = lossOf(world, tool, target.node);
+  return loss === null ? null : costWords(world, loss, target.node);
 }
 
 const DISK_FAULTS = {

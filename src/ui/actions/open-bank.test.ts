@@ -1,14 +1,14 @@
 // Opening the bank from a cluster that holds data, on the real engine.
 
 import { expect, test, vi } from 'vitest';
-import type { ClusterPlan } from '../../../browser/protocol/session-types.ts';
-import { bankOf } from '../../../projections/bank/bank.ts';
-import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
-import type { Live } from '../../world/live.ts';
-import { useNotices } from '../../platform/notices.ts';
+import type { ClusterPlan } from '../../browser/protocol/session-types.ts';
+import { bankOf } from '../../projections/bank/bank.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import type { Live } from '../world/live.ts';
+import { useNotices } from '../platform/notices.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
-const { useViewer } = await import('../../viewer/viewer-store.ts');
+const { useViewer } = await import('../viewer/viewer-store.ts');
 const { openBank } = await import('./open-bank.ts');
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(

@@ -1,4 +1,4 @@
-// The buttons of free play do what they say, and the cost that a tool shows is what using it costs.
+// The actions that change the cluster do what they say, and the cost that a tool shows is what using it costs.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../lab/lab.ts';
@@ -9,8 +9,10 @@ import { isJoint } from '../../../projections/state/membership.ts';
 import { costWords } from '../../../projections/status/cost-words.ts';
 import { activityLines } from '../../../projections/events/activity-words.ts';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
-import { clusterActions } from './cluster-actions.ts';
-import { commandsOf, lossOf } from './tool-work.ts';
+import { clusterChanges } from './cluster-changes.ts';
+import { nodeActions } from './node-actions.ts';
+import { regionActions } from './region-actions.ts';
+import { commandsOf, lossOf } from '../tool-work.ts';
 
 const START = ["wait until {leader('r1')}", 'wait 1s'];
 
@@ -25,24 +27,28 @@ async function use(lab: Lab, tool: 'kill' | 'pause' | 'cut' | 'retire', node: st
     expect((await lab.give(command)).ok).toBe(true);
 }
 
-test('each button works, or says why it would not', async () => {
+test('each change works, or says why it would not', async () => {
   const lab = await labAfter([]);
-  const action = (key: string) => clusterActions(lab.world, null).find((each) => each.key === key);
-  const press = async (key: string, then: string) => {
-    const { command = null } = action(key) ?? {};
-    if (command === null || command === 'retire') throw new Error(`${key} is not a command`);
+  const action = (id: string) =>
+    [
+      ...clusterChanges(lab.world, false),
+      ...nodeActions(lab.world, 1, { type: 'node', node: 's1' }),
+      ...regionActions(lab.world, 1),
+    ].find((each) => each.id === id);
+  const press = async (id: string, then: string) => {
+    const { commands: [command] = [], unavailable } = action(id) ?? {};
+    if (command === undefined || unavailable !== undefined)
+      throw new Error(`${id}: ${unavailable}`);
     expect((await lab.give(command)).ok).toBe(true);
     await runAll(lab, [`wait ${then}`]);
     return activityLines(lab.world)
       .map(({ text }) => text)
       .join(' ');
   };
-  expect(action('retire')).toMatchObject({
-    command: null,
-    hint: expect.stringMatching(/Add a store/),
-  });
-  expect(action('split')).toMatchObject({ command: null, hint: expect.stringMatching(/two keys/) });
-  expect(action('gc')).toMatchObject({ command: null, hint: expect.stringMatching(/No key has/) });
+  expect(action('retire:s1')?.unavailable).toMatch(/Add a store/);
+  expect(action('split:r1')?.unavailable).toMatch(/two keys/);
+  expect(action('merge:r1')?.unavailable).toMatch(/only one Region/);
+  expect(action('gc')?.unavailable).toMatch(/No key has/);
   await runAll(lab, [
     'begin',
     'put ann 9',
@@ -53,14 +59,14 @@ test('each button works, or says why it would not', async () => {
     'wait 1s',
   ]);
   expect(await press('gc', '5s')).toContain('c1 collected 2 old versions.');
-  expect(action('gc')?.command).toBeNull();
-  expect(await press('split', '2s')).toContain('Region 1 split at bob.');
-  expect(await press('add', '1s')).toContain('You added S4.');
+  expect(action('gc')?.unavailable).toMatch(/No key has/);
+  expect(await press('split:r1', '2s')).toContain('Region 1 split at bob.');
+  expect(await press('add-store', '1s')).toContain('You added S4.');
   expect(await press('load', '1s')).toMatch(/c1 made \d+ requests/);
-  expect(action('load')?.words).toBe('Stop writing');
+  expect(action('load')?.label).toBe('Stop writing');
   await press('load', '5s');
   const held = mapRegions(lab.world).filter(({ stores }) => stores.includes('s1')).length;
-  expect(costWords(lab.world, 'retire', 's1').result).toMatch(`PD moves its ${held} replica`);
+  expect(costWords(lab.world, 'retire', 's1').sentence).toMatch(`PD moves its ${held} replica`);
   await use(lab, 'retire', 's1');
   await lab.run('wait 10s');
   expect(lab.world.pd.stores[1]?.state).toBe('Tombstone');
@@ -68,7 +74,7 @@ test('each button works, or says why it would not', async () => {
 
 test('a store whose replicas have nowhere to go is said to stay, and stays', async () => {
   const lab = await labAfter(['join s4', 'wait 1s', 'kill s4', 'wait 4s']);
-  expect(costWords(lab.world, 'retire', 's1').result).toMatch(/can’t move yet/);
+  expect(costWords(lab.world, 'retire', 's1').sentence).toMatch(/can’t move yet/);
   await use(lab, 'retire', 's1');
   await lab.run('wait 10s');
   expect(mapRegions(lab.world)[0]?.stores).toContain('s1');

@@ -1,0 +1,32 @@
+// What can be done with a cluster's recording as a whole: saving it, opening another, and starting over.
+
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { t } from '../../language/translate.ts';
+import { chooseFile } from '../platform/choose-file.ts';
+import { showNotice } from '../platform/notices.ts';
+import type { Live } from '../world/live.ts';
+import { offerFile, say, undoStartOver } from './say-done.ts';
+
+export async function saveRecording(session: Session): Promise<void> {
+  const name = session.state().cluster?.name ?? 'loom';
+  const text = await session.exportRecording();
+  offerFile(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
+}
+
+/** The code that reads a file is fetched with the first one. */
+export const openFile = async (live: Live, file: File): Promise<void> =>
+  (await import('./open-recording.ts')).openRecording(live, file);
+
+export async function chooseRecording(live: Live): Promise<void> {
+  const file = await chooseFile('.json,.txt,.loom,application/json');
+  if (file !== null) await openFile(live, file);
+}
+
+export async function startOver(session: Session): Promise<void> {
+  const done = await session.clusters.startOver();
+  const text = t('The cluster started over with the same seed.');
+  say('start over', done, text);
+  if (!done.ok || session.state().cluster?.canUndo !== true) return;
+  const undo = { label: t('Undo start over'), run: () => void undoStartOver(session) };
+  showNotice({ text, icon: 'restart', undo });
+}

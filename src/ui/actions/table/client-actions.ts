@@ -1,0 +1,165 @@
+// What only a client can do, and the actions on the keys and transactions that clients make.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { isAlive, nextTransaction } from '../../../projections/cluster/questions.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
+import { showSnapshot } from '../../viewer/chronicle-store.ts';
+import { openPalette } from '../../viewer/palette-store.ts';
+import { showSide } from '../../viewer/panels.ts';
+import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { AMOUNT, bankModel } from '../../world/bank-model.ts';
+import { PINS_MAX, withoutPin, withPins } from '../../world/pins.ts';
+import { pinsNow } from '../../world/use-view.ts';
+import type { Action } from './action.ts';
+import { byTool, inMore, ON_BAR, section, whyAndDetails, type Entries } from './thing-action.ts';
+
+export function clientEntries(world: World, client: NodeId): Entries {
+  const pinned = pinsNow();
+  const tellers = pinned.length < 2 ? [] : bankModel(world, world.at, pinned, true).tellers;
+  const teller = tellers.find((each) => each.client === client);
+  const killAt = {
+    label: t('Kill it during its next commit…'),
+    title: t('Kill {client} during its next commit…', { client }),
+    icon: 'kill',
+  } as const;
+  if (teller === undefined || teller.move === null) {
+    const line = `kill ${client} at`;
+    return { 'kill-at': { ...killAt, line, run: () => openPalette(`${line} `) } };
+  }
+  const { from, to } = teller.move;
+  const request = { type: 'move', amount: AMOUNT, from, to, name: nextTransaction(world) } as const;
+  const ifBusy = teller.busy ? t('{client} is busy.', { client }) : undefined;
+  return {
+    move: {
+      label: t('Move {amount} from {from} to {to}', {
+        amount: AMOUNT,
+        from: shown(from),
+        to: shown(to),
+      }),
+      title: t('Move {amount} from {from} to {to} with {client}', {
+        amount: AMOUNT,
+        from: shown(from),
+        to: shown(to),
+        client,
+      }),
+      icon: 'twin',
+      shortcut: 'M',
+      commands: [{ type: 'request', client, request }],
+      unavailable: teller.dead ? t('{name} is down.', { name: client }) : ifBusy,
+    },
+    'kill-at': {
+      ...killAt,
+      run: () => {
+        select({ type: 'dying', client });
+        if (isOnBench(routeNow())) showSide('details');
+      },
+    },
+  };
+}
+
+export function keyActions(world: World, key: Bytes): Action[] {
+  const thing = { type: 'key', key } as const;
+  const name = shown(key);
+  const { pinned } = useViewer.getState();
+  const client = Object.keys(world.clients).find((each) => isAlive(world, each));
+  // Transactions and raw requests each have their own key space.
+  const isRaw = versionsOfKey(world, key) === null;
+  const ifRaw = isRaw ? t('No transaction has written {name}.', { name }) : undefined;
+  const request = isRaw
+    ? ({ type: 'get', key } as const)
+    : ({ type: 'read', keys: [key], at: null } as const);
+  const space = isRaw ? 'raw' : 'txn';
+  const ifFull =
+    pinned.length >= PINS_MAX ? t('{count} keys are pinned already.', { count: PINS_MAX }) : ifRaw;
+  return [
+    ...section(thing, ON_BAR, {
+      read: {
+        label: t('Read'),
+        title: t('Read {name}', { name }),
+        icon: 'send',
+        commands: client === undefined ? [] : [{ type: 'request', client, request }],
+        unavailable: client === undefined ? noClient() : undefined,
+      },
+      split: {
+        label: t('Split here'),
+        title: t('Split the Region at {name}', { name }),
+        icon: 'cut',
+        commands: [
+          {
+            type: 'pd',
+            request: { type: 'split-region', region: null, policy: 'usekey', keys: [key], space },
+          },
+        ],
+      },
+    }),
+    ...whyAndDetails(thing, t('key {name}', { name })),
+    ...section(thing, inMore('show'), {
+      versions: {
+        label: t('Read it at any time'),
+        title: t('Read {name} at any time', { name }),
+        icon: 'clock',
+        unavailable: ifRaw,
+        run: () => setViewer({ view: 'chronicle' }),
+      },
+      pin: pinned.includes(key)
+        ? {
+            label: t('Unpin'),
+            title: t('Unpin {name}', { name }),
+            icon: 'close',
+            run: () => setViewer(withoutPin(key)),
+          }
+        : {
+            label: t('Pin it as an account'),
+            title: t('Pin {name} as an account', { name }),
+            icon: 'target',
+            unavailable: ifFull,
+            run: () => setViewer(withPins(key)),
+          },
+    }),
+  ];
+}
+
+export const noClient = (): string => t('This needs a client, and none is running.');
+
+export function transactionActions(world: World, startTs: number): Action[] {
+  const txn = txnOf(world, startTs);
+  if (txn === null) return [];
+  const thing = { type: 'transaction', startTs } as const;
+  const { name, client, phase, endedAt } = txn;
+  const ifCommitting =
+    phase === 'open'
+      ? undefined
+      : t('The commit of {name} is under way, and only its client can stop it.', { name });
+  return [
+    ...section(thing, ON_BAR, {
+      kill: byTool(world, 'kill', thing, {
+        label: t('Kill {name}', { name: client }),
+        title: t('Kill {client}, the client of {name}', { client, name }),
+        unavailable: isAlive(world, client) ? undefined : t('{name} is down.', { name: client }),
+      }),
+      rollback: {
+        label: t('Roll back'),
+        title: t('Roll back {name}', { name }),
+        icon: 'undo',
+        commands: [{ type: 'request', client, request: { type: 'rollback', name } }],
+        unavailable: endedAt === null ? ifCommitting : t('{name} is over.', { name }),
+      },
+    }),
+    ...whyAndDetails(thing, t('transaction {name}', { name })),
+    ...section(thing, inMore('show'), {
+      versions: {
+        label: t('Show its snapshot in Versions'),
+        title: t('Show the snapshot of {name} in Versions', { name }),
+        icon: 'versions',
+        run: () => showSnapshot(startTs),
+      },
+    }),
+  ];
+}

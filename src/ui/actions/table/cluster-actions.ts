@@ -1,0 +1,107 @@
+// The cluster's menu: showing this cluster to others, changing it, and going to another one.
+
+import { t } from '../../../language/translate.ts';
+import { share } from '../../player/share.ts';
+import { beginTalk } from '../../player/talk.ts';
+import { openDialog } from '../../viewer/dialogs.ts';
+import type { Live } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
+import { chooseRecording, saveRecording, startOver } from '../cluster-files.ts';
+import type { Action } from './action.ts';
+import { clusterChanges } from './cluster-changes.ts';
+
+const SHOW = { place: 'cluster', section: 'show' } as const;
+const MANAGE = { place: 'cluster', section: 'manage' } as const;
+
+export function clusterActions({ source }: Live): Action[] {
+  const { scene } = useScene.getState();
+  const settings: Action = {
+    ...MANAGE,
+    id: 'settings',
+    label: t('Settings'),
+    title: t('Settings of this cluster'),
+    icon: 'filter',
+    run: () => openDialog('settings'),
+  };
+  return [
+    ...showActions((scene?.challenge ?? null) !== null),
+    ...clusterChanges(source.world, scene !== null),
+    settings,
+    // A lesson's cluster is not one of the visitor's own.
+    ...(scene === null ? ownClusterActions() : []),
+  ];
+}
+
+function showActions(isChallenge: boolean): Action[] {
+  const present: Action = {
+    ...SHOW,
+    id: 'present',
+    label: t('Present'),
+    title: t('Present on a projector'),
+    icon: 'stage',
+    run: beginTalk,
+  };
+  return [
+    {
+      ...SHOW,
+      id: 'share',
+      label: t('Share this moment'),
+      icon: 'link',
+      shortcut: 'C',
+      hint: t('Copies a link to the moment on the screen.'),
+      keywords: ['copy', 'link'],
+      run: ({ session }) => void share(session),
+    },
+    ...(isChallenge ? [] : [present]),
+    {
+      ...SHOW,
+      id: 'export',
+      label: t('Export…'),
+      icon: 'download',
+      keywords: ['SVG', 'Mermaid', 'Perfetto'],
+      run: () => openDialog('export'),
+    },
+    {
+      id: 'save-recording',
+      label: t('Save the recording'),
+      icon: 'download',
+      place: 'own',
+      section: 'show',
+      run: ({ session }) => void saveRecording(session),
+    },
+  ];
+}
+
+const ownClusterActions = (): Action[] => [
+  {
+    ...MANAGE,
+    id: 'start-over',
+    label: t('Start over'),
+    icon: 'restart',
+    hint: t('Starts this cluster again with the same seed. You can undo it.'),
+    run: ({ session }) => void startOver(session),
+  },
+  {
+    ...MANAGE,
+    id: 'new-cluster',
+    label: t('New cluster'),
+    icon: 'add',
+    run: () => openDialog('new-cluster'),
+  },
+  {
+    ...MANAGE,
+    id: 'clusters',
+    label: t('All clusters and recordings'),
+    icon: 'folder',
+    run: () => openDialog('clusters'),
+  },
+  {
+    id: 'open-recording',
+    label: t('Open a recording'),
+    icon: 'folder',
+    place: 'own',
+    section: 'manage',
+    keywords: ['script', 'file'],
+    run: (live) => void chooseRecording(live),
+  },
+];

@@ -1,0 +1,139 @@
+// The actions that change the cluster as a whole. Each is an ordinary command, or says why it would not work now.
+
+import { t } from '../../../language/translate.ts';
+import { pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { mendAll } from '../../../projections/network/broken.ts';
+import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { untilChange } from '../../../projections/state/until-change.ts';
+import type { StableWorld, World } from '../../../projections/state/world.ts';
+import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts';
+import { nextStore } from '../../../sim/commands/nodes.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import { storeNode, type NodeId } from '../../../tikv/ids.ts';
+import { statusOf } from '../../world/readings.ts';
+import { goToBank } from '../open-bank.ts';
+import { give } from '../touch.ts';
+import type { Action } from './action.ts';
+import { noClient } from './client-actions.ts';
+import type { Entry } from './thing-action.ts';
+
+type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
+
+/** A lesson keeps its own cluster, so it does not offer the bank. */
+export function clusterChanges(world: World, isInScene: boolean): Action[] {
+  const heading = t('Change the cluster');
+  const change = (id: string, entry: Entry & Partial<Pick<Action, 'place'>>): Action => ({
+    id,
+    place: 'cluster',
+    section: 'change',
+    heading,
+    run: (live) => give(live, entry.commands ?? []),
+    ...entry,
+  });
+  const loading = Object.values(world.clients).find(({ load }) => load !== null)?.node;
+  const repairs = mendAll(world);
+  const bank = change('bank', {
+    label: t('Move money between accounts'),
+    icon: 'twin',
+    keywords: ['bank', 'transfer', 'transaction'],
+    run: goToBank,
+  });
+  return [
+    change('add-store', { label: t('Add a store'), icon: 'add', ...add(world) }),
+    loading === undefined
+      ? change('load', { label: t('Write many keys'), icon: 'send', ...write(world) })
+      : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, loading) }),
+    ...(isInScene ? [] : [bank]),
+    change('gc', { label: t('Collect old versions'), icon: 'trash', ...collect(world) }),
+    change('heal-all', {
+      label: t('Heal everything'),
+      icon: 'heal',
+      shortcut: 'Shift H',
+      commands: repairs,
+      unavailable: repairs.length === 0 ? t('Nothing is broken.') : undefined,
+    }),
+    change('heal-network', {
+      label: t('Heal the network'),
+      icon: 'heal',
+      place: 'own',
+      shortcut: 'H',
+      commands: [{ type: 'heal', node: null }],
+    }),
+  ];
+}
+
+const clientOf = (world: StableWorld): NodeId | undefined =>
+  Object.keys(world.clients).find((client) => statusOf(world, client) === 'up');
+
+function add(world: StableWorld): Offer {
+  const stores = storesOf(world);
+  if (stores.filter((store) => statusOf(world, store) !== 'destroyed').length >= STORES_AT_ONCE)
+    return {
+      unavailable: t(
+        'A cluster has at most {count} stores. To make room, retire one and then destroy it.',
+        { count: STORES_AT_ONCE },
+      ),
+    };
+  if (stores.includes(storeNode(STORE_NUMBER_MAX)))
+    return {
+      unavailable: t('Store numbers end at {last}, and none is used twice.', {
+        last: STORE_NUMBER_MAX,
+      }),
+    };
+  const node = nextStore(stores);
+  return {
+    hint: t('Starts {store} with an empty disk.', { store: nodeName(node) }),
+    commands: [{ type: 'join', node, labels: [] }],
+  };
+}
+
+const APPEND: Load = { kind: 'append', rate: 10, duration: 16_000_000 };
+/** Appending again would only overwrite the same keys. Half of these requests are reads. */
+const SCATTER: Load = { ...APPEND, kind: 'uniform', rate: 20 };
+
+const hasAppended = untilChange(({ regions }) =>
+  Object.values(regions).some(({ data }) => data.some(([key]) => key === 'log000100')),
+);
+
+function write(world: StableWorld): Offer {
+  const client = clientOf(world);
+  if (client === undefined) return { unavailable: noClient() };
+  return {
+    hint: t('{client} writes about 160 keys in 16 seconds. Regions that grow too large split.', {
+      client,
+    }),
+    commands: [{ type: 'load', client, load: hasAppended(world) ? SCATTER : APPEND }],
+  };
+}
+
+const stop = (world: StableWorld, client: NodeId): Offer =>
+  statusOf(world, client) === 'up'
+    ? { commands: [{ type: 'load-stop', client }] }
+    : { unavailable: t('{client} is paused. Resume it first.', { client }) };
+
+const hasOldVersions = untilChange(({ transactions }) =>
+  Object.values(transactions.versions).some((keys) => keys.some(({ writes }) => writes.length > 1)),
+);
+
+function collect(world: StableWorld): Offer {
+  const client = clientOf(world);
+  if (client === undefined) return { unavailable: noClient() };
+  if (pdLeader(world) === null) return { unavailable: needsPdWords(world) };
+  if (!hasOldVersions(world))
+    return {
+      unavailable: t('No key has an old version. Transactions leave them: move some money first.'),
+    };
+  // Without a named safe point, collection keeps the last 20 seconds and spares every open transaction.
+  const isOpen = world.transactions.list.some(
+    ({ endedAt, phase }) => endedAt === null && phase !== 'abandoned',
+  );
+  const safePoint = isOpen ? null : world.pd.timestamp;
+  return {
+    hint: isOpen
+      ? t('Removes old versions, except recent ones and those that an open transaction may read.')
+      : t('Keeps only the newest version of each key.'),
+    commands: [{ type: 'request', client, request: { type: 'gc', safePoint } }],
+  };
+}

@@ -1,0 +1,206 @@
+// The actions that find their thing later: a tool that asks for its target, and the keys that select something.
+
+import { t } from '../../../language/translate.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { nextClient } from '../../../sim/commands/nodes.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
+import { showSide } from '../../viewer/panels.ts';
+import { thingWithBar, useFormWanted } from '../../viewer/things.ts';
+import { select, setViewer, showStatus, useViewer } from '../../viewer/viewer-store.ts';
+import type { Live } from '../../world/live.ts';
+import { pinsNow, regionNow } from '../../world/use-view.ts';
+import { askWhy } from '../ask-why.ts';
+import { moveMoney, moveTogether } from '../move-money.ts';
+import { stopOrStart } from '../stop-start.ts';
+import { toolKind, TOOLS } from '../tool-work.ts';
+import { act } from '../tools.ts';
+import { cancel, choose, EMPTY_HAND, give, takeTool } from '../touch.ts';
+import type { Action } from './action.ts';
+
+const OWN = { place: 'own', section: 'hand' } as const;
+/** These also stand under More in every client's form. */
+const CLIENTS = { place: 'own', section: 'clients' } as const;
+
+export const handActions = (live: Live): Action[] => [
+  ...toolActions(),
+  ...selectActions(live),
+  ...requestActions(live),
+];
+
+export function toolActions(): Action[] {
+  const { tool: inHand, toolKept } = useViewer.getState();
+  const picks = TOOLS.map((tool): Action => {
+    const { word, icon, key, means } = toolKind(tool);
+    return {
+      ...OWN,
+      id: `tool-${tool}`,
+      label: word,
+      title: t('{word}: choose a target', { word }),
+      icon,
+      shortcut: key,
+      hint: means,
+      tool,
+      isOn: inHand === tool,
+      run: ({ session }) => {
+        takeTool(tool);
+        if (useViewer.getState().tool !== 'drop') return;
+        // A moving message is hard to hit, so time stops and the list opens.
+        session.stop();
+        showSide('messages');
+      },
+    };
+  });
+  return [
+    ...picks,
+    {
+      ...OWN,
+      id: 'stop-start',
+      label: t('Kill the leader, or restart the store that is down'),
+      icon: 'restart',
+      shortcut: 'R',
+      run: stopStart,
+    },
+    {
+      ...OWN,
+      id: 'keep-tool',
+      label: t('Keep the tool'),
+      icon: 'lock',
+      shortcut: 'Q',
+      hint: t('The tool stays in hand for several targets. Shift-click does the same.'),
+      isOn: toolKept,
+      unavailable: inHand === null ? t('No tool is in hand.') : undefined,
+      run: () => setViewer({ toolKept: !toolKept }),
+    },
+    {
+      ...OWN,
+      id: 'cancel',
+      label: t('Cancel'),
+      title: t('Put the tool down, or clear the selection'),
+      icon: 'close',
+      shortcut: 'Esc',
+      run: cancel,
+    },
+  ];
+}
+
+function stopStart(live: Live): void {
+  const thing = thingWithBar();
+  const chosen = thing?.type === 'node' ? thing.node : null;
+  const command = stopOrStart(live.source.world, regionNow(live), chosen);
+  if (command !== null) return void act(live.session, command);
+  const reason = t('There is no leader to kill and no store to restart. Select a store first.');
+  return showStatus('', reason, true);
+}
+
+function selectActions({ source }: Live): Action[] {
+  const stores = storesOf(source.world).map((node): Action => {
+    const number = node.slice(1);
+    return {
+      ...OWN,
+      id: `select-${node}`,
+      label: t('Select {store}', { store: nodeName(node) }),
+      icon: 'target',
+      shortcut: number.length === 1 ? number : undefined,
+      run: (live) => choose(live, { type: 'node', node }),
+    };
+  });
+  const isAlone = mapRegions(source.world).length < 2;
+  const unavailable = isAlone ? t('There is only one Region.') : undefined;
+  return [
+    ...stores,
+    {
+      ...OWN,
+      id: 'previous-region',
+      label: t('Previous Region'),
+      icon: 'left',
+      shortcut: '[',
+      unavailable,
+      run: (live) => turnRegion(live, -1),
+    },
+    {
+      ...OWN,
+      id: 'next-region',
+      label: t('Next Region'),
+      icon: 'right',
+      shortcut: ']',
+      unavailable,
+      run: (live) => turnRegion(live, 1),
+    },
+    {
+      ...OWN,
+      id: 'why',
+      label: t('Ask why about the selection'),
+      icon: 'help',
+      shortcut: 'Y',
+      run: (live) => askWhy(live),
+    },
+  ];
+}
+
+/** Goes to the Region before or after, in the order of keys. A Region that is selected takes the selection along. */
+function turnRegion({ source }: Live, by: 1 | -1): void {
+  const ids = mapRegions(source.world).map(({ id }) => id);
+  const { region: now, selection } = useViewer.getState();
+  const at = now === null ? (by > 0 ? -1 : 0) : ids.indexOf(now);
+  const region = ids[(at + by + ids.length) % ids.length] ?? null;
+  setViewer({ region });
+  if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
+}
+
+function openForm(node: NodeId): void {
+  setViewer(EMPTY_HAND);
+  select({ type: 'node', node });
+  useFormWanted.setState({ isWanted: true });
+}
+
+function requestActions({ source }: Live): Action[] {
+  const clients = Object.keys(source.world.clients);
+  const thing = thingWithBar();
+  const nearest =
+    clients.find((each) => thing?.type === 'node' && thing.node === each) ?? clients[0];
+  const next = nextClient(clients);
+  const ifNoBank = pinsNow().length < 2 ? t('Open the bank first.') : undefined;
+  const forms = (isOnBench(routeNow()) ? clients : []).map((client): Action => ({
+    ...CLIENTS,
+    id: `form-${client}`,
+    label: t('Write or read with {client}', { client }),
+    icon: 'send',
+    shortcut: client === nearest ? 'W' : undefined,
+    run: () => openForm(client),
+  }));
+  const join = next === null ? [] : ([{ type: 'join', node: next, labels: [] }] as const);
+  return [
+    ...forms,
+    {
+      ...CLIENTS,
+      id: 'add-client',
+      label: t('Add a client'),
+      icon: 'add',
+      commands: join,
+      unavailable: next === null ? t('The cluster has all the clients it can have.') : undefined,
+      run: (live) => give(live, join),
+    },
+    {
+      ...OWN,
+      id: 'move-money',
+      label: t('Move money with one client'),
+      icon: 'twin',
+      shortcut: 'M',
+      unavailable: ifNoBank,
+      run: moveMoney,
+    },
+    {
+      ...OWN,
+      id: 'move-together',
+      label: t('Move money with all clients at once'),
+      icon: 'twin',
+      shortcut: 'Shift M',
+      unavailable: ifNoBank,
+      run: (live) => void moveTogether(live),
+    },
+  ];
+}

@@ -1,0 +1,184 @@
+// The actions on a link, and on a message in flight.
+
+import { t } from '../../../language/translate.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { rpcName } from '../../../projections/network/rpc-name.ts';
+import { flightById } from '../../../projections/state/flights.ts';
+import { duration, nameIn } from '../../../projections/state/format.ts';
+import { linkKey, newLink, type World } from '../../../projections/state/world.ts';
+import { kindOf, sameHold, type Hold } from '../../../sim/network.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { openPalette } from '../../viewer/palette-store.ts';
+import { setViewer, type Target } from '../../viewer/viewer-store.ts';
+import { isCut } from '../../world/readings.ts';
+import { cutCommands, DELAY, SLOW_LINK } from '../tool-work.ts';
+import type { Action } from './action.ts';
+import { thingName } from './thing-name.ts';
+import {
+  byTool,
+  inMore,
+  ON_BAR,
+  REPAIR,
+  section,
+  whyAndDetails,
+  type Entry,
+} from './thing-action.ts';
+
+export function linkActions(world: World, thing: Extract<Target, { type: 'link' }>): Action[] {
+  const { from, to, both } = thing;
+  const name = thingName(world, thing);
+  const link = world.links[linkKey(from, to)] ?? newLink(world, from, to);
+  const isSevered = link.cut && (!both || isCut(world, to, from));
+  const way = (a: NodeId, b: NodeId): Entry => {
+    const commands = cutCommands(world, { type: 'link', from: a, to: b, both: false });
+    const sender = nameIn(world, a);
+    const receiver = nameIn(world, b);
+    return isCut(world, a, b)
+      ? {
+          label: t('Reconnect {sender} to {receiver}', { sender, receiver }),
+          icon: 'heal',
+          commands,
+        }
+      : {
+          label: t('Cut only {sender} to {receiver}', { sender, receiver }),
+          icon: 'cut',
+          commands,
+        };
+  };
+  const isAllCut = link.cut && isCut(world, to, from);
+  const bothWays: Entry = {
+    label: isAllCut ? t('Reconnect both ways') : t('Cut both ways'),
+    title: isAllCut
+      ? t('Reconnect {name}, and the way back', { name })
+      : t('Cut {name}, and the way back', { name }),
+    icon: isAllCut ? 'heal' : 'cut',
+    commands: cutCommands(world, { ...thing, both: true }),
+  };
+  return [
+    ...section(thing, ON_BAR, {
+      cut: byTool(
+        world,
+        'cut',
+        thing,
+        isSevered
+          ? { ...REPAIR, label: t('Reconnect'), title: t('Reconnect {name}', { name }) }
+          : { title: t('Cut {name}', { name }), hint: t('Every message on this link is lost.') },
+      ),
+      slow: byTool(
+        world,
+        'slow',
+        thing,
+        link.latency >= SLOW_LINK
+          ? { ...REPAIR, label: t('Normal speed'), title: t('End the delay on {name}', { name }) }
+          : { label: t('Slow'), title: t('Slow {name}', { name }) },
+      ),
+      lossy: byTool(
+        world,
+        'lossy',
+        thing,
+        link.lossPerMillion > 0
+          ? { ...REPAIR, label: t('No loss'), title: t('Stop losing messages on {name}', { name }) }
+          : { label: t('Lossy'), title: t('Lose messages on {name}', { name }) },
+      ),
+    }),
+    ...whyAndDetails(thing, name),
+    ...section(
+      thing,
+      inMore('ways'),
+      both ? { 'cut-there': way(from, to), 'cut-back': way(to, from) } : { 'cut-both': bothWays },
+    ),
+    ...section(thing, inMore('settings'), {
+      change: {
+        label: t('Latency, jitter and loss…'),
+        title: t('Change {name}…', { name }),
+        icon: 'filter',
+        keywords: ['latency', 'jitter'],
+        // The menu that this was chosen from has to close first.
+        run: () => void setTimeout(() => setViewer({ opened: { what: 'link', target: thing } })),
+      },
+    }),
+  ];
+}
+
+export function messageActions(world: World, id: string): Action[] {
+  const thing = { type: 'message', id } as const;
+  const name = thingName(world, thing);
+  const flight = flightById(world, id);
+  // A message that has arrived can still be explained.
+  if (flight === undefined) return whyAndDetails(thing, name);
+  const { sent: message, from, to } = flight;
+  const kind = kindOf(flight.message);
+  const holdKind = (ends: Pick<Hold, 'from' | 'to'>, which: string): Entry => {
+    const hold = { kind, ...ends };
+    const isHeld = world.holds.some((rule) => sameHold(rule, hold));
+    return {
+      label: isHeld ? t('Release {name}', { name: which }) : t('Hold {name}', { name: which }),
+      icon: isHeld ? 'play' : 'hold',
+      commands: [{ type: isHeld ? 'release-kind' : 'hold-kind', ...hold }],
+    };
+  };
+  const delay = { type: 'delay', message, by: DELAY } as const;
+  const isHeld = flight.heldAt !== null;
+  const by = duration(DELAY);
+  const delayLine = printCommand(delay).replace(/ \S+$/, '');
+  return [
+    ...section(thing, ON_BAR, {
+      drop: byTool(world, 'drop', thing, { title: t('Drop {name}', { name }) }),
+      hold: {
+        label: isHeld ? t('Release') : t('Hold'),
+        title: isHeld ? t('Release {name}', { name }) : t('Hold {name}', { name }),
+        icon: isHeld ? 'play' : 'hold',
+        hint: isHeld ? undefined : t('It waits until you release it.'),
+        commands: [{ type: isHeld ? 'release' : 'hold', message }],
+      },
+      delay: {
+        label: t('Delay'),
+        title: t('Delay {name} by {by}', { name, by }),
+        icon: 'clock',
+        hint: t('It arrives {by} later.', { by }),
+        commands: [delay],
+      },
+    }),
+    ...whyAndDetails(thing, name),
+    ...section(thing, inMore('message'), {
+      deliver: {
+        label: t('Deliver now'),
+        title: t('Deliver {name} now', { name }),
+        icon: 'send',
+        commands: [{ type: 'deliver', message }],
+      },
+      duplicate: {
+        label: t('Duplicate'),
+        title: t('Duplicate {name}', { name }),
+        icon: 'twin',
+        commands: [{ type: 'duplicate', message }],
+        unavailable:
+          flight.message.type === 'raft'
+            ? undefined
+            : t('Only Raft messages can be duplicated. A request has its own connection.'),
+      },
+      'delay-by': {
+        label: t('Delay by…'),
+        title: t('Delay {name} by…', { name }),
+        icon: 'clock',
+        line: delayLine,
+        run: () => openPalette(`${delayLine} `),
+      },
+    }),
+    ...section(
+      thing,
+      inMore('kind', t('Messages like this {rpc}', { rpc: rpcName(flight.message) })),
+      {
+        'hold-kind': holdKind({ from: null, to: null }, t('every {kind}', { kind })),
+        'hold-from': holdKind(
+          { from, to: null },
+          t('every {kind} from {node}', { kind, node: nameIn(world, from) }),
+        ),
+        'hold-to': holdKind(
+          { from: null, to },
+          t('every {kind} to {node}', { kind, node: nameIn(world, to) }),
+        ),
+      },
+    ),
+  ];
+}

@@ -1,0 +1,271 @@
+// The actions on a store, a client, PD or one of its members.
+
+import { t } from '../../../language/translate.ts';
+import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { leaderOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import type { NodeState } from '../../../projections/state/cluster.ts';
+import { duration, nameIn } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { costWords, retireProblem } from '../../../projections/status/cost-words.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import type { Target, Tool } from '../../viewer/viewer-store.ts';
+import { isIsolated } from '../../world/readings.ts';
+import { openWhatIf } from '../open-what-if.ts';
+import { lossOf, SKEW, toolKind } from '../tool-work.ts';
+import { takeTool } from '../touch.ts';
+import type { Action } from './action.ts';
+import { clientEntries } from './client-actions.ts';
+import { recoveryEntries, replicaEntries } from './replica-actions.ts';
+import {
+  byTool,
+  inMore,
+  ON_BAR,
+  REPAIR,
+  section,
+  whyAndDetails,
+  type Entries,
+  type Entry,
+} from './thing-action.ts';
+
+type NodeThing = Extract<Target, { type: 'node' }>;
+
+/** What the entries of one node are made from. */
+interface Subject {
+  readonly world: World;
+  /** It names the Region whose replica is meant. */
+  readonly thing: Required<NodeThing>;
+  readonly state: NodeState;
+  readonly name: string;
+  /** The reason for what needs a running node. */
+  readonly ifDown: string | undefined;
+  /** The reason for what needs a disk. */
+  readonly ifGone: string | undefined;
+}
+
+/** `focus` is the Region that the views look at, for a thing that names none. */
+export function nodeActions(world: World, focus: RegionId, target: NodeThing): Action[] {
+  const { node, region = focus } = target;
+  const state = world.nodes[node];
+  if (state === undefined) return [];
+  const name = nameIn(world, node);
+  const ifGone = state.status === 'destroyed' ? t('{name} lost its disk.', { name }) : undefined;
+  const ifDown = state.status === 'down' ? t('{name} is down.', { name }) : ifGone;
+  const thing = { type: 'node', node, region } as const;
+  const subject: Subject = { world, thing, state, name, ifDown, ifGone };
+  const isClient = state.kind === 'client';
+  const isUp = ifDown === undefined;
+  const retire = state.kind === 'store' ? retireEntry(subject) : null;
+  const first: Entries = isUp
+    ? { ...stopEntries(subject), cut: cutEntry(subject) }
+    : { restart: restartEntry(subject), retire };
+  return [
+    // A client's bar is its form, which leaves no room for these.
+    ...(isClient && isUp ? [] : section(thing, ON_BAR, first)),
+    ...whyAndDetails(thing, name),
+    ...(isClient && isUp ? section(thing, inMore('stop'), first) : []),
+    ...(isClient ? section(thing, inMore('client'), clientEntries(world, node)) : []),
+    ...section(thing, inMore('role'), {
+      'what-if': isUp ? null : whatIfEntry(subject),
+      campaign: state.kind === 'store' ? campaignEntry(subject) : null,
+      lead: state.kind === 'pd' && isPdGroup(world) ? leadPdEntry(subject) : null,
+      skew: skewEntry(subject),
+      retire: isUp ? retire : null,
+    }),
+    ...(isUp && !isClient ? section(thing, inMore('recovery'), recoveryEntries(world)) : []),
+    ...section(thing, inMore('disk', t('Its disk')), diskEntries(subject)),
+    ...section(thing, inMore('links', t('Its links')), {
+      cut: isUp ? null : cutEntry(subject),
+      ...linkEntries(subject),
+    }),
+    ...section(
+      thing,
+      inMore('replica', t('Its part in Region {region}', { region })),
+      isUp ? replicaEntries(world, region, node) : {},
+    ),
+    ...section(thing, inMore('rare', t('Rarer faults')), rareEntries(subject)),
+  ];
+}
+
+function stopEntries({ world, thing, state, name }: Subject): Entries {
+  const isLeader =
+    state.kind === 'pd'
+      ? isPdGroup(world) && pdLeader(world) === thing.node
+      : leaderOf(world, thing.region)?.store === thing.node && mapRegions(world).length === 1;
+  return {
+    kill: byTool(world, 'kill', thing, {
+      title: isLeader ? t('Kill {name}, the leader', { name }) : t('Kill {name}', { name }),
+    }),
+    pause: byTool(
+      world,
+      'pause',
+      thing,
+      state.status === 'paused'
+        ? { label: t('Resume'), title: t('Resume {name}', { name }), icon: 'play', hint: undefined }
+        : { title: t('Pause {name}', { name }), keywords: ['freeze'] },
+    ),
+  };
+}
+
+const restartEntry = ({ world, thing, name, ifGone }: Subject): Entry =>
+  byTool(world, 'restart', thing, {
+    title: t('Restart {name}', { name }),
+    shortcut: 'R',
+    unavailable: ifGone,
+  });
+
+const cutEntry = ({ world, thing, name }: Subject): Entry =>
+  byTool(
+    world,
+    'cut',
+    thing,
+    isIsolated(world, thing.node)
+      ? { ...REPAIR, label: t('Reconnect'), title: t('Reconnect {name}', { name }) }
+      : {
+          label: t('Cut off'),
+          title: t('Cut off {name}', { name }),
+          hint: t('Cuts all of its links, in both directions.'),
+          keywords: ['partition'],
+        },
+  );
+
+function retireEntry({ world, thing, name }: Subject): Entry {
+  if (lossOf(world, 'retire', thing.node) === null)
+    return byTool(world, 'retire', thing, {
+      ...REPAIR,
+      label: t('Keep it after all'),
+      title: t('Keep {name} after all', { name }),
+    });
+  return byTool(world, 'retire', thing, {
+    title: t('Retire {name}', { name }),
+    unavailable: retireProblem(world) ?? undefined,
+  });
+}
+
+const campaignEntry = ({ world, thing, name, ifDown }: Subject): Entry =>
+  byTool(world, 'campaign', thing, {
+    title: t('Make {name} start an election', { name }),
+    unavailable: ifDown,
+  });
+
+function leadPdEntry({ world, thing, name, ifDown }: Subject): Entry {
+  const leader = pdLeader(world);
+  const member = leader === thing.node ? null : thing.node;
+  return {
+    label: member === null ? t('Resign as PD’s leader') : t('Make it PD’s leader'),
+    title:
+      member === null
+        ? t('Make {name} resign as PD’s leader', { name })
+        : t('Make {name} PD’s leader', { name }),
+    icon: 'flag',
+    commands: [{ type: 'pd', request: { type: 'transfer-pd-leader', member } }],
+    unavailable: ifDown ?? (leader === null ? t('PD has no leader.') : undefined),
+  };
+}
+
+/** It asks about the command that took the node down. */
+function whatIfEntry({ world, thing, name }: Subject): Entry | null {
+  const fault = world.timeline.faults.findLast(
+    ({ command }) =>
+      (command.type === 'kill' || command.type === 'destroy') && command.node === thing.node,
+  );
+  if (fault === undefined) return null;
+  return {
+    label: t('What if it had stayed up?'),
+    title: t('What if {name} had stayed up?', { name }),
+    icon: 'branch',
+    run: ({ session }) => openWhatIf(session, fault),
+  };
+}
+
+const skewEntry = ({ world, thing, state: { clock }, name }: Subject): Entry =>
+  byTool(
+    world,
+    'skew',
+    thing,
+    clock.offset === 0 && clock.ppm === 0
+      ? { label: t('Skew its clock'), title: t('Skew {name}’s clock', { name }) }
+      : { ...REPAIR, label: t('Correct its clock'), title: t('Correct {name}’s clock', { name }) },
+  );
+
+/** The entry of the fault that the disk has now repairs it. */
+function diskEntries({ world, thing, state, name, ifGone }: Subject): Entries {
+  const disk = (fault: 'slow' | 'full' | 'stuck' | 'lying', label: string, title: string): Entry =>
+    byTool(world, `disk-${fault}`, thing, {
+      label,
+      title,
+      unavailable: ifGone,
+      ...(state.diskFault.type === fault && repairDisk(name)),
+    });
+  return {
+    'disk-slow': disk('slow', t('Slow'), t('Give {name} a slow disk', { name })),
+    'disk-full':
+      state.kind === 'store'
+        ? disk('full', t('Full'), t('Give {name} a full disk', { name }))
+        : null,
+    'disk-stuck': disk('stuck', t('Stuck'), t('Give {name} a stuck disk', { name })),
+    'disk-lying': disk('lying', t('Lying'), t('Give {name} a lying disk', { name })),
+  };
+}
+
+const repairDisk = (name: string) => ({
+  ...REPAIR,
+  label: t('Repair the disk'),
+  title: t('Repair {name}’s disk', { name }),
+});
+
+/** Each picks up a tool that then asks for the link's other end. */
+function linkEntries({ thing, name }: Subject): Entries {
+  const toOther = (tool: Tool, label: string, title: string): Entry => {
+    const { icon, key } = toolKind(tool);
+    // X cuts the node off from all others.
+    const shortcut = tool === 'cut' ? undefined : key;
+    return { label, title, icon, shortcut, run: () => takeTool(tool, thing.node) };
+  };
+  return {
+    'cut-to': toOther('cut', t('Cut a link to…'), t('Cut a link from {name} to…', { name })),
+    'slow-to': toOther('slow', t('Slow a link to…'), t('Slow a link from {name} to…', { name })),
+    'lossy-to': toOther(
+      'lossy',
+      t('Lose messages to…'),
+      t('Lose messages from {name} to…', { name }),
+    ),
+  };
+}
+
+function rareEntries({ world, thing: { node }, state, name, ifGone }: Subject): Entries {
+  const isAlmostFull = state.diskFault.type === 'almost-full';
+  const almostFull: Entry = {
+    label: t('Almost full disk'),
+    title: t('Give {name} an almost full disk', { name }),
+    icon: 'disk',
+    commands: [{ type: 'disk', node, fault: { type: isAlmostFull ? 'none' : 'almost-full' } }],
+    unavailable: ifGone,
+    ...(isAlmostFull && repairDisk(name)),
+  };
+  const behind = duration(SKEW);
+  const gain = duration(10_000);
+  return {
+    'disk-almost-full': state.kind === 'store' ? almostFull : null,
+    'clock-behind': {
+      label: t('Clock {behind} behind', { behind }),
+      title: t('Set {name}’s clock {behind} behind', { name, behind }),
+      icon: 'clock',
+      commands: [{ type: 'skew', node, offset: -SKEW, ppm: 0 }],
+    },
+    'clock-drifts': {
+      label: t('Clock gains {gain} a second', { gain }),
+      title: t('Make {name}’s clock gain {gain} a second', { name, gain }),
+      icon: 'clock',
+      commands: [{ type: 'skew', node, offset: state.clock.offset, ppm: 10_000 }],
+    },
+    destroy: {
+      label: t('Destroy it and its disk'),
+      title: t('Destroy {name} and its disk', { name }),
+      icon: 'trash',
+      commands: [{ type: 'destroy', node }],
+      unavailable: ifGone,
+      cost: () => (state.kind === 'client' ? null : costWords(world, 'destroy', node)),
+    },
+  };
+}

@@ -1,0 +1,137 @@
+// The actions on a Region.
+
+import { t } from '../../../language/translate.ts';
+import { pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import { needsPdWords } from '../../../projections/pd/pd-group-words.ts';
+import { untilChange } from '../../../projections/state/until-change.ts';
+import type { StableWorld, World } from '../../../projections/state/world.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { openPalette } from '../../viewer/palette-store.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
+import { runLine } from '../tools.ts';
+import type { Action } from './action.ts';
+import {
+  inMore,
+  ON_BAR,
+  section,
+  whyAndDetails,
+  type Entries,
+  type Entry,
+} from './thing-action.ts';
+
+export function regionActions(world: World, region: RegionId): Action[] {
+  if (world.regions[region] === undefined) return [];
+  const thing = { type: 'region', region } as const;
+  const ifNoPd = pdLeader(world) === null ? needsPdWords(world) : undefined;
+  const timers = (verb: string): Pick<Entry, 'icon' | 'line' | 'run'> => {
+    const line = `${verb} r${region}`;
+    return { icon: 'clock', line, run: ({ session }) => void runLine(session, line) };
+  };
+  return [
+    ...section(thing, ON_BAR, {
+      split: splitEntry(world, region, ifNoPd),
+      ...mergeEntries(world, region, ifNoPd),
+    }),
+    ...whyAndDetails(thing, t('Region {region}', { region })),
+    ...section(thing, inMore('region'), {
+      open: {
+        label: t('Show its replicas'),
+        title: t('Show Region {region} in One Region', { region }),
+        icon: 'stage',
+        run: () => setViewer({ region, view: 'ring' }),
+      },
+      'split-at': {
+        label: t('Split at a key…'),
+        title: t('Split Region {region} at a key…', { region }),
+        icon: 'cut',
+        unavailable: ifNoPd,
+        run: () => openPalette('split '),
+      },
+    }),
+    ...section(thing, inMore('timers', t('Its election timers')), {
+      'align-timers': {
+        ...timers('align-timers'),
+        label: t('Align them'),
+        title: t('Align the election timers of Region {region}', { region }),
+        shortcut: 'A',
+        hint: t('Without a leader, all stores ask for votes at once, so the votes split.'),
+      },
+      'spread-timers': {
+        ...timers('spread-timers'),
+        label: t('Spread them'),
+        title: t('Spread the election timers of Region {region}', { region }),
+        shortcut: 'T',
+        hint: t('Without a leader, one store asks first, so one election is enough.'),
+      },
+    }),
+  ];
+}
+
+/** The keys that transactions have written, by Region. */
+const writtenKeys = untilChange(({ transactions }: StableWorld) => {
+  const keys = new Map<RegionId, Set<Bytes>>();
+  for (const { region, key, writes } of Object.values(transactions.versions).flat())
+    if (writes.length > 0) keys.set(region, (keys.get(region) ?? new Set<Bytes>()).add(key));
+  return keys;
+});
+
+function splitEntry(world: World, region: RegionId, ifNoPd: string | undefined): Entry {
+  const raw = world.regions[region]?.data ?? [];
+  const txn = [...(writtenKeys(world).get(region) ?? [])];
+  const space = raw.length >= txn.length ? 'raw' : 'txn';
+  const count = Math.max(raw.length, txn.length);
+  const middle = space === 'raw' ? raw[count >> 1]?.[0] : txn.toSorted()[count >> 1];
+  const words = {
+    label: t('Split'),
+    title: t('Split Region {region} in the middle', { region }),
+    icon: 'cut',
+  } as const;
+  if (count < 2 || middle === undefined)
+    return {
+      ...words,
+      unavailable:
+        ifNoPd ?? t('Region {region} has fewer than two keys. Write some first.', { region }),
+    };
+  const keys = [middle];
+  return {
+    ...words,
+    hint: t('Splits it at its middle key.'),
+    commands: [
+      {
+        type: 'pd',
+        request: { type: 'split-region', region: null, policy: 'usekey', keys, space },
+      },
+    ],
+    unavailable: ifNoPd,
+  };
+}
+
+/** A Region can merge only into a neighbor, so the button offers one or two. */
+function mergeEntries(world: World, region: RegionId, ifNoPd: string | undefined): Entries {
+  const map = mapRegions(world);
+  const place = map.findIndex(({ id }) => id === region);
+  const choiceOf = t('Merge into…');
+  const into = (target: RegionId | undefined): Entry | null =>
+    target === undefined
+      ? null
+      : {
+          label: t('Merge into Region {target}', { target }),
+          title: t('Merge Region {region} into Region {target}', { region, target }),
+          choiceOf,
+          icon: 'merge',
+          commands: [{ type: 'pd', request: { type: 'merge-region', region, target } }],
+          unavailable: ifNoPd,
+        };
+  if (map.length > 1)
+    return { 'merge-left': into(map[place - 1]?.id), 'merge-right': into(map[place + 1]?.id) };
+  return {
+    merge: {
+      label: choiceOf,
+      title: t('Merge Region {region} into…', { region }),
+      icon: 'merge',
+      unavailable: t('There is only one Region. Split it first.'),
+    },
+  };
+}

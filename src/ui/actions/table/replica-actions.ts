@@ -1,0 +1,124 @@
+// What a store can do in one Region's group: leadership, membership and the log. Unsafe recovery is here too.
+
+import { t } from '../../../language/translate.ts';
+import { leaderOf, membersIn } from '../../../projections/cluster/questions.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { isJoint, votersIn } from '../../../projections/state/membership.ts';
+import { isRecovering } from '../../../projections/state/recovery.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Command } from '../../../sim/command.ts';
+import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
+import { setViewer } from '../../viewer/viewer-store.ts';
+import { recoveryWithout } from '../lost-majority.ts';
+import type { Entries, Entry } from './thing-action.ts';
+
+const ask = (node: NodeId | null, region: RegionId, request: AdminRequest): Command[] =>
+  node === null ? [] : [{ type: 'admin', node, region, request }];
+
+/** There are none for a node that is not a store. */
+export function replicaEntries(world: World, region: RegionId, node: NodeId): Entries {
+  const id = parseNodeId(node);
+  if (id?.kind !== 'store') return {};
+  const store = nodeName(node);
+  const members = membersIn(world, region);
+  const leader = leaderOf(world, region)?.store ?? null;
+  const ifLeaderless =
+    leader === null ? t('Region {region} has no leader.', { region }) : undefined;
+  const change = (kind: WantedChange['do'], label: string, title: string): Entry => ({
+    label,
+    title,
+    icon: kind === 'remove-peer' || kind === 'demote' ? 'left' : 'add',
+    commands: ask(leader, region, {
+      type: 'change-peer',
+      changes: [{ do: kind, store: id.number }],
+    }),
+    unavailable:
+      kind === 'demote' && node === leader
+        ? t('A leader cannot demote itself. Transfer its leadership first.')
+        : ifLeaderless,
+  });
+  const replica = world.replicas[node]?.[region];
+  const peer = world.regions[region]?.region.peers.find(({ storeId }) => storeId === id.number);
+  const asFollower = (votes: boolean): Entries => ({
+    'transfer-leader': {
+      label: t('Make it the leader'),
+      title: t('Transfer the leadership of Region {region} to {store}', { region, store }),
+      icon: 'right',
+      commands: ask(leader, region, { type: 'transfer-leader', to: id.number }),
+      unavailable: ifLeaderless ?? (votes ? undefined : t('{store} is not a voter.', { store })),
+    },
+    snapshot: {
+      label: t('Request a snapshot'),
+      title: t('Make {store} request a snapshot of Region {region}', { region, store }),
+      icon: 'download',
+      commands: ask(node, region, { type: 'request-snapshot' }),
+      unavailable: ifLeaderless,
+    },
+  });
+  const role =
+    node === leader
+      ? leaderEntries(region, node)
+      : replica && asFollower(votersIn(members).includes(replica.peer));
+  const asVoter = t('Make {store} a voter of Region {region}', { region, store });
+  const asLearner = t('Make {store} a learner of Region {region}', { region, store });
+  const membership: Entries =
+    peer === undefined
+      ? {
+          voter: change('add-peer', t('Add it as a voter'), asVoter),
+          learner: change('add-learner', t('Add it as a learner'), asLearner),
+        }
+      : {
+          voter: peer.role === 'Learner' ? change('promote', t('Make it a voter'), asVoter) : null,
+          learner:
+            peer.role === 'Learner' ? null : change('demote', t('Make it a learner'), asLearner),
+          'remove-peer': change(
+            'remove-peer',
+            t('Remove its replica'),
+            t('Remove the replica of Region {region} on {store}', { region, store }),
+          ),
+        };
+  const leave: Entry = {
+    label: t('Leave the joint configuration'),
+    title: t('Make Region {region} leave its joint configuration', { region }),
+    icon: 'check',
+    commands: ask(leader, region, { type: 'change-peer', changes: [] }),
+    unavailable: ifLeaderless,
+  };
+  return { ...role, ...membership, 'leave-joint': isJoint(members) ? leave : null };
+}
+
+const leaderEntries = (region: RegionId, node: NodeId): Entries => ({
+  compact: {
+    label: t('Compact the log'),
+    title: t('Compact the log of Region {region}', { region }),
+    icon: 'cut',
+    commands: ask(node, region, { type: 'compact-log', index: null }),
+  },
+  check: {
+    label: t('Check that all replicas agree'),
+    title: t('Check that all replicas of Region {region} agree', { region }),
+    icon: 'check',
+    commands: ask(node, region, { type: 'consistency-check' }),
+  },
+});
+
+/** There are none while there is nothing to recover or to show. */
+export function recoveryEntries(world: World): Entries {
+  const recovery = isRecovering(world.recovery)
+    ? null
+    : (recoveryWithout(world, ['destroyed']) ?? recoveryWithout(world, ['destroyed', 'down']));
+  return {
+    recover: recovery && {
+      label: t('Recover…'),
+      title: t('Recover the Regions that lost their majority…'),
+      icon: 'heal',
+      run: () => setViewer({ recovery }),
+    },
+    'show-recovery': world.recovery.run && {
+      label: t('Show the recovery'),
+      icon: 'list',
+      run: () => setViewer({ recoveryStagesOpen: true }),
+    },
+  };
+}

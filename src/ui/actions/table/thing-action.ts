@@ -1,0 +1,88 @@
+// What the families of things share: how an action is made for a thing, and the two actions that every thing has.
+
+import { t } from '../../../language/translate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { thingId } from '../../viewer/things.ts';
+import type { Target, Tool } from '../../viewer/viewer-store.ts';
+import { askWhy } from '../ask-why.ts';
+import { commandsOf, costOf, toolKind } from '../tool-work.ts';
+import { give, selectThing, showDetails } from '../touch.ts';
+import type { Action } from './action.ts';
+
+/** Without `run`, the action gives its commands. */
+export type Entry = Omit<Action, 'id' | 'thing' | 'run' | 'place' | 'section'> &
+  Partial<Pick<Action, 'run'>>;
+
+/** Entries by their verbs, in order. A null entry does not apply now. */
+export type Entries = Readonly<Record<string, Entry | null>>;
+
+export function section(
+  thing: Target,
+  where: Pick<Action, 'place' | 'section' | 'heading'>,
+  entries: Entries,
+): Action[] {
+  const id = thingId(thing);
+  return Object.entries(entries).flatMap(([verb, entry]): Action[] => {
+    if (entry === null) return [];
+    const { commands = [], run = (live) => give(live, commands) } = entry;
+    return [{ ...where, ...entry, id: `${verb}:${id}`, thing, run }];
+  });
+}
+
+export const ON_BAR = { place: 'bar', section: 'act' } as const;
+
+/** A section under More. */
+export const inMore = (name: string, heading?: string) =>
+  ({ place: 'more', section: name, heading }) as const;
+
+/** What a tool does to this thing. `words` has the label, and whatever else differs from the tool. */
+export function byTool(
+  world: World,
+  tool: Tool,
+  thing: Target,
+  words: Partial<Entry> & Pick<Entry, 'title'>,
+): Entry {
+  const { word, icon, key, means } = toolKind(tool);
+  return {
+    label: word,
+    icon,
+    shortcut: key,
+    hint: means,
+    tool,
+    commands: commandsOf(world, tool, thing) ?? [],
+    cost: () => costOf(world, tool, thing),
+    ...words,
+  };
+}
+
+/** For a tool's entry that takes the fault away again. */
+export const REPAIR = { icon: 'heal', hint: undefined } as const;
+
+/** Why ends the bar, and Details begins More. `name` is a noun phrase, such as “the link between S1 and S2”. */
+export const whyAndDetails = (thing: Target, name: string): Action[] => [
+  ...section(
+    thing,
+    { place: 'bar', section: 'ask' },
+    {
+      why: {
+        label: t('Why?'),
+        title: t('Ask why about {name}', { name }),
+        icon: 'help',
+        shortcut: 'Y',
+        run: (live) => {
+          selectThing(live, thing);
+          askWhy(live);
+        },
+      },
+    },
+  ),
+  ...section(thing, inMore('details'), {
+    details: {
+      label: t('Details'),
+      title: t('Details of {name}', { name }),
+      icon: 'list',
+      keywords: ['Inspector'],
+      run: (live) => showDetails(live, thing),
+    },
+  }),
+];

@@ -1,0 +1,68 @@
+// Things carry their identity in the document, so one listener serves every view, and a bar can find its thing.
+
+import { isSameThing } from '../viewer/things.ts';
+import type { Target } from '../viewer/viewer-store.ts';
+
+export const THINGS =
+  '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node], [data-region]';
+
+/** The thing that an element is part of, and that thing's own element. */
+export function targetOf(element: EventTarget | null): [Target, Element] | null {
+  if (!(element instanceof Element)) return null;
+  const found = element.closest(THINGS);
+  if (!(found instanceof HTMLElement || found instanceof SVGElement)) return null;
+  const { key, message, txn, way, link, cell, region, menuOf, node = menuOf } = found.dataset;
+  if (key !== undefined) return [{ type: 'key', key }, found];
+  if (message !== undefined) return [{ type: 'message', id: message }, found];
+  if (txn !== undefined) return [{ type: 'transaction', startTs: Number(txn) }, found];
+  const [from, to] = way?.split('>') ?? link?.split('-') ?? [];
+  if (from !== undefined && to !== undefined)
+    return [{ type: 'link', from, to, both: link !== undefined }, found];
+  const [store, held] = cell?.split(' ') ?? [];
+  if (store !== undefined) return [{ type: 'node', node: store, region: Number(held) }, found];
+  if (node !== undefined) return [{ type: 'node', node }, found];
+  return region === undefined ? null : [{ type: 'region', region: Number(region) }, found];
+}
+
+const having = (name: string, value: string | number): string =>
+  `[data-${name}="${CSS.escape(String(value))}"]`;
+
+/** The best match comes first. */
+function selectorsOf(thing: Target): string[] {
+  switch (thing.type) {
+    case 'node':
+      return [having('node', thing.node), having('menu-of', thing.node)];
+    case 'link': {
+      const { from, to, both } = thing;
+      const whole = [having('link', `${from}-${to}`), having('link', `${to}-${from}`)];
+      const way = having('way', `${from}>${to}`);
+      return both ? [...whole, way] : [way, ...whole];
+    }
+    case 'message':
+      return [having('message', thing.id)];
+    case 'key':
+      return [having('key', thing.key)];
+    case 'transaction':
+      return [having('txn', thing.startTs)];
+    case 'region':
+      return [`button${having('region', thing.region)}`, having('region', thing.region)];
+  }
+}
+
+const isDrawn = (element: Element): boolean => element.getClientRects().length > 0;
+
+/** A view may draw a thing several times, such as a key on every store. `touched` is the one that was used last. */
+export function elementOf(
+  thing: Target,
+  within: Element,
+  touched?: Element | null,
+): Element | null {
+  const [target, element] = targetOf(touched ?? null) ?? [];
+  if (element && within.contains(element) && isSameThing(target, thing) && isDrawn(element))
+    return element;
+  for (const selector of selectorsOf(thing)) {
+    const found = [...within.querySelectorAll(selector)].find(isDrawn);
+    if (found !== undefined) return found;
+  }
+  return null;
+}

@@ -1,0 +1,34 @@
+// What is said about the action under the pointer: why it cannot be done, what it would cost, or what it does.
+
+import { t } from '../../../language/translate.ts';
+import type { Action } from '../../actions/table/action.ts';
+import { useCost } from './use-actions.ts';
+
+interface Props {
+  readonly action: Action;
+  /** It has been tapped once, and waits for the second tap. */
+  readonly isAsked: boolean;
+  /** There is room to say what becomes of which Regions. */
+  readonly hasRoom?: boolean;
+}
+
+export function ActionNote({ action, isAsked, hasRoom = false }: Props) {
+  const { unavailable, hint } = action;
+  const cost = useCost(unavailable === undefined ? action : null);
+  const text = unavailable ?? cost?.sentence ?? hint;
+  if (text === undefined) return null;
+  return (
+    <div className="action-note">
+      <p data-harmful={cost?.isHarmful}>{text}</p>
+      {hasRoom &&
+        cost?.points.map((point) => (
+          <p key={point.title}>
+            <strong>{point.title}</strong>
+            {point.text}
+          </p>
+        ))}
+      {hasRoom && cost?.note && <p>{cost.note}</p>}
+      {isAsked && <p className="action-confirm">{t('Tap again to confirm.')}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,57 @@
+// The operations of the client's form, each with what it does and the fields that it needs.
+
+import { perLanguage, t } from '../../../language/translate.ts';
+import type { Verb } from './request-line.ts';
+
+interface Field {
+  readonly name: string;
+  readonly label: string;
+  /** What the field shows while it is empty. */
+  readonly example?: string;
+}
+
+interface Operation {
+  readonly verb: Verb;
+  readonly means: string;
+  readonly fields: readonly Field[];
+}
+
+export const operations = perLanguage((): readonly Operation[] => {
+  const key = { name: 'key', label: t('key') };
+  const range = [
+    { name: 'key', label: t('from key') },
+    { name: 'to', label: t('before key') },
+  ];
+  const keys = { name: 'keys', label: t('keys'), example: 'a b c' };
+  const swap = [
+    key,
+    { name: 'previous', label: t('only if it is'), example: t('absent') },
+    { name: 'value', label: t('new value') },
+  ];
+  const transfer = [
+    { name: 'payer', label: t('from') },
+    { name: 'payee', label: t('to') },
+  ];
+  const pairs = { name: 'pairs', label: t('keys and values'), example: 'a 1 b 2' };
+  return [
+    { verb: 'put', means: t('write a value'), fields: [key, { name: 'value', label: t('value') }] },
+    { verb: 'get', means: t('read a value'), fields: [key] },
+    { verb: 'delete', means: t('remove a key'), fields: [key] },
+    { verb: 'scan', means: t('read a range'), fields: range },
+    { verb: 'cas', means: t('compare and swap'), fields: swap },
+    {
+      verb: 'move',
+      means: t('move money in a transaction'),
+      fields: [{ name: 'amount', label: t('amount') }, ...transfer],
+    },
+    { verb: 'begin', means: t('start a transaction for the next requests'), fields: [] },
+    { verb: 'commit', means: t('commit the open transaction'), fields: [] },
+    { verb: 'rollback', means: t('discard the open transaction'), fields: [] },
+    { verb: 'scan back', means: t('read a range from its end'), fields: range },
+    { verb: 'scan keys', means: t('list the keys of a range'), fields: range },
+    { verb: 'batch-put', means: t('write several values'), fields: [pairs] },
+    { verb: 'batch-get', means: t('read several values'), fields: [keys] },
+    { verb: 'batch-delete', means: t('remove several keys'), fields: [keys] },
+    { verb: 'delete-range', means: t('remove a range'), fields: range },
+  ];
+});

@@ -1,0 +1,66 @@
+// The things that have actions: which one a selection is, and which one has its bar on the screen.
+
+import { create } from 'zustand';
+import type { Selection, Target } from './viewer-store.ts';
+
+/** Null for a selection that has no actions, such as an event or a log entry. */
+export function thingOf(selection: Selection | null): Target | null {
+  switch (selection?.type) {
+    case 'node':
+      return { type: 'node', node: selection.node };
+    case 'link':
+      return {
+        type: 'link',
+        from: selection.from,
+        to: selection.to,
+        both: selection.both === true,
+      };
+    case 'message':
+      return { type: 'message', id: selection.id };
+    case 'key':
+      return { type: 'key', key: selection.key };
+    case 'transaction':
+      return { type: 'transaction', startTs: selection.startTs };
+    case 'region':
+      return { type: 'region', region: selection.region };
+    default:
+      return null;
+  }
+}
+
+/** The same thing has the same id, whichever view it was found in. */
+export function thingId(thing: Target): string {
+  switch (thing.type) {
+    case 'node':
+      return thing.node;
+    case 'link':
+      return thing.both ? [thing.from, thing.to].toSorted().join('-') : `${thing.from}>${thing.to}`;
+    case 'message':
+      return thing.id;
+    case 'key':
+      return `key/${thing.key}`;
+    case 'transaction':
+      return `txn/${thing.startTs}`;
+    case 'region':
+      return `r${thing.region}`;
+  }
+}
+
+export const isSameThing = (a: Target | null | undefined, b: Target | null | undefined): boolean =>
+  a !== null && a !== undefined && b !== null && b !== undefined && thingId(a) === thingId(b);
+
+/** One entry for each bar on the screen. A message can have two: in the picture, and on its row in the list. */
+const bars = new Set<{ readonly thing: Target }>();
+
+/** Notes that a thing's bar is on the screen, until the returned function is called. */
+export function noteBar(thing: Target): () => void {
+  const bar = { thing };
+  bars.add(bar);
+  return () => void bars.delete(bar);
+}
+
+/** Shortcuts act only on this thing, so that they never hit a selection that was forgotten. */
+export const thingWithBar = (): Target | null => [...bars].at(-1)?.thing ?? null;
+
+/** Whether the client’s form should take the focus as soon as it is on the screen. */
+export const useFormWanted = create<{ readonly isWanted: boolean }>()(() => ({ isWanted: false }));
