@@ -1,28 +1,31 @@
-// Judges in the page: while all invariants hold the chip is green; a rule that is broken on purpose has its banner, and what
-// comes of it stops time and shows its witnesses, now and after a reload.
+// Rules in the page. The top bar says whether all invariants hold. One that breaks stops time, and takes the side panel with its
+// witnesses, also after a reload.
 
 import { expect, test } from './support/test.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';
+import { fromPanels, menuEntry, sidePanel } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 
 test('a broken rule turns the chip red, stops time, shows its witnesses, and can be mended', async ({
   page,
 }) => {
-  await openLoom(page);
+  await openLoom(page, '?bench');
   await page.evaluate(async () => {
     await window.lab.stop();
     await window.lab.until("leader('r1')");
   });
   const chip = page.locator('.invariants-chip');
-  await expect(chip).toHaveText(/^\d+ rules watched, all hold$/);
+  await expect(chip).toHaveText(/^All \d+ rules hold$/);
 
-  await run(page, 'mutate mut:M10 on');
+  const rules = sidePanel(page).getByRole('region', { name: 'Rules', exact: true });
+  await chip.click();
+  await rules.getByRole('button', { name: 'Break a rule' }).click();
+  await menuEntry(page, /^M10/).click();
   // The next leader commits its first entry alone. A put could break a second rule, depending on when time was stopped.
   await run(page, 'kill leader');
-  const banner = page.locator('[data-mutation="mut:M10"]');
-  await expect(banner).toContainText(
-    'You broke a rule on every node. A leader commits entries that only it has.',
-  );
+  const off = rules.getByRole('region', { name: 'Switched off' });
+  await expect(off).toContainText('A leader commits entries that only it has.');
+  await sidePanel(page).getByRole('button', { name: 'Now' }).click();
   await expect(chip).toHaveAttribute('data-broken', '0');
   await page.evaluate(() => window.lab.play('max'));
   await page.waitForFunction(() => window.lab.status().violations.length > 0);
@@ -31,25 +34,23 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   expect(found?.judge).toBe('inv:R8');
   expect(playing).toBe(false);
   expect(await page.evaluate(() => window.lab.now())).toBe((found?.at ?? 0) / 1000);
-  await expect(chip).toHaveText(/1 broken$/);
+  await expect(chip).toHaveText('1 rule broken');
   const promise = page.getByRole('region', { name: 'A rule was broken' });
-  await expect(promise).toContainText('Quorum durability was broken');
+  await expect(promise).toContainText('Quorum durability (inv:R8) broke at');
   expect(await axeFindings(page)).toEqual([]);
   await promise.locator('.witness').first().click();
   await expect(page.getByRole('heading', { name: /^Entry \d+$/ })).toBeVisible();
+  await fromPanels(page, 'Events');
   await expect(page.locator('.event-row[data-witness]').first()).toBeVisible();
 
-  await banner.getByRole('button', { name: 'Restore the rule' }).click();
-  await expect(banner).toHaveCount(0);
   await chip.click();
-  const list = page.getByRole('dialog', { name: 'Watched rules' });
-  await expect(list.locator('.invariant').first()).toContainText('inv:R8');
-  expect(await axeFindings(page, list)).toEqual([]);
-  await page.keyboard.press('Escape');
+  await off.getByRole('button', { name: 'Restore the rule' }).click();
+  await expect(off).toHaveCount(0);
 
   // The recording is run again, and judged again.
   await reload(page);
-  await expect(chip).toHaveText(/\d+ broken$/);
+  await expect(chip).toHaveText(/^\d+ rules? broken$/);
+  await expect(promise).toBeVisible();
   const again = await page.evaluate(() => window.lab.status().violations[0]?.violation);
   expect(again).toEqual(found);
 });
@@ -57,7 +58,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
 test('storms find a short reproduction for a broken rule, and it opens at its harm', async ({
   page,
 }) => {
-  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await openStopped(page, '?bench&seed=7&host=one&storage=memory');
   const chip = page.locator('.invariants-chip');
   await chip.click();
   await page.getByRole('button', { name: 'Find the harm' }).press('Enter');
@@ -67,6 +68,7 @@ test('storms find a short reproduction for a broken rule, and it opens at its ha
     await dialog.getByLabel('Rule to break').selectOption(rule);
     await dialog.getByRole('button', { name: 'Find a reproduction' }).press('Enter');
   };
+  await expect(dialog.getByLabel('Rule to break')).not.toContainText(/\b(raft|raftstore|pd|txn)\//);
   await search('mut:M03');
   await expect(dialog.getByRole('progressbar')).toBeVisible();
   await page.keyboard.press('Enter');
@@ -80,7 +82,9 @@ test('storms find a short reproduction for a broken rule, and it opens at its ha
   await expect(dialog.getByRole('listitem').last()).toContainText('has not seen what');
   expect(await axeFindings(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Open' }).click();
-  await expect(chip).toHaveText(/1 broken$/);
+  await expect(chip).toHaveText('1 rule broken');
   await expect(chip).toBeFocused();
-  await expect(page.locator('[data-mutation="mut:M19"]')).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Switched off' })).toContainText(
+    'A prewrite does not check',
+  );
 });

@@ -1,5 +1,5 @@
 // The guide over a real cluster: what it leads with, and what its activity lists. How the sentences read is in
-// projections/testdata, and ui/panel/guide.test.ts checks them in free play.
+// projections/testdata, and ui/panel/now.test.ts checks them in free play.
 
 import { expect, test } from 'vitest';
 import { narrate } from '../projections/events/narrate.ts';
@@ -19,7 +19,7 @@ async function ready(): Promise<Lab> {
 const told = (lab: Lab) => narrate(lab.world, lab.conductor.now);
 const listed = (lab: Lab) => activityLines(lab.world).map(({ text }) => text);
 
-test('the guide leads with the worst fact about any Region, and a broken invariant comes before that', async () => {
+test('Now leads with the worst fact about any Region, and a broken invariant comes before that', async () => {
   const lab = await labOf(2, { clients: 1 });
   await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
   expect(listed(lab)).toContain('Writes split 1 Region into 10.');

@@ -14,6 +14,7 @@ const HEADINGS: Readonly<Record<string, () => string>> = {
   raftstore: () => t('Rules of stores and Regions'),
   pd: () => t('Rules of PD'),
   txn: () => t('Rules of transactions'),
+  mvcc: () => t('Rules of reads'),
   client: () => t('Rules of clients'),
 };
 

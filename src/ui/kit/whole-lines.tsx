@@ -1,6 +1,7 @@
 // A box that scrolls, and that shows only whole lines once it is at rest: a line that an edge would cut is covered.
 
 import { useEffect, useRef, type ComponentProps, type RefObject } from 'react';
+import { Icon } from './icon.tsx';
 
 /** Measuring forces a layout, so a list that changes in every frame is measured only this often. */
 const REST_MS = 150;
@@ -10,6 +11,9 @@ const UNBREAKABLE = '.button, .chip, svg, input, select';
 
 /** A larger thing is cut after all, because covering it would leave a hole. */
 const TALLEST_COVERED = 72;
+
+/** The strip at the foot in which an arrow says that there is more. */
+const MORE_HEIGHT = 16;
 
 /** The boxes of the lines and unbreakable things in `parent` that the height `y` runs through. */
 function crossed(parent: Node, y: number): DOMRect[] {
@@ -33,7 +37,8 @@ function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
   const lines = (y: number): DOMRect[] =>
     crossed(box, y).filter(({ height }) => height <= TALLEST_COVERED);
   const above = box.scrollTop > 0 ? lines(top).map((line) => line.bottom - top) : [];
-  const below = hasMore ? lines(bottom).map((line) => bottom - line.top) : [];
+  const edge = bottom - MORE_HEIGHT;
+  const below = hasMore ? [MORE_HEIGHT, ...lines(edge).map((line) => bottom - line.top)] : [];
   frame.style.setProperty('--cut-above', `${Math.max(0, ...above)}px`);
   frame.style.setProperty('--cut-below', `${Math.max(0, ...below)}px`);
   frame.toggleAttribute('data-more', hasMore);
@@ -58,6 +63,7 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
     const scrolled = (): void => {
       frame.style.removeProperty('--cut-above');
       frame.style.removeProperty('--cut-below');
+      frame.removeAttribute('data-more');
       clearTimeout(timer);
       timer = window.setTimeout(measure, REST_MS);
     };
@@ -87,6 +93,9 @@ export function WholeLines({ className = '', ...box }: ComponentProps<'div'>) {
   return (
     <div className="whole-lines" ref={ref}>
       <div className={`whole-lines-box ${className}`} {...box} />
+      <span className="whole-lines-more">
+        <Icon name="down" />
+      </span>
     </div>
   );
 }

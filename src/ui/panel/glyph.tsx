@@ -1,4 +1,4 @@
-// The small marks before the lines of the event list: the same shapes and colours as on the picture.
+// The small marks before the lines of Events. Their colors mean what they mean in the picture.
 
 import { memo } from 'react';
 import type { Glyph } from '../../projections/wording/line.ts';
@@ -20,7 +20,8 @@ const DISC = circle(4.5);
 const RING = circle(4);
 const CROSS = 'M4.5 4.5l7 7M11.5 4.5l-7 7';
 const PLUS = 'M8 3.5v9M3.5 8h9';
-const TO_CLIENT = 'M13 8H3M6.5 4.5L3 8l3.5 3.5';
+const CHECK = 'M3.5 8.5l3 3.2 6-7';
+const CLOCK = `${circle(5.2)}M8 5.2V8l2 1.5`;
 
 /** A line in a colour: its width, its dashes. Without a width the shape is filled. */
 type Shape = readonly [d: string, colour: string, width?: number, dashes?: string];
@@ -28,16 +29,10 @@ type Shape = readonly [d: string, colour: string, width?: number, dashes?: strin
 const SHAPES: Readonly<Record<Glyph, readonly Shape[]>> = {
   fault: [[CROSS, FA, 1.8]],
   bug: [[CROSS, FA, 1.8]],
-  lost: [
-    [RING, MUTED, 1.7, '2.4 1.9'],
-    ['M9 9l4 4M13 9l-4 4', FA, 1.8],
-  ],
+  lost: [['M1.5 8h6.5M9.5 5.5l4.5 5M14 5.5l-4.5 5', FA, 1.6]],
   heal: [[PLUS, INK, 1.8]],
   start: [[PLUS, INK, 1.8]],
-  timer: [
-    [circle(4.2), 'var(--line2)', 2.6],
-    ['M8 3.8A4.2 4.2 0 0 1 12.2 8', INK, 2.6],
-  ],
+  timer: [[CLOCK, EL, 1.5]],
   candidate: [[box(3.5, 4), EL, 1.6, '2.6 1.8']],
   'vote-asked': [[DISC, EL]],
   'pre-vote': [[RING, EL, 1.7]],
@@ -49,19 +44,19 @@ const SHAPES: Readonly<Record<Glyph, readonly Shape[]>> = {
     [RING, EL, 1.7],
     ['M6.2 8h3.6', EL, 1.8],
   ],
-  leader: [[box(3.5, 4), 'var(--inv)']],
+  leader: [['M4 14V2.5M4 3h8.5l-2 2.8 2 2.7H4', EL, 1.5]],
   follower: [[box(3.8, 4.3), INK, 1.5]],
   append: [[DISC, RE]],
   'append-answer': [[RING, RE, 1.7]],
   conflict: [['M4 12L12 4', FA, 1.8]],
-  commit: [['M3.5 8.5l3 3.2 6-7', CO, 1.8]],
-  client: [['M3 8h10M9.5 4.5L13 8l-3.5 3.5', INK, 1.8]],
-  answer: [[TO_CLIENT, CO, 1.8]],
-  refused: [[TO_CLIENT, FA, 1.8]],
+  commit: [[DISC, CO]],
+  client: [['M3 8h10M9.5 4.5L13 8l-3.5 3.5', RE, 1.6]],
+  answer: [[CHECK, CO, 1.6]],
+  refused: [[CROSS, FA, 1.5]],
   undetermined: [['M8 3.4l4.6 4.6L8 12.6 3.4 8z', LO, 1.7]],
   read: [[RING, MUTED, 1.7]],
-  overdue: [[RING, LO, 1.7, '2.4 1.9']],
-  heartbeats: [['M4.5 6v4M8 6v4M11.5 6v4', MUTED, 1.8]],
+  overdue: [[CLOCK, LO, 1.5]],
+  heartbeats: [['M3.5 8v.01M8 8v.01M12.5 8v.01', MUTED, 2]],
   pd: [[box(4.2, 4.2), MUTED, 1.6]],
 };
 

@@ -57,7 +57,7 @@ function toldIn(state: SceneState) {
   const recording = played.lab.conductor.recording();
   return {
     activity: activityLines(played.lab.world, [], voice).map(({ text }) => text),
-    guide: [narrate(justBroken, justBroken.at, [], voice).what],
+    guide: [Object.values(narrate(justBroken, justBroken.at, [], voice)).join(' ')],
     events: linesInSceneVoice(state, list.lines).map(lineText),
     why: recording.commands.map(({ at, command }) =>
       stepInVoice(

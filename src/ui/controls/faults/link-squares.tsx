@@ -26,7 +26,7 @@ const squaresOf = (world: World, now: Micros) => {
 export const LinkSquares = memo(function LinkSquares() {
   const { stores, names, rows } = useModel(squaresOf);
   const live = useLive();
-  const [place, setPlace] = useState<readonly [number, number]>([0, 1]);
+  const [place, setPlace] = useState(() => firstOpen(rows));
   const grid = useRef<HTMLDivElement>(null);
   const drag = useDragToCut();
   const selection = useViewer((viewer) => viewer.selection);
@@ -112,6 +112,12 @@ export const LinkSquares = memo(function LinkSquares() {
   );
 });
 
+/** The line below the squares begins with a link that works, if there is one. */
+function firstOpen(rows: readonly (readonly LinkSquare[])[]): readonly [number, number] {
+  const open = rows.flat().findIndex(({ state }) => state === 'open');
+  return open < 0 ? [0, 1] : [Math.floor(open / rows.length), open % rows.length];
+}
+
 /** The next square in the direction of an arrow, past the store itself; null: none, or another key. */
 function neighbour(
   [row, column]: readonly [number, number],
@@ -195,7 +201,7 @@ function Square(props: SquareProps) {
   const name = squareName(square);
   if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
   const way = `${from}>${to}`;
-  const ground = `color-mix(in srgb, var(--re) ${rate === 0 ? 5 : Math.min(22, 8 + rate / 2)}%, var(--paper))`;
+  const ground = `color-mix(in srgb, var(--re) ${Math.min(12, rate / 8)}%, var(--re-soft))`;
   return (
     <button
       type="button"

@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { Button } from '../../kit/button.tsx';
 import { later } from '../../kit/later.ts';
-import { showSide, toggleSide, usePanels } from '../../viewer/panels.ts';
+import { showSide, usePanels } from '../../viewer/panels.ts';
 import { useRuleTools } from '../../viewer/rule-tools.ts';
 import { useSessionState } from '../../world/live.ts';
 import { useVisitorActs } from '../../world/scene-store.ts';
@@ -28,7 +28,7 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
         className="invariants-chip"
         icon={broken === 0 ? 'check' : 'close'}
         data-broken={broken}
-        onClick={() => toggleSide('rules')}
+        onClick={() => showSide('rules')}
       >
         {broken === 0
           ? holds

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { layoutLogs } from './log-layout.ts';
 
-const drawer = { rows: 3, firstIndex: 6, lastIndex: 12, from: null, width: 625, height: 226 };
+const drawer = { rows: 3, firstIndex: 6, lastIndex: 12, from: null, width: 625, height: 217 };
 const indexes = (input: Parameters<typeof layoutLogs>[0]) =>
   layoutLogs(input).columns.map(({ index }) => index);
 

@@ -53,7 +53,7 @@ const SIZES = {
 const NARROW_SIZES = { cell: 57, names: 86 } as const;
 
 const heightOf = (density: LogDensity, rows: number): number =>
-  HEAD + (rows - 1) * SIZES[density].pitch + SIZES[density].height + 4;
+  HEAD + (rows - 1) * SIZES[density].pitch + SIZES[density].height + 2;
 
 function densityOf({ rows, width, height }: LogLayoutInput): LogDensity {
   if (heightOf('roomy', rows) <= height) return 'roomy';
