@@ -54,4 +54,8 @@ test('what cannot be a scene says what to do', async () => {
   };
   expect(await reason(idle)).toBe('You have done nothing in this cluster yet.');
   expect(await reason({ ...idle, base: [] })).toMatch(/Start over, then do it again\.$/);
+  const cut = { type: 'power-cut', kept: [] } as const;
+  const busy = (await labAfter(['wait 1s', 'kill s1'])).conductor.recording();
+  const commands = busy.commands.map((timed) => ({ ...timed, command: cut }));
+  expect(await reason({ ...busy, commands })).toMatch(/a reload or a crash.*Start over/);
 });

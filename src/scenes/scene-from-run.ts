@@ -38,6 +38,12 @@ export async function sceneFromRun(
         'This cluster goes on from older disks, and a lesson begins with empty ones. Start over, then do it again.',
       ),
     );
+  if (recording.commands.some(({ command }) => ['power-cut', 'crash'].includes(command.type)))
+    return refuse(
+      t(
+        'This cluster went through a reload or a crash, which a lesson cannot repeat. Start over, then do it again.',
+      ),
+    );
   const instants = instantsOf(recording.commands.filter(({ command }) => isAction(command)));
   if (instants.length === 0) return refuse(t('You have done nothing in this cluster yet.'));
   if (instants.length >= STEPS_MAX)
