@@ -35,7 +35,7 @@ export async function openBank(live: Live): Promise<void> {
   }
 }
 
-/** From the lessons: the bank needs all tools. */
+/** The bank opens on the workbench, from any screen. */
 export function goToBank(live: Live): void {
   chooseScreen('bank');
   void openBank(live);

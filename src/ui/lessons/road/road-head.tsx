@@ -68,22 +68,24 @@ function leadOf(onward: Onward): string {
   }
 }
 
+/** A title with more letters gets smaller type, so that the button stays about as wide as a chapter. */
+const LONG_TITLE = 34;
+
 function Continue({ onward }: { readonly onward: Onward }) {
   const place = onward.kind === 'workbench' ? null : onward.place;
+  const title = place === null ? t('Try your own ideas on the workbench') : titleOf(place);
   return (
     <button
       type="button"
       className="road-continue"
+      data-long={title.length > LONG_TITLE || undefined}
       onClick={() =>
         place === null ? openWorkbench() : navigate({ screen: 'scene', source: place.id })
       }
     >
       <Icon name={place === null ? 'panels' : 'play'} size={22} />
       <span>
-        <small>{leadOf(onward)}</small>{' '}
-        <strong>
-          {place === null ? t('Try your own ideas on the workbench') : titleOf(place)}
-        </strong>
+        <small>{leadOf(onward)}</small> <strong>{title}</strong>
       </span>
     </button>
   );

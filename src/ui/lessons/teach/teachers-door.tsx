@@ -42,17 +42,14 @@ export function TeachersDoor() {
   return (
     <DoorPage
       title={t('For teachers')}
-      about={t('Students need only a browser. There are no accounts, and nothing leaves it.')}
+      about={t('Your students need only a browser. There is nothing to install, and no account.')}
     >
       <div className="road-sheet">
-        <div>
-          <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
-            <PageRow page="handouts" icon="print" about={t('Print questions or answers')} />
-            <PageRow page="links" icon="link" about={t('Open a lesson at any question')} />
-            <PageRow page="hand-ins" icon="inbox" about={t('Check the whole class at once')} />
-          </Rows>
-          <OfflineNote />
-        </div>
+        <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
+          <PageRow page="handouts" icon="print" about={t('Print questions or answers')} />
+          <PageRow page="links" icon="link" about={t('Open a lesson at any question')} />
+          <PageRow page="hand-ins" icon="inbox" about={t('Check the whole class at once')} />
+        </Rows>
         <Rows icon="flag" title={t('Homework')} about={t('Loom replays the work to grade it.')}>
           <PageRow page="assignments" icon="list" about={t('Set homework with one link')} />
           <PageRow page="gradebook" icon="check" about={t('See who has done what')} />
@@ -60,6 +57,7 @@ export function TeachersDoor() {
         <MakeLessons say={say} forget={forget} />
       </div>
       <OwnLessons said={said} say={say} forget={forget} />
+      <OfflineNote />
     </DoorPage>
   );
 }
