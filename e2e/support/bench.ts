@@ -11,7 +11,8 @@ export const statusLine = (page: Page): Locator =>
   page.getByRole('region', { name: 'Status', exact: true });
 
 /** The bar on the selected thing. */
-export const thingBar = (page: Page): Locator => page.getByRole('toolbar', { name: /^Actions/ });
+export const thingBar = (page: Page): Locator =>
+  page.getByRole('toolbar', { name: /^Actions/ }).first();
 
 /** A store, a client or PD, in any view. */
 export const nodeOf = (page: Page, node: string): Locator =>
@@ -65,7 +66,11 @@ export async function showView(page: Page, name: string): Promise<void> {
 /** Selects a thing, and presses a button of its bar. */
 export async function fromBar(thing: Locator, name: string): Promise<void> {
   await thing.click();
-  await thingBar(thing.page()).getByRole('button', { name, exact: true }).click();
+  const button = thingBar(thing.page()).getByRole('button', { name, exact: true });
+  await button.click();
+  // On a phone, the first tap on a harmful action only shows its cost.
+  if (isPhone(thing.page()) && (await thing.page().locator('[data-asks]').count()) > 0)
+    await button.click();
 }
 
 /** Selects a thing, and chooses an entry under More. */

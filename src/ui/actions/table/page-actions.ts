@@ -10,6 +10,15 @@ import type { Action } from './action.ts';
 const PAGE = { place: 'page', section: 'side' } as const;
 const OWN = { place: 'own', section: 'page' } as const;
 
+export const courseAction = (): Action => ({
+  ...PAGE,
+  id: 'course',
+  label: t('Course'),
+  icon: 'book',
+  keywords: ['Lessons'],
+  run: openList,
+});
+
 /** They need no cluster, so they also work on the course and on the teachers' pages. */
 export function pageActions(): Action[] {
   const isDark = useViewer.getState().theme === 'dark';
@@ -33,14 +42,6 @@ export function pageActions(): Action[] {
         run: () => (isInScene ? setMode({ tools: true }) : openWorkbench()),
       };
   return [
-    {
-      ...PAGE,
-      id: 'course',
-      label: t('Course'),
-      icon: 'book',
-      keywords: ['Lessons'],
-      run: openList,
-    },
     {
       ...PAGE,
       id: 'theme',

@@ -19,7 +19,7 @@ import { clusterActions } from './cluster-actions.ts';
 import { handActions } from './hand-actions.ts';
 import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
-import { pageActions } from './page-actions.ts';
+import { courseAction, pageActions } from './page-actions.ts';
 import { panelActions } from './panel-actions.ts';
 import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
@@ -31,10 +31,11 @@ const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
 
 /** The actions that belong to no thing. */
 export function generalActions(live: Live): Action[] {
-  if (!showsCluster()) return pageActions();
+  if (!showsCluster()) return [courseAction(), ...pageActions()];
   return [
     ...clusterActions(live),
     ...viewActions(useViewer.getState().view ?? 'ring'),
+    courseAction(),
     ...panelActions(usePanels.getState()),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
     evictionAction(live.source.world),

@@ -2,7 +2,7 @@
 
 import { DropdownMenu, Portal } from 'radix-ui';
 import { Popper } from 'radix-ui/internal';
-import { useId, type ReactElement, type ReactNode } from 'react';
+import { useId, useRef, type ReactElement, type ReactNode } from 'react';
 import type { Action, MenuName } from '../../actions/table/action.ts';
 import { menuActions } from '../../actions/table/table.ts';
 import { Icon } from '../../kit/icon.tsx';
@@ -79,30 +79,32 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
 function Entry({ action, asking }: { readonly action: Action; readonly asking: Asking }) {
   const { phone } = useScreenKind();
   const noteId = useId();
+  const item = useRef<HTMLDivElement>(null);
+  const anchor = useRef({ getBoundingClientRect: () => rowAcrossMenu(item.current) });
   const { label, icon, shortcut, unavailable, staysOpen, place } = action;
   const isOn = place === 'page' ? undefined : action.isOn;
   const isPointed = asking.pointed === action;
   const role = place === 'views' ? 'menuitemradio' : 'menuitemcheckbox';
   return (
     <Popper.Root>
-      <Popper.Anchor asChild>
-        <DropdownMenu.Item
-          className="menu-item action-item"
-          role={isOn === undefined ? 'menuitem' : role}
-          aria-checked={isOn}
-          // It can still be reached, so that it can say why it cannot be done.
-          aria-disabled={unavailable !== undefined || undefined}
-          aria-describedby={isPointed ? noteId : undefined}
-          {...asking.pointing(action)}
-          onSelect={(event) => {
-            if (!asking.press(action) || staysOpen === true) event.preventDefault();
-          }}
-        >
-          <Icon name={isOn === undefined ? icon : 'check'} />
-          <span>{label}</span>
-          {shortcut !== undefined && <KeyCap shortcut={shortcut} />}
-        </DropdownMenu.Item>
-      </Popper.Anchor>
+      <DropdownMenu.Item
+        ref={item}
+        className="menu-item action-item"
+        role={isOn === undefined ? 'menuitem' : role}
+        aria-checked={isOn}
+        // It can still be reached, so that it can say why it cannot be done.
+        aria-disabled={unavailable !== undefined || undefined}
+        aria-describedby={isPointed ? noteId : undefined}
+        {...asking.pointing(action)}
+        onSelect={(event) => {
+          if (!asking.press(action) || staysOpen === true) event.preventDefault();
+        }}
+      >
+        <Icon name={isOn === undefined ? icon : 'check'} />
+        <span>{label}</span>
+        {shortcut !== undefined && <KeyCap shortcut={shortcut} />}
+      </DropdownMenu.Item>
+      {isPointed && <Popper.Anchor virtualRef={anchor} />}
       {isPointed && (
         <Portal.Root asChild>
           <Popper.Content
@@ -111,7 +113,7 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
             className="action-aside"
             side={phone ? 'bottom' : 'right'}
             align="start"
-            sideOffset={phone ? 0 : 10}
+            sideOffset={phone ? 0 : 6}
             collisionPadding={8}
           >
             <ActionNote action={action} isAsked={asking.isAsked} hasRoom />
@@ -120,6 +122,13 @@ function Entry({ action, asking }: { readonly action: Action; readonly asking: A
       )}
     </Popper.Root>
   );
+}
+
+/** The entry's row over the whole width of its menu, so that a note beside it covers no other column. */
+function rowAcrossMenu(item: Element | null): DOMRect {
+  const row = item?.getBoundingClientRect();
+  const menu = item?.closest('[role="menu"]')?.getBoundingClientRect();
+  return new DOMRect(menu?.x, row?.y, menu?.width, row?.height);
 }
 
 const KeyCap = ({ shortcut }: { readonly shortcut: string }) => (
