@@ -70,10 +70,8 @@ function click(
       const onBar = regionActions(world, Number(region)).filter((each) => each.section === 'act');
       return one([retire, ...changes, ...onBar], a).commands ?? [];
     }
-    case 'suggestion': {
-      const command = tryNext(world, 1)[0]?.command;
-      return command === undefined || command === 'bank' ? [] : [command];
-    }
+    case 'suggestion':
+      return tryNext(world, 1)[0]?.commands ?? [];
     case 'request': {
       const key = one(['a', 'k', 'z'], b);
       const requests: ClientRequest[] = [

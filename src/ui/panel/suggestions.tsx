@@ -1,15 +1,18 @@
-// Now's two buttons.
+// Now's two buttons. Pointing at one shows what it does or costs, as on a thing's bar.
 
 import { t } from '../../language/translate.ts';
 import { pdMembers } from '../../projections/cluster/pd-group.ts';
 import { replicasOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { act } from '../actions/tools.ts';
+import type { Action } from '../actions/table/action.ts';
+import { ActionNote } from '../controls/actions/action-note.tsx';
+import { useActions } from '../controls/actions/use-actions.ts';
+import { useAsking } from '../controls/actions/use-asking.ts';
 import { Button } from '../kit/button.tsx';
-import { openBank } from '../actions/open-bank.ts';
-import { useLive, useModel } from '../world/live.ts';
-import { tryNext, type Suggestion } from './try-next.ts';
+import { useModel, type Live } from '../world/live.ts';
+import { regionNow } from '../world/use-view.ts';
+import { tryNext } from './try-next.ts';
 
 function whyNothing(world: World, _now: Micros, region: RegionId): string | null {
   if (replicasOf(world, region).length > 0) return null;
@@ -22,33 +25,34 @@ function whyNothing(world: World, _now: Micros, region: RegionId): string | null
     : null;
 }
 
-const makeSuggestions = (world: World, _now: Micros, region: RegionId): Suggestion[] =>
-  tryNext(world, region);
+const listSuggestions = (live: Live): Action[] => tryNext(live.source.world, regionNow(live));
 
 export function Suggestions() {
-  const live = useLive();
-  const suggestions = useModel(makeSuggestions);
+  const suggestions = useActions(listSuggestions);
+  const { pointed, isAsked, pointing, press } = useAsking(suggestions);
   const why = useModel(whyNothing);
   if (suggestions.length === 0) return why !== null && <p className="job-note">{why}</p>;
-  const follow = ({ command }: Suggestion): void =>
-    void (command === 'bank' ? openBank(live) : act(live.session, command));
   return (
-    <ul className="try-next" aria-label={t('Try next')}>
-      {suggestions.map((suggestion, place) => (
-        // A button keeps the focus when its suggestion is replaced.
-        <li key={place}>
-          <Button
-            className="job-button"
-            look={place === 0 ? 'primary' : ''}
-            icon={suggestion.icon}
-            iconSize={18}
-            // The second click of a double click would land on the next suggestion.
-            onClick={({ detail }) => detail < 2 && follow(suggestion)}
-          >
-            {suggestion.words}
-          </Button>
-        </li>
-      ))}
-    </ul>
+    <>
+      <ul className="try-next" aria-label={t('Try next')}>
+        {suggestions.map((action, place) => (
+          // A button keeps the focus when its suggestion is replaced.
+          <li key={place}>
+            <Button
+              className="job-button"
+              look={place === 0 ? 'primary' : ''}
+              icon={action.icon}
+              iconSize={18}
+              {...pointing(action)}
+              // The second click of a double click would land on the next suggestion.
+              onClick={({ detail }) => (detail < 2 || isAsked) && press(action)}
+            >
+              {action.title ?? action.label}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {pointed && <ActionNote action={pointed} isAsked={isAsked} />}
+    </>
   );
 }

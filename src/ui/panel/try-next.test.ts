@@ -6,7 +6,7 @@ import { ringFixture } from '../../testing/fixtures/ring-fixture.ts';
 import { tryNext } from './try-next.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 
-const words = (world: World) => tryNext(world, 1).map((suggestion) => suggestion.words);
+const words = (world: World) => tryNext(world, 1).map(({ title, label }) => title ?? label);
 
 describe('what is worth trying', () => {
   test('nothing before the cluster has begun', () => {
@@ -46,9 +46,8 @@ describe('what is worth trying', () => {
     const lab = await labOf(7, { clients: 1 });
     await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'destroy s2', 'wait 20s']);
     const [first] = tryNext(lab.world, 1);
-    expect(first?.words).toBe('Add a store');
-    if (first !== undefined && first.command !== 'bank')
-      expect((await lab.give(first.command)).ok).toBe(true);
+    expect(first?.label).toBe('Add a store');
+    for (const command of first?.commands ?? []) expect((await lab.give(command)).ok).toBe(true);
     await runAll(lab, ['wait 5s']);
     expect(words(lab.world)).not.toContain('Add a store');
   });

@@ -1,162 +1,152 @@
-// What to try now: commands that would work at this moment, the most useful first.
+// What to try now: actions that would work at this moment, the most useful first. They come from the table of actions, except
+// for the reads and writes, which have a key filled in.
 
 import { assertNever } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import { hasManyRegions, openOperations, storesOf } from '../../projections/cluster/questions.ts';
+import { canServe } from '../../projections/cluster/store-status.ts';
+import { nodeName, shown } from '../../projections/state/format.ts';
+import { withoutRoom } from '../../projections/state/pd.ts';
+import type { Replica } from '../../projections/state/raft.ts';
+import type { World } from '../../projections/state/world.ts';
 import { shortfallsOf } from '../../projections/status/availability.ts';
 import { lacksSpareStore } from '../../projections/status/outage-words.ts';
 import { regionStatus } from '../../projections/status/region-status.ts';
-import { canServe } from '../../projections/cluster/store-status.ts';
-import type { Replica } from '../../projections/state/raft.ts';
-import { withoutRoom } from '../../projections/state/pd.ts';
-import type { World } from '../../projections/state/world.ts';
-import { nameIn, nodeName, shown } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
-import type { RegionId } from '../../tikv/ids.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Action } from '../actions/table/action.ts';
 import { clusterChanges } from '../actions/table/cluster-changes.ts';
-import type { IconName } from '../kit/icon.tsx';
+import { nodeActions } from '../actions/table/node-actions.ts';
+import { give } from '../actions/touch.ts';
+import type { Tool } from '../viewer/viewer-store.ts';
 import { hasCuts, statusOf } from '../world/readings.ts';
 
-export interface Suggestion {
-  readonly words: string;
-  readonly icon: IconName;
-  /** `bank` opens two accounts, and two clients that move money between them. */
-  readonly command: Command | 'bank';
-}
-
 const MOST = 2;
-const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
+const FIRST_WRITE: ClientRequest = { type: 'put', key: 'a', value: '1' };
 
-export function tryNext(world: World, region: RegionId): Suggestion[] {
+/** The candidates are made one by one, so that those after the second cost nothing. */
+type Candidates = Generator<Action | undefined>;
+
+export function tryNext(world: World, region: RegionId): Action[] {
+  const found = new Map<string, Action>();
+  for (const action of candidates(world, region)) {
+    if (action !== undefined && action.unavailable === undefined) found.set(action.id, action);
+    if (found.size === MOST) break;
+  }
+  return [...found.values()];
+}
+
+const ofCluster = (world: World, id: string): Action | undefined =>
+  clusterChanges(world, false).find((action) => action.id === id);
+
+const onNode = (world: World, region: RegionId, node: NodeId, tool: Tool): Action | undefined =>
+  nodeActions(world, region, { type: 'node', node }).find((action) => action.tool === tool);
+
+function* candidates(world: World, region: RegionId): Candidates {
+  yield* repairs(world, region);
   const isLoaded = Object.values(world.clients).some(({ load }) => load !== null);
-  return [
-    ...mending(world),
-    ...(isLoaded ? ofCluster(world, 'load') : []),
-    ...suggestionsFor(world, region, isLoaded),
-  ]
-    .filter(({ words }, place, all) => all.findIndex((each) => each.words === words) === place)
-    .slice(0, MOST);
-}
-
-/** An entry of the cluster's menu, if it can be done now. */
-function ofCluster(world: World, id: 'add-store' | 'load' | 'gc'): Suggestion[] {
-  const action = clusterChanges(world, false).find((each) => each.id === id);
-  const [command] = action?.commands ?? [];
-  return action && command ? [of(action.label, action.icon, command)] : [];
-}
-
-function suggestionsFor(world: World, region: RegionId, isLoaded: boolean): Suggestion[] {
+  if (isLoaded) yield ofCluster(world, 'load');
   const status = regionStatus(world, region);
   switch (status.kind) {
     // There is nothing to read or write yet, or the Region serves no requests.
     case 'starting':
     case 'absent':
     case 'forced':
-      return [];
+      return;
     case 'no-majority':
-      return status.leader === null
-        ? [withoutLeader(world, region)]
-        : withLeader(world, status.leader, isLoaded);
+      yield status.leader === null ? withoutLeader(world, region) : nextUse(world, status.leader);
+      return;
     case 'electing':
     case 'leaderless':
-      return [withoutLeader(world, region), ...campaign(world, region)];
+      yield withoutLeader(world, region);
+      yield election(world, region);
+      return;
     case 'impaired':
     case 'rivals':
     case 'led':
-      return withLeader(world, status.leader, isLoaded);
+      // The first suggestion uses the Region, and the second changes the cluster.
+      yield nextUse(world, status.leader);
+      if (!isLoaded) yield growth(world, region);
+      yield killLeader(world, status.leader);
+      return;
   }
-  return assertNever(status);
+  assertNever(status);
 }
 
-/** The first suggestion uses the Region, and the second changes the cluster. */
-function withLeader(world: World, leader: Replica, isLoaded: boolean): Suggestion[] {
-  return using(world, leader).toSpliced(1, 0, ...(isLoaded ? [] : growing(world, leader.region)));
-}
-
-function growing(world: World, region: RegionId): Suggestion[] {
-  const collect = ofCluster(world, 'gc');
-  if (collect.length > 0) return collect;
-  const bank = of(t('Move money between accounts'), 'twin', 'bank');
-  if (!hasManyRegions(world))
-    return keyOf(world, region) === null ? [bank] : ofCluster(world, 'load');
-  // With as many stores as replicas, every store has every Region and PD has nothing to balance.
-  const replicas = world.regions[region]?.region.peers.length ?? 0;
-  return storesOf(world).length <= replicas ? ofCluster(world, 'add-store') : [bank];
-}
-
-function mending(world: World): Suggestion[] {
+function* repairs(world: World, region: RegionId): Candidates {
   const nodes = Object.values(world.nodes).filter(({ kind }) => kind !== 'client');
-  const having = (wanted: string) => nodes.filter(({ status }) => status === wanted);
-  const needsStore =
-    withoutRoom(world.pd).length > 0 || lacksSpareStore(world, shortfallsOf(world).noSpare);
-  return [
-    ...having('down').map(({ id: node }) =>
-      of(t('Restart {node}', { node: nameIn(world, node) }), 'restart', { type: 'restart', node }),
-    ),
-    ...having('paused').map(({ id: node }) =>
-      of(t('Resume {node}', { node: nameIn(world, node) }), 'play', { type: 'resume', node }),
-    ),
-    ...(hasCuts(world) ? [of(t('Heal the network'), 'heal', { type: 'heal', node: null })] : []),
-    ...(needsStore ? ofCluster(world, 'add-store') : []),
-  ];
+  for (const { id, status } of nodes) {
+    if (status === 'down') yield onNode(world, region, id, 'restart');
+    if (status === 'paused') yield onNode(world, region, id, 'pause');
+  }
+  if (hasCuts(world)) yield ofCluster(world, 'heal-network');
+  if (withoutRoom(world.pd).length > 0 || lacksSpareStore(world, shortfallsOf(world).noSpare))
+    yield ofCluster(world, 'add-store');
 }
 
-function withoutLeader(world: World, region: RegionId): Suggestion {
+function growth(world: World, region: RegionId): Action | undefined {
+  const changes = clusterChanges(world, false).filter(({ unavailable }) => !unavailable);
+  const change = (id: string) => changes.find((action) => action.id === id);
+  if (!hasManyRegions(world))
+    return change('gc') ?? change(keyOf(world, region) === null ? 'bank' : 'load');
+  // With as many stores as replicas, every store has every Region, and PD has nothing to balance.
+  const replicas = world.regions[region]?.region.peers.length ?? 0;
+  return change('gc') ?? change(storesOf(world).length <= replicas ? 'add-store' : 'bank');
+}
+
+function withoutLeader(world: World, region: RegionId): Action | undefined {
   const key = keyOf(world, region);
   return key === null
-    ? of(t('Write a key without a leader'), 'send', put('a', '1'))
-    : of(t('Read {key} without a leader', { key: shown(key) }), 'send', get(key));
+    ? request(world, t('Write a key without a leader'), FIRST_WRITE)
+    : request(world, t('Read {key} without a leader', { key: shown(key) }), { type: 'get', key });
 }
 
-function campaign(world: World, region: RegionId): Suggestion[] {
+function election(world: World, region: RegionId): Action | undefined {
   const node = storesOf(world).find(
     (store) => canServe(world, store) && world.replicas[store]?.[region]?.campaign === null,
   );
-  if (node === undefined) return [];
-  const words = t('Let {store} start an election', { store: nodeName(node) });
-  return [of(words, 'flag', { type: 'campaign', node, region })];
+  return node === undefined ? undefined : onNode(world, region, node, 'campaign');
 }
 
-function using(world: World, { region, store: node }: Replica): Suggestion[] {
-  const key = keyOf(world, region);
-  const isWaiting = openOperations(world).length > 0;
-  const store = nodeName(node);
-  const write = (name: string, value: string): Suggestion =>
-    of(t('Write {key} = {value}', { key: name, value }), 'send', put(name, value));
-  if (key === null) return isWaiting ? [] : [write('a', '1')];
-  const read = of(t('Read {key} from {store}', { key: shown(key), store }), 'send', get(key));
-  const kill = hasManyRegions(world)
-    ? t('Kill {store}, the leader of Region {region}', { store, region })
-    : t('Kill {store}, the leader', { store });
-  const next = LETTERS[(world.regions[region]?.data.length ?? 0) % LETTERS.length] ?? 'b';
-  return [
-    ...(isWaiting || asked(world, 'get') ? [] : [read]),
-    ...(statusOf(world, node) === 'up' ? [of(kill, 'kill', { type: 'kill', node })] : []),
-    ...(isWaiting ? [] : [write(next, '2')]),
-  ];
+/** Write a key, read it, and then see whether it survives its leader. */
+function nextUse(world: World, leader: Replica): Action | undefined {
+  const key = keyOf(world, leader.region);
+  if (openOperations(world).length > 0) return undefined;
+  if (key === null) return request(world, t('Write a = 1'), FIRST_WRITE);
+  const hasRead = Object.values(world.clients).some(
+    ({ ended }) => ended.at(-1)?.request.type === 'get',
+  );
+  if (hasRead) return killLeader(world, leader);
+  const label = t('Read {key} from {store}', { key: shown(key), store: nodeName(leader.store) });
+  return request(world, label, { type: 'get', key });
 }
 
-const of = (words: string, icon: IconName, command: Suggestion['command']): Suggestion => ({
-  words,
-  icon,
-  command,
-});
+function killLeader(world: World, { region, store }: Replica): Action | undefined {
+  if (keyOf(world, region) === null || statusOf(world, store) !== 'up') return undefined;
+  const kill = onNode(world, region, store, 'kill');
+  if (kill === undefined || !hasManyRegions(world)) return kill;
+  const title = t('Kill {store}, the leader of Region {region}', {
+    store: nodeName(store),
+    region,
+  });
+  return { ...kill, title };
+}
 
-const put = (key: string, value: string): Command => ({
-  type: 'request',
-  client: 'c1',
-  request: { type: 'put', key, value },
-});
-
-const get = (key: string): Command => ({
-  type: 'request',
-  client: 'c1',
-  request: { type: 'get', key },
-});
+function request(world: World, label: string, asked: ClientRequest): Action | undefined {
+  const client = Object.keys(world.clients).find((each) => statusOf(world, each) === 'up');
+  if (client === undefined) return undefined;
+  const commands: Command[] = [{ type: 'request', client, request: asked }];
+  return {
+    id: 'try-request',
+    label,
+    icon: 'send',
+    place: 'own',
+    section: 'now',
+    commands,
+    run: (live) => give(live, commands),
+  };
+}
 
 const keyOf = (world: World, region: RegionId): string | null =>
   world.regions[region]?.data[0]?.[0] ?? null;
-
-/** Whether the newest answer was to such a request. */
-const asked = (world: World, type: string): boolean =>
-  Object.values(world.clients).some((client) => client.ended.at(-1)?.request.type === type);
