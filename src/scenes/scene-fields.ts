@@ -31,7 +31,7 @@ const scene: Says<SceneSource> = {
   steer: () => t('what chance would decide: election timeouts, latencies, held and lost messages'),
   picture: () =>
     t(
-      '`cards` shows large cards with the newest writes, `bank` the cluster’s accounts, `sides` the two sides of a partition, `merge` the Weave with the phases of a merge, `map` all keys in order, `versions` their versions, `range-or-hash` the keys beside a cluster that hashes them, `client-map` a client’s cached Regions, `splits` the size of each Region, `reads` what a read waits for, `locks` a transaction’s locks. Leave it out for Ring and Weave',
+      '`cards` shows large cards with the newest writes, `bank` the cluster’s accounts, `sides` the two sides of a partition, `merge` All Regions with the phases of a merge, `map` all keys in order, `versions` their versions, `range-or-hash` the keys beside a cluster that hashes them, `client-map` a client’s cached Regions, `splits` the size of each Region, `reads` what a read waits for, `locks` a transaction’s locks. Leave it out for Ring and Weave',
     ),
   script: () => t('the steps, one idea each'),
   challenge: () => t('what the visitor has to reach, from the end of the script on'),

@@ -118,8 +118,8 @@ export interface SceneSource {
   readonly steer?: readonly Steer[];
   /**
    * `cards`: large cards with the newest writes. `bank`: the cluster's accounts over their Regions, with the clients between
-   * them. `sides`: the two sides of a partition. `merge`: the Weave over the phases of a merge. `program`: the calls
-   * that `outside` requests make up. Or one of `KEY_PICTURES`. Else the page chooses between Ring and Weave.
+   * them. `sides`: the two sides of a partition. `merge`: All Regions over the phases of a merge. `program`: the calls
+   * that `outside` requests make up. Or one of `KEY_PICTURES`. Else the page chooses between One Region and All Regions.
    */
   readonly picture?: (typeof PICTURES)[number];
   readonly script: readonly StepSource[];

@@ -7,7 +7,13 @@ import type { Remote } from '../browser/protocol/remote.ts';
 import type { Session } from '../browser/protocol/session-types.ts';
 import { clusterScreen, followClusterScreen, followViews } from './actions/cluster-screen.ts';
 import { startKeys } from './navigation/keys.ts';
-import { pageSearch, routeNow, startNavigation, useNavigation } from './navigation/navigate.ts';
+import {
+  pageSearch,
+  routeNow,
+  startNavigation,
+  useNavigation,
+  replaceRoute,
+} from './navigation/navigate.ts';
 import { followRoute } from './shell/follow-route.ts';
 import { drawClusters } from './player/scene-threads.ts';
 import { isOnBench } from './navigation/route.ts';
@@ -18,6 +24,7 @@ import { Failed } from './shell/clusters/pages.tsx';
 import { checkEmbedding } from './platform/embedding.ts';
 import { showNotice } from './platform/notices.ts';
 import { persistOnUse } from './platform/persistence.ts';
+import { followBankPace } from './actions/bank-pace.ts';
 import { holdWhileLooking } from './actions/playground.ts';
 import { followPublicAddress } from './platform/public-address.ts';
 import { PageOverlays } from './shell/page-overlays.tsx';
@@ -71,6 +78,8 @@ async function start(root: HTMLElement): Promise<void> {
     startNavigation(packaged);
     startKeys();
     followClusterScreen();
+    if (isPlayground() && routeNow().screen === 'first')
+      replaceRoute({ ...routeNow(), screen: 'bench' });
     // The tools load while the cluster starts.
     if (isOnBench(routeNow())) void import('./shell/bench/bench.tsx');
     const session = await openPage();
@@ -79,6 +88,7 @@ async function start(root: HTMLElement): Promise<void> {
     const live = { session: actingInPast(persistOnUse(session), source), source };
     holdWhileLooking(session, source);
     keepPins(session);
+    followBankPace(session);
     followStaged(session);
     keepView(session);
     drawClusters({ session, source });

@@ -53,6 +53,11 @@ export function mergePhases(world: StableWorld, mark: MergeMark): MergePhase[] {
     merged: mergedOn(world, mark).length,
     total: mapped(mark.target).stores.length,
   });
+  const moving = listed(
+    moves.map(({ from, to }) =>
+      t('{fromStore} to {toStore}', { fromStore: nodeName(from), toStore: nodeName(to) }),
+    ),
+  );
   return [
     {
       name: t('Line up'),
@@ -61,21 +66,14 @@ export function mergePhases(world: StableWorld, mark: MergeMark): MergePhase[] {
         moves.length === 0
           ? t('Both Regions must be on the same stores. Here nothing has to move.')
           : t('PD puts both Regions on the same stores. Only this phase copies data.'),
-      ...phase(
-        at,
-        linedUpAt,
-        listed(
-          moves.map(({ from, to }) =>
-            t('{fromStore} to {toStore}', { fromStore: nodeName(from), toStore: nodeName(to) }),
-          ),
-        ),
-      ),
+      // The source serves while the order to freeze is on its way, so that time belongs to this phase.
+      ...phase(at, frozenAt, linedUpAt === null ? moving : t('freeze ordered')),
     },
     {
       name: t('Freeze'),
       command: 'PrepareMerge',
       says: t('{source} stops serving, so no write can get lost during the handover.', { source }),
-      ...phase(linedUpAt, frozenAt, t('ordered')),
+      ...phase(frozenAt, mergedAt, t('frozen')),
     },
     {
       name: t('Take over'),
@@ -84,7 +82,7 @@ export function mergePhases(world: StableWorld, mark: MergeMark): MergePhase[] {
         '{target} extends its range over {source}’s keys. They stay where they are on disk.',
         { target, source },
       ),
-      ...phase(frozenAt, mergedAt === null ? null : endedAt, stores),
+      ...phase(mergedAt, endedAt, stores),
     },
   ];
 }

@@ -111,7 +111,7 @@ export function alarmWords(world: World, alarm: Alarm, region = `R${alarm.region
   return assertNever(alarm);
 }
 
-const IMPAIRMENTS: Readonly<Record<Impairment, (store: string) => string>> = {
+export const IMPAIRMENTS: Readonly<Record<Impairment, (store: string) => string>> = {
   paused: (store) => t('{store} is paused', { store }),
   'cut-off': (store) => t('{store} reaches no majority', { store }),
   'disk-stuck': (store) => t('{store}’s disk is stuck', { store }),

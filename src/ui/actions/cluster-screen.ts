@@ -76,6 +76,7 @@ const VIEWS: Readonly<Record<BenchView, StageView>> = {
   keys: 'map',
   versions: 'chronicle',
   messages: 'spacetime',
+  calls: 'calls',
 };
 
 const nameOf = (view: StageView | null): BenchView | undefined =>

@@ -13,14 +13,12 @@ import type { Live } from '../world/live.ts';
 import { setViewer, showStatus } from '../viewer/viewer-store.ts';
 import { showNotice } from '../platform/notices.ts';
 import { hasCuts } from '../world/readings.ts';
-import { useRunOn } from './run-on.ts';
+import { takeBankPace } from './bank-pace.ts';
 import { withPins } from '../world/pins.ts';
 import { closeSheet } from '../viewer/panels.ts';
 import { asActor } from '../world/staged.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
-/** A transfer takes about ten seconds of the wall: slow enough to read what happens. */
-const SPEED = 60_000;
 const PLAN = { name: 'The bank', stores: 3, clients: 2, seed: 3, settings: {} };
 
 /** While it opens, there is nothing to press yet. */
@@ -76,9 +74,7 @@ async function open({ session, source }: Live): Promise<void> {
   setViewer(withPins(...ACCOUNTS));
   const problem = await asActor(session, 'bank', () => fill(session, () => source.live));
   if (problem !== null) return showStatus('', problem, true);
-  // Key N goes from step to step.
-  useRunOn.setState({ kinds: ['transaction'] });
-  session.setSpeed(SPEED);
+  takeBankPace(session);
   session.play();
 }
 

@@ -1,4 +1,4 @@
-// Whether a cluster has calls of an outside program, and showing them when its saved run is opened.
+// Shows the calls of an outside program when its saved run is opened.
 
 import { create } from 'zustand';
 import type { World } from '../../projections/state/world.ts';
@@ -6,9 +6,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import { replaceRoute, routeNow } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 import type { WorldSource } from '../world/world-source.ts';
-
-export const hasProgram = ({ program, cluster }: World): boolean =>
-  program !== undefined || cluster.program !== undefined;
+import { setViewer } from '../viewer/viewer-store.ts';
 
 /** Whether this text claims to be a playground's run. Opening it checks the rest. */
 export function isPlaygroundRun(text: string): boolean {
@@ -22,9 +20,11 @@ export function isPlaygroundRun(text: string): boolean {
 /** Where the playground's run that was opened last ends. */
 export const useRunEnd = create<{ readonly at: Micros | null }>()(() => ({ at: null }));
 
-/** A playground's run opens with its calls. Your choice of All tools stays stored for the next visit. */
+/** A playground's run opens with its calls. The screen that you chose stays stored for the next visit. */
 export function showCallsIfAny(source: WorldSource): void {
   const isRun = source.live.cluster.program !== undefined;
   useRunEnd.setState({ at: isRun ? source.liveAt() : null });
-  if (isRun && kindOf(routeNow()) === 'cluster') replaceRoute({ screen: 'first' });
+  if (!isRun || kindOf(routeNow()) !== 'cluster') return;
+  replaceRoute({ screen: 'bench' });
+  setViewer({ view: null });
 }

@@ -16,8 +16,7 @@ import { answer } from '../player/scene-player.ts';
 import { isChallengeOpen, useInScene, useScene, type SceneState } from '../world/scene-store.ts';
 import { refusedVote } from '../../projections/raft/refused-vote.ts';
 import { regionStatus } from '../../projections/status/region-status.ts';
-import { useLive, useLiveModel, useModel, useSessionState } from '../world/live.ts';
-import { hasProgram } from '../actions/program-run.ts';
+import { useLive, useModel } from '../world/live.ts';
 import { setViewer, useViewer } from '../viewer/viewer-store.ts';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { Notices } from '../controls/notices.tsx';
@@ -36,10 +35,7 @@ const HandInColumn = later(() => import('./teach/hand-in-column.tsx'), 'HandInCo
 const LessonBar = later(() => import('./learn/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = later(() => import('./learn/lesson-column.tsx'), 'LessonColumn');
 const PastBanner = later(() => import('../views/timeline/past-banner.tsx'), 'PastBanner');
-const ProgramBar = later(() => import('./learn/program-column.tsx'), 'ProgramBar');
-const ProgramColumn = later(() => import('./learn/program-column.tsx'), 'ProgramColumn');
 const ProgramStage = later(() => import('../views/program/program-stage.tsx'), 'ProgramStage');
-const ProgramExplanation = later(() => import('./learn/program-column.tsx'), 'ProgramExplanation');
 const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
 const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
 const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
@@ -53,20 +49,14 @@ function isLeaderless(world: World, _now: Micros, region: RegionId): boolean {
 }
 
 export function LearnScreen() {
-  const scene = useScene((state) => state.scene);
-  const { playground } = useSessionState();
-  const isProgram =
-    useLiveModel(hasProgram) || (playground !== null && playground.link !== 'private');
-  return (scene === null ? isProgram : scene.picture === 'program' && scene.challenge === null) ? (
-    <ProgramScreen />
-  ) : (
-    <ClusterScreen />
+  const isProgram = useScene(
+    ({ scene }) => scene?.picture === 'program' && scene.challenge === null,
   );
+  return isProgram ? <ProgramLesson /> : <ClusterScreen />;
 }
 
-/** The calls of an outside program: in a playground, in a saved run, or in a lesson. */
-function ProgramScreen() {
-  const scene = useInScene();
+/** A lesson about the calls of an outside program. */
+function ProgramLesson() {
   useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
   const { phone, narrow, low, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
@@ -80,11 +70,11 @@ function ProgramScreen() {
       data-tight={phone || narrow || low || sharesColumn || undefined}
       data-low={low || undefined}
     >
-      {scene ? <LessonBar /> : <ProgramBar />}
-      {scene ? <SceneColumn /> : <ProgramColumn />}
+      <LessonBar />
+      <SceneColumn />
       <main className="learn-picture" aria-label="Cluster">
         <Notices />
-        <ProgramStage parts={<Parts />} explanation={<ProgramExplanation />} />
+        <ProgramStage parts={<Parts />} />
       </main>
       {events && <Events />}
       {phone && <Parts />}

@@ -9,7 +9,7 @@ export const TEACHERS_PAGES = [
 ] as const;
 export type TeachersPage = (typeof TEACHERS_PAGES)[number];
 
-export const BENCH_VIEWS = ['region', 'regions', 'keys', 'versions', 'messages'] as const;
+export const BENCH_VIEWS = ['region', 'regions', 'keys', 'versions', 'messages', 'calls'] as const;
 export type BenchView = (typeof BENCH_VIEWS)[number];
 
 /** Where a scene opens: at the end of a step, or paused at a question. Both count from 1. */

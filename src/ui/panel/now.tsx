@@ -10,29 +10,36 @@ import { MergePart } from './merge-part.tsx';
 import { Attention, SplitPart } from './region-parts.tsx';
 import { Suggestions } from './suggestions.tsx';
 import { useNarration } from './use-narration.ts';
+import { useViewBody } from './view-now.tsx';
 
 export function Now() {
   const { what, then, aside } = useNarration();
   const [isHeld, setHeld] = useState(false);
+  const { body, isWhole } = useViewBody();
   return (
-    <section className="job now" aria-label={t('Now')}>
+    <section className="job now" aria-label={t('Now')} data-whole={isWhole || undefined}>
       <WholeLines className="job-body">
         <p className="job-label">{t('Now')}</p>
         <Words what={what} then={then} isHeld={isHeld} />
-        <div
-          className="now-suggestions"
-          onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse')}
-          onPointerLeave={() => setHeld(false)}
-        >
-          <Suggestions />
-        </div>
+        {!isWhole && (
+          <div
+            className="now-suggestions"
+            onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse')}
+            onPointerLeave={() => setHeld(false)}
+          >
+            <Suggestions />
+          </div>
+        )}
         {aside !== null && <p className="job-note now-aside">{aside}</p>}
-        {useView() === 'weave' && <RegionNews />}
+        {useView() === 'weave' && !isWhole && <RegionNews />}
+        {body}
       </WholeLines>
-      <section className="job-foot" aria-label={t('What happened')}>
-        <h3 className="job-label">{t('What happened')}</h3>
-        <ActivityLines most={3} />
-      </section>
+      {!isWhole && (
+        <section className="job-foot" aria-label={t('What happened')}>
+          <h3 className="job-label">{t('What happened')}</h3>
+          <ActivityLines most={3} />
+        </section>
+      )}
     </section>
   );
 }

@@ -32,7 +32,7 @@ const STYLERS: readonly (readonly [RegExp, Styler])[] = [
   [
     /^region:r(\d+)$/,
     ([id]) =>
-      `:is(.weave-cell, .bank-cell)[data-cell$=' ${id}'], .keys [data-region='${id}'] ${FRAME}`,
+      `:is(.weave-cell, .bank-cell)[data-cell$=' ${id}'], .keys [data-band='${id}'] ${FRAME}`,
   ],
   [/^pd$/, () => `[data-node^='pd'] .card-focus ${RING}`],
   [

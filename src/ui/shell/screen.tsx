@@ -18,7 +18,7 @@ import { useNavigation, useRoute } from '../navigation/navigate.ts';
 import { KeepScroll } from './keep-scroll.ts';
 import { listenToClusterKeys } from './keys.ts';
 import { useLive, useLiveModel } from '../world/live.ts';
-import { hasProgram } from '../actions/program-run.ts';
+import { hasProgram } from '../world/program.ts';
 import { useDialog } from '../viewer/dialogs.ts';
 import { useViewer } from '../viewer/viewer-store.ts';
 import { useScene } from '../world/scene-store.ts';

@@ -2,8 +2,8 @@
 
 import { pdMembers } from '../../projections/cluster/pd-group.ts';
 import { PD_ROW, PdRow } from '../views/pd/pd-row.tsx';
-import { memo, useState, type ReactNode } from 'react';
-import { Button } from '../kit/button.tsx';
+import { memo, Suspense, useState, type ReactNode } from 'react';
+import { later } from '../kit/later.ts';
 import { isKeyPicture } from '../../scenes/scene-format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { typeScale, useSize } from '../kit/use-size.ts';
@@ -17,8 +17,7 @@ import { Spacetime } from '../views/spacetime/lazy.tsx';
 import { SceneMarks } from '../player/scene-marks.tsx';
 import { useToolTargets } from '../controls/faults/use-touch.ts';
 import { useModel } from '../world/live.ts';
-import { useRegionShown, useManyRegions, useView } from '../world/use-view.ts';
-import { setViewer } from '../viewer/viewer-store.ts';
+import { useRegionShown, useView } from '../world/use-view.ts';
 import { Unroll } from '../views/weave/region-transition.tsx';
 import { MergeStage } from '../views/weave/merge-stage.tsx';
 import { WeavePhone } from '../views/weave/weave-phone.tsx';
@@ -27,6 +26,8 @@ import { useScene } from '../world/scene-store.ts';
 import { useSides } from '../views/sides/use-sides.ts';
 import { OneRegion, storeCount, type ArrangedProps } from './one-region.tsx';
 import { PictureHeadSlot } from '../kit/picture-head.tsx';
+
+const CallsView = later(() => import('../views/program/program-stage.tsx'), 'CallsView');
 
 interface StageProps {
   readonly phone: boolean;
@@ -62,7 +63,8 @@ function WithPd(props: ArrangedProps) {
   const hasSides = useSides();
   const pinned = usePinned();
   const type = typeScale();
-  const isApart = view === 'chronicle' || view === 'spacetime' || view === 'compare';
+  const isApart =
+    view === 'chronicle' || view === 'spacetime' || view === 'compare' || view === 'calls';
   const isRing = view === 'ring' && !hasSides && pinned.length === 0;
   if (members === 1 || isApart || (isRing && hasRoomForPd(props.width / type, stores, members)))
     return <Shown {...props} />;
@@ -80,7 +82,6 @@ function WithPd(props: ArrangedProps) {
 function Shown(props: ArrangedProps) {
   const view = useView();
   const type = typeScale();
-  const many = useManyRegions();
   const region = useRegionShown();
   const pinned = usePinned();
   const isAboutMerge = useScene(({ scene }) => scene?.picture === 'merge');
@@ -89,6 +90,12 @@ function Shown(props: ArrangedProps) {
   if (view === 'chronicle') return <ChronicleView {...size} phone={props.phone} />;
   if (view === 'spacetime') return <Spacetime {...size} scale={type} />;
   if (view === 'compare') return <CompareView {...size} phone={props.phone} />;
+  if (view === 'calls')
+    return (
+      <Suspense>
+        <CallsView />
+      </Suspense>
+    );
   if (pinned.length > 0) return <BankStage {...size} phone={props.phone} keys={pinned} />;
   if (view === 'weave' && props.phone) return <WeavePhone {...size} />;
   if (view === 'weave' && isAboutMerge) return <MergeStage {...size} />;
@@ -96,18 +103,13 @@ function Shown(props: ArrangedProps) {
     return (
       <>
         <Unroll key="weave" view="weave" region={region} />
-        <WeaveView {...size} />
+        <WeaveView {...size} hasSwitch />
       </>
     );
   return (
     <>
       {!props.phone && <Unroll key="ring" view="ring" region={region} />}
       <OneRegion {...props} />
-      {many && props.phone && (
-        <Button look="small" className="weave-back" onClick={() => setViewer({ view: 'weave' })}>
-          All Regions
-        </Button>
-      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-// What the viewer of the Chronicle has chosen: the timestamp of the read, the timestamps in sight, hidden keys.
+// What the viewer of Versions has chosen: the timestamp of the read, the timestamps in sight, hidden keys.
 
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
@@ -16,6 +16,8 @@ export type Sought =
   | { readonly at: number; readonly key: Bytes | null }
   | { readonly timestamp: number };
 
+export type Zoom = 'in' | 'out' | 'earlier' | 'later';
+
 interface ChronicleStore {
   /** The place of the timestamp that is read at; null: always the newest. */
   readonly read: number | null;
@@ -26,6 +28,8 @@ interface ChronicleStore {
   readonly stopped: boolean;
   /** The picture moves there. */
   readonly sought: Sought | null;
+  /** The picture changes its range in this way. */
+  readonly zoom: Zoom | null;
 }
 
 const FIRST: ChronicleStore = {
@@ -34,13 +38,14 @@ const FIRST: ChronicleStore = {
   hidden: [],
   stopped: false,
   sought: null,
+  zoom: null,
 };
 
 export const useChronicle = create<ChronicleStore>()(() => FIRST);
 
 export const setChronicle = useChronicle.setState;
 
-/** Opens the Chronicle with the line at this timestamp. */
+/** Opens Versions with the line at this timestamp. */
 export function showSnapshot(timestamp: number): void {
   setChronicle({ sought: { timestamp } });
   setViewer({ view: 'chronicle', selection: null });

@@ -65,11 +65,18 @@ export interface Opened {
   readonly at?: { readonly x: number; readonly y: number };
 }
 
-/** What the Weave shows: replicas by store, or transactions by time. */
+/** What All Regions shows: replicas by store, or transactions by time. */
 export type WeaveShows = 'stores' | 'transactions';
 
-/** What the stage shows; `compare` has no tab. */
-export type StageView = 'ring' | 'weave' | 'chronicle' | 'spacetime' | 'compare' | KeyPicture;
+/** What the stage shows; `compare` has no tab, and `calls` has one only where there is a program. */
+export type StageView =
+  | 'ring'
+  | 'weave'
+  | 'chronicle'
+  | 'spacetime'
+  | 'compare'
+  | 'calls'
+  | KeyPicture;
 
 /** What the line under the stage says: the command that a button was, and what came of it. */
 export interface SaidLine {
@@ -87,7 +94,7 @@ export interface ViewerState {
   readonly selection: Selection | null;
   /** The Region that all views look at; null: the first one. */
   readonly region: RegionId | null;
-  /** Null: the ring while there is one Region, the Weave from the first split on. */
+  /** Null: One Region until the first split, then All Regions; or a program's calls. */
   readonly view: StageView | null;
   /** Transactional keys that hang over their Regions as accounts. */
   readonly pinned: readonly Bytes[];

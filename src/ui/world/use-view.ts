@@ -1,4 +1,4 @@
-// Which picture the stage shows: what the viewer has chosen; else the ring, and from the first split on the Weave.
+// Which picture the stage shows: what the viewer has chosen; else One Region, and from the first split on All Regions.
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
@@ -7,11 +7,12 @@ import { regionOfKey } from '../../projections/transactions/key-home.ts';
 import { hasManyRegions } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { useRoute } from '../navigation/navigate.ts';
+import { routeNow, useRoute } from '../navigation/navigate.ts';
 import { useScene } from './scene-store.ts';
 import { useModel, type Live } from './live.ts';
 import { regionShown } from './readings.ts';
 import { useViewer, type StageView } from '../viewer/viewer-store.ts';
+import { hasCalls, useHasCalls } from './program.ts';
 
 /** When a key or button is pressed: the Region that all views look at. */
 export const regionNow = ({ source }: Live): RegionId =>
@@ -41,15 +42,48 @@ export function usePins(): readonly Bytes[] {
 export const pinsNow = (): readonly Bytes[] =>
   pinsOf(useViewer.getState().pinned, useScene.getState().scene);
 
-export function useView(): StageView {
-  const chosen = useViewer((viewer) => viewer.view);
-  const pinned = usePins();
-  const many = useModel((world) => areApart(world, pinned), [pinned]);
-  const picture = useScene(({ scene }) => scene?.picture);
-  const tools = useRoute((route) => route.tools === true);
-  if (isKeyPicture(picture) && (chosen === null || !tools)) return picture;
-  return chosen ?? (many ? 'weave' : 'ring');
+interface ViewFacts {
+  readonly chosen: StageView | null;
+  readonly scene: Scene | null;
+  /** The workbench is open beside a lesson. */
+  readonly tools: boolean;
+  readonly many: boolean;
+  readonly calls: boolean;
+  readonly isBank: boolean;
 }
+
+function viewOf({ chosen, scene, tools, many, calls, isBank }: ViewFacts): StageView {
+  const picture = scene?.picture;
+  if (isKeyPicture(picture) && (chosen === null || !tools)) return picture;
+  if (chosen !== null && (chosen !== 'calls' || calls)) return chosen;
+  const isAboutCalls =
+    scene === null ? calls && !isBank : picture === 'program' && scene.challenge === null;
+  if (isAboutCalls) return 'calls';
+  return many ? 'weave' : 'ring';
+}
+
+export function useView(): StageView {
+  const pinned = usePins();
+  return viewOf({
+    chosen: useViewer((viewer) => viewer.view),
+    scene: useScene((state) => state.scene),
+    tools: useRoute((route) => route.tools === true),
+    many: useModel((world) => areApart(world, pinned), [pinned]),
+    calls: useHasCalls(),
+    isBank: pinned.length > 0,
+  });
+}
+
+/** The same, when a key or button is pressed. */
+export const viewNow = (live: Live): StageView =>
+  viewOf({
+    chosen: useViewer.getState().view,
+    scene: useScene.getState().scene,
+    tools: routeNow().tools === true,
+    many: areApart(live.source.world, pinsNow()),
+    calls: hasCalls(live),
+    isBank: pinsNow().length > 0,
+  });
 
 /** There are several Regions, and pinned keys in more than one. */
 function areApart(world: World, pinned: readonly Bytes[]): boolean {
@@ -57,15 +91,15 @@ function areApart(world: World, pinned: readonly Bytes[]): boolean {
   return new Set(pinned.map((key) => regionOfKey(world, key))).size > 1;
 }
 
-/** Views that show no cluster at work: they need the whole width, and have panels of their own. */
+/** Views that show something else than the replicas, and so never the bank. */
 export const isApart = (view: StageView | null): boolean =>
-  view === 'chronicle' || view === 'spacetime' || view === 'compare' || isKeyPicture(view);
+  view !== null && view !== 'ring' && view !== 'weave';
 
-/** What the Map tab opens: in a lesson about keys its own picture, and else all keys. */
+/** What the tab Keys opens: in a lesson about keys its own picture, and else all keys. */
 export const mapViewNow = (): StageView | null =>
   isKeyPicture(useScene.getState().scene?.picture) ? null : 'map';
 
-/** In the Weave, where no Region is chosen, the timeline and its legend are of all Regions. */
+/** In All Regions, where no Region is chosen, the timeline and its legend are of all Regions. */
 export function useOfAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);

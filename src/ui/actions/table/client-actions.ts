@@ -8,17 +8,15 @@ import type { World } from '../../../projections/state/world.ts';
 import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { routeNow } from '../../navigation/navigate.ts';
-import { isOnBench } from '../../navigation/route.ts';
 import { showSnapshot } from '../../viewer/chronicle-store.ts';
 import { openPalette } from '../../viewer/palette-store.ts';
-import { showSide } from '../../viewer/panels.ts';
-import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { AMOUNT, bankModel } from '../../world/bank-model.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../world/pins.ts';
 import { pinsNow } from '../../world/use-view.ts';
 import type { Action } from './action.ts';
 import { byTool, inMore, ON_BAR, section, whyAndDetails, type Entries } from './thing-action.ts';
+import { offerKillSteps } from '../offer-kill-steps.ts';
 
 export function clientEntries(world: World, client: NodeId): Entries {
   const pinned = pinsNow();
@@ -56,10 +54,7 @@ export function clientEntries(world: World, client: NodeId): Entries {
     },
     'kill-at': {
       ...killAt,
-      run: () => {
-        select({ type: 'dying', client });
-        if (isOnBench(routeNow())) showSide('details');
-      },
+      run: () => offerKillSteps(client),
     },
   };
 }

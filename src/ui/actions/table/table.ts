@@ -6,13 +6,16 @@ import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
+import { useChronicle } from '../../viewer/chronicle-store.ts';
+import { useMessagesView } from '../../viewer/messages-store.ts';
 import { usePanels } from '../../viewer/panels.ts';
 import { thingId, thingOf, thingWithBar } from '../../viewer/things.ts';
 import { useViewer, type Target } from '../../viewer/viewer-store.ts';
 import type { Live } from '../../world/live.ts';
+import { hasCalls } from '../../world/program.ts';
 import { nodesOf } from '../../world/readings.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
-import { pinsNow, regionNow } from '../../world/use-view.ts';
+import { pinsNow, regionNow, viewNow } from '../../world/use-view.ts';
 import type { Action, MenuName } from './action.ts';
 import { keyActions, transactionActions } from './client-actions.ts';
 import { clusterActions } from './cluster-actions.ts';
@@ -21,6 +24,7 @@ import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
 import { courseAction, pageActions } from './page-actions.ts';
 import { panelActions } from './panel-actions.ts';
+import { pictureActions, rowActions } from './picture-actions.ts';
 import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
@@ -34,7 +38,8 @@ export function generalActions(live: Live): Action[] {
   if (!showsCluster()) return [courseAction(), ...pageActions()];
   return [
     ...clusterActions(live),
-    ...viewActions(useViewer.getState().view ?? 'ring'),
+    ...viewActions(viewNow(live), hasCalls(live)),
+    ...pictureActions(live),
     courseAction(),
     ...panelActions(usePanels.getState()),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
@@ -51,6 +56,8 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
     session.subscribe(changed),
     useViewer.subscribe(changed),
     usePanels.subscribe(changed),
+    useChronicle.subscribe(changed),
+    useMessagesView.subscribe(changed),
     useScene.subscribe(changed),
     useNavigation.subscribe(changed),
   ];
@@ -70,7 +77,7 @@ export function actionsOn(live: Live, thing: Target): Action[] {
     case 'region':
       return regionActions(world, thing.region);
     case 'key':
-      return keyActions(world, thing.key);
+      return [...keyActions(world, thing.key), ...rowActions(live, thing.key)];
     case 'transaction':
       return transactionActions(world, thing.startTs);
   }

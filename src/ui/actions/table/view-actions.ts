@@ -60,8 +60,20 @@ const entries = (): ViewEntry[] => [
   },
 ];
 
-export const viewActions = (shown: StageView): Action[] =>
-  entries().map(({ view, digit, formerName, ...words }) => ({
+const callsAction = (isOn: boolean): Action => ({
+  id: 'view-calls',
+  label: t('Calls'),
+  title: t('Calls: what your program asked, and the requests behind it'),
+  icon: 'console',
+  place: 'views',
+  section: 'views',
+  shortcut: 'Alt 6',
+  isOn,
+  run: () => setViewer({ view: 'calls' }),
+});
+
+export const viewActions = (shown: StageView, hasCalls: boolean): Action[] => [
+  ...entries().map(({ view, digit, formerName, ...words }): Action => ({
     ...words,
     id: `view-${view}`,
     place: 'views',
@@ -70,4 +82,6 @@ export const viewActions = (shown: StageView): Action[] =>
     keywords: [formerName],
     isOn: view === (isKeyPicture(shown) ? 'map' : shown),
     run: () => setViewer({ view: view === 'map' ? mapViewNow() : view }),
-  }));
+  })),
+  ...(hasCalls ? [callsAction(shown === 'calls')] : []),
+];

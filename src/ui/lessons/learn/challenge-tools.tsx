@@ -20,7 +20,7 @@ import { toolActions } from '../../actions/table/hand-actions.ts';
 import { useActions } from '../../controls/actions/use-actions.ts';
 import { bankModel } from '../../world/bank-model.ts';
 import { pinsNow } from '../../world/use-view.ts';
-import { offerKillSteps } from '../../views/bank/kill-at.ts';
+import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { moveWords, readAccounts, startTransfer } from '../../actions/move-money.ts';
 import { ChallengeLine } from './challenge-line.tsx';
 import { OperatorConsole } from './operator-console.tsx';

@@ -8,10 +8,11 @@ import { Hint } from '../../kit/hint.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive } from '../../world/live.ts';
 import { useView } from '../../world/use-view.ts';
+import { useHasCalls } from '../../world/program.ts';
 
 export function ViewTabs() {
   const live = useLive();
-  const views = viewActions(useView());
+  const views = viewActions(useView(), useHasCalls());
   return (
     <nav className="view-tabs" aria-label={t('Views')}>
       {views.map(({ id, label, title = label, shortcut, isOn, run }) => (
@@ -31,7 +32,7 @@ export function ViewTabs() {
 }
 
 export function ViewMenu() {
-  const shown = viewActions(useView()).find(({ isOn }) => isOn);
+  const shown = viewActions(useView(), useHasCalls()).find(({ isOn }) => isOn);
   return (
     <ActionMenu
       menu="views"

@@ -6,9 +6,10 @@ import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { txnKeys } from '../mvcc/mvcc-model.ts';
-import { useModel } from '../../world/live.ts';
+import { useLive, useModel } from '../../world/live.ts';
 import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../world/pins.ts';
+import { leaveBankAction } from '../../actions/table/picture-actions.ts';
 
 const KEYS_SHOWN = 16;
 
@@ -17,6 +18,8 @@ const makeKeys = (world: World) => txnKeys(world).slice(0, KEYS_SHOWN);
 export function AccountsMenu() {
   const pinned = useViewer((viewer) => viewer.pinned);
   const keys = useModel(makeKeys);
+  const live = useLive();
+  const leave = leaveBankAction();
   const full = pinned.length >= PINS_MAX;
   return (
     <div className="accounts-menu">
@@ -49,8 +52,8 @@ export function AccountsMenu() {
           );
         })}
         <MenuLine />
-        <MenuItem icon="close" onSelect={() => setViewer({ pinned: [], view: null })}>
-          Leave the bank
+        <MenuItem icon="close" onSelect={() => leave.run(live)}>
+          {leave.label}
         </MenuItem>
       </Menu>
     </div>

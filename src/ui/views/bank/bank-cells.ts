@@ -1,5 +1,6 @@
 // The Regions under the accounts, as cells of their replicas: the last log entries by what they do.
 
+import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { byType, type ByType } from '../../../base/by-type.ts';
 import {
@@ -27,6 +28,8 @@ import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
 import { entryWord } from '../../kit/words.ts';
+import { storeStatus } from '../../../projections/cluster/store-status.ts';
+import { outWords } from '../../../projections/status/alarm-words.ts';
 
 export type EntryKind = 'plain' | 'lock' | 'commit' | 'undo';
 
@@ -49,17 +52,30 @@ export function bankRegions(world: World, keys: readonly Bytes[]) {
   const ids = [...new Set(keys.map((key) => regionOfKey(world, key)))];
   return {
     stores: stores.map((store) => {
-      const leads = ids.filter((id) => id !== null && leaderOf(world, id)?.store === store);
+      const led = ids.filter((id) => id !== null && leaderOf(world, id)?.store === store);
       return {
         store,
         name: nodeName(store),
-        leads: leads.length === 0 ? null : leads.length === 1 ? `leads R${leads[0]}` : 'leads both',
+        ...storeWords(world, store, led),
         down: !isAlive(world, store),
       };
     }),
     regions: ids.flatMap((id) => (id === null ? [] : [regionModel(world, id, stores, keys)])),
     others: mapRegions(world).length - ids.length,
   };
+}
+
+/** What a store does for the accounts, and the same for a narrow picture. A leader that is out leads nothing. */
+function storeWords(world: World, store: NodeId, led: readonly (RegionId | null)[]) {
+  const { kind } = storeStatus(world, store);
+  const out = kind === 'cut-off' ? t('cut off') : outWords(world, store)?.[0];
+  if (out !== undefined) return { does: out, shortDoes: out };
+  if (led.length === 0) return { does: null, shortDoes: null };
+  const does = t('{count, plural, =1 {leads R{first}} =2 {leads both} other {leads #}}', {
+    count: led.length,
+    first: led[0] ?? 0,
+  });
+  return { does, shortDoes: t('leads') };
 }
 
 function regionModel(

@@ -38,8 +38,8 @@ interface Sizes {
   readonly teller: readonly [width: number, height: number, gap: number];
 }
 
-const LARGE: Sizes = { left: 117, right: 43, top: 52, account: [262, 172], teller: [168, 80, 12] };
-const SMALL: Sizes = { left: 88, right: 42, top: 44, account: [222, 124], teller: [144, 59, 6] };
+const LARGE: Sizes = { left: 125, right: 43, top: 12, account: [262, 172], teller: [168, 80, 12] };
+const SMALL: Sizes = { left: 96, right: 42, top: 8, account: [222, 124], teller: [144, 59, 6] };
 /** Three or four of them. */
 const BRIEF = { large: [172, 104], small: [158, 84] } as const;
 

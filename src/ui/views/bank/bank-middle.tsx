@@ -1,6 +1,7 @@
 // Between the Regions: what is stored, what a read returns, why the two differ, and the one thing to try next.
 
 import { useEffect } from 'react';
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { placeOf } from '../../kit/place.ts';
 import { clock } from '../../../projections/state/format.ts';
@@ -11,7 +12,6 @@ import { runLine } from '../../actions/tools.ts';
 import type { BankLayout } from './bank-layout.ts';
 import type { BankModel } from '../../world/bank-model.ts';
 import { moveTogether, readAccounts, startTransfer } from '../../actions/move-money.ts';
-import { offerKillSteps } from './kill-at.ts';
 import { openBank, useOpening } from '../../actions/open-bank.ts';
 
 export function Middle({ model, layout }: { model: BankModel; layout: BankLayout }) {
@@ -116,7 +116,7 @@ function useFirstStop(isHalf: boolean): void {
   }, [isHalf, session]);
 }
 
-/** One thing at a time: a transfer, two at once, a client that dies. */
+/** One thing at a time: a transfer, two at once, and the cleanup after a client that died. */
 function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
   const { playing } = useSessionState();
   const live = useLive();
@@ -164,11 +164,8 @@ function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
       </Button>
     );
   return (
-    <div className="bank-next">
-      <Button onClick={() => void moveTogether(live)}>Both clients at once</Button>
-      <Button icon="kill" onClick={() => offerKillSteps(client)}>
-        Kill {client} at a step
-      </Button>
-    </div>
+    <Button look="primary" onClick={() => void moveTogether(live)}>
+      {t('Both clients at once')}
+    </Button>
   );
 }

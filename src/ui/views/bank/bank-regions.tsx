@@ -1,6 +1,7 @@
 // The Regions under the accounts: a column each, a row for every store. Raft runs down the columns, beside the cells.
 
 import { useMemo } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { placeOf, px } from '../../kit/place.ts';
@@ -13,6 +14,7 @@ import { useStageModel } from '../../world/live.ts';
 import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { bankRegions, type RegionModel, type ReplicaCell } from './bank-cells.ts';
 import type { BankLayout } from './bank-layout.ts';
+import { NodeName, RegionName } from '../../controls/thing-name.tsx';
 
 interface ColumnsProps {
   readonly keys: readonly Bytes[];
@@ -33,18 +35,22 @@ export function RegionColumns({ keys, layout }: ColumnsProps) {
         <div
           key={store.store}
           className="bank-store"
-          data-menu-of={store.store}
           data-down={store.down}
-          style={placeOf({ x: 24, y: rows.top(i), width: under.width - 48, height: rows.height })}
+          style={placeOf({ x: 32, y: rows.top(i), width: under.width - 56, height: rows.height })}
         >
-          <strong>{store.name}</strong>
-          {store.leads !== null && <span>{layout.look === 'large' ? store.leads : 'leads'}</span>}
+          <NodeName node={store.store}>
+            <strong>{store.name}</strong>
+          </NodeName>
+          <span>{layout.look === 'large' ? store.does : store.shortDoes}</span>
         </div>
       ))}
       {columns.map(({ region, box }) => (
         <div key={region.id}>
           <p className="bank-region" style={placeOf({ ...box, y: under.y + 4, height: 24 })}>
-            <strong>R{region.id}</strong> {region.range}
+            <RegionName region={region.id} aria-label={t('Region {id}', { id: region.id })}>
+              <strong>R{region.id}</strong>
+            </RegionName>{' '}
+            {region.range}
           </p>
           {region.cells.map((cell) => {
             const place = stores.findIndex(({ store }) => store === cell.store);
@@ -120,6 +126,7 @@ function Cell({ cell, box, indexed }: { cell: ReplicaCell; box: Box; indexed: bo
       data-leads={leads}
       data-down={down}
       data-asks={asks}
+      data-chosen={chosen}
       aria-pressed={chosen}
       aria-label={ariaLabel}
       style={placeOf(box)}
@@ -224,6 +231,9 @@ function PhoneReplicas({
   ];
   const tool = useViewer((viewer) => viewer.tool);
   const { chooseNode } = useTouch(tool);
+  const chosen = useViewer(({ selection, region }) =>
+    selection?.type === 'node' ? `${selection.node} ${region}` : null,
+  );
   return rows.map(
     ({ region, y }) =>
       region !== undefined && (
@@ -238,6 +248,7 @@ function PhoneReplicas({
               type="button"
               className="bank-chip"
               data-cell={`${cell.store} ${region.id}`}
+              data-chosen={chosen === `${cell.store} ${region.id}`}
               data-leads={cell.leads}
               data-down={cell.down}
               aria-label={cell.ariaLabel}

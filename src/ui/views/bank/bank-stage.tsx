@@ -2,6 +2,7 @@
 // money is, and presses the button of a client next.
 
 import { memo, useMemo } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { placeOf } from '../../kit/place.ts';
 import { RingView } from '../ring/ring-view.tsx';
@@ -19,6 +20,8 @@ import { bankModel, type BankModel } from '../../world/bank-model.ts';
 import { RegionColumns } from './bank-regions.tsx';
 import { BankThreads, Knots } from './bank-threads.tsx';
 import { TellerCard } from './teller-card.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
+import { useSaying } from '../../viewer/view-words.ts';
 
 export interface BankStageProps {
   /** In the units of the drawing. */
@@ -51,6 +54,7 @@ export const BankStage = memo(function BankStage(props: BankStageProps) {
     [clients, places],
   );
   const view = useView();
+  useSaying({ what: model.headline, then: null });
   const isFlat = layout.low && (layout.tellers[0]?.height ?? 0) < 60;
   const accounts = model.accounts.map((account, i) => {
     const box = layout.accounts[i];
@@ -62,11 +66,10 @@ export const BankStage = memo(function BankStage(props: BankStageProps) {
     <div
       className={`bank bank-${layout.look} ${layout.brief ? 'bank-brief' : ''} ${layout.low ? 'bank-low' : ''} ${isFlat ? 'bank-flat' : ''}`}
     >
-      {!phone && !scene && (
-        <header className="bank-head">
-          <p className="bank-headline ellipsis">{model.headline}</p>
+      {!scene && (
+        <PictureHead title={t('The bank')}>
           <AccountsMenu />
-        </header>
+        </PictureHead>
       )}
       <BankThreads
         model={model}

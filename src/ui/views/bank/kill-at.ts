@@ -14,10 +14,6 @@ import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
 import { isChallengeOpen, useScene } from '../../world/scene-store.ts';
 import { startTransfer } from '../../actions/move-money.ts';
 
-/** Opens the list of those places, also where the panel is a drawer. */
-export const offerKillSteps = (client: NodeId): void =>
-  setViewer({ selection: { type: 'dying', client }, panelOpen: true });
-
 export async function killAt(live: Live, client: NodeId, step: CommitStep): Promise<void> {
   const { session, source } = live;
   const { world } = source;

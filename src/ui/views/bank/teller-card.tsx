@@ -1,11 +1,12 @@
 // A client in front of the accounts: its button, and how far its transfer is.
 
 import { memo } from 'react';
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { placeOf } from '../../kit/place.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
-import { useInScene, useScene } from '../../world/scene-store.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { useLive } from '../../world/live.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { AMOUNT, TONES, type TellerModel } from '../../world/bank-model.ts';
@@ -23,7 +24,9 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
   // The lesson moves time, at its own pace, and stops it at the end of the step.
   const isScripted = useScene(({ scene, phase }) => scene !== null && phase !== 'standing');
   const isOpening = useOpening((state) => state.isOpening);
-  const scene = useInScene();
+  const isChosen = useViewer(
+    ({ selection }) => selection?.type === 'node' && selection.node === client,
+  );
   const tool = useViewer((viewer) => viewer.tool);
   const { chooseNode, isNodeTarget } = useTouch(tool);
   return (
@@ -31,6 +34,7 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
       className="teller"
       data-teller={client}
       data-node={client}
+      data-chosen={isChosen}
       data-dead={dead}
       data-fault={(!dead && fault !== null) || undefined}
       aria-label={`Client ${client}, ${dead ? 'dead, ' : fault === null ? '' : `${fault}, `}${words}`}
@@ -40,7 +44,8 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
         type="button"
         className="teller-name"
         data-target={isNodeTarget || undefined}
-        aria-label={`Inspect client ${client}`}
+        aria-label={t('Select client {client}', { client })}
+        aria-pressed={isChosen}
         onClick={({ shiftKey }) => chooseNode(client, shiftKey)}
       >
         {client}
@@ -48,7 +53,6 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
       </button>
       {!dead && move !== null && (
         <Button
-          look={busy || isOpening || scene ? '' : 'primary'}
           className="teller-move"
           disabled={busy || isOpening || isScripted}
           aria-label={`${client}: move ${AMOUNT} from ${move.from} to ${move.to}`}

@@ -1,7 +1,8 @@
-// A transfer in the panel: its steps with time and log entry, and the point from which it can no longer fail. Or the places
+// A transfer in the side panel: its steps with time and log entry, and the point from which it can no longer fail. Or the places
 // between them at which its client can die, each with what becomes of the money.
 
-import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
@@ -13,12 +14,14 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
+import { focusByArrows } from '../../kit/arrow-focus.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive, useModel } from '../../world/live.ts';
-import { runLine } from '../../actions/tools.ts';
+import { askWhy } from '../../actions/ask-why.ts';
 import { select } from '../../viewer/viewer-store.ts';
 import { PLACES } from './dying.ts';
-import { killAt, offerKillSteps } from './kill-at.ts';
+import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
+import { killAt } from './kill-at.ts';
 import { usePinned } from '../../world/pins.ts';
 
 /** `startTs` null: the transfer that the stage is about, or the one that could begin. */
@@ -51,6 +54,7 @@ function panelModel(
           : 'A transaction'
         : `Transaction ${letterOf(txn)}`,
     under: txn === null ? `The steps that ${client} will take` : transferWords(world, txn),
+    startTs: txn?.startTs ?? null,
     letter: txn === null ? null : letterOf(txn),
     client,
     steps,
@@ -80,21 +84,22 @@ const useSteps = (startTs: number | null, client: NodeId | null): PanelModel => 
 /** `startTs`: the transaction that was chosen; null: whichever the stage is about. */
 export function TransferPanel({ startTs }: { startTs: number | null }) {
   const model = useSteps(startTs, null);
-  const { title, under, client, letter } = model;
-  const { session } = useLive();
+  const { title, under, client, startTs: shown } = model;
+  const live = useLive();
   return (
-    <section className="inspector transfer" aria-label="Transfer">
-      <Head title={title} under={under} closes={startTs !== null} />
+    <section className="transfer" aria-label={t('Transfer')}>
+      <Head title={title} under={under} />
       <ol className="transfer-steps">
         <Steps model={model} />
       </ol>
       <div className="transfer-actions">
-        <Button look="small" icon="kill" onClick={() => offerKillSteps(client)}>
-          Kill {client} at a step
+        <Button icon="kill" onClick={() => offerKillSteps(client)}>
+          {t('Kill {client} at a step', { client })}
         </Button>
-        {letter !== null && (
-          <Button look="small" onClick={() => void runLine(session, `why ${client}`)}>
-            Why?
+        {/* Details has its own button for a selected transaction. */}
+        {shown !== null && startTs === null && (
+          <Button onClick={() => askWhy(live, { type: 'transaction', startTs: shown })}>
+            {t('Why?')}
           </Button>
         )}
       </div>
@@ -102,14 +107,12 @@ export function TransferPanel({ startTs }: { startTs: number | null }) {
   );
 }
 
-const Head = ({ title, under, closes }: { title: string; under: string; closes: boolean }) => (
-  <>
-    <header className="inspector-head">
-      <h2 className="inspector-title">{title}</h2>
-      {closes && <CloseButton closes="Close inspector" onClose={() => select(null)} />}
-    </header>
-    <p className="inspector-under">{under}</p>
-  </>
+const Head = (props: { title: string; under: string; children?: ReactNode }) => (
+  <header className="transfer-head">
+    <h3>{props.title}</h3>
+    {props.children}
+    <p>{props.under}</p>
+  </header>
 );
 
 /** `after`: what stands behind a step. */
@@ -146,6 +149,7 @@ export function DyingPanel({ client }: { client: NodeId }) {
   const model = useSteps(null, client);
   const live = useLive();
   const { places, killedAt, trap } = model;
+  const title = t('Kill {client} at any step', { client });
   const after = (step: number) =>
     places
       .filter(({ behind }) => behind === step)
@@ -162,7 +166,6 @@ export function DyingPanel({ client }: { client: NodeId }) {
               data-armed={armed}
               aria-label={`Kill ${client} ${words}: the transfer is ${ends}`}
               aria-pressed={armed}
-              onKeyDown={moveByArrows}
               onClick={() => void killAt(live, client, place)}
             >
               <Icon name={here || armed ? 'close' : 'kill'} size={14} />
@@ -175,27 +178,21 @@ export function DyingPanel({ client }: { client: NodeId }) {
         );
       });
   return (
-    <section className="inspector transfer" aria-label={`Kill ${client} at any step`}>
-      <Head title={`Kill ${client} at any step`} under={model.under} closes />
-      <p className="dying-head" aria-hidden="true">
-        Outcome
-      </p>
+    <section className="transfer" aria-label={title} onKeyDown={focusByArrows('.dying-place')}>
+      <Head
+        title={title}
+        under={t('Choose a place. Loom runs a transfer and kills {client} there.', { client })}
+      >
+        <CloseButton closes={t('Back to the steps')} onClose={() => select(null)} />
+      </Head>
       <ol className="transfer-steps transfer-plain">
         <Steps model={model} after={after} plain />
       </ol>
-      <p className="inspector-remark">
-        Choose a place. Loom runs a transfer and kills {client} there.
-        {model.isRuleOff && ' These are the outcomes with every rule on; yours may differ.'}
-      </p>
+      {model.isRuleOff && (
+        <p className="job-note">
+          {t('These are the outcomes with every rule on. Yours may differ.')}
+        </p>
+      )}
     </section>
   );
-}
-
-/** ↑ and ↓ go from place to place. */
-function moveByArrows(event: KeyboardEvent<HTMLElement>) {
-  const { key, currentTarget } = event;
-  if (key !== 'ArrowDown' && key !== 'ArrowUp') return;
-  event.preventDefault();
-  const all = [...document.querySelectorAll<HTMLElement>('.dying-place')];
-  all[all.indexOf(currentTarget) + (key === 'ArrowDown' ? 1 : -1)]?.focus();
 }

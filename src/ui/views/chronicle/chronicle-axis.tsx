@@ -19,8 +19,8 @@ import { commitsIn } from './chronicle-model.ts';
 import { setChronicle } from '../../viewer/chronicle-store.ts';
 import { readAtPlace } from './reading.ts';
 
-const NUMBERS = 71;
-const NAMES = 89;
+const NUMBERS = 45;
+const NAMES = 63;
 /** A pull that is shorter is a click. */
 const LEAST_PULL = 8;
 
@@ -54,10 +54,10 @@ export function ChronicleAxis({ axis, reading, width, phone }: AxisProps) {
     <svg className="chronicle-axis" viewBox={`0 0 ${width} ${HEAD}`} style={{ height: px(HEAD) }}>
       {!phone && (
         <>
-          <text x={24} y={NUMBERS}>
+          <text x={32} y={NUMBERS}>
             Timestamp
           </text>
-          <text x={24} y={NAMES}>
+          <text x={32} y={NAMES}>
             Commit of
           </text>
         </>
@@ -104,6 +104,7 @@ export function ChronicleAxis({ axis, reading, width, phone }: AxisProps) {
           <text
             key={startTs}
             className="chronicle-name"
+            data-txn={startTs}
             x={x}
             y={NAMES}
             textAnchor="middle"

@@ -68,7 +68,14 @@ describe('the axis', () => {
 
   test('all rows are seen at once where they fit', () => {
     const rows = (height: number, keys: number) => axisOf({ height, keys }).row;
-    expect([rows(628, 12), rows(592, 12), rows(628, 300), rows(410, 12)]).toEqual([40, 37, 40, 32]);
+    expect([rows(624, 12), rows(564, 12), rows(624, 300), rows(410, 12)]).toEqual([42, 37, 40, 32]);
+  });
+
+  test('two keys with three timestamps spread over the picture', () => {
+    const axis = axisOf({ keys: 2, all: { from: 7, to: 10 } });
+    expect(axis.x(10)).toBeGreaterThan(700);
+    expect([axis.row, axis.type]).toEqual([96, 20]);
+    expect(axis.top).toBeGreaterThan(100);
   });
 
   test('on a phone the read is in the middle', () => {

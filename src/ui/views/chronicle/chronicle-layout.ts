@@ -1,22 +1,22 @@
-// Where the Chronicle's timestamps and rows are. Numbers in, numbers out; all in the units of the drawing.
+// Where the timestamps and rows of Versions are. Numbers in, numbers out; all in the units of the drawing.
 
 import type { ChronicleShape } from './chronicle-model.ts';
-import type { Range } from '../../viewer/chronicle-store.ts';
+import type { Range, Zoom } from '../../viewer/chronicle-store.ts';
 
-const ROW = { most: 40, least: 32 };
+const ROW = { most: 96, usual: 40, least: 32 };
 /** Where there is little height, rows are low. */
 const LOW = 340;
-/** Headline, timestamps and names of commits. */
-export const HEAD = 100;
-const FOOT = { desk: 44, phone: 0 };
+/** The handle of the read line, the timestamps and the names of commits. */
+export const HEAD = 72;
+const FOOT = 44;
 
 /** Room for names on the left, and for the values of the newest versions on the right. */
-const NAMES = { desk: 118, phone: 84 };
+const NAMES = { desk: 136, phone: 84 };
 const BEFORE = 22;
 const NOW = { desk: 92, phone: 40 };
 /** So close can timestamps be and have room for a value; so far apart are a few of them. */
 const PITCH_LEAST = 30;
-const PITCH_MOST = 56;
+const PITCH_MOST = 200;
 const PHONE_COLUMNS = 10;
 
 export interface Axis {
@@ -29,6 +29,10 @@ export interface Axis {
   readonly row: number;
   readonly bar: number;
   readonly height: number;
+  /** The size of the values' type. */
+  readonly type: number;
+  /** A few rows stand this far down, a little above the middle of the picture. */
+  readonly top: number;
   readonly x: (at: number) => number;
   /** The nearest timestamp. */
   readonly at: (x: number) => number;
@@ -61,16 +65,28 @@ export function newAxis({ width, height, phone, keys, all, range, read }: AxisIn
   const begin = phone ? left : left + BEFORE;
   const x = (at: number) => begin + (at - shown.from) * pitch;
   const at = (place: number) => Math.round(shown.from + (place - begin) / pitch);
-  const rows = rowsIn(height - HEAD - FOOT[look], keys);
+  const rows = rowsIn(height - HEAD - FOOT, keys, phone);
   return { range: shown, left, right, pitch, ...rows, x, at };
 }
 
 /** All rows at once where they fit, else as many as can be read well. */
-function rowsIn(height: number, keys: number): Pick<Axis, 'row' | 'bar' | 'height'> {
+function rowsIn(
+  height: number,
+  keys: number,
+  phone: boolean,
+): Pick<Axis, 'row' | 'bar' | 'height' | 'type' | 'top'> {
   const fitting = Math.floor(height / Math.max(1, keys));
-  const other = height < LOW ? ROW.least : ROW.most;
-  const row = fitting < ROW.least ? other : Math.min(ROW.most, fitting);
-  return { row, bar: row < 36 ? 24 : 28, height };
+  const other = height < LOW ? ROW.least : ROW.usual;
+  const row = fitting < ROW.least ? other : Math.min(phone ? 56 : ROW.most, fitting);
+  const bar = row < 36 ? 24 : Math.max(28, Math.round(row * 0.62));
+  const type = bar >= 48 ? 20 : bar >= 36 ? 16 : 13;
+  return {
+    row,
+    bar,
+    height,
+    type,
+    top: phone ? 0 : Math.max(0, Math.floor((height - keys * row) * 0.4)),
+  };
 }
 
 /** The top of a bar, by the number of its row. */
@@ -124,6 +140,12 @@ export function scaled(range: Range, all: Range, by: number): Range {
 
 export const moved = (range: Range, all: Range, by: number): Range =>
   within({ ...range, from: range.from + by }, range.to - range.from, all);
+
+export function afterZoom(range: Range, all: Range, zoom: Zoom): Range {
+  if (zoom === 'in' || zoom === 'out') return scaled(range, all, zoom === 'in' ? 0.5 : 2);
+  const step = Math.max(1, Math.round((range.to - range.from) / 2));
+  return moved(range, all, zoom === 'later' ? step : -step);
+}
 
 function within({ from }: Range, length: number, all: Range): Range {
   const begin = Math.max(all.from, Math.min(from, all.to - length));

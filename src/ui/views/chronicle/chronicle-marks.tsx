@@ -91,6 +91,7 @@ function Conflict({ mark, axis, topOf, line }: AnomalyProps & { mark: ConflictMa
   return (
     <g
       className="chronicle-conflict"
+      data-txn={mark.startTs}
       transform={`translate(${from} ${top})`}
       onClick={() => select({ type: 'transaction', startTs: mark.startTs })}
     >

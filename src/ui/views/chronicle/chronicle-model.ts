@@ -159,13 +159,10 @@ function collectedBars(world: World, { writes, collected }: KeyVersions): BarMod
   });
 }
 
-/** What the read finds in a key, and the transaction that wrote it; null: none that is known. */
-export function foundIn(world: World, key: Bytes, at: number): { says: string; by: number | null } {
+/** What the read finds in a key, in words. */
+export function foundIn(world: World, key: Bytes, at: number): string {
   const versions = versionsOfKey(world, key);
-  if (versions === null) return { says: NO_ROW.plate.says, by: null };
-  const { picked, plate } = readOf(world, versions, at);
-  const write = versions.writes.find(({ commitTs }) => commitTs === picked);
-  return { says: plate.says, by: write === undefined ? null : Number(write.startTs) };
+  return (versions === null ? NO_ROW : readOf(world, versions, at)).plate.says;
 }
 
 function readOf(

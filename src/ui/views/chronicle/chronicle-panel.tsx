@@ -1,5 +1,6 @@
-// The panel beside the Chronicle: what the read adds up to and why it needs no lock, and what is worth a look.
+// Now beside Versions, below its headline: what the read adds up to, and what is worth a look.
 
+import { t } from '../../../language/translate.ts';
 import { counted } from '../../../projections/state/format.ts';
 import { totalAt, type Total } from '../../../projections/bank/accounts.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
@@ -43,27 +44,28 @@ export function ChroniclePanel() {
   );
   if (isEmpty) return null;
   return (
-    <section className="chronicle-panel" aria-label={`Read at ${read}`}>
-      <h2 className="chronicle-panel-title">Read at {read}</h2>
-      {total !== null && (
+    <section className="chronicle-panel" aria-label={t('Read at {read}', { read })}>
+      {total === null ? (
+        <p className="job-note">
+          {t(
+            'A snapshot has the newest version of each key that was committed by {read}. Drag the line to read at another timestamp.',
+            { read },
+          )}
+        </p>
+      ) : (
         <p className="chronicle-total">
           <strong>{total.sum}</strong> {total.why}
         </p>
       )}
-      <h3 className="panel-heading">What a snapshot is</h3>
-      <p className="chronicle-says">
-        Of each key, the newest version that was committed by {read}. Writers only add versions, and
-        later ones, so the read needs no lock and no writer waits for it.
-      </p>
       {findings.length > 0 && (
-        <>
-          <h3 className="panel-heading">Worth a look</h3>
+        <div>
+          <h3 className="job-label">{t('Worth a look')}</h3>
           <ul>
             {findings.map((finding) => (
               <Entry key={finding.id} finding={finding} />
             ))}
           </ul>
-        </>
+        </div>
       )}
     </section>
   );

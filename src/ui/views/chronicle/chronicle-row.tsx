@@ -4,7 +4,7 @@ import { memo } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { useModel } from '../../world/live.ts';
-import { select } from '../../viewer/viewer-store.ts';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { clamped, type Axis } from './chronicle-layout.ts';
 import { rowModel, type BarModel, type LockModel, type PlateModel } from './chronicle-model.ts';
 
@@ -23,7 +23,7 @@ export const ChronicleRow = memo(function ChronicleRow({ name, y, axis, read }: 
     [name, range.from, range.to, read],
   );
   return (
-    <g transform={`translate(0 ${y})`} data-key={name}>
+    <g transform={`translate(0 ${y})`} data-row={name}>
       {model.bars.map((bar) => (
         <Bar
           key={bar.commitTs}
@@ -59,24 +59,34 @@ interface BarProps {
 
 /** `inside`: so much lower than its bar. */
 const PLATE = { least: 42, most: 104, inside: 4 };
+
+const useIsSelected = (startTs: number): boolean =>
+  useViewer(({ selection }) => selection?.type === 'transaction' && selection.startTs === startTs);
+
+/** The baseline of a word in the middle of a bar. */
+const baseline = ({ bar, type }: Axis): number => bar / 2 + type * 0.37;
 /** From the edge of a bar to its value. */
 const INSET = 10;
 
 function Bar({ bar, axis, until, picked, covered }: BarProps) {
+  const isSelected = useIsSelected(bar.startTs);
   const start = clamped(axis, axis.x(bar.from));
   const end = bar.to === null ? axis.right : clamped(axis, axis.x(bar.to));
   const width = Math.max(1, end - start - 1);
   const begins = axis.x(bar.from) >= axis.left;
   const room = Math.min(end, until ?? end) - start - INSET - 4;
-  const word = fitting(bar.value, room);
+  const word = fitting(bar.value, room, axis.type);
+  const half = Math.max(PLATE.least, textWidth(word, axis.type, true) + 14) / 2;
   // A value that the plate would cut in half: the plate has it, or is about to leave it.
   const isFree =
-    start + INSET > covered + PLATE.least / 2 ||
-    start + INSET + textWidth(word, TEXT, true) < covered - PLATE.least / 2;
+    start + INSET > covered + half ||
+    start + INSET + textWidth(word, axis.type, true) < covered - half;
   return (
     <g
       className="chronicle-bar"
       data-kind={bar.kind}
+      data-txn={bar.startTs}
+      data-selected={isSelected || undefined}
       data-picked={picked || undefined}
       onClick={() => select({ type: 'transaction', startTs: bar.startTs })}
     >
@@ -90,7 +100,7 @@ function Bar({ bar, axis, until, picked, covered }: BarProps) {
         <path className="chronicle-commit" d={`M${start} 0V${axis.bar}`} />
       )}
       {word !== '' && isFree && bar.kind !== 'collected' && (
-        <text x={start + INSET} y={axis.bar / 2 + 5}>
+        <text x={start + INSET} y={baseline(axis)}>
           {word}
         </text>
       )}
@@ -101,10 +111,10 @@ function Bar({ bar, axis, until, picked, covered }: BarProps) {
 const TEXT = 13;
 
 /** As much of the word as has room; nothing where that would be a letter and a dot. */
-function fitting(word: string, room: number): string {
-  if (textWidth(word, TEXT, true) <= room) return word;
+function fitting(word: string, room: number, size: number): string {
+  if (textWidth(word, size, true) <= room) return word;
   let part = word;
-  while (part.length > 2 && textWidth(`${part}…`, TEXT, true) > room) part = part.slice(0, -1);
+  while (part.length > 2 && textWidth(`${part}…`, size, true) > room) part = part.slice(0, -1);
   return part.length > 2 ? `${part}…` : '';
 }
 
@@ -115,6 +125,7 @@ interface LockProps {
 }
 
 function OpenLock({ lock, axis, covered }: LockProps) {
+  const isSelected = useIsSelected(lock.startTs);
   const start = clamped(axis, axis.x(lock.from));
   const width = axis.right - start;
   const word = `locked by ${lock.by}`;
@@ -129,6 +140,8 @@ function OpenLock({ lock, axis, covered }: LockProps) {
   return (
     <g
       className="chronicle-lock"
+      data-txn={lock.startTs}
+      data-selected={isSelected || undefined}
       onClick={() => select({ type: 'transaction', startTs: lock.startTs })}
     >
       <title>{word}</title>
@@ -149,8 +162,8 @@ function OpenLock({ lock, axis, covered }: LockProps) {
 function Plate({ plate, x, axis }: { plate: PlateModel; x: number; axis: Axis }) {
   const height = axis.bar - PLATE.inside;
   if (x < axis.left || x > axis.right + 1) return null;
-  const word = fitting(plate.word, PLATE.most - 12) || plate.word.slice(0, 2);
-  const width = Math.max(PLATE.least, textWidth(word, TEXT, true) + 14);
+  const word = fitting(plate.word, PLATE.most - 12, axis.type) || plate.word.slice(0, 2);
+  const width = Math.max(PLATE.least, textWidth(word, axis.type, true) + axis.type + 1);
   return (
     <g
       className="chronicle-plate"
@@ -159,7 +172,7 @@ function Plate({ plate, x, axis }: { plate: PlateModel; x: number; axis: Axis })
     >
       <title>{plate.says}</title>
       <rect width={width} height={height} rx={3} />
-      <text x={width / 2} y={height / 2 + 5} textAnchor="middle">
+      <text x={width / 2} y={baseline(axis) - PLATE.inside / 2} textAnchor="middle">
         {word}
       </text>
     </g>

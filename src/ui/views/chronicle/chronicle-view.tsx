@@ -1,18 +1,20 @@
-// The Chronicle: every version of the keys that transactions write, in the order of timestamps, and one line that reads them all
+// Versions: every version of the keys that transactions write, in the order of timestamps, and one line that reads them all
 // at one timestamp. It shows what a snapshot is.
 
-import { memo, useEffect, useMemo, useRef, useState } from 'react';
+import { memo, useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { placeOf } from '../../../projections/state/mvcc.ts';
-import { Button } from '../../kit/button.tsx';
+import { EmptyPicture } from '../../controls/empty-picture.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
 import { px } from '../../kit/place.ts';
-import { textWidth } from '../../kit/text-width.ts';
 import { typeScale } from '../../kit/use-size.ts';
 import { useLive, useModel } from '../../world/live.ts';
-import { runLine } from '../../actions/tools.ts';
+import { useSaying } from '../../viewer/view-words.ts';
 import { ChronicleAxis } from './chronicle-axis.tsx';
-import { ChronicleFoot, refusedWords } from './chronicle-foot.tsx';
+import { ChronicleControls, ChronicleFoot } from './chronicle-foot.tsx';
 import {
+  afterZoom,
   barTop,
   HEAD,
   newAxis,
@@ -27,7 +29,7 @@ import { chronicleShape, type ChronicleShape } from './chronicle-model.ts';
 import type { Range } from '../../viewer/chronicle-store.ts';
 import { ChronicleRow } from './chronicle-row.tsx';
 import { setChronicle, useChronicle } from '../../viewer/chronicle-store.ts';
-import { KeyMenu } from './key-menu.tsx';
+import { KeyName } from './key-name.tsx';
 import { ReadLine } from './read-line.tsx';
 import { readAtPlace } from './reading.ts';
 import { useDrag } from './use-drag.ts';
@@ -47,18 +49,17 @@ export const ChronicleView = memo(function ChronicleView(props: ChronicleProps) 
 const FIRST_WRITES = ['begin', 'txn-put ann 100', 'txn-put bob 100', 'commit'];
 
 function Empty() {
-  const { session } = useLive();
-  const write = async () => {
-    for (const line of FIRST_WRITES) await runLine(session, line);
-  };
+  useSaying({
+    what: t('No transaction has written a key yet.'),
+    then: t('Only transactions write versions. A raw key has just one value.'),
+  });
   return (
-    <div className="chronicle-empty">
-      <p>
-        <strong>No transaction has written a key yet.</strong> Each version that one writes will be
-        a bar here, from its commit to the next one.
-      </p>
-      <Button onClick={() => void write()}>Write ann = 100 and bob = 100</Button>
-    </div>
+    <>
+      <PictureHead title={t('No versions')} />
+      <EmptyPicture lines={FIRST_WRITES} button={t('Write ann = 100 and bob = 100')}>
+        {t('Each version of a key will be a bar here, from its commit to the next one.')}
+      </EmptyPicture>
+    </>
   );
 }
 
@@ -74,7 +75,7 @@ function useAxis({ all: { from, to }, read, ...input }: AxisInput): Axis {
 }
 
 function Drawn({ width, height, phone, shape }: ChronicleProps & { shape: ChronicleShape }) {
-  const { read: chosen, range, hidden, stopped } = useChronicle();
+  const { read: chosen, range, hidden } = useChronicle();
   const reading = readingOf(shape, chosen);
   const keys = shape.keys.filter(({ key }) => !hidden.includes(key));
   const axis = useAxis({
@@ -86,57 +87,44 @@ function Drawn({ width, height, phone, shape }: ChronicleProps & { shape: Chroni
     all: shape.all,
     read: reading.read,
   });
+  useSaying({
+    what: t('A read at timestamp {read} sees one version of every key.', { read: reading.read }),
+    then: t('It needs no lock: whatever commits later gets a later timestamp.'),
+  });
+  const count = shape.keys.length;
+  const style = { top: px(axis.top), '--value-type': axis.type } as CSSProperties;
   return (
     <div className="chronicle" data-phone={phone || undefined}>
-      {phone ? (
-        <p className="chronicle-headline">
-          {stopped ? refusedWords(reading.first) : 'Swipe to read at another time'}
-        </p>
-      ) : (
-        <Headline read={reading.read} width={width} />
-      )}
-      <ChronicleAxis axis={axis} reading={reading} width={width} phone={phone} />
-      <Rows
-        axis={axis}
-        reading={reading}
-        keys={keys}
-        width={width}
-        phone={phone}
-        safePoint={shape.safePoint}
-        all={shape.all}
-      />
-      <ReadLine
-        axis={axis}
-        reading={reading}
-        height={HEAD - 34 + Math.min(axis.height, keys.length * axis.row) + 8}
-      />
-      {!phone && <ChronicleFoot axis={axis} reading={reading} shape={shape} />}
+      <PictureHead
+        title={t('{count, plural, one {# key} other {# keys}}', { count })}
+        about={phone ? t('swipe to read at another time') : t('with every version, by timestamp')}
+      >
+        <ChronicleControls axis={axis} all={shape.all} phone={phone} />
+      </PictureHead>
+      <div className="chronicle-sheet" style={style}>
+        <ChronicleAxis axis={axis} reading={reading} width={width} phone={phone} />
+        <Rows
+          axis={axis}
+          reading={reading}
+          keys={keys}
+          width={width}
+          phone={phone}
+          safePoint={shape.safePoint}
+          all={shape.all}
+        />
+        <ReadLine
+          axis={axis}
+          reading={reading}
+          height={HEAD + Math.min(axis.height, keys.length * axis.row)}
+        />
+        <ChronicleFoot
+          axis={axis}
+          reading={reading}
+          safePoint={shape.safePoint}
+          top={HEAD + Math.min(axis.height, keys.length * axis.row)}
+        />
+      </div>
     </div>
-  );
-}
-
-const WHY = 'It needs no lock: whatever commits later gets a later timestamp.';
-const seen = (read: number): string => `A read at timestamp ${read} sees one version of every key.`;
-
-/** Under the stage of a phone. */
-export function ChronicleCaption() {
-  const chosen = useChronicle(({ read }) => read);
-  const read = useModel((world) => readingOf(chronicleShape(world), chosen).read, [chosen]);
-  return (
-    <p className="caption">
-      {seen(read)} {WHY}
-    </p>
-  );
-}
-
-function Headline({ read, width }: { read: number; width: number }) {
-  const what = seen(read);
-  const room = width - 48 - textWidth(what, 17, true);
-  return (
-    <p className="chronicle-headline">
-      <strong>{what}</strong>
-      {textWidth(WHY, 14) < room && ` ${WHY}`}
-    </p>
   );
 }
 
@@ -156,6 +144,7 @@ const AHEAD = 3;
 function Rows({ axis, reading, keys, safePoint, all, width, phone }: RowsProps) {
   const scroller = useRef<HTMLDivElement>(null);
   const [scrolled, setScrolled] = useState(0);
+  useZoomWish(axis.range, all);
   useSought(scroller, { keys, reading, axis }, all);
   const { row, height: room } = axis;
   const height = keys.length * row;
@@ -223,13 +212,21 @@ function Rows({ axis, reading, keys, safePoint, all, width, phone }: RowsProps) 
               width: px(axis.left - (phone ? 4 : 10)),
             }}
           >
-            <KeyMenu name={key} read={reading.read} />
+            <KeyName name={key} read={reading.read} />
             {begins && !phone && <span>R{region}</span>}
           </div>
         );
       })}
     </div>
   );
+}
+
+/** Only the picture knows which timestamps are in sight, so it carries out a wish to zoom or to move. */
+function useZoomWish(range: Range, all: Range): void {
+  const wish = useChronicle((state) => state.zoom);
+  useEffect(() => {
+    if (wish !== null) setChronicle({ zoom: null, range: afterZoom(range, all, wish) });
+  }, [wish, range, all]);
 }
 
 /** Goes to what was asked for. */

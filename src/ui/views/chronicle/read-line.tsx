@@ -20,7 +20,7 @@ export function ReadLine({ axis, reading, height }: ReadLineProps) {
   useEffect(() => {
     // The arrows belong to the line, unless the viewer is busy elsewhere.
     const active = document.activeElement;
-    const isFree = active === document.body || active?.closest('.top-views') !== null;
+    const isFree = active === document.body || active?.closest('.view-tabs') !== null;
     if (isFree) line.current?.focus({ preventScroll: true });
   }, []);
   const drag = useDrag(

@@ -1,33 +1,28 @@
-// The panel beside the comparison: when a transfer counts, which protocol TiKV chooses, and what to try.
+// Now beside the comparison, below its headline: when a transfer counts, and which protocol TiKV chooses.
 
-import { wordOf } from '../../../projections/wording/line-word.ts';
-import type { Comparison, TransferToCompare } from '../../../lab/compare/compare.ts';
-import { Button } from '../../kit/button.tsx';
-import { CloseButton } from '../../kit/close-button.tsx';
-import { useSession } from '../../world/live.ts';
-import { runLine } from '../../actions/tools.ts';
-import { closeComparison, playAgain, useCompare } from '../../viewer/compare-store.ts';
+import { t } from '../../../language/translate.ts';
+import { comparisonActions } from '../../actions/table/picture-actions.ts';
+import { ActionButton } from '../../controls/action-button.tsx';
+import { useCompare } from '../../viewer/compare-store.ts';
 import { wordsFor } from './compare-words.ts';
 
-/** TiDB's defaults. (tikv-client.async-commit.keys-limit, total-key-size-limit) */
-const CHOICE = [
-  ['One-phase', 'all keys in one Region'],
-  ['Async', 'up to 256 keys, 4 KiB together'],
-  ['Two-phase', 'everything else'],
-] as const;
+/** These are TiDB's defaults. (tikv-client.async-commit.keys-limit, total-key-size-limit) */
+const choices = (): (readonly [way: string, keys: string])[] => [
+  [t('One-phase'), t('all keys in one Region')],
+  [t('Async'), t('up to 256 keys, 4 KiB together')],
+  [t('Two-phase'), t('everything else')],
+];
 
 export function ComparePanel() {
   const comparison = useCompare((state) => state.comparison);
-  return comparison === null ? null : <Open comparison={comparison} />;
-}
-
-function Open({ comparison }: { comparison: Comparison }) {
+  if (comparison === null) return null;
+  const { kill, again } = comparisonActions(comparison.transfer);
   return (
-    <section className="compare-panel" aria-label="Three ways to commit">
-      <header className="inspector-head">
-        <h2 className="inspector-title">When does the transfer count?</h2>
-        <CloseButton closes="Back to the cluster" onClose={closeComparison} />
-      </header>
+    <section className="compare-panel" aria-label={t('Three ways to commit')}>
+      <div className="compare-actions">
+        <ActionButton look="primary" action={kill} />
+        <ActionButton action={again} />
+      </div>
       <dl className="compare-counting">
         {comparison.ways.map((way) => {
           const [when, because] = wordsFor(way).counts;
@@ -39,10 +34,10 @@ function Open({ comparison }: { comparison: Comparison }) {
           );
         })}
       </dl>
-      <h3 className="panel-heading">Which one does TiKV use?</h3>
       <table className="compare-choice">
+        <caption className="job-label">{t('Which one does TiKV use?')}</caption>
         <tbody>
-          {CHOICE.map(([way, keys]) => (
+          {choices().map(([way, keys]) => (
             <tr key={way}>
               <th scope="row">{way}</th>
               <td>{keys}</td>
@@ -50,26 +45,6 @@ function Open({ comparison }: { comparison: Comparison }) {
           ))}
         </tbody>
       </table>
-      <CompareActions transfer={comparison.transfer} />
     </section>
-  );
-}
-
-export function CompareActions({ transfer }: { transfer: TransferToCompare }) {
-  const session = useSession();
-  const { amount, from, to, kill } = transfer;
-  const line = `compare move ${amount} ${wordOf(from)} ${wordOf(to)}`;
-  return (
-    <div className="compare-actions">
-      <Button
-        icon={kill ? 'heal' : 'kill'}
-        onClick={() => void runLine(session, kill ? line : `${line} --kill`)}
-      >
-        {kill ? 'Let c1 live' : 'Kill c1 in all three'}
-      </Button>
-      <Button icon="restart" onClick={playAgain}>
-        Play again
-      </Button>
-    </div>
   );
 }

@@ -1,14 +1,17 @@
 // One transfer, committed in three ways, over the stage: fewer round trips, and more to look at when the client dies.
 
 import { useRef, useState } from 'react';
+import { t } from '../../../language/translate.ts';
 import { roundTrips, WAYS, SHORT_WAYS } from '../../../lab/compare/compare-text.ts';
 import type { ComparedWay, Comparison } from '../../../lab/compare/compare.ts';
-import { duration, plural } from '../../../projections/state/format.ts';
-import { Button } from '../../kit/button.tsx';
+import { duration, listed, plural } from '../../../projections/state/format.ts';
+import { comparisonActions } from '../../actions/table/picture-actions.ts';
+import { ActionButton } from '../../controls/action-button.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
+import { useSaying } from '../../viewer/view-words.ts';
 import { px } from '../../kit/place.ts';
-import { CompareActions } from './compare-panel.tsx';
 import { endOf, type Scale } from './compare-layout.ts';
-import { closeComparison, useCompare } from '../../viewer/compare-store.ts';
+import { useCompare } from '../../viewer/compare-store.ts';
 import { WayLanes } from './compare-way.tsx';
 import { readerWords, wordsFor } from './compare-words.ts';
 
@@ -19,14 +22,14 @@ interface CompareProps {
   readonly phone: boolean;
 }
 
-const HEAD = 44;
+const HEAD = 20;
 const FOOT = 40;
 /** Of one way; where there is less, the picture scrolls. */
 const LEAST = 122;
 /** The columns beside the lanes. */
 const COUNTS = 196;
 const READER = 210;
-const EDGE = 24;
+const EDGE = 32;
 
 const DIES = 'If c1 dies, a reader looks at';
 const DIED = 'c1 died. A reader looked at';
@@ -34,8 +37,38 @@ const DIED = 'c1 died. A reader looked at';
 export function CompareView({ width, height, phone }: CompareProps) {
   const comparison = useCompare((state) => state.comparison);
   if (comparison === null) return null;
+  return (
+    <>
+      <Head comparison={comparison} phone={phone} />
+      {phone ? (
+        <PhoneView comparison={comparison} width={width} />
+      ) : (
+        <DeskView comparison={comparison} width={width} height={height} />
+      )}
+    </>
+  );
+}
+
+function Head({ comparison, phone }: { comparison: Comparison; phone: boolean }) {
+  const trips = [...new Set(comparison.ways.map((way) => `${roundTrips(way)}`))];
+  useSaying({
+    what: t('The same transfer takes {trips} round trips.', { trips: listed(trips, 'or') }),
+    then: t('It depends on when the transfer counts.'),
+  });
+  const { close } = comparisonActions(comparison.transfer);
+  return (
+    <PictureHead title={t('Three ways to commit')}>
+      <ActionButton look={phone ? 'bare' : 'plain'} action={close} />
+    </PictureHead>
+  );
+}
+
+function DeskView({
+  comparison,
+  width,
+  height,
+}: Omit<CompareProps, 'phone'> & { comparison: Comparison }) {
   const { ways } = comparison;
-  if (phone) return <PhoneView comparison={comparison} width={width} />;
   const hasFoot = height >= 560;
   const room = Math.max(LEAST, (height - HEAD - (hasFoot ? FOOT : 0)) / ways.length);
   const lanes = width - COUNTS - READER - 2 * EDGE;
@@ -54,7 +87,6 @@ export function CompareView({ width, height, phone }: CompareProps) {
       tabIndex={0}
     >
       <header className="compare-head" style={{ height: px(HEAD) }}>
-        <h2>The same transfer, committed in three ways.</h2>
         <span style={{ width: px(READER) }}>{comparison.transfer.kill ? DIED : DIES}</span>
       </header>
       {ways.map((way) => (
@@ -164,7 +196,6 @@ function PhoneView({ comparison, width }: { comparison: Comparison; width: numbe
             {SHORT_WAYS[way.path]()}
           </button>
         ))}
-        <Button look="bare" icon="close" aria-label="Close" onClick={closeComparison} />
       </div>
       <div
         ref={swiped}
@@ -182,7 +213,6 @@ function PhoneView({ comparison, width }: { comparison: Comparison; width: numbe
           </article>
         ))}
       </div>
-      <CompareActions transfer={comparison.transfer} />
     </section>
   );
 }

@@ -1,6 +1,7 @@
 // A client's cached map beside the true one, with PD above them and the client's newest request between them.
 
-import { useState, type CSSProperties, type FormEvent } from 'react';
+import { useState, type CSSProperties, type FormEvent, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
 import { hexOf } from '../../../base/bytes.ts';
 import type { MapKey } from '../../../projections/pd/ordered-map.ts';
 import { nodeName } from '../../../projections/state/format.ts';
@@ -27,6 +28,8 @@ import {
   useSight,
   type PictureProps,
 } from './picture-parts.tsx';
+import { Leads, RegionTitle } from './region-parts.tsx';
+import { useSaying, type ViewWords } from '../../viewer/view-words.ts';
 
 const clientsOf = (world: World): NodeId[] => Object.keys(world.clients);
 
@@ -41,6 +44,29 @@ function useClient(step: string) {
     clients,
     client: clients.find((each) => each === own) ?? pointed ?? clients[0] ?? 'c1',
     choose,
+  };
+}
+
+function cacheWords({ client, isUp, cache }: ClientMap): ViewWords {
+  const wrong = cache.filter(({ state }) => state !== 'same').length;
+  if (!isUp)
+    return { what: t('{client} is down.', { client }), then: t('Its cache is gone with it.') };
+  if (cache.length === 0)
+    return {
+      what: t('{client} knows no Region yet.', { client }),
+      then: t('It asks PD when it first needs one, and remembers the answer.'),
+    };
+  if (wrong === 0)
+    return {
+      what: t('{client}’s cache is right.', { client }),
+      then: t('It sends requests for these Regions straight to their leaders, without asking PD.'),
+    };
+  return {
+    what: t('{client} is wrong about {wrong, plural, one {# Region} other {# Regions}}.', {
+      client,
+      wrong,
+    }),
+    then: t('Nobody tells a client about a change. It finds out when a request fails.'),
   };
 }
 
@@ -124,6 +150,7 @@ export function ClientMapView(props: PictureProps) {
   const [picked, pick] = useState<MapKey | null>(null);
   const at = layOut(model, props);
   const { sought, regions, cache } = model;
+  useSaying(cacheWords(model));
   const home = sought && at.box(sought.row);
   const sight = useSight(
     props.height,
@@ -224,12 +251,17 @@ function Directory({ model }: { model: ClientMap }) {
   );
 }
 
-function Description({ id, range, version, leader }: Described) {
+interface DescriptionProps extends Pick<Described, 'range' | 'version'> {
+  readonly name: ReactNode;
+  readonly leads: ReactNode;
+}
+
+function Description({ name, range, version, leads }: DescriptionProps) {
   return (
     <p className="routes-words">
-      <strong>Region {id}</strong> <code title={range}>{range}</code>{' '}
+      {name} <code title={range}>{range}</code>{' '}
       <span>
-        <b>epoch {version}</b> · {leader === null ? 'no leader' : `${nodeName(leader)} leads`}
+        <b>{t('epoch {version}', { version })}</b> · {leads}
       </span>
     </p>
   );
@@ -254,7 +286,15 @@ function Cached({ entry, model: { sought, client }, at }: PartProps & { entry: C
       data-size={sizeOf(box.height, at)}
       style={box}
     >
-      <Description {...entry} />
+      <Description
+        {...entry}
+        name={<RegionTitle id={id} tools={false} />}
+        leads={
+          entry.leader === null
+            ? t('no leader')
+            : t('{store} leads', { store: nodeName(entry.leader) })
+        }
+      />
       {state !== 'same' && <em>{state}</em>}
       {holds && state === 'out of date' && box.height >= 110 && (
         <p
@@ -287,12 +327,16 @@ function Real({ region, row, model: { sought, cache }, at, onPick }: RealProps) 
   return (
     <li
       className="routes-region"
-      data-region={region.id}
+      data-band={region.id}
       data-cut={isCut || undefined}
       data-size={sizeOf(box.height, at)}
       style={box}
     >
-      <Description {...region} />
+      <Description
+        {...region}
+        name={<RegionTitle id={region.id} tools={onPick !== null} />}
+        leads={<Leads id={region.id} />}
+      />
       {isCut && region.from !== null && at.wide && (
         <mark className="ellipsis">split at {region.from}</mark>
       )}

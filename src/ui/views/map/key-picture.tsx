@@ -1,10 +1,14 @@
 // One of the pictures of keys, on the stage or on the wall. It is drawn in units of its own, and scaled as a whole.
 
+import { t } from '../../../language/translate.ts';
 import type { KeyPicture as Name } from '../../../scenes/scene-format.ts';
-import { Button } from '../../kit/button.tsx';
+import { keysSwitch } from '../../actions/table/picture-actions.ts';
+import { PictureSwitch } from '../../controls/picture-switch.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useInScene, useScene, type SceneState } from '../../world/scene-store.ts';
-import { setViewer } from '../../viewer/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
 import { ClientMapView } from './client-map-view.tsx';
 import { LocksView } from './locks-view.tsx';
 import { MapView } from './map-view.tsx';
@@ -13,6 +17,8 @@ import { RangeOrHashView } from './range-or-hash-view.tsx';
 import { ReadsView } from './reads-view.tsx';
 import { SplitsView } from './splits-view.tsx';
 import { VersionsView } from './versions-view.tsx';
+import { orderedMap } from '../../../projections/pd/ordered-map.ts';
+import type { World } from '../../../projections/state/world.ts';
 
 const VIEWS = {
   map: MapView,
@@ -23,15 +29,6 @@ const VIEWS = {
   reads: ReadsView,
   locks: LocksView,
 };
-
-const SWITCH = [
-  ['map', 'Keys'],
-  ['versions', 'Versions'],
-  ['client-map', 'Clients'],
-] as const;
-
-/** The switch has a row of its own above the picture. */
-const SWITCH_HEIGHT = 40;
 
 function questionOf({
   scene,
@@ -61,37 +58,46 @@ export function KeyPicture({ name, width, height, scale, wallFrom }: KeyPictureP
   const inScene = useInScene();
   const wall = wallFrom !== undefined;
   const tools = useRoute((route) => !inScene || route.tools === true) && !wall;
-  const hasSwitch = tools && SWITCH.some(([view]) => view === name);
-  const above = hasSwitch ? SWITCH_HEIGHT : 0;
   const View = VIEWS[name];
   return (
     <div
       className="keys"
       data-wall={wall || undefined}
-      style={{ width, height, scale: `${scale}`, left: wallFrom, paddingTop: above }}
+      style={{ width, height, scale: `${scale}`, left: wallFrom }}
     >
-      {hasSwitch && (
-        <div className="keys-switch" role="group" aria-label="What the map shows">
-          {SWITCH.map(([view, word]) => (
-            <Button
-              key={view}
-              look="small"
-              aria-pressed={view === name}
-              onClick={() => setViewer({ view })}
-            >
-              {word}
-            </Button>
-          ))}
-        </div>
-      )}
+      {tools && <KeysHead name={name} />}
       <View
         width={width}
         question={question}
         tools={tools}
         wall={wall}
         step={step}
-        height={height - above}
+        height={height}
       />
     </div>
+  );
+}
+
+function countsOf(world: World): { readonly keys: number; readonly regions: number } {
+  const { regions } = orderedMap(world);
+  const keys = regions.reduce((sum, { entries }) => sum + entries.length, 0);
+  return { keys, regions: regions.length };
+}
+
+function KeysHead({ name }: { readonly name: Name }) {
+  const { phone } = useScreenKind();
+  const { keys, regions } = useModel(countsOf);
+  const choices = keysSwitch(name);
+  // The other pictures belong to a lesson, and have no switch.
+  if (!choices.some(({ isOn }) => isOn)) return null;
+  const control = <PictureSwitch name={t('What Keys shows')} choices={choices} />;
+  if (phone) return <PictureHead>{control}</PictureHead>;
+  return (
+    <PictureHead
+      title={t('{keys, plural, =0 {No keys} one {# key} other {# keys}}', { keys })}
+      about={t('in {regions, plural, one {# Region} other {# Regions}}', { regions })}
+    >
+      {control}
+    </PictureHead>
   );
 }

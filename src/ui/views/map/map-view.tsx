@@ -1,6 +1,7 @@
 // The ordered map: all keys in the order of their bytes, the Regions that hold them, and an iterator to move by hand.
 
 import { useMemo, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { textOf } from '../../../base/bytes.ts';
 import {
   orderedMap,
@@ -39,27 +40,35 @@ import {
   type Sight,
 } from './picture-parts.tsx';
 import { useScene } from '../../world/scene-store.ts';
+import { Leads, RegionTitle, Replicas } from './region-parts.tsx';
+import { button } from '../../kit/press.ts';
+import { useSaying } from '../../viewer/view-words.ts';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
 
 const SAMPLE = ['put joe 30', 'put ann 100', 'put tom 80', 'put eve 55', 'put bob 70'];
 
 type Measures = ReturnType<typeof measuresOf>;
 
 /** Rows shrink until the map fits. One that is too long for that scrolls. */
-function measuresOf({ width, height, wall }: PictureProps, map: OrderedMap) {
-  const size = width >= 900 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
+function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMap) {
+  const size = width >= 860 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
   const narrow = size === 'narrow';
   const margin = { wide: 32, medium: 16, narrow: wall ? 0 : 8 }[size];
   const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
   // What the rows leave is for the Regions and, in a wide picture, the stores.
   const rest = { wide: 404, medium: 230, narrow: 136 }[size];
   const rowWidth = Math.max(96, Math.min(narrow ? 200 : 300, width - left - rest));
-  const head = narrow ? 0 : height >= 700 ? 124 : 76;
-  const [pad, gap] = narrow || height < 700 ? [2, 4] : [4, 10];
+  const head = narrow ? 0 : height >= 700 ? 124 : tools && height >= 520 ? 96 : 76;
+  const [pad, gap] = narrow || height < (tools ? 520 : 700) ? [2, 4] : [4, 10];
   const lines = map.regions.reduce((sum, { entries }) => sum + entries.length, 1);
   const room = height - head - 20 - map.regions.length * (2 * pad + gap);
   const fitting = Math.floor(room / lines);
-  const pitch = fitting < 20 ? 32 : Math.max(wall ? 20 : 26, Math.min(narrow ? 36 : 44, fitting));
-  return { size, margin, left, rowWidth, head, pitch, pad, gap, least: 60 } as const;
+  const most = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
+  const pitch = fitting < 20 ? 32 : Math.max(wall ? 20 : 26, Math.min(most, fitting));
+  // A short map stands a little above the middle of the workbench's picture.
+  const top =
+    tools && !narrow ? Math.max(0, Math.floor((room - Math.max(lines, 3) * pitch) / 3)) : 0;
+  return { size, margin, left, rowWidth, head, pitch, pad, gap, top, least: 60 } as const;
 }
 
 /** The visitor's own cursor, until a client's scan is newer. While a question is ahead, only a scan brings one. */
@@ -98,20 +107,34 @@ export function MapView(props: PictureProps) {
     `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
   );
   const visited = new Set(walk?.visited);
+  useSaying({
+    what: t('The cluster stores one sorted map.'),
+    then:
+      walk === null
+        ? t('Each key that you write will appear here, in the order of its bytes.')
+        : walkWords(walk),
+  });
   const style = {
+    paddingTop: at.top,
     '--left': `${at.left}px`,
     '--row-width': `${at.rowWidth}px`,
     '--row-height': `${pitch - (pitch > 34 ? 4 : 2)}px`,
     '--margin': `${at.margin}px`,
   } as CSSProperties;
   return (
-    <div className="keys-map" data-size={at.size} data-low={pitch < 38 || undefined} style={style}>
+    <div
+      className="keys-map"
+      data-size={at.size}
+      data-low={pitch < 38 || undefined}
+      data-tall={pitch >= 56 || undefined}
+      style={style}
+    >
       {at.head > 0 && <Headings map={map} at={at} />}
       <ScrollingList sight={sight} name="The ordered map" height={layout.height + 20}>
         {layout.bands
           .filter(({ y, height }) => sight.shows(y, y + height))
           .map((band) => (
-            <RegionBand key={band.region.id} band={band} />
+            <RegionBand key={band.region.id} band={band} tools={props.tools} />
           ))}
         <ul aria-label="Keys, in order">
           {layout.rows
@@ -122,6 +145,7 @@ export function MapView(props: PictureProps) {
                 row={row}
                 tagged={map.spaces.length > 1}
                 state={row.entry === null ? 'sought' : visited.has(row) ? 'found' : 'plain'}
+                isThing={props.tools && row.entry !== null}
                 onPick={cursor === null ? undefined : () => seek(row)}
               />
             ))}
@@ -181,15 +205,15 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
   );
 }
 
-function RegionBand({ band: { region, y, height } }: { band: Band }) {
-  const { id, from, to, stores, leader } = region;
+function RegionBand({ band: { region, y, height }, tools }: { band: Band; tools: boolean }) {
+  const { id, from, to, stores } = region;
   // A lesson's first question is about the ends of a range, and these words would answer it.
   const mayExplain = useScene(
     ({ scene, steps }) => scene === null || steps.some(({ answer }) => answer !== null),
   );
-  const leads = leader === null ? 'no leader' : `${nodeName(leader)} leads`;
+  const leads = <Leads id={id} />;
   return (
-    <div className="keys-band" data-region={id} style={{ top: y, height }}>
+    <div className="keys-band" data-band={id} style={{ top: y, height }}>
       <i className="keys-range" data-from={from !== null} data-to={to !== null} />
       {height >= 128 && mayExplain && (
         <>
@@ -199,12 +223,12 @@ function RegionBand({ band: { region, y, height } }: { band: Band }) {
       )}
       <div className="keys-region">
         <p>
-          <strong>Region {id}</strong>
+          <RegionTitle id={id} tools={tools} />
           <code title={rangeWords(region)}>{rangeWords(region)}</code>
           <span className="keys-leader">{leads}</span>
         </p>
         <p className="keys-stores">
-          <b>{stores.map(nodeName).join(', ')}</b>
+          {tools ? <Replicas region={region} /> : <b>{stores.map(nodeName).join(', ')}</b>}
           {leads}
         </p>
       </div>
@@ -217,21 +241,29 @@ interface RowProps {
   /** The map has keys of both spaces. */
   readonly tagged: boolean;
   readonly state: 'plain' | 'found' | 'sought';
+  /** A press also selects it. */
+  readonly isThing: boolean;
   readonly onPick: (() => void) | undefined;
 }
 
-function KeyRow({ row: { key, space, entry, y }, tagged, state, onPick }: RowProps) {
+function KeyRow({ row: { key, space, entry, y }, tagged, state, isThing, onPick }: RowProps) {
+  const isChosen = useViewer(({ selection }) => selection?.type === 'key' && selection.key === key);
+  const choose = (): void => select({ type: 'key', key });
   const tags = [tagged && space, entry?.locked === true && 'locked'].filter(Boolean).join(', ');
   return (
     <li
       className="keys-row"
       data-key={key}
+      data-chosen={isThing && isChosen}
       data-state={state}
       style={{ top: y }}
       title={entry === null ? undefined : `${typedOf(key)} = ${textOf(entry.value.slice(0, 200))}`}
-      onClick={onPick}
+      onClick={() => {
+        onPick?.();
+        if (isThing) choose();
+      }}
     >
-      <code>
+      <code {...(isThing && state === 'found' && button(choose))}>
         <span>{key === '' ? '(start)' : typedOf(key.slice(0, 64))}</span>
         {tags !== '' && <small>{tags}</small>}
       </code>

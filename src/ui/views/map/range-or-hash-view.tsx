@@ -224,7 +224,7 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
   return (
     <div className="keys-regions" ref={ref}>
       {placement.regions.map(({ id, keys, asked }, i) => (
-        <div key={id} className="keys-column" data-region={id} data-asked={asked || undefined}>
+        <div key={id} className="keys-column" data-band={id} data-asked={asked || undefined}>
           <h3>
             <span>Region {id}</span> <code>{labels[i]}</code>
           </h3>
@@ -258,7 +258,7 @@ function useFlights() {
   useLayoutEffect(() => {
     for (const item of ref.current?.querySelectorAll<HTMLElement>('[data-key]') ?? []) {
       const key = item.dataset['key'] ?? '';
-      const region = item.closest<HTMLElement>('[data-region]')?.dataset['region'] ?? '';
+      const region = item.closest<HTMLElement>('[data-band]')?.dataset['band'] ?? '';
       const was = places.current.get(key);
       const x = item.offsetLeft;
       const y = item.offsetTop;

@@ -2,6 +2,7 @@
 // garbage collection has removed.
 
 import { useMemo, type CSSProperties, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { Slider } from '../../kit/slider.tsx';
 import { useModel } from '../../world/live.ts';
@@ -29,6 +30,7 @@ import {
   type VersionRow,
   type VersionsModel,
 } from './versions-model.ts';
+import { useSaying } from '../../viewer/view-words.ts';
 
 const SAMPLE = ['100', '90', '70'].flatMap((value) => ['begin', `put ann ${value}`, 'commit']);
 
@@ -106,6 +108,10 @@ export function VersionsView(props: PictureProps) {
   } as CSSProperties;
   const bars = at.size !== 'narrow' && rows.length > 0;
   const keyEnd = (tops[rows.findLastIndex((row) => row.key === key)] ?? 0) + at.pitch;
+  useSaying({
+    what: t('Each version of a key is a row on disk.'),
+    then: landing?.sentence ?? t('Only transactions write versions. A raw key has just one value.'),
+  });
   const collectTo = Math.min(position, newest);
   return (
     <div

@@ -2,6 +2,7 @@
 // who waits for whom, and the locks. Which bars there are is React's; where they are, is set once an animation frame.
 
 import { memo, useRef } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { placeOf } from '../../kit/place.ts';
@@ -12,6 +13,7 @@ import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { LockedKeys } from './txn-list.tsx';
 import { txnTimes, waitChains, type TxnRow } from './txn-times-model.ts';
 import { WaitGraph } from './wait-graph.tsx';
+import { EmptyPicture } from '../../controls/empty-picture.tsx';
 
 interface TimesProps {
   /** In the units of the drawing. */
@@ -19,9 +21,9 @@ interface TimesProps {
   readonly height: number;
 }
 
-const LABELS = 176;
-const MARGIN = 24;
-const TOP = 84;
+const LABELS = 184;
+const MARGIN = 32;
+const TOP = 40;
 /** The newest moment stands here, between the labels and the right edge. */
 const NOW = 0.64;
 const BAR = 26;
@@ -43,22 +45,13 @@ export const TxnTimes = memo(function TxnTimes({ width, height }: TimesProps) {
   const { left, head } = axisOf(width);
   const yOf = new Map(rows.map(({ startTs }, i) => [startTs, TOP + i * pitch + pitch / 2]));
   const bottom = TOP + Math.max(1, rows.length) * pitch;
-  if (rows.length === 0)
-    return (
-      <p className="times-empty">
-        No transaction is under way. Send one from the form below: choose <strong>move</strong>, or
-        type <code>begin</code>, <code>put ann 100</code>, <code>commit</code>.
-      </p>
-    );
+  if (rows.length === 0) return <NoTransaction />;
   return (
     <>
       <svg className="weave-marks times" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
         <clipPath id="times-past">
           <rect x={left} y="0" width={head - left} height={height} />
         </clipPath>
-        <text className="weave-label" x={MARGIN} y={TOP - 14}>
-          Transactions
-        </text>
         <Ticks stretch={stretch} left={left} head={head} bottom={bottom} />
         {rows.map((row, i) => (
           <g key={row.startTs}>
@@ -88,7 +81,7 @@ export const TxnTimes = memo(function TxnTimes({ width, height }: TimesProps) {
           x: MARGIN,
           y: bottom + 12,
           width: width - 2 * MARGIN,
-          height: Math.max(0, height - bottom - 46),
+          height: Math.max(0, height - bottom - 20),
         })}
       >
         <section aria-label="Who waits for whom">
@@ -111,6 +104,14 @@ export const TxnTimes = memo(function TxnTimes({ width, height }: TimesProps) {
     </>
   );
 });
+
+const SAMPLE = ['begin', 'txn-put ann 100', 'txn-put bob 100', 'commit'];
+
+const NoTransaction = () => (
+  <EmptyPicture lines={SAMPLE} button={t('Write ann = 100 and bob = 100')}>
+    {t('No transaction is under way. Each one will get a row here, with a bar for each step.')}
+  </EmptyPicture>
+);
 
 /** A button over each row, with all that its bars say. */
 function Hits({

@@ -1,11 +1,13 @@
 // The stage of a program: which moment is shown, the cluster at that moment, and the list of calls.
 
 import { useEffect, useRef, type ReactNode } from 'react';
-import { isCatchingUp } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
+import { isCatchingUp, type SessionState } from '../../../browser/protocol/session-types.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
-import { Window } from '../../kit/window.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
+import { useSaying } from '../../viewer/view-words.ts';
 import {
   useFrameAndLayout,
   useIsPast,
@@ -13,55 +15,49 @@ import {
   useModel,
   useSessionState,
 } from '../../world/live.ts';
-import { isTimeRunning, toggleTime } from '../../actions/playground.ts';
+import { isTimeRunning } from '../../actions/playground.ts';
 import { useRunEnd } from '../../actions/program-run.ts';
 import { useInScene } from '../../world/scene-store.ts';
 import { CallList } from './call-list.tsx';
 import { ProgramPicture } from './program-picture.tsx';
-import { chooseNothing, useChosen } from './program-store.ts';
+import { chooseNothing, useCallLog, useChosen } from './program-store.ts';
+import { programWords } from './program-words.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 
-interface Props {
-  /** Buttons at the end of the first line. */
-  readonly parts?: ReactNode;
-  /** On a phone, what the sheet says about the chosen row. */
-  readonly explanation?: ReactNode;
+/** The view Calls, on the workbench. */
+export function CallsView() {
+  const { phone } = useScreenKind();
+  const isChosen = useChosen(({ chosen }) => chosen !== null);
+  const aside = useAside();
+  useForgetting();
+  return (
+    <div className={phone ? 'program program-phone' : 'program'}>
+      <PictureHead title={<Moment />} about={phone ? undefined : aside}>
+        <BackButton />
+      </PictureHead>
+      <Saying />
+      {/* A phone gives the list all of its room until a row is chosen. */}
+      {(!phone || isChosen) && <ProgramPicture />}
+      <CallList bars={!phone} />
+    </div>
+  );
 }
 
-export function ProgramStage({ parts, explanation }: Props) {
+/** The same beside a lesson's words. `parts` are buttons at the end of the first line. */
+export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
   const { phone } = useScreenKind();
-  const { source } = useLive();
-  const inScene = useInScene();
-  const { chosen } = useChosen();
-  const isPast = useIsPast();
-  useEffect(() => {
-    if (!isPast && source.lookBack.isLive) chooseNothing();
-  }, [isPast, source]);
-  const close = () => {
-    chooseNothing();
-    source.lookBack.backToNow();
-  };
+  useForgetting();
   // A lesson's words leave a phone no room for the list.
-  if (phone && inScene) return <ProgramPicture />;
-  if (phone)
-    return (
-      <div className="program program-phone">
-        <CallList bars={false} />
-        <Window
-          open={chosen !== null}
-          onClose={close}
-          title="That moment"
-          closes="Close"
-          className="program-sheet"
-        >
-          <ProgramPicture />
-          {explanation}
-        </Window>
-      </div>
-    );
+  if (phone) return <ProgramPicture />;
   return (
     <div className="program">
       <div className="program-head">
-        <Moment isPast={isPast} isChosen={chosen !== null} onBack={close} />
+        <p className="program-moment">
+          <strong>
+            <Moment />
+          </strong>
+          <BackButton />
+        </p>
         {parts}
       </div>
       <ProgramPicture />
@@ -70,44 +66,73 @@ export function ProgramStage({ parts, explanation }: Props) {
   );
 }
 
-function Moment(props: { isPast: boolean; isChosen: boolean; onBack: () => void }) {
-  const { isPast, isChosen, onBack } = props;
-  const { session } = useLive();
+/** It is a component of its own, so that the picture is not drawn again with each change of the log. */
+function Saying(): null {
+  const { chosen } = useChosen();
+  useSessionState();
+  useSaying(programWords(useLive(), useCallLog(), chosen));
+  return null;
+}
+
+/** A return to the present ends the choice of a call. */
+function useForgetting(): void {
+  const { source } = useLive();
+  const isPast = useIsPast();
+  useEffect(() => {
+    if (!isPast && source.lookBack.isLive) chooseNothing();
+  }, [isPast, source]);
+}
+
+function useAside(): string | undefined {
   const state = useSessionState();
-  const time = useRef<HTMLSpanElement>(null);
-  useFrameAndLayout((now) => {
-    const words = `${clock(now)}\u00a0s`;
-    if (time.current !== null && time.current.textContent !== words)
-      time.current.textContent = words;
-  });
-  const inScene = useInScene();
-  const runs = isTimeRunning(state);
-  const isLive = state.playground?.link === 'following';
-  const running = isCatchingUp(state.playground)
-    ? 'Catching up at'
-    : `${isLive ? 'Live' : 'Running'} at`;
-  const goesOn = isLive ? !state.playground.paused && !state.playground.isClosed : runs;
+  const { playground } = state;
+  const isPast = useIsPast();
+  const isInScene = useInScene();
   const { at: endsAt } = useRunEnd();
   const isAtEnd = useModel((_world, now) => now === endsAt, [endsAt]);
-  const present = state.phase.name === 'rerunning' ? 'Replaying at' : runs ? running : 'Paused at';
+  const goesOn =
+    playground?.link === 'following'
+      ? !playground.paused && !playground.isClosed
+      : isTimeRunning(state);
+  if (isPast && goesOn) return t('The cluster keeps running.');
+  return isAtEnd && !isInScene ? t('The recording ends here.') : undefined;
+}
+
+function BackButton() {
+  const { source } = useLive();
+  const isLive = useSessionState().playground?.link === 'following';
+  const isPast = useIsPast();
+  const isChosen = useChosen(({ chosen }) => chosen !== null);
+  if (!isPast && !isChosen) return null;
+  const goBack = (): void => {
+    chooseNothing();
+    source.lookBack.backToNow();
+  };
   return (
-    <p className="program-moment">
-      <strong>
-        {isPast ? 'You’re viewing' : present} <span ref={time} data-testid="shown-at" />.
-      </strong>
-      {isPast && goesOn && <span className="program-aside">The cluster keeps running.</span>}
-      {isAtEnd && !inScene && <span className="program-aside">The recording ends here.</span>}
-      {isPast || isChosen ? (
-        <Button look="text" onClick={onBack}>
-          {isLive ? 'Back to live' : 'Back to now'}
-        </Button>
-      ) : (
-        !inScene && (
-          <Button look="text" onClick={() => toggleTime(session)}>
-            {runs ? 'Pause' : 'Run'}
-          </Button>
-        )
-      )}
-    </p>
+    <Button look="small" onClick={goBack}>
+      {isLive ? t('Back to live') : t('Back to now')}
+    </Button>
   );
+}
+
+function momentWords(state: SessionState, isPast: boolean, now: Micros): string {
+  const time = clock(now);
+  if (isPast) return t('You’re viewing {time}\u00a0s.', { time });
+  if (state.phase.name === 'rerunning') return t('Replaying at {time}\u00a0s.', { time });
+  if (!isTimeRunning(state)) return t('Paused at {time}\u00a0s.', { time });
+  if (isCatchingUp(state.playground)) return t('Catching up at {time}\u00a0s.', { time });
+  return state.playground?.link === 'following'
+    ? t('Live at {time}\u00a0s.', { time })
+    : t('Running at {time}\u00a0s.', { time });
+}
+
+function Moment() {
+  const state = useSessionState();
+  const isPast = useIsPast();
+  const ref = useRef<HTMLSpanElement>(null);
+  useFrameAndLayout((now) => {
+    const words = momentWords(state, isPast, now);
+    if (ref.current !== null && ref.current.textContent !== words) ref.current.textContent = words;
+  });
+  return <span ref={ref} className="program-time" />;
 }

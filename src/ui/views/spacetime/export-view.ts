@@ -24,7 +24,7 @@ function saveMermaid(live: Live): void {
   offerFile(mermaidOf(diagram, range), 'loom.mmd', 'text/plain');
   showStatus(
     'export',
-    `Saved ${clock(span.from)} to ${clock(span.to)}\u00a0s as loom.mmd. Choose the range in Space-time.`,
+    `Saved ${clock(span.from)} to ${clock(span.to)}\u00a0s as loom.mmd. Choose the range in Messages.`,
   );
 }
 

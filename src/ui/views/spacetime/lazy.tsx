@@ -1,4 +1,4 @@
-// The space-time view and its panel, which are fetched after the first picture.
+// Messages and its part of Now, which are fetched after the first picture.
 
 import { Suspense, type ComponentProps } from 'react';
 import { later } from '../../kit/later.ts';

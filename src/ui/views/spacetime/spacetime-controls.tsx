@@ -1,6 +1,7 @@
-// The controls of the space-time view: what it is about, and which range of time it shows.
+// The controls of Messages: what it is about, and which range of time it shows.
 
-import { memo } from 'react';
+import { memo, useEffect } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Focus } from '../../../projections/spacetime/focus.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -8,7 +9,9 @@ import type { Span } from '../../../projections/why/search.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import { txnLabel } from '../../../projections/transactions/txn-words.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
-import { Button } from '../../kit/button.tsx';
+import { followAction, messagesZoom } from '../../actions/table/picture-actions.ts';
+import { ActionButton } from '../../controls/action-button.tsx';
+import { useMessagesView, type MessagesRequest } from '../../viewer/messages-store.ts';
 import { useLive, useLiveModel } from '../../world/live.ts';
 import { select, showStatus } from '../../viewer/viewer-store.ts';
 import { ALL, setFocus, setRange, setWish } from './spacetime-store.ts';
@@ -56,7 +59,7 @@ export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }
   const isListed = groups.some(([, choices]) => choices.some(([each]) => each === value));
   return (
     <select
-      className="select"
+      className="select st-focus"
       aria-label="What the diagram is about"
       value={value}
       onChange={(event) => {
@@ -93,6 +96,20 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
     const by = Math.min((direction * (span.to - span.from)) / 2, live.source.liveAt() - span.to);
     setRange(live, { from: span.from + by, to: span.to + by });
   };
+  const toggleFollowing = (): void => {
+    if (follows) return setRange(live, span);
+    select(null);
+    setWish(live, { range: null, isHeld: false });
+  };
+  useRequests({
+    earlier: () => shift(-1),
+    later: () => shift(1),
+    out: () => onZoom(2),
+    in: () => onZoom(0.5),
+    follow: toggleFollowing,
+    subject: () => document.querySelector<HTMLElement>('.st-focus')?.focus(),
+  });
+  const zoom = messagesZoom();
   const field = (end: keyof Span, label: string) => (
     <input
       // It shows each new time, and the range is held while someone types.
@@ -126,24 +143,29 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
         follows && target instanceof HTMLInputElement && setRange(live, span)
       }
     >
-      <Button look="small bare" icon="left" hint="Earlier" onClick={() => shift(-1)} />
-      {field('from', 'From, in seconds')}
-      {field('to', 'To, in seconds')}
-      <Button look="small bare" icon="right" hint="Later" onClick={() => shift(1)} />
-      <Button look="small bare" icon="zoom-out" hint="Zoom out" onClick={() => onZoom(2)} />
-      <Button look="small bare" icon="zoom-in" hint="Zoom in" onClick={() => onZoom(0.5)} />
-      <Button
+      <ActionButton look="small bare" action={zoom.earlier} />
+      {field('from', t('From, in seconds'))}
+      {field('to', t('To, in seconds'))}
+      <ActionButton look="small bare" action={zoom.later} />
+      <ActionButton look="small bare" action={zoom.out} />
+      <ActionButton look="small bare" action={zoom.in} />
+      <ActionButton
         look="small"
-        hint="Keep up with the playhead"
+        className="st-follow"
+        icon={undefined}
+        hint={t('Keep up with the playhead')}
         aria-pressed={follows}
-        onClick={() => {
-          if (follows) return setRange(live, span);
-          select(null);
-          setWish(live, { range: null, isHeld: false });
-        }}
-      >
-        Follow
-      </Button>
+        action={followAction()}
+      />
     </div>
   );
+}
+
+function useRequests(handlers: Readonly<Record<MessagesRequest, () => void>>): void {
+  const request = useMessagesView((state) => state.request);
+  useEffect(() => {
+    if (request === null || useMessagesView.getState().request === null) return;
+    useMessagesView.setState({ request: null });
+    handlers[request]();
+  });
 }

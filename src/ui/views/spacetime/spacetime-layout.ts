@@ -39,7 +39,7 @@ export function layOut(
   lanes: readonly NodeId[],
   { width, height }: { width: number; height: number },
 ): Layout {
-  const [left, right] = width < 560 ? [46, width - 16] : [116, width - 32];
+  const [left, right] = width < 560 ? [46, width - 16] : [124, width - 32];
   const fitting = (height - AXIS_HEIGHT - 8) / Math.max(1, lanes.length);
   const pitch = Math.max(PITCH.least, Math.min(PITCH.most, fitting));
   const bottom = AXIS_HEIGHT + 8 + pitch * lanes.length;

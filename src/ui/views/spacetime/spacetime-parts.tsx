@@ -52,12 +52,12 @@ export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
   const y = laneY.get(lane.node) ?? 0;
   const isNarrow = left < 100;
   return (
-    <g aria-hidden="true" className="st-lane" data-node={lane.node}>
-      <text className="st-name" x={isNarrow ? 10 : 24} y={y + 6}>
+    <g aria-hidden="true" className="st-lane" data-lane={lane.node}>
+      <text className="st-name" x={isNarrow ? 10 : 32} y={y + 6}>
         {nameAmong([...laneY.keys()], lane.node)}
       </text>
       {!isNarrow && (
-        <text className="st-note" x={24} y={y + 22}>
+        <text className="st-note" x={32} y={y + 22}>
           {lane.role}
         </text>
       )}

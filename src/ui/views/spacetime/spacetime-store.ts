@@ -1,4 +1,4 @@
-// What the space-time view is asked to show, and the diagram that it keeps up to date for that.
+// What Messages is asked to show, and the diagram that it keeps up to date for that.
 
 import { create } from 'zustand';
 import { Diagram } from '../../../projections/spacetime/diagram.ts';
@@ -7,6 +7,7 @@ import { filterFor, type Focus } from '../../../projections/spacetime/focus.ts';
 import type { Span } from '../../../projections/why/search.ts';
 import { useLive, type Live } from '../../world/live.ts';
 import { useViewer, type Selection } from '../../viewer/viewer-store.ts';
+import { useMessagesView } from '../../viewer/messages-store.ts';
 
 export const MOST_DRAWN = 240;
 
@@ -14,7 +15,6 @@ export interface Wish {
   /** The history that it was made for. It means nothing in another. */
   readonly history: number;
   readonly focus: Focus;
-  readonly heartbeats: boolean;
   /** Null: the picture follows the playhead. */
   readonly range: Span | null;
   /** The range only holds the picture still for a selection, and ends with it. */
@@ -27,7 +27,7 @@ export const ALL: Focus = { type: 'all' };
 
 const FRESH = { focus: ALL, range: null, isHeld: false } as const;
 
-const useStore = create<Wish>(() => ({ ...FRESH, history: 0, heartbeats: false, room: 36 }));
+const useStore = create<Wish>(() => ({ ...FRESH, history: 0, room: 36 }));
 
 useViewer.subscribe(({ selection }) => {
   if (selection === null && useStore.getState().isHeld)
@@ -67,7 +67,8 @@ export interface Showing extends Excerpt {
 
 /** What the view shows now, or would show if it were open. */
 export function showing(live: Live): Showing {
-  const { history, focus, heartbeats, range: wanted, room } = wishIn(live, useStore.getState());
+  const { history, focus, range: wanted, room } = wishIn(live, useStore.getState());
+  const { heartbeats } = useMessagesView.getState();
   const records = live.session.kept();
   const first = records[0];
   if (

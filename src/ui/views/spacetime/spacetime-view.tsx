@@ -1,6 +1,7 @@
-// The space-time view: a lane for each node, messages as slanted lines, and the causal past of whatever is selected.
+// Messages: a lane for each node, messages as slanted lines, and the causal past of whatever is selected.
 
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
+import { t } from '../../../language/translate.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import {
   isItemInPast,
@@ -11,15 +12,18 @@ import {
 import { laneIn, rangeUpTo } from '../../../projections/spacetime/excerpt.ts';
 import type { Focus } from '../../../projections/spacetime/focus.ts';
 import { pastOf } from '../../../projections/spacetime/happens-before.ts';
-import { commas, plural } from '../../../projections/state/format.ts';
+import { clock, nameAmong } from '../../../projections/state/format.ts';
 import { answerAbout } from '../../actions/why-answer.ts';
 import { useWhy } from '../../viewer/why-store.ts';
-import { Button } from '../../kit/button.tsx';
+import { heartbeatsAction } from '../../actions/table/picture-actions.ts';
+import { ActionButton } from '../../controls/action-button.tsx';
+import { NodeName } from '../../controls/thing-name.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
+import { useSaying, type ViewWords } from '../../viewer/view-words.ts';
 import { useSize } from '../../kit/use-size.ts';
 import { useLive, type Live } from '../../world/live.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
-import { ExportMenu } from './export-menu.tsx';
-import { FocusChoice, focusWords, RangeControls } from './spacetime-controls.tsx';
+import { FocusChoice, RangeControls } from './spacetime-controls.tsx';
 import { layOut, type Figure } from './spacetime-layout.ts';
 import { SHAPES } from './spacetime-parts.tsx';
 import { SpacetimePicture } from './spacetime-picture.tsx';
@@ -31,6 +35,8 @@ import {
   useWish,
   type Showing,
 } from './spacetime-store.ts';
+import { asSentence } from '../../../projections/wording/line.ts';
+import { useMessagesView } from '../../viewer/messages-store.ts';
 
 /** The width that one message or mark needs on average. */
 const ITEM_WIDTH = 26;
@@ -57,51 +63,42 @@ export function SpacetimeView({
   const live = useLive();
   const { source } = live;
   useSyncExternalStore(source.subscribe, () => source.version + source.liveVersion);
-  const { focus, heartbeats, range } = useWish();
+  const { focus, range } = useWish();
+  const heartbeats = useMessagesView((state) => state.heartbeats);
   const room = Math.max(12, Math.round((width - 150) / ITEM_WIDTH));
   useEffect(() => setWish(live, { room }), [live, room]);
   const n = useViewer(({ selection }) => selectedRecord(selection));
   useEffect(() => reveal(live, n, room), [live, n, room]);
 
   const shown = showing(live);
-  const { span, items, omitted, diagram } = shown;
+  const { span } = shown;
+  const selected = useViewer(({ selection }) => selection?.via?.text);
+  useSaying(wordsAbout(selected, instantOf(live, n)));
+  const isNarrow = width < 560;
   const zoom = (factor: number): void => {
     const middle = instantOf(live, n) ?? (span.from + span.to) / 2;
     const half = Math.max(1000, ((span.to - span.from) * factor) / 2);
     setRange(live, { from: middle - half, to: middle + half });
   };
-  const beats = diagram.heartbeatsIn(span);
-  const note =
-    omitted > 0
-      ? `The last ${items.length} of ${commas(items.length + omitted)} messages and events. Narrow the range or the subject.`
-      : n === null
-        ? `Select anything to see what had to happen first.${beats > 0 ? ` ${plural(beats, 'heartbeat')} hidden.` : ''}`
-        : 'Solid: what had to happen first. Faint: what did not.';
   return (
     <section
       className="st"
-      aria-label="Space-time diagram"
-      data-narrow={width < 560 || undefined}
+      aria-label={t('Messages over time')}
+      data-narrow={isNarrow || undefined}
       style={{ width, height, scale: `${scale}` }}
     >
-      <header className="st-head">
-        <div className="st-title">
-          <h2 className="ellipsis">
-            {focus.type === 'all' ? 'Messages over time' : focusWords(source.live, focus)}
-          </h2>
-          <p className="ellipsis">{note}</p>
-        </div>
+      <PictureHead
+        title={isNarrow ? undefined : t('Messages')}
+        about={isNarrow ? undefined : hiddenWords(shown)}
+      >
         <FocusChoice focus={focus} />
-        <Button
+        <ActionButton
           look="small"
-          hint="Also draw Raft heartbeats and routine reports to PD"
-          aria-pressed={heartbeats}
-          onClick={() => setWish(live, { heartbeats: !heartbeats })}
-        >
-          Heartbeats
-        </Button>
-        <ExportMenu />
-      </header>
+          icon={undefined}
+          hint={t('Also draw Raft heartbeats and routine reports to PD')}
+          action={heartbeatsAction(heartbeats)}
+        />
+      </PictureHead>
       <Drawing shown={shown} width={width} scale={scale} onZoom={zoom} />
       <footer className="st-foot">
         <RangeControls span={shown.range} follows={range === null} onZoom={zoom} />
@@ -118,6 +115,37 @@ export function SpacetimeView({
       </footer>
     </section>
   );
+}
+
+function wordsAbout(selected: string | undefined, at: number | null): ViewWords {
+  if (selected === undefined || at === null)
+    return {
+      what: t('Each slanted line is a message.'),
+      then: t(
+        'Time runs to the right. Select a message or a mark to see what had to happen first.',
+      ),
+    };
+  return {
+    what: asSentence(selected),
+    then: t(
+      'That was at {time}\u00a0s. What had to happen first is solid, and the rest is faint.',
+      {
+        time: clock(at),
+      },
+    ),
+  };
+}
+
+/** What the range holds beyond what is drawn. */
+function hiddenWords({ items, omitted, diagram, span }: Showing): string | undefined {
+  if (omitted > 0)
+    return t('the last {drawn, number} of {all, number}: narrow the range or the subject', {
+      drawn: items.length,
+      all: items.length + omitted,
+    });
+  const count = diagram.heartbeatsIn(span);
+  if (count === 0) return undefined;
+  return t('{count, plural, one {# heartbeat} other {# heartbeats}} hidden', { count });
 }
 
 function instantOf({ session }: Live, n: number | null): number | null {
@@ -196,18 +224,29 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
       {items.length === 0 ? (
         <p className="st-empty">{emptyWords(live, shown, focus)}</p>
       ) : (
-        <SpacetimePicture
-          diagram={diagram}
-          layout={layout}
-          lanes={lanes}
-          width={width}
-          selected={selected}
-          isSolid={isSolid}
-          onZoom={onZoom}
-          playhead={source.looking !== null && now < span.to - 1 ? now : null}
-          onSelect={choose}
-          onRange={(chosen) => setRange(live, chosen)}
-        />
+        <>
+          <SpacetimePicture
+            diagram={diagram}
+            layout={layout}
+            lanes={lanes}
+            width={width}
+            selected={selected}
+            isSolid={isSolid}
+            onZoom={onZoom}
+            playhead={source.looking !== null && now < span.to - 1 ? now : null}
+            onSelect={choose}
+            onRange={(chosen) => setRange(live, chosen)}
+          />
+          {lanes.map(({ node }) => (
+            <NodeName
+              key={node}
+              node={node}
+              className="st-node"
+              style={{ top: layout.laneY.get(node), width: layout.left - 28 }}
+              aria-label={nameAmong(nodes, node)}
+            />
+          ))}
+        </>
       )}
     </div>
   );

@@ -1,7 +1,8 @@
-// The grid over the cells: a name for each replica, arrows to move between them, Enter to look inside, the store's verbs
-// in its row head. Dragging a replica or a leader to another store asks PD for the move.
+// The grid over the cells: a name for each replica, arrows to move between them, Enter to select one, and the names of
+// stores and Regions. Dragging a replica or a leader to another store asks PD for the move.
 
 import { memo, useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { equalPlain } from '../../../base/plain.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -10,6 +11,8 @@ import { useLive, useModel } from '../../world/live.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import type { Column } from './columns.ts';
+import { NodeName, RegionName } from '../../controls/thing-name.tsx';
+import { focusByArrows } from '../../kit/arrow-focus.ts';
 import {
   isArrow,
   stepFrom,
@@ -120,31 +123,29 @@ function columnsById(layout: WeaveLayout<RegionId>): Map<RegionId, Column<Region
 
 /** A button over the name of each Region that has room for one, or under its flag. */
 function ColumnHeads({ layout, shape }: TwinProps) {
-  const chosen = useViewer((viewer) => viewer.region);
   const { regionsY, flagsY, rulerY, cloth } = layout;
   const wide = layout.columns.filter(({ level, look }) => level <= 1 || look !== 'quiet');
   if (wide.length === 0 || shape.regions.length === 0) return null;
   return (
-    <div role="row">
-      {wide.map((column) => {
+    <div role="row" onKeyDown={focusByArrows('button')}>
+      {wide.map((column, i) => {
         const [id] = column.ids;
         if (id === undefined) return null;
         const place = layout.columns.indexOf(column);
         const top = regionsY === null ? (flagsY ?? rulerY) : regionsY - 15;
         return (
           <span role="columnheader" key={id} aria-colindex={place + 2}>
-            <button
-              type="button"
+            <RegionName
+              region={id}
               className="weave-column-head"
-              aria-pressed={id === chosen}
-              aria-label={`Region ${id}`}
+              tabIndex={i === 0 ? 0 : -1}
+              aria-label={t('Region {id}', { id })}
               style={placeOf({
                 x: column.x - 2,
                 y: top,
                 width: Math.max(16, column.width - 4),
                 height: regionsY === null ? cloth.y - top : 22,
               })}
-              onClick={() => setViewer({ region: id === chosen ? null : id, selection: null })}
             />
           </span>
         );
@@ -154,11 +155,7 @@ function ColumnHeads({ layout, shape }: TwinProps) {
 }
 
 function RowHead({ row, layout, shape }: TwinProps & { row: Row }) {
-  const { chooseNode } = useTouch(null);
   const head = shape.stores.find(({ node }) => node === row.name);
-  const chosen = useViewer(
-    (viewer) => viewer.selection?.type === 'node' && viewer.selection.node === row.name,
-  );
   const words = [
     ...(head?.out === null ? [head.leads, head.replicas] : [head?.out.join(' ') ?? '']),
     ...(head?.state === null || head?.state === undefined ? [] : [`${head.state} to PD`]),
@@ -166,20 +163,17 @@ function RowHead({ row, layout, shape }: TwinProps & { row: Row }) {
   ].join(', ');
   return (
     <span role="rowheader">
-      <button
-        type="button"
+      <NodeName
+        node={row.name}
         className="weave-row-head"
-        data-menu-of={row.name}
-        data-chosen={chosen}
         style={placeOf({
           x: layout.headX - 8,
           y: row.cellY,
-          width: layout.cloth.x - layout.headX,
+          width: layout.cloth.x - layout.headX - 2,
           height: row.cellHeight,
         })}
         aria-label={`${head?.name ?? row.name}, ${words}`}
         title={words}
-        onClick={() => chooseNode(row.name)}
       />
     </span>
   );

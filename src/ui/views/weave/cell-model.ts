@@ -1,5 +1,6 @@
-// What one cell of the Weave shows: a replica of a Region on a store, as plain data. Pure.
+// What one cell of All Regions shows: a replica of a Region on a store, as plain data. Pure.
 
+import { t } from '../../../language/translate.ts';
 import { entryState, lastIndexOf, type EntryState } from '../../../projections/raft/entry.ts';
 import { votersFor, votesOf } from '../../../projections/raft/vote.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
@@ -19,6 +20,7 @@ import { commas, nodeName } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Level } from './detail-levels.ts';
+import { storeStatus } from '../../../projections/cluster/store-status.ts';
 
 export type CellModel = NonNullable<ReturnType<typeof cellModel>>;
 
@@ -79,7 +81,7 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
     /** The last entries of the Region, oldest first. */
     strip: words ? stripOf(world, replica, sight.last) : [],
     votes: alive && words ? votesOf(world, replica) : null,
-    /** The last line, where no votes stand: `log 24`, `voted S1`, `no quorum`, `silent`. */
+    /** The last line, where no votes stand: `log 24`, `voted S1`, `no quorum`, `S1 is down`. */
     note: alive && words ? noteOf(world, replica) : '',
     /** Of one that is down: the term in which it was the leader. */
     led: !alive && replica.role === 'leader' ? replica.term : null,
@@ -108,7 +110,16 @@ function noteOf(world: World, replica: Replica): string {
     return replica.votedFor === null || replica.votedFor === replica.store
       ? log
       : `voted ${nodeName(replica.votedFor)}`;
-  return reaches(world, replica.store, replica.leader) ? log : 'silent';
+  return reaches(world, replica.store, replica.leader) ? log : unheardWords(world, replica.leader);
+}
+
+/** Why a follower hears nothing from the store that it takes for its leader. */
+function unheardWords(world: World, store: NodeId): string {
+  const leader = nodeName(store);
+  const { kind } = storeStatus(world, store);
+  if (kind === 'paused') return t('{leader} is paused', { leader });
+  if (kind === 'down' || kind === 'destroyed') return t('{leader} is down', { leader });
+  return t('cut from {leader}', { leader });
 }
 
 /** The cell in words; null where the store has nothing of the Region. */

@@ -1,5 +1,6 @@
 // Cells on the canvas, by level of detail: with words, without words, as a tone, as a stripe.
 
+import { t } from '../../../language/translate.ts';
 import { asksForVotes } from '../../../projections/raft/replica-status.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { textWidth } from '../../kit/text-width.ts';
@@ -8,6 +9,7 @@ import type { Vote } from '../../../projections/raft/vote.ts';
 import { ROLE_WORDS, type CellModel } from './cell-model.ts';
 import { LAG_THAT_EMPTIES, type Level } from './detail-levels.ts';
 import { roundedBox, write, type Pen } from './pen.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
 
 export function paintCell(pen: Pen, whole: Box, cell: CellModel, level: Level): void {
   const box = cell.look === 'learner' ? lowered(whole) : whole;
@@ -15,6 +17,8 @@ export function paintCell(pen: Pen, whole: Box, cell: CellModel, level: Level): 
   if (level === 2) return paintTone(pen, box, cell);
   paintGround(pen, box, cell);
   if (cell.look === 'down') return paintDown(pen, box, cell, level);
+  if (level === 0 && box.width >= CARD.width && box.height >= CARD.height)
+    return paintCard(pen, box, cell);
   const wide = box.width >= 34;
   if (level === 0) paintWords(pen, box, cell);
   else if (wide) write(pen, `T${cell.term}`, { x: box.x + 5, y: box.y + 16 }, headInk(pen, cell));
@@ -111,6 +115,44 @@ function paintWords(pen: Pen, box: Box, cell: CellModel): void {
 
 const LAG_WORTH_A_WORD = 4;
 
+/** From this size on, a cell reads like a card of One Region. */
+const CARD = { width: 132, height: 96, pad: 14, widestEntry: 56 };
+
+function paintCard(pen: Pen, box: Box, cell: CellModel): void {
+  const { ink } = pen;
+  const lead = isLead(cell);
+  const left = box.x + CARD.pad;
+  const right = box.x + box.width - CARD.pad;
+  const top = box.y + 27;
+  const foot = box.y + box.height - 15;
+  const muted = { color: lead ? ink['inv-muted'] : ink.muted, size: 13 };
+  const role = cell.frozen && !asks(cell) ? t('frozen') : standingWord(cell.look);
+  const color = lead ? ink['inv-text'] : asks(cell) ? ink['el-text'] : ink.ink2;
+  write(
+    pen,
+    role,
+    { x: left, y: top },
+    { color, size: 16, weight: lead || asks(cell) ? 600 : 400 },
+  );
+  const term = t('term {term}', { term: cell.term });
+  const fits = textWidth(role, 16, true) + textWidth(term, 13) + 8 <= right - left;
+  write(pen, fits ? term : `T${cell.term}`, { x: right, y: top }, { ...muted, align: 'right' });
+  const pitch = Math.min(CARD.widestEntry, (right - left + 3) / cell.strip.length);
+  for (const [i, state] of cell.strip.entries()) {
+    const place = { x: left + i * pitch, y: top + 13, width: pitch - 3, height: box.height - 77 };
+    paintEntry(pen, place, state, lead);
+  }
+  if (cell.votes !== null) {
+    write(pen, t('votes'), { x: left, y: foot }, muted);
+    return paintVotes(pen, cell.votes, { x: right, y: foot - 4 }, box.width);
+  }
+  const lag = cell.lag > LAG_WORTH_A_WORD ? `−${cell.lag}` : '';
+  const room = right - left - textWidth(lag, 13, true);
+  if (textWidth(cell.note, 13) <= room) write(pen, cell.note, { x: left, y: foot }, muted);
+  const late = { color: ink['fa-text'], size: 13, weight: 600, align: 'right' } as const;
+  write(pen, lag, { x: right, y: foot }, late);
+}
+
 function paintVotes(
   { ctx, ink }: Pen,
   votes: readonly Vote[],
@@ -156,7 +198,7 @@ function paintStrip(pen: Pen, box: Box, cell: CellModel, level: Level): void {
     level === 0 && tall
       ? box.y + (box.height < SHORT ? 25 : 28)
       : box.y + Math.min(22, box.height / 2 - 7);
-  const height = box.height < SHORT ? 12 : 15;
+  const height = box.height < SHORT ? 12 : Math.max(15, box.height - 72);
   if (width < 1.5 || top + height > box.y + box.height - 2) return;
   for (const [i, state] of cell.strip.entries()) {
     const place = { x: box.x + pad + i * (width + gap), y: top, width, height };

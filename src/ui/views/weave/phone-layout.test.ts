@@ -4,7 +4,7 @@ import { CELL_HEIGHT, layoutPhone, phoneCell, phoneWay, ROW } from './phone-layo
 
 const names = (count: number) => Array.from({ length: count }, (_, i) => `s${i + 1}`);
 
-describe('the Weave on a phone', () => {
+describe('All Regions on a phone', () => {
   test.each([1, 3, 5, 7])(
     'cells of %d stores stand beside each other, within the width',
     (count) => {

@@ -21,9 +21,9 @@ export const CELL_HEIGHT = 44;
 const CELL_TOP = 4;
 /** Of the lane, from the top of its row. */
 const LANE = 53;
-const HEADS = 48;
+const HEADS = 54;
 export const LANE_WIDTH = 18;
-const WIDEST = 72;
+const WIDEST = 104;
 
 export interface PhoneInput {
   readonly width: number;

@@ -5,9 +5,9 @@ import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { NO_MESSAGES, useTempo } from '../ring/tempo.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
+import { NodeName } from '../../controls/thing-name.tsx';
+import { px } from '../../kit/place.ts';
 import { useModel } from '../../world/live.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
 import { sidesOf } from './sides.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 
@@ -17,41 +17,33 @@ interface FootProps {
 
 export function WeaveFoot({ layout }: FootProps) {
   return (
-    <div className="weave-foot">
+    <div className="weave-foot" style={{ height: px(layout.foot), left: px(layout.headX) }}>
       <Sides />
       <Caption layout={layout} />
     </div>
   );
 }
 
-/** A touch looks inside. */
-function Sides() {
+export function Sides() {
   const { sides, more } = useModel(sidesOf);
-  const { chooseNode } = useTouch(null);
-  const chosen = useViewer((viewer) =>
-    viewer.selection?.type === 'node' ? viewer.selection.node : null,
-  );
   return (
     <div className="weave-sides" role="group" aria-label="Clients and the placement driver">
       {sides.map(({ node, kind, name, does, tone }) => (
-        <button
+        <NodeName
           key={node}
-          type="button"
+          node={node}
           className="weave-side"
-          data-node={node}
           data-mark={kind}
           data-tone={tone}
-          aria-pressed={node === chosen}
           aria-label={`${kind === 'pd' ? 'Placement driver' : `Client ${name}`}: ${does}`}
           title={does}
-          onClick={() => chooseNode(node)}
         >
           <svg viewBox="0 0 12 12" aria-hidden="true">
             <path d={kind === 'pd' ? 'M1.5 1.5H10.5V10.5H1.5Z' : 'M6 0l6 6-6 6-6-6z'} />
           </svg>
           <strong>{name}</strong>
           <span>{does}</span>
-        </button>
+        </NodeName>
       ))}
       {more > 0 && <span className="weave-side-more">and {more} more</span>}
     </div>

@@ -7,14 +7,14 @@ const quiet = (count: number) =>
   Array.from({ length: count }, (_, id) => ({ id, look: 'quiet' as const }));
 
 const SIZES = [
-  [1052, 628],
-  [816, 628],
-  [892, 448],
-  [656, 448],
+  [1040, 624],
+  [880, 624],
+  [880, 444],
+  [720, 444],
   [1576, 800],
 ] as const;
 
-describe('the Weave', () => {
+describe('All Regions', () => {
   test('eight Regions on five stores stand where they are drawn', () => {
     const layout = layoutWeave({
       width: 1052,
@@ -24,15 +24,23 @@ describe('the Weave', () => {
       threads: 4,
     });
     expect(layout.level).toBe(0);
-    expect([layout.rulerY, layout.regionsY, layout.keysY]).toEqual([80, 104, 125]);
-    expect(layout.threadY).toEqual([149, 181, 213]);
+    expect([layout.rulerY, layout.regionsY, layout.keysY]).toEqual([30, 54, 75]);
+    expect(layout.threadY).toEqual([99, 131, 163]);
     const [row] = layout.rows;
     const [column] = layout.columns;
     if (row === undefined || column === undefined) throw new Error('nothing stands anywhere');
-    expect(row.height).toBe(71);
-    expect(cellBox(column, row)).toEqual({ x: 118, y: 244, width: 78, height: 61 });
-    expect(laneOf(column)).toBe(205);
+    expect(row.height).toBe(76);
+    expect(cellBox(column, row)).toEqual({ x: 126, y: 194, width: 77, height: 66 });
+    expect(laneOf(column)).toBe(212);
     expect(layout.links.x).toBe(910);
+  });
+
+  test('three stores fill the picture, and a bar of actions fits between their rows', () => {
+    const size = { width: 1040, height: 624 };
+    const { rows } = layoutWeave({ ...size, groups: [names(3)], columns: quiet(3), threads: 0 });
+    const ends = rows.map(({ cellY, cellHeight }) => cellY + cellHeight);
+    expect(ends.at(-1)).toBeGreaterThan(0.8 * size.height);
+    expect((rows[1]?.cellY ?? 0) - (ends[0] ?? 0)).toBeGreaterThan(52);
   });
 
   test('a tear lies between the groups, and no row in it', () => {

@@ -53,12 +53,14 @@ export interface WeaveLayout<Id> {
   readonly links: { readonly x: number; readonly pitch: number; readonly size: number };
 }
 
-const HEAD_X = 24;
-const COLUMNS_X = 116;
+const HEAD_X = 32;
+const COLUMNS_X = 124;
 const LINKS = 168;
 const LINK = { size: 22, gap: 2 };
-/** A line for what has no row, below the last one. */
-const FOOT = 30;
+/** Clients and PD have no row, and stand below the last one. */
+const FOOT = { roomy: 56, tight: 40 };
+/** A row is at most this high. Between two such rows, the bar of a selected thing covers nothing. */
+const MOST_ROW = 160;
 const END = 6;
 const TEAR = 50;
 /** Threads leave this much to the row of a store. */
@@ -96,11 +98,12 @@ export function layoutWeave<Id>(input: WeaveInput<Id>): WeaveLayout<Id> {
 
 /** What stands over the cells, line by line. */
 function headLines<Id>(level: Level, { groups, threads, height }: WeaveInput<Id>) {
-  const tight = height < 520;
+  const tight = height < 500;
+  const foot = tight ? FOOT.tight : FOOT.roomy;
   if (level >= 2) {
-    const ruler = tight ? 104 : 142;
+    const ruler = tight ? 64 : 104;
     return {
-      flagsY: tight ? 46 : 82,
+      flagsY: tight ? 6 : 44,
       flagTiers: tight ? 1 : 2,
       rulerY: ruler,
       heatY: ruler + 18,
@@ -109,19 +112,19 @@ function headLines<Id>(level: Level, { groups, threads, height }: WeaveInput<Id>
       writersY: null,
       keysY: null,
       threadY: [],
-      foot: FOOT,
+      foot,
       top: ruler + (tight ? 54 : 60),
     };
   }
   const torn = groups.length > 1;
-  const ruler = tight ? 64 : 80;
+  const ruler = tight ? 22 : 30;
   const regions = ruler + (tight ? 20 : 24);
   const writers = torn ? regions + 24 : null;
   const heads = writers ?? regions;
   const pitch = tight ? 28 : 32;
   const keys = heads + (tight ? 18 : 21);
   const stores = groups.reduce((sum, group) => sum + group.length, 0);
-  const least = stores * LEAST_ROW + (groups.length - 1) * TEAR + FOOT;
+  const least = stores * LEAST_ROW + (groups.length - 1) * TEAR + foot;
   const room = Math.floor((height - least - keys - 24) / pitch);
   const rows = Math.max(0, Math.min(threads, tight ? 2 : 3, room));
   const threadY = Array.from({ length: rows }, (_, i) => keys + 24 + i * pitch);
@@ -136,7 +139,7 @@ function headLines<Id>(level: Level, { groups, threads, height }: WeaveInput<Id>
     writersY: writers,
     keysY: rows === 0 ? null : keys,
     threadY,
-    foot: tight && rows > 0 ? 0 : FOOT,
+    foot: tight && rows > 0 ? 0 : foot,
     top: last === undefined ? heads + (tight ? 14 : 22) : last + (tight ? 20 : 26),
   };
 }
@@ -152,11 +155,12 @@ function layoutRows(
     groups.reduce((sum, group) => sum + group.length, 0),
   );
   const room = bottom - top - (groups.length - 1) * TEAR;
-  const pitch = Math.max(34, Math.min(level >= 2 ? 96 : 104, Math.floor(room / count)));
+  const pitch = Math.max(34, Math.min(MOST_ROW, Math.floor(room / count)));
   const cellHeight = cellHeightAt(pitch, level);
   const rows: Row[] = [];
   const tears: number[] = [];
-  let y = top;
+  // High rows would leave a gap between the names of the Regions and their first cells.
+  let y = top - Math.max(0, Math.floor((pitch - cellHeight) / 2) - 14);
   for (const [group, names] of groups.entries()) {
     if (group > 0) {
       tears.push(y);
@@ -172,7 +176,8 @@ function layoutRows(
 }
 
 function cellHeightAt(pitch: number, level: Level): number {
-  if (level >= 2) return Math.max(20, Math.min(66, pitch - 14));
+  if (pitch >= 128) return 104;
+  if (level >= 2) return Math.max(20, Math.min(76, pitch - 14));
   if (pitch >= 88) return 76;
   return pitch >= 78 ? 68 : Math.max(24, pitch - 10);
 }

@@ -1,14 +1,15 @@
 // One square for each direction of a link, at the end of the row of the store that sends: how much travels, what is cut,
-// slow or lossy. A click cuts that direction, or opens it again; with Shift both; with a tool in hand it does the tool's work.
+// slow or lossy. A press selects that direction, or uses the tool in hand.
 
 import { memo, type CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { LinkSquare } from '../../../projections/network/link.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
 import { squareName, squareWords } from '../../../projections/network/link-words.ts';
-import { toolTargets } from '../../actions/tool-work.ts';
+import { focusByArrows } from '../../kit/arrow-focus.ts';
 import { placeOf, px } from '../../kit/place.ts';
-import { touchLink } from '../../actions/touch.ts';
+import { choose } from '../../actions/touch.ts';
 import { useLive } from '../../world/live.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import type { WeaveLayout } from './weave-layout.ts';
@@ -23,7 +24,12 @@ export const WeaveLinks = memo(function WeaveLinks({ shape, layout }: LinksProps
   const { links, regionsY, heatY, rulerY } = layout;
   const headY = (heatY ?? regionsY ?? rulerY + 18) + 4;
   return (
-    <div className="weave-links" role="group" aria-label="Links: messages per second">
+    <div
+      className="weave-links"
+      role="group"
+      aria-label={t('Links: messages per second')}
+      onKeyDown={focusByArrows('button')}
+    >
       <p
         className="weave-links-title"
         style={{
@@ -31,7 +37,7 @@ export const WeaveLinks = memo(function WeaveLinks({ shape, layout }: LinksProps
           top: px(rulerY - 20),
         }}
       >
-        {shape.stores.length > 4 ? 'Messages per s' : 'Per second'}
+        {t('Messages a second')}
       </p>
       {shape.stores.map(({ node, name }, i) => (
         <span
@@ -58,6 +64,7 @@ export const WeaveLinks = memo(function WeaveLinks({ shape, layout }: LinksProps
               <Square
                 key={square.to}
                 square={square}
+                isStop={i === 0 && j === 1}
                 style={placeOf({ x: links.x + j * links.pitch, y, width, height: width })}
               />
             ))}
@@ -85,10 +92,22 @@ function noteOf(row: readonly LinkSquare[]): string | null {
   return only === undefined || more.length > 0 ? null : `${wayOf(only)} is cut`;
 }
 
-function Square({ square, style }: { square: LinkSquare; style: CSSProperties }) {
+interface SquareProps {
+  readonly square: LinkSquare;
+  readonly style: CSSProperties;
+  /** All squares share one tab stop. */
+  readonly isStop: boolean;
+}
+
+function Square({ square, style, isStop }: SquareProps) {
   const live = useLive();
-  const linking = useViewer(({ tool }) => tool !== null && toolTargets(tool).includes('link'));
   const { from, to, state, rate } = square;
+  const isSelected = useViewer(
+    ({ selection }) =>
+      selection?.type === 'link' &&
+      ((selection.from === from && selection.to === to) ||
+        (selection.both === true && selection.from === to && selection.to === from)),
+  );
   const name = squareName(square);
   const words = squareWords(square);
   if (state === 'self') return <span className="weave-link weave-link-self" style={style} />;
@@ -98,12 +117,13 @@ function Square({ square, style }: { square: LinkSquare; style: CSSProperties })
       type="button"
       className={`weave-link weave-link-${state} ${square.slow ? 'weave-link-slow' : ''} ${square.lossy ? 'weave-link-lossy' : ''}`}
       style={{ ...style, ...shade }}
-      title={`${words}. Click to ${state === 'cut' ? 'reconnect' : 'cut'} this direction, Shift-click for both.`}
+      title={words}
+      aria-pressed={isSelected}
       aria-label={name}
       data-rate={state === 'open' ? rate : undefined}
       data-way={`${from}>${to}`}
-      tabIndex={linking ? 0 : -1}
-      onClick={({ shiftKey }) => touchLink(live, square, shiftKey)}
+      tabIndex={isStop ? 0 : -1}
+      onClick={({ shiftKey }) => choose(live, { type: 'link', from, to, both: shiftKey }, shiftKey)}
     >
       {state === 'open' ? rate : state === 'cut' ? '✕' : ''}
     </button>

@@ -1,5 +1,4 @@
-// The Weave on a phone: stores across, Regions down, and what is out of sight is not drawn. A touch of a cell looks inside,
-// a touch of a Region's name opens its ring.
+// All Regions on a phone: stores across, Regions down, and what is out of sight is not drawn.
 
 import { memo, useRef, useState } from 'react';
 import {
@@ -35,8 +34,13 @@ import { useTouch } from '../../controls/faults/use-touch.ts';
 import { PhoneLanes, PhoneStates } from './phone-threads.tsx';
 import { laneModel, trafficOf } from './traffic.ts';
 import { lockShape, weaveShape, type LockedKey } from './weave-shape.ts';
+import { NodeName, RegionName } from '../../controls/thing-name.tsx';
+import { Sides } from './weave-foot.tsx';
+import { WeaveHead } from './weave-head.tsx';
 
-const HEAD = 36;
+const HEAD = 44;
+/** Clients and PD stand below the Regions, unless transactions need that room. */
+const FOOT = 56;
 /** A line for each transaction, under the cloth. */
 const STATE = 44;
 
@@ -49,11 +53,10 @@ export const WeavePhone = memo(function WeavePhone({
 }) {
   const shape = useModel(weaveShape);
   const under = useModel(lockShape);
-  const { chooseNode } = useTouch(null);
   const [scrolled, setScrolled] = useState(0);
   const stores = shape.stores.map(({ node }) => node);
   const threads = besideBlockers(under.threads);
-  const below = threads.length * STATE;
+  const below = threads.length * STATE || FOOT;
   const lanes = { left: px(threads.length * LANE_WIDTH) };
   const layout = layoutPhone({
     width,
@@ -67,19 +70,18 @@ export const WeavePhone = memo(function WeavePhone({
   const alarmed = new Map(shape.flags.map((flag) => [flag.region, flag.title]));
   return (
     <div className="weave-phone">
+      <WeaveHead shape={shape} hasSwitch={false} />
       <div className="weave-phone-heads" style={{ height: px(HEAD) }}>
         {shape.stores.map(({ node, name, out }, i) => (
-          <button
+          <NodeName
             key={node}
-            type="button"
+            node={node}
             className={out === null ? 'weave-phone-store' : 'weave-phone-store weave-phone-out'}
             style={{ left: px((layout.columns[i]?.x ?? 0) - 22) }}
             aria-label={out === null ? name : `${name}, ${out.join(' ')}`}
-            data-menu-of={node}
-            onClick={() => chooseNode(node)}
           >
             {name}
-          </button>
+          </NodeName>
         ))}
       </div>
       <div
@@ -106,19 +108,18 @@ export const WeavePhone = memo(function WeavePhone({
               className="weave-phone-row"
               style={{ top: px((layout.first + i) * ROW) }}
             >
-              <button
-                type="button"
+              <RegionName
+                region={head.id}
                 className="weave-phone-region"
                 style={lanes}
                 data-alarmed={alarmed.has(head.id)}
-                aria-label={`Region ${head.id}, from ${head.from ?? 'the first key'}${alarmed.has(head.id) ? `: ${alarmed.get(head.id)}` : ''}. Open its ring`}
-                onClick={() => setViewer({ region: head.id, view: 'ring', selection: null })}
+                aria-label={`Region ${head.id}, from ${head.from ?? 'the first key'}${alarmed.has(head.id) ? `: ${alarmed.get(head.id)}` : ''}`}
               >
                 <strong>R{head.id}</strong>
                 <span>
                   <bdi>{head.from ?? '−∞'}</bdi>
                 </span>
-              </button>
+              </RegionName>
               <PhoneCells
                 region={head.id}
                 index={layout.first + i}
@@ -129,7 +130,13 @@ export const WeavePhone = memo(function WeavePhone({
           ))}
         </div>
       </div>
-      {threads.length > 0 && <PhoneStates threads={threads} />}
+      {threads.length > 0 ? (
+        <PhoneStates threads={threads} />
+      ) : (
+        <div className="weave-foot" style={{ height: px(FOOT) }}>
+          <Sides />
+        </div>
+      )}
     </div>
   );
 });
@@ -147,6 +154,9 @@ function PhoneCells({
   locks: readonly LockedKey[];
 }) {
   const { chooseNode } = useTouch(null);
+  const chosen = useViewer(({ selection, region: focus }) =>
+    selection?.type === 'node' && focus === region ? selection.node : null,
+  );
   const stores = layout.columns.map(({ store }) => store).join(' ');
   const says = useModel(
     (world) => {
@@ -167,6 +177,7 @@ function PhoneCells({
         type="button"
         className="weave-phone-cell"
         data-cell={`${store} ${region}`}
+        data-chosen={store === chosen}
         aria-label={words}
         style={placeOf({ ...box, y: box.y - index * ROW })}
         onClick={() => {

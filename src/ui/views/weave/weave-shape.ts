@@ -1,6 +1,7 @@
 // What changes seldom in the Weave: which rows and columns there are, which Regions ask for attention, and what stands in
 // heads, flags and links. Plain data, made from a world.
 
+import { t } from '../../../language/translate.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
 import { transactionsInSight } from '../../../projections/transactions/transaction.ts';
 import { linkSquares } from '../../../projections/network/link.ts';
@@ -18,7 +19,7 @@ import {
 } from '../../../projections/cluster/region-map.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import { outWords, weaveSentence, wordedAlarm } from '../../../projections/status/alarm-words.ts';
-import { clock, commas, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { clock, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -271,7 +272,7 @@ function storeHead(world: StableWorld, node: NodeId): StoreHead {
       store === undefined || store.state === 'Up'
         ? evicted
         : (STATE_WORDS[store.state] ?? store.state),
-    leads: `leader of ${commas(leads)}`,
+    leads: t('{leads, plural, =0 {no leaders} one {# leader} other {# leaders}}', { leads }),
     replicas: plural(replicas, 'replica'),
   };
 }

@@ -1,4 +1,4 @@
-// The Weave: all Regions at once. Keys from left to right, stores as rows, a replica where they meet. Cells and what
+// All Regions at once. Keys from left to right, stores as rows, a replica where they meet. Cells and what
 // moves are canvases; heads, flags and links stand over them; a grid over the cells serves keyboard and screen reader.
 
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
@@ -25,9 +25,10 @@ import { WeaveMarks } from './weave-marks.tsx';
 import { threadCount, weaveShape, type WeaveShape } from './weave-shape.ts';
 import { WeaveScissors } from './weave-scissors.tsx';
 import { SeamGround } from './weave-seams.tsx';
-import { WeaveSwitch } from './weave-switch.tsx';
+import { WeaveHead } from './weave-head.tsx';
 import { WeaveThreads } from './weave-threads.tsx';
 import { WeaveTwin } from './accessible-grid.tsx';
+import { useAimedLoss } from '../../controls/faults/aim.ts';
 
 export interface WeaveViewProps {
   /** In the units of the drawing. */
@@ -35,19 +36,21 @@ export interface WeaveViewProps {
   readonly height: number;
 }
 
-export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewProps) {
+export const WeaveView = memo(function WeaveView(props: WeaveViewProps & { hasSwitch: boolean }) {
+  const { width, height, hasSwitch } = props;
   const shape = useModel(weaveShape);
   const threads = useModel(threadCount);
   const focus = useFocus();
   const layout = useGlide(useWeaveLayout(shape, { focus, threads, width, height }));
   const [pointed, setPointed] = useState<number | null>(null);
   const threaded = layout.keysY !== null;
-  const tool = useViewer((viewer) => viewer.tool);
+  const aimedWith = useAimedLoss()?.tool;
+  const tool = useViewer((viewer) => viewer.tool) ?? aimedWith;
   const shows = useViewer((viewer) => viewer.weaveShows);
-  if (shows === 'transactions')
+  if (hasSwitch && shows === 'transactions')
     return (
       <div className="weave">
-        <Headline sentence={shape.sentence} />
+        <WeaveHead shape={shape} hasSwitch />
         <TxnTimes width={width} height={height} />
       </div>
     );
@@ -58,7 +61,7 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
       data-quiet={threaded && focus === null}
       data-pointing={threaded && pointed !== null}
     >
-      <Headline sentence={shape.sentence} />
+      <WeaveHead shape={shape} hasSwitch={hasSwitch} />
       <WeaveUnder layout={layout} width={width} height={height} />
       <SeamGround shape={shape} layout={layout} width={width} height={height} />
       <Canvases layout={layout} focus={focus} width={width} height={height} />
@@ -81,17 +84,6 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
     </div>
   );
 });
-
-function Headline({ sentence }: { sentence: string }) {
-  return (
-    <>
-      <p className="weave-sentence" title={sentence}>
-        {sentence}
-      </p>
-      <WeaveSwitch />
-    </>
-  );
-}
 
 /** The selected Region, or null. */
 const useFocus = (): RegionId | null => useViewer((viewer) => viewer.region);
@@ -168,10 +160,17 @@ const Canvases = memo(function Canvases({ layout, focus, width, height }: Canvas
     heat.clear();
   });
   useMotion(draw);
+  // Where every cell has an element of its own, a bar of actions may stand between them.
+  const ground = { 'data-passing': layout.level <= 1 || undefined };
   return (
     <>
-      <canvas ref={clothCanvas} className="weave-canvas" aria-hidden="true" />
-      <canvas ref={movesCanvas} className="weave-canvas weave-moves" aria-hidden="true" />
+      <canvas ref={clothCanvas} className="weave-canvas" aria-hidden="true" {...ground} />
+      <canvas
+        ref={movesCanvas}
+        className="weave-canvas weave-moves"
+        aria-hidden="true"
+        {...ground}
+      />
     </>
   );
 });

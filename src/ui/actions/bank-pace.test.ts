@@ -1,0 +1,31 @@
+import { expect, test, vi } from 'vitest';
+import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
+import type { Session, Speed } from '../../browser/protocol/session-types.ts';
+
+vi.stubGlobal('matchMedia', () => ({ matches: false }));
+const { setViewer, useViewer } = await import('../viewer/viewer-store.ts');
+const { withPins } = await import('../world/pins.ts');
+const { useRunOn } = await import('./run-on.ts');
+const { followBankPace, takeBankPace } = await import('./bank-pace.ts');
+
+test('a cluster after the bank has none of its speed, form or step size', () => {
+  const state: { speed: Speed } = { speed: OPENING_SPEED };
+  const setSpeed = (speed: Speed): void => void (state.speed = speed);
+  const session = { state: () => state, setSpeed } as unknown as Session;
+  const now = () => [state.speed, useRunOn.getState().kinds, useViewer.getState().draft];
+  const before = now();
+  followBankPace(session);
+  const open = (): void => {
+    setViewer(withPins('ann', 'bob'));
+    takeBankPace(session);
+  };
+  open();
+  expect(now().filter((each, i) => each === before[i])).toEqual([]);
+  setViewer({ pinned: [] });
+  expect(now()).toEqual(before);
+
+  open();
+  setSpeed('max');
+  setViewer({ pinned: [] });
+  expect(state.speed).toBe('max');
+});

@@ -1,0 +1,26 @@
+// The bank runs slowly, steps by transaction, and fills in the client's form. All of that ends when its accounts leave the picture.
+
+import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { setViewer, useViewer } from '../viewer/viewer-store.ts';
+import { useRunOn } from './run-on.ts';
+
+/** A transfer takes about ten real seconds, which is slow enough to read what happens. */
+const SPEED = 60_000;
+const KINDS = ['transaction'] as const;
+
+export function takeBankPace(session: Session): void {
+  useRunOn.setState({ kinds: KINDS });
+  session.setSpeed(SPEED);
+}
+
+/** A speed or a kind of step that the visitor has chosen since then stays. */
+export function followBankPace(session: Session): void {
+  useViewer.subscribe(({ pinned }, before) => {
+    if (pinned.length > 0 || before.pinned.length === 0) return;
+    setViewer({ draft: null });
+    if (session.state().speed === SPEED) session.setSpeed(OPENING_SPEED);
+    if (useRunOn.getState().kinds === KINDS)
+      useRunOn.setState({ kinds: useRunOn.getInitialState().kinds });
+  });
+}

@@ -1,0 +1,23 @@
+// Lets many like things share one tab stop: the arrow keys move the focus between them.
+
+import type { KeyboardEvent } from 'react';
+
+const STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowUp: -1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+};
+
+/** A key handler for an element that holds the things that match `selector`. */
+export const focusByArrows =
+  (selector: string) =>
+  (event: KeyboardEvent<HTMLElement>): void => {
+    const by = STEPS[event.key];
+    if (by === undefined) return;
+    const all = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)];
+    const place = all.findIndex((each) => each === event.target);
+    if (place < 0) return;
+    event.preventDefault();
+    all[place + by]?.focus();
+  };

@@ -1,0 +1,48 @@
+// What the open view adds to Now, below the headline.
+
+import type { ReactNode } from 'react';
+import { useViewWords } from '../viewer/view-words.ts';
+import { useViewer } from '../viewer/viewer-store.ts';
+import { DyingPanel, TransferPanel } from '../views/bank/transfer-panel.tsx';
+import { ChroniclePanel } from '../views/chronicle/chronicle-panel.tsx';
+import { ComparePanel } from '../views/compare/compare-panel.tsx';
+import { TxnList } from '../views/mvcc/txn-list.tsx';
+import { SpacetimeDetails } from '../views/spacetime/lazy.tsx';
+import { usePinned } from '../world/pins.ts';
+import { useView } from '../world/use-view.ts';
+
+export interface ViewBody {
+  readonly body: ReactNode;
+  /** It takes the place of the suggestions and of What happened. */
+  readonly isWhole: boolean;
+}
+
+const whole = (body: ReactNode): ViewBody => ({
+  body: <div className="view-now">{body}</div>,
+  isWhole: true,
+});
+
+export function useViewBody(): ViewBody {
+  const view = useView();
+  const isBank = usePinned().length > 0;
+  const dying = useViewer(({ selection }) =>
+    selection?.type === 'dying' ? selection.client : null,
+  );
+  const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
+  if (isBank)
+    return whole(dying === null ? <TransferPanel startTs={null} /> : <DyingPanel client={dying} />);
+  if (view === 'chronicle') return whole(<ChroniclePanel />);
+  if (view === 'compare') return whole(<ComparePanel />);
+  if (view === 'spacetime' && hasEvent) return whole(<SpacetimeDetails />);
+  return { body: <Remarks hasTransactions={view !== 'spacetime'} />, isWhole: false };
+}
+
+function Remarks({ hasTransactions }: { readonly hasTransactions: boolean }) {
+  const note = useViewWords((words) => words.note);
+  return (
+    <div className="view-now">
+      {note !== undefined && <p className="job-note view-note">{note}</p>}
+      {hasTransactions && <TxnList />}
+    </div>
+  );
+}

@@ -1,0 +1,28 @@
+// The name of a key, which selects it.
+
+import { textOf, type Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../../projections/state/format.ts';
+import { select, useViewer } from '../../viewer/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { foundIn } from './chronicle-model.ts';
+
+export function KeyName({ name, read }: { readonly name: Bytes; readonly read: number }) {
+  const found = useModel((world) => foundIn(world, name, read), [name, read]);
+  const isSelected = useViewer(
+    ({ selection }) => selection?.type === 'key' && selection.key === name,
+  );
+  return (
+    <button
+      type="button"
+      className="thing-name chronicle-key-name ellipsis"
+      data-key={name}
+      title={textOf(name)}
+      aria-label={t('{key}: {found}', { key: shown(name), found })}
+      aria-pressed={isSelected}
+      onClick={() => select({ type: 'key', key: name })}
+    >
+      {shown(name)}
+    </button>
+  );
+}

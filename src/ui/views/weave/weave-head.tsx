@@ -1,0 +1,44 @@
+// The row above All Regions, and what Now says about its picture.
+
+import { t } from '../../../language/translate.ts';
+import { regionsSwitch, unfocusAction } from '../../actions/table/picture-actions.ts';
+import { ActionButton } from '../../controls/action-button.tsx';
+import { PictureSwitch } from '../../controls/picture-switch.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
+import { useSaying } from '../../viewer/view-words.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
+import { useInScene } from '../../world/scene-store.ts';
+import type { WeaveShape } from './weave-shape.ts';
+
+interface HeadProps {
+  readonly shape: WeaveShape;
+  readonly hasSwitch: boolean;
+}
+
+export function WeaveHead({ shape: { regions, stores, sentence }, hasSwitch }: HeadProps) {
+  const shows = useViewer((viewer) => viewer.weaveShows);
+  const focus = useViewer((viewer) => viewer.region);
+  const unfocus = focus === null ? null : unfocusAction(focus);
+  const isInScene = useInScene();
+  const isByTime = hasSwitch && shows === 'transactions';
+  useSaying({ note: sentence });
+  const title = isByTime
+    ? t('Transactions')
+    : t('{count, plural, one {# Region} other {# Regions}}', { count: regions.length });
+  const about = isByTime
+    ? t('step by step')
+    : t('on {count, plural, one {# store} other {# stores}}', { count: stores.length });
+  return (
+    // A lesson's words take the place of Now, so there the sentence stays with the picture.
+    <PictureHead title={title} about={isInScene ? sentence : about}>
+      {unfocus !== null && <ActionButton look="plain" hint={unfocus.title} action={unfocus} />}
+      {hasSwitch && (
+        <PictureSwitch
+          name={t('What All Regions shows')}
+          choices={regionsSwitch(shows)}
+          shortcut="Shift T"
+        />
+      )}
+    </PictureHead>
+  );
+}
