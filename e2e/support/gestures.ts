@@ -85,11 +85,18 @@ export async function chooseByKey(
   await page.keyboard.press('Enter');
 }
 
-/** Types a line into the console and sends it. */
+export const palette = (page: Page) => page.getByRole('dialog', { name: 'Palette' });
+export const promptOf = (page: Page) => page.getByRole('combobox', { name: 'Command' });
+export const answers = (page: Page) => page.getByRole('log', { name: 'Answers' });
+
+/** Runs a line in the palette. That closes, unless it has an error or a text to show. */
 export async function type(page: Page, line: string): Promise<void> {
   await press(page, '/');
-  await page.locator('.console-editor').getByRole('textbox', { name: 'Command' }).fill(line);
+  await promptOf(page).fill(line);
   await page.keyboard.press('Enter');
+  await page.waitForFunction(
+    () => document.querySelector('.palette:not(:has(.palette-log[data-whole=true]))') === null,
+  );
 }
 
 /** A browser that keeps its clipboard from pages. */

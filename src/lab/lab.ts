@@ -8,7 +8,6 @@
 
 import { paragraph, t } from '../language/translate.ts';
 import { refusalWords } from '../projections/commands/refusal-words.ts';
-import { pdNode } from '../projections/cluster/pd-group.ts';
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
@@ -24,8 +23,7 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import { RECORDING_FORMAT, TIME_MAX, type Recording } from '../sim/recording.ts';
 import { replayTo, type Cut } from '../sim/replay.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
-import { timestampAt } from '../projections/state/mvcc.ts';
-import { nextTransaction, openOperations } from '../projections/cluster/questions.ts';
+import { openOperations } from '../projections/cluster/questions.ts';
 import { irreversibleWords } from '../projections/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { clock } from '../projections/state/format.ts';
@@ -35,6 +33,7 @@ import { why, whyText } from '../projections/why/why.ts';
 import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
+import { namesIn } from './console/world-names.ts';
 import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
 import { nothingToUndo } from './histories/histories.ts';
 import type { Upstream } from './recording/feed.ts';
@@ -542,16 +541,7 @@ export class Lab {
   }
 
   names(): Names {
-    const nodes = Object.values(this.world.nodes);
-    return {
-      nodes: nodes.map(({ id }) => id),
-      running: nodes.flatMap(({ id, status }) => (status === 'up' ? [id] : [])),
-      pd: pdNode(this.world),
-      regions: Object.keys(this.world.regions).map(Number),
-      value: (expression) => this.#nameMeant(expression),
-      nextTransaction: () => nextTransaction(this.world),
-      timestamp: (position) => timestampAt(this.world.transactions, position),
-    };
+    return { ...namesIn(this.world), value: (expression) => this.#nameMeant(expression) };
   }
 
   /** Resolves an expression to a name, as in `kill {leader('r1')}`. The recording holds the name. */

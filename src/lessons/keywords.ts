@@ -8,8 +8,8 @@ import { familyOf, type Family, type ItemPlace } from './road.ts';
 type ById = Readonly<Record<string, string>>;
 
 const SCENES: ById = {
-  elect: 'Raft, leader election, consensus, RequestVote, quorum',
-  'lose-the-leader': 'failover, crash, high availability, fault tolerance',
+  elect: 'Raft, election, leader election, consensus, RequestVote, quorum',
+  'lose-the-leader': 'failover, crash, kill, kill the leader, high availability, fault tolerance',
   'split-vote': 'split vote, tie, randomized election timeout',
   disruptive: 'disruptive server, rejoin, term inflation',
   'pre-vote': 'PreVote, pre-vote, check quorum',
@@ -46,7 +46,7 @@ const SCENES: ById = {
   'store-joins': 'scale out, rebalancing, membership change, conf change, joint consensus',
   'first-program': 'client library, API, gRPC, SDK',
   'hot-region': 'hotspot, load balancing, load-based split',
-  'store-dies': 're-replication, self-healing, replica repair',
+  'store-dies': 'dead store, killed store, re-replication, self-healing, replica repair',
   removed: 'tombstone, stale peer, membership change',
   'keep-the-promise': 'availability, SLA, rolling failure',
   'story-voter': 'tombstone, membership change, conf change',
@@ -56,7 +56,8 @@ const SCENES: ById = {
   'txn-timestamps': 'snapshot isolation, MVCC, TSO, timestamp oracle, start_ts, commit_ts',
   'txn-same-key': 'optimistic transaction, write conflict, lost update, first committer wins',
   'txn-reader': 'lock resolution, CheckTxnStatus, min_commit_ts, repeatable read',
-  'txn-client-dies': 'coordinator failure, two-phase commit, 2PC, lock TTL, ResolveLock',
+  'txn-client-dies':
+    'coordinator failure, killed client, two-phase commit, 2PC, lock TTL, ResolveLock',
   'txn-unknown': 'undetermined result, timeout, idempotence, exactly once',
   'txn-deadlock': 'deadlock, pessimistic transaction, pessimistic lock, wait-for graph',
   'txn-skew': 'write skew, snapshot isolation, serializability, SELECT FOR UPDATE, anomaly',

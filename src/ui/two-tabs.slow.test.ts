@@ -15,7 +15,7 @@ const loadPage = async () => ({
   ...(await import('./player/rule-work.ts')),
   ...(await import('./lessons/learn/progress.ts')),
   ...(await import('./lessons/teach/editor-store.ts')),
-  ...(await import('./controls/console/console-recall.ts')),
+  ...(await import('./shell/palette/recall.ts')),
   ...(await import('./platform/notices.ts')),
   ...(await import('./viewer/viewer-store.ts')),
 });

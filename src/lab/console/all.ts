@@ -114,13 +114,15 @@ function overview(): string {
   const groups = GROUPS.map(
     ({ title, verbs }) => `${title()}\n${verbs.map((verb) => `  ${verb.usage}`).join('\n')}`,
   );
-  const rest = [
-    t(
-      'Start a line with c2: to send it through client c2. End it with & to go on without waiting for the answer.',
-    ),
-    t(
-      'You can write leader, or leader of r2, instead of a store. Text after # is a comment. Type help WORD for more.',
-    ),
-  ];
-  return [...groups, ...rest].join('\n');
+  return [...groups, ...lineAdvice()].join('\n');
 }
+
+/** What holds for every line. */
+export const lineAdvice = (): string[] => [
+  t(
+    'Start a line with c2: to send it through client c2. End it with & to go on without waiting for the answer.',
+  ),
+  t(
+    'You can write leader, or leader of r2, instead of a store. Text after # is a comment. Type help WORD for more.',
+  ),
+];

@@ -22,6 +22,7 @@ import { messageLabel } from '../../projections/network/message-label.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import { EndOfLine, type Want } from '../syntax/line-wants.ts';
 import { VERBS, verbOf } from './all.ts';
+import { namesIn } from './world-names.ts';
 import { KINDS } from '../commands/network.ts';
 import { WORD_MEANINGS } from './word-meanings.ts';
 
@@ -107,10 +108,10 @@ function withVerb(before: string, wants: readonly Want[]): Want[] {
   );
 }
 
-function namesOf(world: World): Names {
+/** The names for reading a line before it runs. An expression in braces is not evaluated, and stands for some store. */
+export function namesOf(world: World): Names {
   return {
-    nodes: Object.keys(world.nodes),
-    regions: Object.keys(world.regions).map(Number),
+    ...namesIn(world),
     value: (expression) => {
       const region = Number(/^\s*leader\('?r?(\d+)'?\)\s*$/.exec(expression)?.[1] ?? 1);
       return { text: leaderOf(world, region)?.store ?? 's1' };

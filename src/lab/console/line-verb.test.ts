@@ -7,7 +7,7 @@ test.each([
   ['kill s1 at', ''],
   ['c2: set "first name"', 'VALUE'],
   ['pd-ctl tso', '[TIMESTAMP]'],
-  ['wait until', '{EXPRESSION} [within DURATION]'],
+  ['histories name', 'NUMBER NAME'],
   ['transfer-leader s1', ''],
   ['kil s1', null],
   ['', null],

@@ -5,6 +5,12 @@ import { lazy, type ComponentType } from 'react';
 
 const loads: (() => Promise<unknown>)[] = [];
 
+/** A module that is no component. The function is returned as it is. */
+export function fetchLater<Module>(load: () => Promise<Module>): () => Promise<Module> {
+  loads.push(load);
+  return load;
+}
+
 /** The component that a module exports as `name`. Render it inside a `Suspense`. */
 export function later<Name extends string, Module extends Record<Name, unknown>>(
   load: () => Promise<Module>,

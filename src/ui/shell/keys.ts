@@ -4,7 +4,6 @@ import { perform } from '../actions/table/action.ts';
 import { toggleTime } from '../actions/playground.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
-import { openPalette } from '../viewer/palette-store.ts';
 import { listenToKeys } from '../navigation/keys.ts';
 import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../viewer/viewer-store.ts';
@@ -19,8 +18,7 @@ function isTaken(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement) && !(target instanceof SVGElement)) return false;
   if (target.closest('[role="dialog"], [role="menu"], [role="listbox"]:not(svg)') !== null)
     return true;
-  if (target.closest('input, textarea, select, [contenteditable="true"], .console-out') !== null)
-    return true;
+  if (target.closest('input, textarea, select, [contenteditable="true"]') !== null) return true;
   if (/^(?:Arrow|Home|End)/.test(key) && target.closest(MOVES_BY_ARROWS) !== null) return true;
   if (key === ' ') return target.closest('button, [role="button"], [role="combobox"]') !== null;
   return target.closest('[role="slider"]') !== null && (key === '+' || key === '-');
@@ -33,7 +31,6 @@ const NOT_IN_THE_TABLE: Readonly<Record<string, (live: Live) => unknown>> = {
     source.looking === null ? session.step() : source.lookBack.step(1),
   ',': ({ source }) => source.lookBack.step(-1),
   End: ({ source }) => source.lookBack.backToNow(),
-  '/': () => openPalette(),
 };
 
 type Table = typeof import('../actions/table/table.ts');

@@ -25,6 +25,7 @@ import { useScene } from '../world/scene-store.ts';
 import { HistoryToast } from '../controls/histories/history-toast.tsx';
 import { useDroppedRecording } from '../controls/open-file.tsx';
 import { ShareDialog } from '../controls/share.tsx';
+import { PaletteHost } from './palette/palette-host.tsx';
 import { Spoken } from './spoken.tsx';
 
 const Road = later(() => import('../lessons/road/road.tsx'), 'Road');
@@ -78,6 +79,7 @@ export function Screen() {
         <Frame />
       </Suspense>
       <Suspense>{hasDialog && <ClusterDialogs />}</Suspense>
+      <PaletteHost hasCluster />
       <ShareDialog />
       <HistoryToast />
       <Spoken />
@@ -163,6 +165,7 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   return (
     <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
       <Suspense>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</Suspense>
+      <PaletteHost hasCluster={false} />
       <Suspense>
         <HelpDialog />
       </Suspense>

@@ -1,13 +1,16 @@
-// Whether the palette is open, and what its line begins with.
+// Whether the palette is open, and what it was opened with.
 
 import { create } from 'zustand';
 
-interface PaletteState {
-  /** Null while the palette is closed. */
-  readonly opened: { readonly text: string } | null;
+export interface Opening {
+  /** The beginning of its line. */
+  readonly text: string;
+  /** A line or an action that was chosen on another screen, and now runs on the workbench. */
+  readonly chosen?: { readonly line: string } | { readonly run: () => void };
 }
 
-export const usePalette = create<PaletteState>()(() => ({ opened: null }));
+/** `opened` is null while the palette is closed. */
+export const usePalette = create<{ readonly opened: Opening | null }>()(() => ({ opened: null }));
 
 export const openPalette = (text = ''): void => usePalette.setState({ opened: { text } });
 

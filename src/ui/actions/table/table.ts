@@ -34,8 +34,10 @@ import { viewActions } from './view-actions.ts';
 const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
 
 /** The actions that belong to no thing. */
-export function generalActions(live: Live): Action[] {
-  if (!showsCluster()) return [courseAction(), ...pageActions()];
+export const generalActions = (live: Live): Action[] =>
+  showsCluster() ? benchActions(live) : [courseAction(), ...pageActions()];
+
+function benchActions(live: Live): Action[] {
   return [
     ...clusterActions(live),
     ...viewActions(viewNow(live), hasCalls(live)),
@@ -122,8 +124,8 @@ function thingsListed(live: Live, text: string): Target[] {
 
 /** Everything that the palette lists, beginning with the selection's actions. `text` is what has been typed there. */
 export function allActions(live: Live, text = ''): Action[] {
-  const things = showsCluster() ? thingsListed(live, text) : [];
-  return [...things.flatMap((thing) => actionsOn(live, thing)), ...generalActions(live)];
+  const things = thingsListed(live, text);
+  return [...things.flatMap((thing) => actionsOn(live, thing)), ...benchActions(live)];
 }
 
 export const menuActions = (live: Live, menu: MenuName): Action[] =>

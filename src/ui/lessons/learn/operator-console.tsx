@@ -45,8 +45,8 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (line.trim() === '') return;
-    const { runLogged } = await import('../../controls/console/open-console.tsx');
-    const answer = await runLogged(live, line);
+    const { runTyped } = await import('../../actions/run-typed.ts');
+    const answer = await runTyped(live, line);
     setSentAt(answer.ok && answer.kind === 'command' ? Math.floor(answer.at) * 1000 : null);
     // A line that only looks stays, so that Enter looks again.
     if (answer.ok && answer.kind === 'command') setLine('');

@@ -1,13 +1,20 @@
 // The manual inside Help: the contents, one page, and the search.
 
 import { useLayoutEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent } from 'react';
+import type { Session } from '../../../browser/protocol/session-types.ts';
 import { LOOM_VERSION } from '../../../browser/protocol/version.ts';
+import { placeOf } from '../../../lessons/road.ts';
 import { Button } from '../../kit/button.tsx';
 import { openHelp, routeNow } from '../../navigation/navigate.ts';
 import { useOffline } from '../../platform/offline.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
+import { useWhy } from '../../viewer/why-store.ts';
+import { useSession } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { idOf, type Page } from './markdown.ts';
 import { allPages, groups, INDEX } from './pages.ts';
-import { goBack, goTo, noteScroll, resume, useReader, type Visit } from './reader-store.ts';
+import { arrive, goBack, goTo, noteScroll, useReader, type Visit } from './reader-store.ts';
+import { placeFor, type Shown } from './screen-place.ts';
 import { Search } from './search-field.tsx';
 import { bestOf } from './search.ts';
 
@@ -26,19 +33,34 @@ function onKeyDown(event: KeyboardEvent): void {
   else goBack();
 }
 
+function sceneKind(): Shown['scene'] {
+  const { scene } = useScene.getState();
+  if (scene === null) return null;
+  const kind = placeOf(scene.id)?.kind;
+  if (kind === 'story' || kind === 'drill') return kind;
+  return scene.challenge === null ? 'lesson' : 'challenge';
+}
+
+const shownNow = (session: Session): Shown => ({
+  route: routeNow(),
+  view: useViewer.getState().view,
+  scene: sceneKind(),
+  isWhyOpen: useWhy.getState().open !== null,
+  isPlayground: session.state().playground !== null,
+});
+
 export function Manual() {
   const { visit, earlier, query, contentsOpen } = useReader();
+  const session = useSession();
   useLayoutEffect(() => {
-    const { help = '' } = routeNow();
-    if (help === '' || help === useReader.getState().visit.place) resume();
-    else goTo(help);
+    arrive(routeNow().help ?? '', placeFor(shownNow(session)));
     // The reader has a Back button of its own, so its pages share one entry in the browser's history.
     const showPlace = (): void => {
       if (routeNow().help !== undefined) openHelp(useReader.getState().visit.place);
     };
     showPlace();
     return useReader.subscribe(showPlace);
-  }, []);
+  }, [session]);
   const [name] = visit.place.split('#');
   const page = allPages().find((each) => each.name === name) ?? allPages()[0];
   const searching = query.trim() !== '';
@@ -65,7 +87,7 @@ export function Manual() {
       </div>
       <Search />
       <Contents shown={page} />
-      {page && <Article page={page} visit={visit} hidden={searching} />}
+      {page && visit.place !== '' && <Article page={page} visit={visit} hidden={searching} />}
     </div>
   );
 }

@@ -44,3 +44,9 @@ export function groups(): readonly Group[] {
 }
 
 export const allPages = (): Page[] => groups().flatMap(({ pages }) => pages);
+
+/** Whether the page is for those who work on Loom itself. Those are the pages in the group of the architecture. */
+export const isAboutSource = (page: string): boolean =>
+  groups()
+    .find(({ pages }) => pages.some(({ name }) => name === 'architecture.md'))
+    ?.pages.some(({ name }) => name === page) ?? false;

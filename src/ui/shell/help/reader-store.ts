@@ -1,9 +1,10 @@
-// Where the reader is in the manual, and where they came from. It outlasts the dialog, so Help opens where it was closed.
+// Where the reader is in the manual, and where they came from. It outlasts the dialog, so that on the same screen Help opens
+// where it was closed.
 
 import { create } from 'zustand';
 
 export interface Visit {
-  /** A page and perhaps an anchor: `views.md#keyboard`. */
+  /** A page and perhaps an anchor: `why.md#limits`. It is empty until Help first opens. */
   readonly place: string;
   /** How far the page was scrolled when the reader left. Null: go to the anchor. */
   readonly scrollTop: number | null;
@@ -24,7 +25,7 @@ interface Reader {
 const VISITS_KEPT = 100;
 
 export const useReader = create<Reader>()(() => ({
-  visit: { place: 'views.md', scrollTop: null, query: '' },
+  visit: { place: '', scrollTop: null, query: '' },
   earlier: [],
   query: '',
   contentsOpen: false,
@@ -35,14 +36,25 @@ let scrollTop: number | null = null;
 /** Scrolling is noted outside the store, so that it renders nothing. */
 export const noteScroll = (top: number): void => void (scrollTop = top);
 
-/** Restores the scroll position that the page had when Help was closed. */
-export const resume = (): void =>
-  useReader.setState(({ visit }) => ({ visit: { ...visit, scrollTop } }));
+/** The place for the screen on which Help was last opened. */
+let screenPlace = '';
 
-export const goTo = (place: string): void =>
+/** Opens the place that the address names. If it names none, Help goes on where it was closed, unless the screen has changed. */
+export function arrive(named: string, forScreen: string): void {
+  const { visit, query } = useReader.getState();
+  const isResumed = named === '' ? forScreen === screenPlace : named === visit.place;
+  screenPlace = forScreen;
+  if (isResumed && query === '') return useReader.setState({ visit: { ...visit, scrollTop } });
+  // A query that came along only marks its match. It was not typed here, so Back does not return to it.
+  useReader.setState({ query: '' });
+  return goTo(named === '' ? forScreen : named, query);
+}
+
+export const goTo = (place: string, sought = useReader.getState().query): void =>
   useReader.setState(({ visit, earlier, query }) => ({
-    visit: { place, scrollTop: null, query: '', sought: query },
-    earlier: [...earlier, { ...visit, scrollTop, query }].slice(-VISITS_KEPT),
+    visit: { place, scrollTop: null, query: '', sought },
+    earlier:
+      visit.place === '' ? [] : [...earlier, { ...visit, scrollTop, query }].slice(-VISITS_KEPT),
     query: '',
     contentsOpen: false,
   }));

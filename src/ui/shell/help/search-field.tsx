@@ -1,17 +1,24 @@
 // The search field and its results. The focus stays in the field while the arrow keys choose a result.
 
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { plural } from '../../../projections/state/format.ts';
-import { allPages } from './pages.ts';
+import { t } from '../../../language/translate.ts';
 import { goTo, useReader } from './reader-store.ts';
-import { search } from './search.ts';
+import { excerptOf, manualIndex, searchManual } from './search.ts';
 
 const SHOWN = 50;
 
+function countWords(count: number, query: string): string {
+  if (count === 0)
+    return t('Nothing in the manual matches “{query}”. Try fewer or shorter words.', { query });
+  return count > SHOWN
+    ? t('{count, number} sections. These are the best {shown}.', { count, shown: SHOWN })
+    : t('{count, plural, one {# section} other {# sections}}', { count });
+}
+
 export function Search() {
   const query = useReader((reader) => reader.query);
-  const found = useMemo(() => search(allPages(), query), [query]);
-  const hits = found.slice(0, SHOWN);
+  const found = useMemo(() => searchManual(query), [query]);
+  const hits = found.slice(0, SHOWN).map(({ item }) => item);
   const [chosen, setChosen] = useState({ query, index: 0 });
   const index = chosen.query === query ? chosen.index : 0;
   const list = useRef<HTMLDivElement>(null);
@@ -28,10 +35,6 @@ export function Search() {
     setChosen({ query, index: (index + step) % hits.length });
   };
   const searching = query.trim() !== '';
-  const count =
-    found.length === 0
-      ? `Nothing in the manual matches “${query.trim()}”. Try fewer or shorter words.`
-      : `${plural(found.length, 'section')}${found.length > SHOWN ? `. These are the best ${SHOWN}.` : ''}`;
   return (
     <>
       <input
@@ -39,29 +42,30 @@ export function Search() {
         className="input help-search"
         type="search"
         role="combobox"
-        aria-label="Search the manual"
+        aria-label={t('Search the manual')}
         aria-expanded={hits.length > 0}
         aria-controls="manual-hits"
         aria-activedescendant={hits.length > 0 ? `manual-hit-${index}` : undefined}
-        placeholder="Search the manual"
+        placeholder={t('Search the manual')}
         autoComplete="off"
         autoCapitalize="off"
         spellCheck={false}
         maxLength={200}
         value={query}
         onChange={(event) => useReader.setState({ query: event.target.value, contentsOpen: false })}
+        onFocus={() => void manualIndex().prepare()}
         onKeyDown={onKeyDown}
       />
       <div className="help-results" hidden={!searching}>
-        <p role="status">{searching && count}</p>
+        <p role="status">{searching && countWords(found.length, query.trim())}</p>
         <div
           id="manual-hits"
           role="listbox"
-          aria-label="Results"
+          aria-label={t('Results')}
           hidden={hits.length === 0}
           ref={list}
         >
-          {hits.map(({ place, page, heading, excerpt }, i) => (
+          {hits.map(({ place, context, title, text }, i) => (
             <div
               key={place}
               id={`manual-hit-${i}`}
@@ -69,9 +73,11 @@ export function Search() {
               aria-selected={i === index}
               data-place={place}
             >
-              <strong>{heading}</strong> {page !== heading && <small>{page}</small>}
+              <strong>{title}</strong> {context !== '' && <small>{context}</small>}
               <p>
-                {excerpt.map((piece, at) => (at % 2 === 0 ? piece : <mark key={at}>{piece}</mark>))}
+                {excerptOf(text, query).map((piece, at) =>
+                  at % 2 === 0 ? piece : <mark key={at}>{piece}</mark>,
+                )}
               </p>
             </div>
           ))}

@@ -1,4 +1,4 @@
-// The lines that the console's Up key recalls. Each cluster has its own key, because only one tab at a time runs a cluster.
+// The lines that the palette's Up key recalls. Each cluster has its own key, because only one tab at a time runs a cluster.
 // Like a shell, it forgets the oldest lines.
 
 import { forget, itemsOf, recall, remember } from '../../platform/memory.ts';

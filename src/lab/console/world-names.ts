@@ -1,0 +1,19 @@
+// What the names in a console line mean in a world.
+
+import { pdNode } from '../../projections/cluster/pd-group.ts';
+import { nextTransaction } from '../../projections/cluster/questions.ts';
+import { timestampAt } from '../../projections/state/mvcc.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Names } from '../syntax/line-args.ts';
+
+export function namesIn(world: World): Omit<Names, 'value'> {
+  const nodes = Object.values(world.nodes);
+  return {
+    nodes: nodes.map(({ id }) => id),
+    running: nodes.flatMap(({ id, status }) => (status === 'up' ? [id] : [])),
+    pd: pdNode(world),
+    regions: Object.keys(world.regions).map(Number),
+    nextTransaction: () => nextTransaction(world),
+    timestamp: (position) => timestampAt(world.transactions, position),
+  };
+}

@@ -1,0 +1,82 @@
+// The place in the manual that is about what is on the screen.
+
+import { isKeyPicture } from '../../../scenes/scene-format.ts';
+import { isOnBench, type Route, type TeachersPage } from '../../navigation/route.ts';
+import type { StageView } from '../../viewer/viewer-store.ts';
+
+export interface Shown {
+  readonly route: Route;
+  /** The workbench's view, or null if the visitor has not chosen one. */
+  readonly view: StageView | null;
+  readonly scene: 'lesson' | 'challenge' | 'story' | 'drill' | null;
+  readonly isWhyOpen: boolean;
+  /** An outside program is the client. */
+  readonly isPlayground: boolean;
+}
+
+const TEACHERS: Readonly<Record<TeachersPage, string>> = {
+  handouts: 'teaching.md#hand-out-lessons',
+  links: 'teaching.md#hand-out-lessons',
+  'hand-ins': 'teaching.md#hand-ins-from-a-workshop',
+  assignments: 'homework.md#set-an-assignment',
+  gradebook: 'homework.md#collect-and-grade',
+};
+
+const SCENES: Readonly<Record<NonNullable<Shown['scene']>, string>> = {
+  lesson: 'course.md#lessons',
+  challenge: 'course.md#challenges',
+  story: 'course.md#true-stories',
+  drill: 'course.md#drills',
+};
+
+function viewPlace(view: StageView | null): string {
+  if (isKeyPicture(view)) return 'views.md#keys';
+  switch (view) {
+    case null:
+      return 'workbench.md';
+    case 'ring':
+      return 'views.md#one-region';
+    case 'weave':
+      return 'views.md#all-regions';
+    case 'chronicle':
+      return 'views.md#versions';
+    case 'spacetime':
+      return 'views.md#messages';
+    case 'compare':
+      return 'console.md#compare';
+  }
+}
+
+export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown): string {
+  if (route.whatIf !== undefined) return 'what-if.md';
+  if (route.why !== undefined || isWhyOpen) return 'why.md';
+  if (route.present === true && scene !== 'challenge') return 'teaching.md#presenting';
+  switch (route.screen) {
+    case 'first':
+      return isPlayground ? 'playground.md#the-page' : 'getting-started.md#break-a-cluster';
+    case 'bench':
+      return viewPlace(view);
+    case 'bank':
+      return 'views.md#bank';
+    case 'course':
+      return 'course.md';
+    case 'operators':
+      return SCENES.drill;
+    case 'teachers':
+      return route.page === undefined ? 'teaching.md' : TEACHERS[route.page];
+    case 'editor':
+      return 'writing-lessons.md';
+    case 'scene':
+      return isOnBench(route) ? 'workbench.md' : SCENES[scene ?? 'lesson'];
+    case 'rule':
+      return 'rules.md#on-the-page';
+    case 'assignment':
+    case 'task':
+      return 'homework.md#what-a-student-does';
+    case 'hand-in':
+    case 'run':
+      return TEACHERS['hand-ins'];
+    case 'work':
+      return TEACHERS.gradebook;
+  }
+}

@@ -1,0 +1,96 @@
+// Finds actions by their words, and groups them all for the empty palette. They change with the cluster, so they have no index.
+
+import { t } from '../../../language/translate.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import type { Action } from '../../actions/table/action.ts';
+import { answers, formsIn, soughtWords, stemOf } from '../search/words.ts';
+import { actionRow, linesOfAction, type Section } from './row.ts';
+
+export interface FoundAction {
+  readonly action: Action;
+  /** The query spells its name, and only the last word is unfinished. Enter runs no other action unasked. */
+  readonly isNamed: boolean;
+}
+
+/** Those that can be done come first, then those whose title fits best. Equals keep the order of the table. */
+export function searchActions(actions: readonly Action[], query: string): FoundAction[] {
+  const words = soughtWords(query);
+  const last = words.at(-1);
+  if (last === undefined) return [];
+  const stems = words.slice(0, -1).map(stemOf);
+  const hasLast = (forms: readonly string[]): boolean =>
+    /^\p{L}$/u.test(last) ? forms.some((form) => form.startsWith(last)) : answers(forms, last);
+  const spells = (forms: readonly string[]): boolean =>
+    hasLast(forms) && stems.every((stem) => forms.includes(stem));
+  return actions
+    .flatMap((action) => {
+      const { title, label, keywords = [], heading = '' } = action;
+      const names = [title, label, ...keywords].join();
+      const all = formsIn([names, heading, ...linesOfAction(action)].join());
+      if (!hasLast(all) || !words.slice(0, -1).every((word) => answers(all, word))) return [];
+      const isNamed = spells(formsIn(names));
+      const own = formsIn(title ?? label);
+      const misses = [
+        action.unavailable !== undefined,
+        !isNamed,
+        !spells(own),
+        !answers(own.slice(0, 1), words[0] ?? ''),
+      ];
+      return { action, isNamed, rank: misses.reduce((sum, miss) => 2 * sum + Number(miss), 0) };
+    })
+    .toSorted((a, b) => a.rank - b.rank);
+}
+
+function groupOf({ thing, place }: Action): string {
+  switch (thing?.type) {
+    case 'node':
+      return nodeName(thing.node);
+    case 'region':
+      return t('Region {region}', { region: thing.region });
+    case 'link':
+      return t('Links');
+    case 'message':
+      return t('Messages in flight');
+    case 'key':
+      return t('Keys');
+    case 'transaction':
+      return t('Transactions');
+    case undefined:
+      break;
+  }
+  switch (place) {
+    case 'cluster':
+      return t('Cluster');
+    case 'views':
+      return t('Views');
+    case 'panels':
+      return t('Panels');
+    case 'speed':
+      return t('Time');
+    case 'page':
+      return t('This page');
+    default:
+      return t('Tools and keys');
+  }
+}
+
+/** The selection's actions, then those that belong to no thing, then those of each thing. */
+export function actionGroups(actions: readonly Action[], selected: readonly Action[]): Section[] {
+  const taken = new Set(selected.map(({ id }) => id));
+  const others = actions
+    .filter(({ id }) => !taken.has(id))
+    .toSorted((a, b) => Number(a.thing !== undefined) - Number(b.thing !== undefined));
+  const groups = new Map<string, Action[]>([[t('For the selection'), [...selected]]]);
+  for (const action of others) {
+    const title = groupOf(action);
+    groups
+      .set(title, groups.get(title) ?? [])
+      .get(title)
+      ?.push(action);
+  }
+  return [...groups].map(([title, members]) => ({
+    id: title,
+    title,
+    rows: members.map(actionRow),
+  }));
+}

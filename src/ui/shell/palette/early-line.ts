@@ -1,0 +1,49 @@
+// Takes the keys between the moment at which the palette is opened and the one at which its code has arrived. It is a real
+// field, so that pasting and composing work, and a phone raises its keyboard while the tap still allows that.
+
+import { t } from '../../../language/translate.ts';
+
+/** A line that Enter has ended. After Shift Enter, the palette stays. */
+export interface Entered {
+  readonly text: string;
+  readonly stays: boolean;
+}
+
+interface Typed {
+  readonly entered: readonly Entered[];
+  readonly text: string;
+}
+
+let early: { readonly field: HTMLInputElement; readonly entered: Entered[] } | null = null;
+
+export function startEarlyLine(text: string): void {
+  if (early !== null) return early.field.focus();
+  const field = document.createElement('input');
+  const entered: Entered[] = [];
+  Object.assign(field, { className: 'unseen palette-early', value: text, autocapitalize: 'off' });
+  field.setAttribute('aria-label', t('Command'));
+  field.addEventListener('keydown', (event) => {
+    if (event.key === 'Tab' || (event.key === '/' && field.value === '')) event.preventDefault();
+    if (event.key !== 'Enter' || event.isComposing) return;
+    entered.push({ text: field.value, stays: event.shiftKey });
+    field.value = '';
+  });
+  document.body.append(field);
+  field.focus();
+  early = { field, entered };
+}
+
+/** Whether a line was entered and has not run yet. */
+export const hasEarlyLines = (): boolean => (early?.entered.length ?? 0) > 0;
+
+/** Removes the field, and returns what was typed into it. Null if there is none. */
+export function takeEarlyLine(): Typed | null {
+  if (early === null) return null;
+  const { field, entered } = early;
+  early = null;
+  field.remove();
+  return { entered, text: field.value };
+}
+
+/** The id of the palette's own field. */
+export const PROMPT_ID = 'palette-prompt';

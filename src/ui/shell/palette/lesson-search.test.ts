@@ -1,0 +1,89 @@
+import { expect, test } from 'vitest';
+import { ITEMS } from '../../../lessons/road.ts';
+import { readScene } from '../../../scenes/scene-reader.ts';
+import { TextIndex } from '../search/text-index.ts';
+import { builtInLessons, ownLessons } from './lesson-search.ts';
+
+const lessons = builtInLessons();
+const index = new TextIndex(lessons);
+const found = (query: string): string[] => index.search(query).map(({ item }) => item.id);
+
+test.each([
+  ['pessimistic', 'txn-deadlock'],
+  ['majority of four', 'two-stores'],
+  ['majority of 4', 'two-stores'],
+  ['deadlock', 'txn-deadlock'],
+  ['find the lesson on deadlocks', 'txn-deadlock'],
+  ['dedlock', 'txn-deadlock'],
+  ['deadl', 'txn-deadlock'],
+  ['lease', 'lease'],
+  ['Leases', 'lease'],
+  ['kill', 'lose-the-leader'],
+  ['killing', 'lose-the-leader'],
+  ['election', 'elect'],
+  ['raft', 'elect'],
+  ['split brain', 'partition'],
+  ['split vote', 'split-vote'],
+  ['prevote', 'pre-vote'],
+  ['pre-vote', 'pre-vote'],
+  ['Figure 8', 'figure-8'],
+  ['fsync', 'power-cut'],
+  ['what survives a power cut', 'power-cut'],
+  ['2PC', 'txn-two-keys'],
+  ['two-phase commit', 'txn-two-keys'],
+  ['percolator', 'txn-two-keys'],
+  ['mvcc', 'versions-seek'],
+  ['garbage collection', 'versions-seek'],
+  ['write skew', 'txn-skew'],
+  ['optimistic', 'txn-same-key'],
+  ['async commit', 'txn-async'],
+  ['hotspot', 'hot-region'],
+  ['merge', 'merge'],
+  ['snapshot', 'away-for-long'],
+  ['follower reads', 'follower-read'],
+  ['unsafe recovery', 'lost-majority'],
+  ['rolling upgrade', 'rolling-restart'],
+  ['disk full', 'full-disk'],
+  ['grave', 'story-voter'],
+  ['log matching', 'fit'],
+  ['stop 2', 'lose-the-leader'],
+  ['stop 12', 'versions-seek'],
+  ['only dead or cut off', 'two-stores'],
+])('%s finds %s first', (query, id) => {
+  expect(found(query).slice(0, 1)).toEqual([id]);
+});
+
+test('every item of the road is found first by its title', () => {
+  expect(lessons.map(({ id }) => id)).toEqual(ITEMS.map(({ id }) => id));
+  const missed = lessons.filter(({ id, title }) => found(title)[0] !== id);
+  expect(missed.map(({ title }) => title)).toEqual([]);
+});
+
+test('a word in a title ranks above the same word in a text', () => {
+  const fits = index.search('leader').map(({ fit }) => fit);
+  expect(fits.lastIndexOf('title')).toBeLessThan(fits.indexOf('text'));
+  expect(found('kill').slice(0, 2)).toContain('keep-the-promise');
+});
+
+test('expressions and bindings are not words of a lesson', () => {
+  for (const query of ['electionTimeout', 'xylophone', '{{', '']) expect(found(query)).toEqual([]);
+});
+
+test('one’s own lesson is found by a word of an answer', () => {
+  const options = [
+    { id: 'a', text: 'Yes', why: 'A zebra ate it.' },
+    { id: 'b', text: 'No' },
+  ];
+  const ask = { question: 'Is it lost?', options, answer: "true ? 'b' : 'a'", rule: 'Nothing is.' };
+  const read = readScene({
+    format: 'loom/1',
+    id: 'mine',
+    title: 'Mine',
+    seed: 1,
+    cluster: { stores: 3 },
+    script: [{ id: 'one', ask, until: '1s', say: 'It is not.' }],
+  });
+  if (!read.ok) throw new Error(JSON.stringify(read.problem));
+  const own = new TextIndex(ownLessons([read.scene], []));
+  expect(own.search('zebras')).toMatchObject([{ item: { id: 'mine', label: 'Your lesson' } }]);
+});

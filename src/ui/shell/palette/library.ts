@@ -1,0 +1,33 @@
+// What the palette finds besides actions: the lessons and the manual. Their texts are large, so they load after the palette.
+
+import { storedExercises } from '../../player/own-exercises.ts';
+import { useOwnScenes } from '../../player/own-scenes.ts';
+import { manualIndex, searchManual } from '../help/search.ts';
+import { TextIndex } from '../search/text-index.ts';
+import { builtInLessons, ownLessons } from './lesson-search.ts';
+import type { Library } from './rows.ts';
+
+let kept: Promise<Library> | null = null;
+
+const forget = (): void => void (kept = null);
+useOwnScenes.subscribe(forget);
+storedExercises.use.subscribe(forget);
+
+async function build(): Promise<Library> {
+  const exercises = storedExercises.use.getState().entries.map(({ value }) => value.exercise);
+  const lessons = [...builtInLessons(), ...ownLessons(useOwnScenes.getState().scenes, exercises)];
+  const index = new TextIndex(lessons);
+  await index.prepare();
+  return { lessons, searchLessons: (query) => index.search(query), searchManual: null };
+}
+
+/** `onLessons` gets the library as soon as it has the lessons. */
+export async function openLibrary(onLessons?: (library: Library) => void): Promise<Library> {
+  kept ??= build();
+  const library = await kept;
+  onLessons?.(library);
+  // The lessons are drawn before the manual is parsed.
+  await new Promise((resolve) => setTimeout(resolve));
+  await manualIndex().prepare();
+  return { ...library, searchManual };
+}

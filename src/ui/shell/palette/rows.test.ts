@@ -1,0 +1,158 @@
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import type { Action } from '../../actions/table/action.ts';
+import { TextIndex } from '../search/text-index.ts';
+import { homeOf } from './home.ts';
+import { builtInLessons } from './lesson-search.ts';
+import { completionRows, listingFor, type Asked, type Library } from './rows.ts';
+
+const lab = await labOf();
+await runAll(lab, ['set-timer s3 1s s1 2s s2 2s', 'wait 3s']);
+const { world } = lab;
+
+const lessons = builtInLessons();
+const index = new TextIndex(lessons);
+const manual = new TextIndex(
+  ['kill', 'SCORM packages'].map((title) => ({
+    title,
+    page: 'console.md',
+    place: title,
+    keywords: '',
+    text: '',
+    context: 'Console',
+    weight: 1,
+  })),
+);
+const library: Library = {
+  lessons,
+  searchLessons: (query) => index.search(query),
+  searchManual: (query) => manual.search(query),
+};
+
+const action = (title: string, more: Partial<Action> = {}): Action => ({
+  id: title,
+  label: title,
+  icon: 'kill',
+  place: 'cluster',
+  section: '',
+  run: () => undefined,
+  ...more,
+});
+
+const kill = (node: string, title: string, more: Partial<Action> = {}): Action =>
+  action(title, { thing: { type: 'node', node }, commands: [{ type: 'kill', node }], ...more });
+
+const actions = [
+  kill('s2', 'Kill S2', { unavailable: 'S2 is down.' }),
+  kill('s3', 'Kill S3, the leader'),
+  kill('s1', 'Kill S1'),
+  action('Cut S1 off', { line: 'isolate s1' }),
+  action('Move money between two accounts'),
+  action('All Regions', { place: 'views', keywords: ['Weave'] }),
+];
+
+const listing = (text: string, more: Partial<Asked> = {}) =>
+  listingFor({
+    text,
+    cursor: text.length,
+    isSearch: false,
+    world,
+    actions,
+    selected: [],
+    library,
+    unfolded: [],
+    ...more,
+  });
+
+const titles = (text: string, more?: Partial<Asked>) =>
+  listing(text, more).sections.map(({ title, rows }) => [title, ...rows.map((row) => row.title)]);
+
+test.each([
+  ['kill', 'action:Kill S3, the leader'],
+  ['kill the leader', 'action:Kill S3, the leader'],
+  ['weave', 'action:All Regions'],
+  ['move money', 'action:Move money between two accounts'],
+  ['deadlock', 'lesson:txn-deadlock'],
+  ['stop 2', 'lesson:lose-the-leader'],
+  ['scorm package', 'SCORM packages'],
+  ['', null],
+])('Enter takes `%s` to mean %s', (text, lead) => {
+  expect(listing(text).lead).toEqual(lead);
+});
+
+test.each([
+  ...['kill s1', 'KILL 1', 'put a 1', 'store', 'commit', 'c1: get a &', 'kill {leader("r1")}'],
+  ...['kil s1', 'kill s9', 'kill s1 at', 'cut s1', 'put', 'put a', 'wait soon', 'xylophone'],
+])('`%s` is the first row and runs as typed, whether it is right or wrong', (line) => {
+  const { sections, lead } = listing(line);
+  expect(sections[0]?.rows[0]).toMatchObject({ id: lead, deed: { type: 'line', line } });
+});
+
+test('a line that an action would record is that action’s row, once', () => {
+  expect(titles('kill 3')[0]).toEqual(['Do', 'Kill S3, the leader']);
+  expect(titles('kill s3')[0]).toEqual(['Do', 'Kill S3, the leader']);
+  expect(listing('kill s9').sections[0]?.rows[0]?.note).toContain('Stores: s1 to s3');
+});
+
+test('a word lists what can be done, learned and looked up, and the unavailable last', () => {
+  const [doing, learn, lookUp] = titles('kill');
+  expect(doing).toEqual(['Do', 'Kill S3, the leader', 'Kill S1', 'Kill S2']);
+  expect(learn?.slice(0, 3)).toEqual([
+    'Learn',
+    'What happens when the leader fails?',
+    'Kill without harm',
+  ]);
+  expect(lookUp?.slice(0, 2)).toEqual(['Look up', 'kill']);
+  expect(learn?.at(-1)).toMatch(/^Show \d+ more$/);
+  expect(titles('kill', { unfolded: ['learn'] })[1]?.length).toBeGreaterThan(4);
+});
+
+test('empty, it lists the selection’s actions and then every other one, once', () => {
+  expect(titles('', { selected: actions.slice(2, 3) })).toEqual([
+    ['For the selection', 'Kill S1'],
+    ['Cluster', 'Cut S1 off', 'Move money between two accounts'],
+    ['Views', 'All Regions'],
+    ['S2', 'Kill S2'],
+    ['S3', 'Kill S3, the leader'],
+  ]);
+});
+
+test('in the course, words find lessons even where they are a line too', () => {
+  const isSearch = true;
+  expect(listing('split brain', { isSearch }).lead).toBe('lesson:partition');
+  expect(listing('split brain').lead).toBe('line');
+  expect(listing('kill s1', { isSearch }).lead).toBe('line');
+  expect(listing('kill', { isSearch, library: null }).lead).toBeNull();
+  expect(listing('xylophone', { isSearch })).toEqual({ sections: [], lead: null });
+  const alone = titles('kill', { isSearch, world: null, actions: [] });
+  expect(alone.map(([title]) => title)).toEqual(['Learn', 'Look up']);
+});
+
+test.each([
+  ['kil', 3, 'kill '],
+  ['lock', 4, 'lock '],
+  ['kill ', 5, 'kill s1 '],
+  ['cut s s2', 5, 'cut s1 s2'],
+])('Tab completes `%s` at %d to `%s`', (line, cursor, text) => {
+  expect(completionRows(line, cursor, world)[0]?.deed).toMatchObject({ text });
+});
+
+test('the palette opens wherever a console or a search belongs', () => {
+  const around = { hasCluster: true, isChallenge: false };
+  const challenge = { hasCluster: true, isChallenge: true };
+  const alone = { hasCluster: false, isChallenge: false };
+  const scene = { screen: 'scene', source: 'elect' } as const;
+  expect([
+    homeOf({ screen: 'first' }, around),
+    homeOf(scene, around),
+    homeOf({ ...scene, tools: true }, challenge),
+    homeOf({ screen: 'course' }, alone),
+  ]).toEqual(['away', 'away', 'bench', 'page']);
+  expect([
+    homeOf(scene, challenge),
+    homeOf({ screen: 'bench', present: true }, around),
+    homeOf({ screen: 'task', body: '', task: 'lesson:elect' }, around),
+    homeOf({ screen: 'rule', name: 'vote' }, around),
+    homeOf({ screen: 'bench' }, alone),
+  ]).toEqual([null, null, null, null, null]);
+});

@@ -1,0 +1,139 @@
+// The full-text search behind the palette and Help. MiniSearch finds and scores; a name that fits counts for more than any score.
+
+import MiniSearch, { type Query, type SearchResult } from 'minisearch';
+import {
+  answers,
+  formsIn,
+  formsOf,
+  isPrefix,
+  soughtWords,
+  stemOf,
+  WORD,
+  wordsOf,
+} from './words.ts';
+
+export interface Searchable {
+  readonly title: string;
+  /** Other names for it, separated by commas. */
+  readonly keywords: string;
+  readonly text: string;
+  /** What it is part of. That may supply some words of a query, as in “console kill”, but not all. */
+  readonly context: string;
+  /** It multiplies the score. */
+  readonly weight: number;
+}
+
+/** From the best: the query is a name of it, its words are in the title, in the title and keywords, or anywhere. */
+const FITS = ['name', 'title', 'keywords', 'text'] as const;
+
+export type Fit = (typeof FITS)[number];
+
+export interface Found<Item> {
+  readonly item: Item;
+  readonly fit: Fit;
+}
+
+type Ranked<Item> = Found<Item> & { readonly id: number; readonly score: number };
+
+const FIELDS = ['title', 'keywords', 'text', 'context'] as const;
+const BOOST = { title: 4, keywords: 3, context: 0.5 };
+/** So many items take a few milliseconds to index. */
+const CHUNK = 25;
+const WORDS_MAX = 12;
+
+/** The stems between spaces, so that a phrase is found as a substring. */
+const phraseOf = (words: readonly string[]): string => ` ${words.map(stemOf).join(' ')} `;
+
+export class TextIndex<Item extends Searchable> {
+  readonly #items: readonly Item[];
+  readonly #index = new MiniSearch<Searchable & { id: number }>({
+    fields: [...FIELDS],
+    tokenize: (text) => text.match(WORD) ?? [],
+    processTerm: formsOf,
+  });
+  readonly #phrases = new Map<Item, string>();
+
+  constructor(items: readonly Item[]) {
+    this.#items = items;
+  }
+
+  /** Indexes the items in small portions, so that the picture keeps moving. A search does the rest at once. */
+  async prepare(): Promise<void> {
+    while (this.#add(CHUNK)) await new Promise((resolve) => setTimeout(resolve));
+  }
+
+  /** Returns whether any are left. */
+  #add(count: number): boolean {
+    const from = this.#index.documentCount;
+    for (const [i, item] of this.#items.slice(from, from + count).entries())
+      this.#index.add({ ...item, id: from + i });
+    return this.#index.documentCount < this.#items.length;
+  }
+
+  /** The items that have every word of the query, the best first. If there are none, a typo is allowed in each long word. */
+  search(query: string): Found<Item>[] {
+    const words = soughtWords(query).slice(0, WORDS_MAX);
+    if (words.length === 0) return [];
+    this.#add(Infinity);
+    const exact = this.#results(words, false);
+    const phrase = phraseOf(wordsOf(query));
+    return (exact.length > 0 ? exact : this.#results(words, true))
+      .flatMap((result): Ranked<Item> | [] => {
+        const item = this.#items[result.id as number];
+        const fields = Object.values(result.match).flat();
+        if (item === undefined || fields.every((field) => field === 'context')) return [];
+        const id = result.id as number;
+        const name = nameIndex(item, words);
+        // Among items of one name, the length of their texts must not decide.
+        if (name >= 0) return { item, id, fit: 'name', score: item.weight + 2 / (1 + name) };
+        const isPhrase = words.length > 1 && this.#phrase(item).includes(phrase);
+        const score = result.score * item.weight * (isPhrase ? 3 : 1);
+        return { item, id, fit: fitOf(item, words), score };
+      })
+      .toSorted(
+        (a, b) => FITS.indexOf(a.fit) - FITS.indexOf(b.fit) || b.score - a.score || a.id - b.id,
+      );
+  }
+
+  #results(words: readonly string[], allowsTypos: boolean): SearchResult[] {
+    const queries = words.map((word): Query => ({
+      queries: [stemOf(word)],
+      prefix: isPrefix(word),
+      fuzzy: allowsTypos && /^\p{L}{6,}$/u.test(word) ? 0.2 : false,
+    }));
+    return this.#index.search(
+      { combineWith: 'AND', queries },
+      { boost: BOOST, processTerm: (term) => term },
+    );
+  }
+
+  #phrase(item: Item): string {
+    const phrase =
+      this.#phrases.get(item) ?? phraseOf(wordsOf([item.title, item.keywords, item.text].join()));
+    this.#phrases.set(item, phrase);
+    return phrase;
+  }
+}
+
+/** The words that the item's context does not supply, unless it supplies them all. */
+function ownWords({ context }: Searchable, words: readonly string[]): readonly string[] {
+  const around = wordsOf(context).map(stemOf);
+  const own = words.filter((word) => !around.includes(stemOf(word)));
+  return own.length > 0 ? own : words;
+}
+
+/** 0 if the query is the title, the keyword's number if it is a keyword, and else -1. */
+function nameIndex(item: Searchable, words: readonly string[]): number {
+  const asked = [phraseOf(words), phraseOf(ownWords(item, words))];
+  const names = [item.title, ...item.keywords.split(',')];
+  return names.findIndex((name) => asked.includes(phraseOf(soughtWords(name))));
+}
+
+function fitOf(item: Searchable, words: readonly string[]): Fit {
+  const has = (text: string): boolean => {
+    const forms = formsIn(text);
+    return ownWords(item, words).every((word) => answers(forms, word));
+  };
+  if (has(item.title)) return 'title';
+  return has([item.title, item.keywords].join()) ? 'keywords' : 'text';
+}
