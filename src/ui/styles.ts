@@ -59,6 +59,7 @@ import './panel/drawer-parts.css';
 import './panel/now.css';
 import './controls/status/status.css';
 import './views/timeline/timeline.css';
+import './views/timeline/writes.css';
 import './views/timeline/timeline-phone.css';
 import './views/mvcc/txn-times.css';
 import './views/timeline/timeline-txns.css';

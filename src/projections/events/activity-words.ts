@@ -119,8 +119,8 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
 };
 
 /** The commands that beginners give most have plainer sentences here than in the event list. */
-function commandSentence(
-  { given, hitsLeader }: Extract<Single, { type: 'command' }>,
+export function commandSentence(
+  { given, hitsLeader }: Omit<Extract<Single, { type: 'command' }>, 'type'>,
   voice: Voice,
 ): string {
   const { command } = given;

@@ -23,7 +23,7 @@ export function actingInPast(session: Session, source: WorldSource): Session {
       // Leaving a playground has a notice of its own.
       const isCopy = isFollowing(session.state());
       const { answer, switched } = await session.histories.actAt(cut, act);
-      if (switched !== null && !isCopy) noteSwitch('begun', switched);
+      if (switched !== null && !isCopy) noteSwitch(session, 'begun', switched);
       return answer;
     });
     turn = acting.catch(() => undefined).finally(() => (acts -= 1));

@@ -51,7 +51,6 @@ export function refuseAddress(name: string, reason: string): void {
 /** Closes Why or What if, because its address names something that this run does not have. The status line says so. */
 export function refuseLayer(layer: 'why' | 'whatIf', reason: string): void {
   const route: Route = { ...routeNow(), [layer]: undefined };
-  // The first screen has no status line.
   replaceRoute(route.screen === 'first' ? { ...route, screen: 'bench' } : route);
   showStatus(layer === 'why' ? 'why' : 'what-if', reason, true);
 }

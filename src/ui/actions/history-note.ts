@@ -1,44 +1,63 @@
-// The note that says that the cluster has changed to another history, and offers the way back.
+// The notice that the cluster has changed to another history, with the way back.
 
-import { create } from 'zustand';
-import type { Read } from '../../lab/recording/recording-format.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Switched } from '../../lab/histories/histories.ts';
-import { begunWords, historyName } from '../../lab/histories/history.ts';
-import { plural } from '../../projections/state/format.ts';
+import { historyName } from '../../lab/histories/history.ts';
+import type { Read } from '../../lab/recording/recording-format.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { shortClock } from '../../projections/state/format.ts';
+import { showNotice } from '../platform/notices.ts';
+import { REFUSED } from '../viewer/viewer-store.ts';
 import { isCaseOpen, useScene } from '../world/scene-store.ts';
-
-export interface HistoryNote {
-  readonly words: string;
-  /** The number of the history that was left, and the label of the button that returns to it. */
-  readonly back: { readonly number: number; readonly label: string } | null;
-}
-
-export const useHistoryNote = create<{ note: HistoryNote | null }>()(() => ({ note: null }));
-
-export const showHistoryNote = (note: HistoryNote | null): void =>
-  useHistoryNote.setState({ note });
 
 type How = 'begun' | 'opened' | 'undone';
 
-export function noteSwitch(how: How, { history, left, dropped }: Switched): void {
-  const later =
-    dropped.length === 0
-      ? ''
-      : ` ${plural(dropped.length, 'later command')} no longer applied: ${dropped[0]}`;
-  const words = {
-    begun: begunWords(history, left),
-    opened: `You are in ${historyName(history)}.`,
-    // A history keeps only the line of a command and not its type, so no line is shown while a rule is secret.
-    undone: isCaseOpen(useScene.getState())
-      ? 'Undone. It never happened.'
-      : `Undone: ${left.undone}. It never happened.${later}`,
-  }[how];
-  const label = how === 'undone' ? 'Redo' : `Back to ${historyName(left)}`;
-  showHistoryNote({ words, back: history === left ? null : { number: left.number, label } });
+function undoneWords({ left, dropped }: Switched, count: number): string {
+  // A history keeps only the line of a command and not its type, so no line is shown while a rule is secret.
+  if (isCaseOpen(useScene.getState())) return t('Undone. It never happened.');
+  return paragraph([
+    count === 1
+      ? t('Undone: {line}. It never happened.', { line: left.undone ?? '' })
+      : t('Undone: {count} commands. They never happened.', { count }),
+    dropped[0] === undefined
+      ? null
+      : t(
+          '{count, plural, one {# later command} other {# later commands}} no longer applied: {first}',
+          {
+            count: dropped.length,
+            first: dropped[0],
+          },
+        ),
+  ]);
+}
+
+function switchWords(how: How, switched: Switched, count: number): string {
+  const history = historyName(switched.history);
+  if (how === 'undone') return undoneWords(switched, count);
+  if (how === 'opened') return t('You are in {history}.', { history });
+  return t('{history} begins at {time}\u00a0s. {left} is kept.', {
+    history,
+    time: shortClock(switched.history.from ?? 0),
+    left: historyName(switched.left),
+  });
+}
+
+/** `count` is the number of commands that were undone. */
+export function noteSwitch(session: Session, how: How, switched: Switched, count = 1): void {
+  const { history, left } = switched;
+  const label =
+    how === 'undone' ? t('Redo') : t('Back to {history}', { history: historyName(left) });
+  const goBack = async () => noteDone(session, 'opened', await session.histories.open(left.number));
+  showNotice({
+    text: switchWords(how, switched, count),
+    icon: how === 'undone' ? 'undo' : 'branch',
+    about: 'history',
+    buttons: history === left ? [] : [{ label, run: () => void goBack() }],
+  });
 }
 
 /** Says what came of a change of history, also if it was refused. */
-export function noteDone(how: How, done: Read<Switched>): void {
-  if (done.ok) noteSwitch(how, done);
-  else showHistoryNote({ words: done.reason, back: null });
+export function noteDone(session: Session, how: How, done: Read<Switched>): void {
+  if (done.ok) noteSwitch(session, how, done);
+  else showNotice({ text: done.reason, ...REFUSED });
 }

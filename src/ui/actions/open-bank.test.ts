@@ -37,6 +37,11 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     await openBank({ session, source } as unknown as Live);
     expect(useViewer.getState().said).toBeNull();
     expect(bankOf(lab.world, lab.world.at, useViewer.getState().pinned).read).toBe(200);
-    expect(useNotices.getState().notices[0]?.text).toMatch(/cluster of its own.*Cluster 1/);
+    expect(useNotices.getState().notices).toMatchObject([
+      {
+        text: 'The bank has its own cluster. Yours is kept.',
+        buttons: [{ label: 'Back to Cluster 1' }],
+      },
+    ]);
   },
 );

@@ -17,6 +17,8 @@ import { takeBankPace } from './bank-pace.ts';
 import { withPins } from '../world/pins.ts';
 import { closeSheet } from '../viewer/panels.ts';
 import { asActor } from '../world/staged.ts';
+import { t } from '../../language/translate.ts';
+import { say } from './say-done.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
 const PLAN = { name: 'The bank', stores: 3, clients: 2, seed: 3, settings: {} };
@@ -61,9 +63,14 @@ async function open({ session, source }: Live): Promise<void> {
   if (phase.name === 'elsewhere' || !hasRoom(source.live)) {
     const made = await session.clusters.create(PLAN);
     if (!made.ok) return showStatus('', made.reason, true);
+    const goBack = async (id: string) => say('open', await session.clusters.open(id), '');
+    const back = cluster !== null && phase.name !== 'elsewhere' ? [cluster] : [];
     showNotice({
-      topic: 'bank',
-      text: `The bank opened in a cluster of its own. ${cluster?.name ?? 'Your cluster'} keeps its data, and you can return to it under All clusters.`,
+      text: t('The bank has its own cluster. Yours is kept.'),
+      buttons: back.map(({ id, name }) => ({
+        label: t('Back to {cluster}', { cluster: name }),
+        run: () => void goBack(id).then(() => chooseScreen('bench')),
+      })),
     });
   }
   // Only after an answer from this cluster is `source.live` its world, and not that of the one before.

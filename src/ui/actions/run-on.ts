@@ -12,16 +12,27 @@ import { listed, duration } from '../../projections/state/format.ts';
 import { interestName } from '../../projections/cluster/interest-words.ts';
 import type { Live } from '../world/live.ts';
 import { showStatus } from '../viewer/viewer-store.ts';
+import { t } from '../../language/translate.ts';
+import { closeNotice, showNotice } from '../platform/notices.ts';
 
 interface RunOn {
   readonly kinds: readonly Interest[];
-  /** What time runs to, in words; null: it does not. */
+  /** The condition that time runs to, if it does. */
   readonly running: string | null;
+  /** What the two step buttons go by. */
+  readonly stepBy: 'event' | 'notable';
+  /** The dialog “Run until…” is open. */
+  readonly isAsking: boolean;
+  /** What was typed there last. */
+  readonly condition: string;
 }
 
 export const useRunOn = create<RunOn>()(() => ({
   kinds: INTERESTS.map(({ id }) => id),
   running: null,
+  stepBy: 'event',
+  isAsking: false,
+  condition: '',
 }));
 
 export function toggleKind(kind: Interest): void {
@@ -30,10 +41,9 @@ export function toggleKind(kind: Interest): void {
   useRunOn.setState({ kinds: next });
 }
 
-/** `election or answer`; `event` where all are chosen. */
-export function kindWords(kinds: readonly Interest[]): string {
-  if (kinds.length === 0) return 'nothing';
-  if (kinds.length === INTERESTS.length) return 'event';
+/** `election or answer`; `notable event` where all are chosen. */
+function kindWords(kinds: readonly Interest[]): string {
+  if (kinds.length === 0 || kinds.length === INTERESTS.length) return t('notable event');
   const words = INTERESTS.filter(({ id }) => kinds.includes(id)).map(({ id }) => interestName(id));
   return listed(words, 'or');
 }
@@ -46,7 +56,11 @@ export async function runToNext({ session, source }: Live): Promise<void> {
   const { kinds, running } = useRunOn.getState();
   if (running !== null) return;
   if (kinds.length === 0)
-    return showStatus('', 'Choose a kind of event first, in the menu next to this button.', true);
+    return showStatus(
+      '',
+      t('No event is notable. Choose some under “Step by” in the speed menu.'),
+      true,
+    );
   const { looking } = source;
   const kept = session.kept();
   if (looking !== null) {
@@ -71,9 +85,16 @@ export function lookAtPrevious({ session, source }: Live): void {
     .slice(0, Math.max(0, before))
     .findLast(({ at, event }) => at < source.shownAt() && isWanted(kinds, interestOf(event)));
   if (found === undefined)
-    return showStatus('', `There is no ${kindWords(kinds)} before this moment.`, true);
+    return showStatus(
+      '',
+      t('There is no {kind} before this moment.', { kind: kindWords(kinds) }),
+      true,
+    );
   return source.lookBack.toRecord(found.n);
 }
+
+/** A shorter run is over before you could read about it. */
+const TELL_AFTER_MS = 400;
 
 /** Runs time until the expression is true, or you stop it. `kind`: what it looks for, if not the expression itself. */
 export async function runUntil(
@@ -82,20 +103,31 @@ export async function runUntil(
   kind: string | null = null,
 ): Promise<void> {
   source.lookBack.backToNow();
-  useRunOn.setState({ running: kind === null ? expression : `the next ${kind}` });
+  useRunOn.setState({ running: expression });
+  const text =
+    kind === null
+      ? t('Running until {expression}.', { expression })
+      : t('Running to the next {kind}.', { kind });
+  const buttons = [{ label: t('Cancel'), run: () => session.cancel() }];
+  const notice = { topic: 'running', icon: 'next', text, buttons, cannotClose: true } as const;
+  const telling = setTimeout(() => showNotice(notice), TELL_AFTER_MS);
   try {
     const answer = await session.until(expression);
     const line = kind === null ? `wait until {${expression}}` : '';
     if (answer.met)
-      return showStatus(line, kind === null ? 'This is true now, so time is stopped.' : '');
+      return showStatus(line, kind === null ? t('This is true now, so time is stopped.') : '');
     return showStatus(line, kind === null ? answer.why : noneCame(kind, answer), true);
   } finally {
+    clearTimeout(telling);
+    closeNotice(notice.topic);
     useRunOn.setState({ running: null });
   }
 }
 
 function noneCame(kind: string, { why, timedOutAfter }: UntilAnswer & { met: false }): string {
   if (timedOutAfter === undefined) return why;
-  const what = kind === 'event' ? 'Nothing notable' : `No ${kind}`;
-  return `${what} happened in the next ${duration(timedOutAfter * 1000)}.`;
+  return t('No {kind} happened in the next {time}.', {
+    kind,
+    time: duration(timedOutAfter * 1000),
+  });
 }

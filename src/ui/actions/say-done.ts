@@ -1,11 +1,11 @@
-// What the menus and dialogs do when they are done: a line under the stage, or a file.
+// What the menus and dialogs do when they are done: a notice in the status line, or a file.
 
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import { copy } from '../platform/copy.ts';
 import { needs, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
 import { setViewer, showStatus } from '../viewer/viewer-store.ts';
 
-/** Says under the stage what came of it. */
+/** Says in the status line what came of it. */
 export function say(line: string, done: Done, words: string): void {
   if (!done.ok) return showStatus(line, done.reason, true);
   setViewer({ selection: null, tool: null });

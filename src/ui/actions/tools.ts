@@ -1,22 +1,28 @@
-// The verbs behind buttons, keys and touches: each is a command, given to the session, and its line is said under the
-// stage.
+// The verbs behind buttons, keys and touches: each gives commands to the session. The status line says a command once it
+// is in the journal (follow-commands.ts), so only refusals and other answers are said here.
 
 import type { Given, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
 import type { Command } from '../../sim/command.ts';
-import { commandText } from '../../projections/commands/all.ts';
-import { givenAlone } from '../../projections/commands/given.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { asSentence } from '../../projections/wording/line.ts';
 import { givesAway, type Voice } from '../../projections/wording/voice.ts';
-import { clock, type WithPds } from '../../projections/state/format.ts';
+import { clock } from '../../projections/state/format.ts';
 import { isCaseOpen, useScene } from '../world/scene-store.ts';
-import { speedWords } from '../viewer/speed.ts';
+import { secondWords } from '../viewer/speed.ts';
 import { showSnapshot } from '../viewer/chronicle-store.ts';
 import { showComparison } from '../viewer/compare-store.ts';
 import { logGiven, logLine } from './command-log.ts';
 import { addressOf } from './page-link.ts';
-import { select, setViewer, showStatus, type SaidLine } from '../viewer/viewer-store.ts';
+import { asOneAction } from './follow-commands.ts';
+import {
+  select,
+  setViewer,
+  showAnswer,
+  showStatus,
+  type SaidLine,
+} from '../viewer/viewer-store.ts';
 
 /** The visitor's own voice, which must still keep a true story's secret. */
 const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
@@ -34,44 +40,18 @@ export async function giveLogged(session: Session, command: Command): Promise<Gi
   return given;
 }
 
-/** Gives a command and says its line, with what came of it. */
-export async function act(session: Session, command: Command): Promise<void> {
-  const given = await giveLogged(session, command);
-  const line = await lineOf(command);
-  setViewer({
-    said: given.ok
-      ? {
-          line,
-          answer: doneWords(command, session.state().cluster ?? undefined),
-          refused: false,
-          op: given.op,
-        }
-      : { line, answer: given.reason, refused: true, op: null },
+export const act = (session: Session, command: Command): Promise<void> =>
+  actAll(session, [command]);
+
+/** Gives the commands in order, as one action. The first one that is refused ends it. */
+export const actAll = (session: Session, commands: readonly Command[]): Promise<void> =>
+  asOneAction(async () => {
+    for (const command of commands) {
+      const given = await giveLogged(session, command);
+      if (!given.ok) return showStatus(await lineOf(command), given.reason, true);
+    }
+    return undefined;
   });
-}
-
-/** Gives commands in order, and says all their lines; the first that is refused ends it. */
-export async function actAll(session: Session, commands: readonly Command[]): Promise<void> {
-  const [only] = commands;
-  if (commands.length === 1 && only !== undefined) return act(session, only);
-  const lines: string[] = [];
-  for (const command of commands) {
-    const given = await giveLogged(session, command);
-    lines.push(await lineOf(command));
-    if (!given.ok) return showStatus(lines.join(' · '), given.reason, true);
-  }
-  if (commands.length === 0) return undefined;
-  return showStatus(
-    lines.join(' · '),
-    `${commands.length} commands at ${clock(session.shownAt())}.`,
-  );
-}
-
-/** `You killed S1.`, as the list of events begins; empty where only its consequences are told. */
-export function doneWords(command: Command, cluster?: WithPds): string {
-  const text = commandText(givenAlone(command, cluster), ownVoice());
-  return text === null ? '' : asSentence(text);
-}
 
 /** Runs a console line as it was typed, and says what came of it. */
 export async function runLine(
@@ -84,7 +64,18 @@ export async function runLine(
   answered(answer, said.answer);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) showLook(answer.look);
   setViewer({ said });
+  if (isForStatusLine(answer, said)) showAnswer(said.answer, said.refused);
   return { said, answer };
+}
+
+/** An answer that is longer than this needs the palette's room. */
+const LONGEST_ANSWER = 200;
+
+function isForStatusLine(answer: RunAnswer, said: SaidLine): boolean {
+  if (!answer.ok) return true;
+  return (
+    answer.kind !== 'command' && said.answer.length <= LONGEST_ANSWER && !said.answer.includes('\n')
+  );
 }
 
 async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer> {
@@ -102,19 +93,25 @@ function showLook(look: Look): void {
 }
 
 function saidOf(line: string, answer: RunAnswer): SaidLine {
-  const plain = { line, refused: false, op: null };
+  const plain = { line, refused: false };
   if (!answer.ok) return { ...plain, answer: answer.reason, refused: true };
   switch (answer.kind) {
     case 'command':
       return {
         line: answer.line,
         refused: false,
-        op: answer.op,
-        answer:
-          `${answer.op === null ? 'Done' : 'Started'} at ${clock(answer.at * 1000)}. ${answer.note ?? ''}`.trim(),
+        answer: paragraph([
+          answer.op === null
+            ? t('Done at {time}\u00a0s.', { time: clock(answer.at * 1000) })
+            : t('Started at {time}\u00a0s.', { time: clock(answer.at * 1000) }),
+          answer.note ?? null,
+        ]),
       };
     case 'time':
-      return { ...plain, answer: `The time is ${clock(answer.at * 1000)}\u00a0s.` };
+      return {
+        ...plain,
+        answer: t('The time is {time}\u00a0s.', { time: clock(answer.at * 1000) }),
+      };
     case 'text':
       return { ...plain, answer: answer.look === undefined ? answer.text : lookWords(answer) };
     case 'pace':
@@ -122,7 +119,10 @@ function saidOf(line: string, answer: RunAnswer): SaidLine {
     case 'link':
       return {
         ...plain,
-        answer: `This link opens the cluster at ${clock(answer.moment * 1000)}\u00a0s: ${addressOf(answer.fragment)}`,
+        answer: t('This link opens the cluster at {time}\u00a0s: {address}', {
+          time: clock(answer.moment * 1000),
+          address: addressOf(answer.fragment),
+        }),
       };
     case 'nothing':
       return { ...plain, answer: '' };
@@ -130,9 +130,9 @@ function saidOf(line: string, answer: RunAnswer): SaidLine {
 }
 
 function paceWords(pace: Pace): string {
-  if (pace.type === 'run') return 'Time is running.';
-  if (pace.type === 'stop') return 'Time is stopped.';
-  return `Time runs at ${speedWords(pace.speed)}.`;
+  if (pace.type === 'run') return t('Time is running.');
+  if (pace.type === 'stop') return t('Time is stopped.');
+  return asSentence(secondWords(pace.speed));
 }
 
 /** Versions have an inspector, and a snapshot has the Chronicle; the rest is said as it is. */

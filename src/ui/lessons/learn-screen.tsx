@@ -19,7 +19,7 @@ import { regionStatus } from '../../projections/status/region-status.ts';
 import { useLive, useModel } from '../world/live.ts';
 import { setViewer, useViewer } from '../viewer/viewer-store.ts';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
-import { Notices } from '../controls/notices.tsx';
+import { LearnStatus } from '../controls/status/learn-status.tsx';
 import { CardStage, type Parts } from '../views/cards/card-stage.tsx';
 import { useSides } from '../views/sides/use-sides.ts';
 import { FirstVisit } from './learn/first-visit.tsx';
@@ -34,7 +34,6 @@ const ChosenThing = later(() => import('./learn/chosen-thing.tsx'), 'ChosenThing
 const HandInColumn = later(() => import('./teach/hand-in-column.tsx'), 'HandInColumn');
 const LessonBar = later(() => import('./learn/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = later(() => import('./learn/lesson-column.tsx'), 'LessonColumn');
-const PastBanner = later(() => import('../views/timeline/past-banner.tsx'), 'PastBanner');
 const ProgramStage = later(() => import('../views/program/program-stage.tsx'), 'ProgramStage');
 const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
 const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
@@ -73,12 +72,11 @@ function ProgramLesson() {
       <LessonBar />
       <SceneColumn />
       <main className="learn-picture" aria-label="Cluster">
-        <Notices />
         <ProgramStage parts={<Parts />} />
       </main>
       {events && <Events />}
       {phone && <Parts />}
-      {timeline && <TimelineDeck phone={phone} />}
+      <Foot timeline={timeline} phone={phone} />
     </div>
   );
 }
@@ -107,7 +105,6 @@ function ClusterScreen() {
       {scene === null ? <PlainBar /> : <LessonBar />}
       {scene === null ? <FirstVisit /> : <SceneColumn />}
       <main className="learn-picture" aria-label="Cluster">
-        <Notices />
         {challenge === null ? (
           world && <BrokenChip />
         ) : (
@@ -117,18 +114,22 @@ function ClusterScreen() {
           </div>
         )}
         {scene === null ? <PlainPicture /> : <LessonPicture phone={phone} />}
-        <div className="learn-past">
-          <PastBanner short />
-        </div>
         {!phone && challenge === null && <Parts />}
         {challenge !== null && <ChallengeTools challenge={challenge} />}
       </main>
       {events && <Events />}
       {phone && <Parts />}
-      {timeline && <TimelineDeck phone={phone} />}
+      <Foot timeline={timeline} phone={phone} />
     </div>
   );
 }
+
+const Foot = ({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) => (
+  <div className="learn-foot">
+    <LearnStatus isKept={timeline && !phone} />
+    {timeline && <TimelineDeck phone={phone} />}
+  </div>
+);
 
 /** What happened, or the thing that was chosen, which has a close button of its own. */
 function Events() {

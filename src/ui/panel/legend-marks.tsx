@@ -197,9 +197,49 @@ const regions = (): Mark[] => [
   mark('wait', t('Waiting for a lock'), line('M2 11H30', 'var(--lo)', 2.5, '4 4')),
 ];
 
+const bar = (end: ReactNode) => (
+  <>
+    <rect x="1" y="4" width="23" height="14" rx="2" fill="var(--re-soft)" stroke="var(--re)" />
+    {end}
+  </>
+);
+
+const ended = (fill: string, sign: string) =>
+  bar(
+    <>
+      <circle cx="24" cy="11" r="7" fill={fill} />
+      {line(sign, 'var(--paper)', 1.5)}
+    </>,
+  );
+
+const timeline = (): Mark[] => [
+  mark('write-waiting', t('A write that waits'), bar(null)),
+  mark('write-done', t('A write that is done'), ended('var(--co-text)', 'M21 11l2 2.5 4-5')),
+  mark('write-failed', t('A write that failed'), ended('var(--fa-text)', 'M21 8l6 6m0-6l-6 6')),
+  mark(
+    'write-unknown',
+    t('A write whose outcome is unknown'),
+    ended('var(--lo-text)', 'M22 9a2 2 0 1 1 2 2v1.5m0 1.5v1.5'),
+  ),
+  mark('writes', t('Many writes that are done'), line('M8 20v-9m8 9V3m8 17v-13', 'var(--co)', 6)),
+  mark('elected', t('A leader was elected'), line('M16 1v20', 'var(--el)', 3)),
+  mark('campaign', t('A store asked for votes'), line('M16 6l5 5-5 5-5-5z', 'var(--el)', 1.6)),
+  mark('elections', t('Elections in all Regions'), line('M8 20v-9m8 9V3m8 17v-5', 'var(--el)', 6)),
+  mark('fault', t('A fault'), line('M16 1v20', 'var(--fa)', 2)),
+  mark('mend', t('A repair'), line('M16 1v20', 'var(--ink2)', 1.5, '2 2')),
+  mark('asked', t('Another command'), <path d="M11 7h10l-5 9z" fill="var(--muted)" />),
+  mark('split', t('A split or a merge'), line('M16 1v20', 'var(--ink)', 1.5, '3 2.5')),
+  mark(
+    'squeezed',
+    t('From here on, time is squeezed'),
+    line('M15 1l-4 20m10-20l-4 20', 'var(--muted)', 1),
+  ),
+];
+
 export const markGroups = (): MarkGroup[] => [
   { heading: t('Stores'), marks: stores() },
   { heading: t('Links and messages'), marks: messages() },
   { heading: t('Logs'), marks: logs() },
   { heading: t('Regions and transactions'), marks: regions() },
+  { heading: t('The timeline'), marks: timeline() },
 ];

@@ -10,6 +10,8 @@ export interface NoticeButton {
   /** Its tooltip. */
   readonly hint?: string;
   readonly shortcut?: string;
+  /** It has a border. */
+  readonly isMain?: boolean;
   /** Pressing a button closes its notice, unless this is set. */
   readonly keepsNotice?: boolean;
   readonly run: () => void;
@@ -21,14 +23,20 @@ export interface Notice {
   readonly head?: string;
   readonly icon?: IconName;
   /** It colors the icon. */
-  readonly tone?: 'done' | 'fault' | 'waiting';
+  readonly tone?: 'done' | 'fault' | 'waiting' | 'unknown';
+  /** Its tooltip. */
+  readonly title?: string;
   readonly buttons?: readonly NoticeButton[];
   /** Lines under the text. */
   readonly list?: readonly string[];
   readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
+  /** Only the workbench shows a notice about a command. Both kinds go when another cluster opens. */
+  readonly about?: 'command' | 'history';
+  /** It matters less than the lasting notices, so it is shown only once they are closed. */
+  readonly givesWay?: boolean;
   /** The client's operation that it is about. The line tells how that goes on, in place of the text. */
   readonly op?: number;
-  /** What Ctrl Z does while this is the newest notice that has an undo. The line shows it as a button. */
+  /** What Ctrl Z does until the next notice comes. The line shows it as a button. */
   readonly undo?: Pick<NoticeButton, 'label' | 'run'>;
   /**
    * A notice with a topic lasts until it is closed, or until another one has the same topic. Without a topic, it stays only
@@ -48,8 +56,21 @@ export const useNotices = create<{ readonly notices: readonly Notice[] }>()(() =
 const without = (topic: string | undefined): Notice[] =>
   useNotices.getState().notices.filter((notice) => notice.topic !== topic);
 
-export const showNotice = (notice: Notice): void =>
-  useNotices.setState({ notices: [...without(notice.topic), notice] });
+export function showNotice(notice: Notice): void {
+  const others = without(notice.topic);
+  useNotices.setState({ notices: notice.givesWay ? [notice, ...others] : [...others, notice] });
+}
+
+/** Changes the notice on this topic, if there is one. It keeps its place, and does not count as new. */
+export function updateNotice(notice: Notice): void {
+  const { notices } = useNotices.getState();
+  const place = notices.findIndex(({ topic }) => topic === notice.topic);
+  if (place >= 0) useNotices.setState({ notices: notices.with(place, notice) });
+}
+
+/** The notice that has no topic. */
+export const passingNotice = (): Notice | undefined =>
+  useNotices.getState().notices.find(({ topic }) => topic === undefined);
 
 /** Takes away the notice on this topic, or else the one that has no topic. */
 export function closeNotice(topic?: string): void {

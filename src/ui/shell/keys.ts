@@ -1,9 +1,6 @@
 // The keyboard: a key runs the action that has it as its shortcut, while no field has the focus and no dialog is open.
 
 import { perform } from '../actions/table/action.ts';
-import { toggleTime } from '../actions/playground.ts';
-import { routeNow } from '../navigation/navigate.ts';
-import { kindOf } from '../navigation/route.ts';
 import { listenToKeys } from '../navigation/keys.ts';
 import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../viewer/viewer-store.ts';
@@ -24,15 +21,6 @@ function isTaken(target: EventTarget | null, key: string): boolean {
   return target.closest('[role="slider"]') !== null && (key === '+' || key === '-');
 }
 
-const NOT_IN_THE_TABLE: Readonly<Record<string, (live: Live) => unknown>> = {
-  Space: ({ session, source }) =>
-    source.looking === null ? toggleTime(session) : source.lookBack.toggleReplay(),
-  '.': ({ session, source }) =>
-    source.looking === null ? session.step() : source.lookBack.step(1),
-  ',': ({ source }) => source.lookBack.step(-1),
-  End: ({ source }) => source.lookBack.backToNow(),
-};
-
 type Table = typeof import('../actions/table/table.ts');
 
 /** The first picture does not need the table, so it is fetched afterward. */
@@ -49,9 +37,7 @@ function verbOf(live: Live, shortcut: string): (() => void) | null {
     return null;
   }
   const action = table.actionByShortcut(live, shortcut);
-  if (action !== undefined) return () => perform(live, action);
-  const other = kindOf(routeNow()) === 'page' ? undefined : NOT_IN_THE_TABLE[shortcut];
-  return other === undefined ? null : () => other(live);
+  return action === undefined ? null : () => perform(live, action);
 }
 
 /** A thing in the picture that a press selects, although it is not a real button. */

@@ -1,5 +1,11 @@
-// What can appear over every screen, even one without a cluster: the copy dialog.
+// What every screen has, even one without a cluster: a row for notices, and the copy dialog.
 
+import { PageStatus } from '../controls/status/status-row.tsx';
 import { CopyDialog } from './copy-dialog.tsx';
 
-export const PageOverlays = () => <CopyDialog />;
+export const PageOverlays = () => (
+  <>
+    <PageStatus />
+    <CopyDialog />
+  </>
+);

@@ -22,7 +22,9 @@ import { hasProgram } from '../world/program.ts';
 import { useDialog } from '../viewer/dialogs.ts';
 import { useViewer } from '../viewer/viewer-store.ts';
 import { useScene } from '../world/scene-store.ts';
-import { HistoryToast } from '../controls/histories/history-toast.tsx';
+import { followCommands } from '../actions/follow-commands.ts';
+import { useRunOn } from '../actions/run-on.ts';
+import { ClusterNotices } from '../controls/status/cluster-notices.tsx';
 import { useDroppedRecording } from '../controls/open-file.tsx';
 import { ShareDialog } from '../controls/share.tsx';
 import { PaletteHost } from './palette/palette-host.tsx';
@@ -53,6 +55,7 @@ const RecoveryStages = later(
   () => import('../views/recovery/recovery-stages.tsx'),
   'RecoveryStages',
 );
+const RunUntil = later(() => import('../views/timeline/run-until.tsx'), 'RunUntil');
 const RuleTask = later(() => import('../lessons/homework/rule-task.tsx'), 'RuleTask');
 const WhyLayer = later(() => import('../panel/why/why-layer.tsx'), 'WhyLayer');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
@@ -67,6 +70,9 @@ export function Screen() {
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);
+  const isPage = useRoute(kindOf) === 'page';
+  const asksUntil = useRunOn(({ isAsking }) => isAsking);
+  useEffect(() => followCommands(live), [live]);
   useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
   useEffect(() => {
@@ -81,7 +87,8 @@ export function Screen() {
       <Suspense>{hasDialog && <ClusterDialogs />}</Suspense>
       <PaletteHost hasCluster />
       <ShareDialog />
-      <HistoryToast />
+      {!isPage && <ClusterNotices />}
+      <Suspense>{asksUntil && <RunUntil />}</Suspense>
       <Spoken />
       <Suspense>
         <HelpDialog />

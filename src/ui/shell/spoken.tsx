@@ -17,6 +17,8 @@ import type { Looking } from '../world/look-back.ts';
 import { useScene } from '../world/scene-store.ts';
 import { linesInSceneVoice } from '../world/scene-voice.ts';
 import { announcement } from './announce.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { isInStatusLine } from '../actions/follow-commands.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {
   const ring = ringModel(world, region);
@@ -139,8 +141,11 @@ function LatestWords() {
         return moved ? setWords(pastWords(looking, regionNow(live))) : undefined;
       const from = lines.findLastIndex((line) => line.n <= told.current) + 1;
       told.current = lines.at(-1)?.n ?? -1;
-      const back = moved ? 'You are back in the present. ' : '';
-      const said = `${back}${announcement(linesInSceneVoice(useScene.getState(), lines.slice(from)))}`;
+      const news = lines.slice(from).filter((line) => !isInStatusLine(line));
+      const said = paragraph([
+        moved ? t('You are back in the present.') : null,
+        announcement(linesInSceneVoice(useScene.getState(), news)) || null,
+      ]);
       return said === '' ? undefined : setWords(said);
     }, EVERY_MS);
     return () => clearInterval(timer);
@@ -154,5 +159,7 @@ function LatestWords() {
 
 function pastWords({ world, at }: Looking, region: RegionId): string {
   const { title, lines } = momentOf(world, region, at);
-  return `You are viewing the past, at ${clock(at)} seconds. ${withStop(title)} ${lines.join(' ')}`;
+  // The status line has said that this is the past.
+  const moment = paragraph([withStop(title), ...lines]);
+  return t('At {time} seconds: {moment}', { time: clock(at), moment });
 }

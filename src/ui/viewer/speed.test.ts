@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { SPEEDS, speedWords, stepped, stopOf } from './speed.ts';
+import { secondWords, speedName, SPEEDS, stepped, stopOf } from './speed.ts';
 
 describe('the speeds of time', () => {
   test('every stop is its own nearest stop', () => {
@@ -19,8 +19,13 @@ describe('the speeds of time', () => {
   });
 
   test('it is said in words', () => {
-    expect(speedWords(20_000)).toBe('1\u00a0s = 20\u00a0ms');
-    expect(speedWords(2_000_000)).toBe('1\u00a0s = 2\u00a0s');
-    expect(speedWords('max')).toMatch(/fast/);
+    expect(secondWords(20_000)).toBe('One real second is 20\u00a0ms');
+    expect([20_000, 250_000, 1_000_000, 2_000_000].map(speedName)).toEqual([
+      '1/50 speed',
+      '¼ speed',
+      'Real speed',
+      '2× speed',
+    ]);
+    expect(secondWords('max')).toMatch(/fast/);
   });
 });

@@ -78,13 +78,11 @@ export type StageView =
   | 'calls'
   | KeyPicture;
 
-/** What the line under the stage says: the command that a button was, and what came of it. */
+/** The last console line, and what came of it. */
 export interface SaidLine {
   readonly line: string;
   readonly answer: string;
   readonly refused: boolean;
-  /** The operation that it began: its end is said when it comes. */
-  readonly op: number | null;
 }
 
 export const REFUSED = { icon: 'alert', tone: 'fault' } as const;
@@ -180,7 +178,10 @@ export function setTheme(theme: ViewerState['theme']): void {
 
 /** Says in the status line what came of a line, or why something is refused. */
 export function showStatus(line: string, answer: string, refused = false): void {
-  setViewer({ said: { line, answer, refused, op: null } });
-  if (answer === '') return;
-  showNotice({ text: answer, ...(refused ? REFUSED : { icon: 'check', tone: 'done' }) });
+  setViewer({ said: { line, answer, refused } });
+  showAnswer(answer, refused);
+}
+
+export function showAnswer(text: string, refused: boolean): void {
+  if (text !== '') showNotice({ text, ...(refused && REFUSED) });
 }

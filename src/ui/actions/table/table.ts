@@ -16,6 +16,7 @@ import { hasCalls } from '../../world/program.ts';
 import { nodesOf } from '../../world/readings.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 import { pinsNow, regionNow, viewNow } from '../../world/use-view.ts';
+import { useRunOn } from '../run-on.ts';
 import type { Action, MenuName } from './action.ts';
 import { keyActions, transactionActions } from './client-actions.ts';
 import { clusterActions } from './cluster-actions.ts';
@@ -28,6 +29,7 @@ import { pictureActions, rowActions } from './picture-actions.ts';
 import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
+import { timeActions } from './time-actions.ts';
 import { viewActions } from './view-actions.ts';
 
 /** A page such as the course shows no cluster, so nothing may act on one there. */
@@ -46,6 +48,7 @@ function benchActions(live: Live): Action[] {
     ...panelActions(usePanels.getState()),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
     evictionAction(live.source.world),
+    ...timeActions(live),
     ...pageActions(),
     ...handActions(live),
   ];
@@ -60,6 +63,7 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
     usePanels.subscribe(changed),
     useChronicle.subscribe(changed),
     useMessagesView.subscribe(changed),
+    useRunOn.subscribe(changed),
     useScene.subscribe(changed),
     useNavigation.subscribe(changed),
   ];

@@ -13,7 +13,7 @@ import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 const HistoriesDialog = later(() => import('./histories-dialog.tsx'), 'HistoriesDialog');
 
 const open = async (session: Session, number: number): Promise<void> =>
-  noteDone('opened', await session.histories.open(number));
+  noteDone(session, 'opened', await session.histories.open(number));
 
 export function HistoriesMenu({ short }: { readonly short: boolean }) {
   const hidesLines = useScene(isCaseOpen);

@@ -82,7 +82,11 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
     // The list closes first, because it would cover the progress of a long replay.
     onOpened();
     const opened = isHere ? null : await session.clusters.open(cluster.id);
-    noteDone('opened', opened?.ok === false ? opened : await session.histories.open(number));
+    noteDone(
+      session,
+      'opened',
+      opened?.ok === false ? opened : await session.histories.open(number),
+    );
   };
   const replay = async () => {
     const read = await session.clusters.history(cluster.id, key);

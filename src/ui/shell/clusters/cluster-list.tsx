@@ -9,7 +9,7 @@ import { t } from '../../../language/translate.ts';
 import { chooseRecording } from '../../actions/cluster-files.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../world/live.ts';
 import { storeCount } from '../../world/readings.ts';
-import { offerUndo } from '../../controls/undo-toast.tsx';
+import { showNotice } from '../../platform/notices.ts';
 import { HistoryRows } from '../../controls/histories/history-rows.tsx';
 import { say } from '../../actions/say-done.ts';
 import { bytesWords } from './size-words.ts';
@@ -89,10 +89,13 @@ export function ClusterRows({ onOpened }: { onOpened: () => void }) {
 }
 
 /** There is always a cluster: where the open one goes, a fresh one takes its place, under its own name. */
-const deletedWords = ({ open }: ClusterRow, now: string | undefined): string =>
+const deletedWords = ({ open, name }: ClusterRow, now: string | undefined): string =>
   open === 'here'
-    ? `Deleted. ${now ?? 'A new cluster'} with the same stores and seed takes its place. Undo brings the old one back.`
-    : 'Deleted. You can undo this until you delete another cluster.';
+    ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
+        name,
+        other: now ?? t('A new cluster'),
+      })
+    : t('{name} was deleted. You can undo this until you delete another cluster.', { name });
 
 async function bringBack(session: Session, name: string): Promise<void> {
   const done = await session.clusters.undoRemove();
@@ -143,11 +146,12 @@ function Row({ row, onChanged, onOpened }: RowProps) {
   const [problem, setProblem] = useState<string | null>(null);
   const remove = () =>
     session.clusters.remove(row.id).then((done) => {
-      say(`delete ${row.name}`, done, deletedWords(row, session.state().cluster?.name));
+      say(`delete ${row.name}`, done, '');
       if (done.ok)
-        offerUndo({
-          words: `${row.name} was deleted.`,
-          undo: () => bringBack(session, row.name),
+        showNotice({
+          icon: 'trash',
+          text: deletedWords(row, session.state().cluster?.name),
+          undo: { label: t('Undo'), run: () => void bringBack(session, row.name) },
         });
       else setProblem(done.reason);
       onChanged();

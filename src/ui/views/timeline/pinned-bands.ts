@@ -8,7 +8,8 @@ import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { TimelineWord } from './timeline-commands.tsx';
-import type { TimelineWindow } from './timeline-layout.ts';
+import type { TimelineWindow } from '../../viewer/timeline-window.ts';
+import { t } from '../../../language/translate.ts';
 
 export interface PinnedBand {
   readonly key: string;
@@ -55,7 +56,7 @@ export function pinnedTimeline(
     commits,
     words: commits
       .slice(-1)
-      .map(({ key, at }) => ({ key, at, words: 'commit point', look: 'pinned-point' })),
+      .map(({ key, at }) => ({ key, at, wordings: [t('commit point')], kind: 'commit' })),
   };
 }
 

@@ -35,7 +35,7 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
           />
           <text
             className="pinned-name"
-            x={layout.left > 100 ? 20 : 12}
+            x={layout.left > 100 ? 32 : 12}
             y={yOf(row) + tall / 2 + 4.5}
           >
             {clipped(name, layout.left > 100 ? 11 : 5)}

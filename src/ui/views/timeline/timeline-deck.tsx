@@ -1,23 +1,21 @@
-// The deck at the bottom of the screen: transport above, the timeline below.
+// The deck at the bottom of the screen: the controls of time, and the timeline beside them.
 
+import { t } from '../../../language/translate.ts';
 import { typeScale, useSize } from '../../kit/use-size.ts';
 import { TimelineView } from './timeline-view.tsx';
-import { Clock, Transport } from './transport.tsx';
+import { Transport } from './transport.tsx';
 
-export function TimelineDeck({ phone }: { phone: boolean }) {
+export function TimelineDeck({ phone }: { readonly phone: boolean }) {
   const [ref, size] = useSize<HTMLDivElement>();
   return (
-    <section className="deck" aria-label="Time">
-      <div className="deck-head">
-        <Transport short={phone} />
-        <Clock short={phone} />
-      </div>
+    <section className="deck" aria-label={t('Time')}>
+      <Transport />
       <div className="deck-timeline" ref={ref}>
-        {size !== null && (
+        {size !== null && size.width > 0 && (
           <TimelineView
             width={size.width / typeScale()}
             height={size.height / typeScale()}
-            labelled={!phone}
+            phone={phone}
           />
         )}
       </div>

@@ -1,14 +1,11 @@
-// The timeline: which stretch of time it shows, and where an instant stands on it. Pure.
+// Where things stand on the timeline: instants, rows, labels and numbered marks. Pure.
 
-import { scaleLinear } from 'd3';
+import { scaleLinear, ticks as niceTicks } from 'd3';
 import type { Micros } from '../../../tikv/ids.ts';
-
-export interface TimelineWindow {
-  readonly from: Micros;
-  readonly to: Micros;
-}
+import { UNSQUEEZED, type TimelineWindow } from '../../viewer/timeline-window.ts';
 
 export interface TimelineLayout {
+  readonly window: TimelineWindow;
   readonly x: (at: Micros) => number;
   /** The instant at a place. */
   readonly at: (x: number) => Micros;
@@ -17,10 +14,6 @@ export interface TimelineLayout {
   readonly right: number;
 }
 
-const SECOND: Micros = 1_000_000;
-/** The newest moment stands no further right than this. */
-const FULL = 0.88;
-
 export interface TimelineSize {
   readonly width: number;
   /** Labels stand left of this. */
@@ -28,33 +21,63 @@ export interface TimelineSize {
   readonly rightMargin: number;
 }
 
-/** How much time is shown where nobody has chosen. */
-export const usualSpan = (width: number): Micros =>
-  (width >= 900 ? 16 : width >= 500 ? 10 : 6) * SECOND;
-
-/** The window begins at zero while the recording is young, and then goes on by steps, so that marks stand still. */
-export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
-  if (now <= span * FULL) return { from: 0, to: span };
-  const step = span / 4;
-  const from = Math.ceil((now - span * FULL) / step) * step;
-  return { from, to: from + span };
+export interface Rows {
+  /** The middle of the row of commands and numbered marks. */
+  readonly marks: number;
+  /** The top of the Leader row. */
+  readonly band: number;
+  readonly bandHeight: number;
+  /** The middle of the Writes row. */
+  readonly writes: number;
+  /** Where the lowest row ends. */
+  readonly foot: number;
+  /** A low timeline does without its axis. */
+  readonly axis: number | null;
 }
 
-/** A held window, moved only where the moment that is looked at lies outside. */
-export function windowAround(at: Micros, from: Micros, span: Micros): TimelineWindow {
-  if (at >= from && at <= from + span) return { from, to: from + span };
-  const step = span / 8;
-  const moved = Math.max(0, Math.floor((at - span / 3) / step) * step);
-  return { from: moved, to: moved + span };
+export function rowsOf(height: number): Rows {
+  if (height >= 124)
+    return { marks: 18, band: 35, bandHeight: 28, writes: 85, foot: 98, axis: 102 };
+  return { marks: 19, band: 33, bandHeight: 24, writes: 78, foot: 92, axis: null };
 }
 
-/** Shorter and longer stretches: from two seconds to everything that there is. */
-export const SHORTEST: Micros = 2 * SECOND;
+const SECOND: Micros = 1_000_000;
+const PIXELS_PER_TICK = 140;
+/** A label of the axis needs this much room. */
+const TICK_ROOM = 40;
 
-export function zoomed(span: Micros, by: 1 | -1, now: Micros): Micros {
-  const whole = Math.max(16 * SECOND, now / FULL);
-  return Math.min(Math.max(by > 0 ? span / 2 : span * 2, SHORTEST), whole);
+export function layoutTimeline(
+  window: TimelineWindow,
+  { width, left, rightMargin }: TimelineSize,
+): TimelineLayout {
+  const { from, to, squeezedFrom } = window;
+  const right = width - rightMargin;
+  const bend = left + (right - left) * UNSQUEEZED;
+  const scale =
+    squeezedFrom === undefined
+      ? scaleLinear([from, to], [left, right])
+      : scaleLinear([from, squeezedFrom, to], [left, bend, right]);
+  const even = niceTicks(from, squeezedFrom ?? to, Math.max(3, (right - left) / PIXELS_PER_TICK));
+  const squeezed =
+    squeezedFrom === undefined
+      ? []
+      : niceTicks(squeezedFrom, to, 2)
+          .filter((tick) => scale(tick) > bend + TICK_ROOM)
+          .slice(-1);
+  const ticks = [...even, ...squeezed]
+    .filter((tick) => tick % (SECOND / 10) === 0)
+    .map((tick) => ({ x: scale(tick), label: `${tick / SECOND}\u00a0s` }));
+  return {
+    window,
+    x: (at) => Math.min(right, Math.max(left, scale(at))),
+    at: (x) => Math.round(scale.invert(x)),
+    ticks,
+    left,
+    right,
+  };
 }
+
+const SNAP = 6;
 
 /** The instant of the nearest mark, where one is near enough to be meant; else the place's own. */
 export function snapped(layout: TimelineLayout, x: number, marks: readonly Micros[]): Micros {
@@ -68,64 +91,82 @@ export function snapped(layout: TimelineLayout, x: number, marks: readonly Micro
   return best ?? Math.max(0, layout.at(x));
 }
 
-const SNAP = 6;
-
-export function layoutTimeline(
-  window: TimelineWindow,
-  { width, left, rightMargin }: TimelineSize,
-): TimelineLayout {
-  const right = width - rightMargin;
-  const scale = scaleLinear().domain([window.from, window.to]).range([left, right]);
-  const ticks = scale
-    .ticks(8)
-    .filter((tick) => tick % (SECOND / 10) === 0)
-    .map((tick) => ({ x: scale(tick), label: `${tick / SECOND}\u00a0s` }));
-  return {
-    x: (at) => Math.min(right, Math.max(left, scale(at))),
-    at: (x) => Math.round(scale.invert(x)),
-    ticks,
-    left,
-    right,
-  };
+/** A stretch of the width. */
+export interface Extent {
+  readonly from: number;
+  readonly to: number;
 }
+
+export const around = (x: number, half: number): Extent => ({ from: x - half, to: x + half });
 
 export interface TextWish {
   readonly key: string;
   readonly x: number;
-  readonly width: number;
+  /** Of its wordings, the best one first. */
+  readonly widths: readonly number[];
 }
 
-/** `x`: where the text begins. */
-export type TextPlace = Omit<TextWish, 'width'>;
+export interface TextPlace extends Extent {
+  readonly key: string;
+  /** The index of the wording that fits. */
+  readonly wording: number;
+}
 
-/** So near to the cap of the playhead no word stands. */
-const BESIDE_HEAD = 8;
+const GAP = 7;
 
 /**
- * Words beside marks: left of the mark, else right of it, else left out; the newest has the first choice. None runs under
- * the playhead, which stands at `head`.
+ * Puts words left of their mark, or else right of it, or else leaves them out. The newest has the first choice, and none runs
+ * into an obstacle, such as the playhead.
  */
 export function placeTexts(
   wishes: readonly TextWish[],
-  bounds: { readonly left: number; readonly right: number },
-  gap: number,
-  head: number,
+  bounds: Extent,
+  obstacles: readonly Extent[],
 ): TextPlace[] {
-  const taken: { readonly from: number; readonly to: number }[] = [
-    { from: head - BESIDE_HEAD, to: head + BESIDE_HEAD },
-    ...wishes.map(({ x }) => ({ from: x - gap + 2, to: x + gap - 2 })),
-  ];
+  const taken = [...obstacles, ...wishes.map(({ x }) => around(x, GAP - 2))];
+  const isFree = ({ from, to }: Extent): boolean =>
+    from >= bounds.from &&
+    to <= bounds.to &&
+    taken.every((other) => to <= other.from || from >= other.to);
   const places: TextPlace[] = [];
-  for (const wish of wishes.toReversed()) {
-    const place = [wish.x - gap - wish.width, wish.x + gap].find(
-      (x) =>
-        x >= bounds.left &&
-        x + wish.width <= bounds.right &&
-        taken.every(({ from, to }) => x + wish.width <= from || x >= to),
-    );
+  for (const { key, x, widths } of wishes.toReversed()) {
+    // Words make way for what stands on their own mark.
+    const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);
+    const before = Math.min(x - GAP, ...onMark.map(({ from }) => from));
+    const after = Math.max(x + GAP, ...onMark.map(({ to }) => to));
+    const place = widths
+      .flatMap((width, wording) => [
+        { key, wording, from: before - width, to: before },
+        { key, wording, from: after, to: after + width },
+      ])
+      .find(isFree);
     if (place === undefined) continue;
-    places.push({ key: wish.key, x: place });
-    taken.push({ from: place - 4, to: place + wish.width + 4 });
+    places.push(place);
+    taken.push({ from: place.from - GAP, to: place.to + GAP });
   }
   return places.toReversed();
 }
+
+/** Moves ascending places as little as possible, so that they are `pitch` apart and inside the bounds. */
+export function spread(places: readonly number[], pitch: number, bounds: Extent): number[] {
+  const runs: { sum: number; count: number }[] = [];
+  const startOf = ({ sum, count }: (typeof runs)[number]): number => {
+    const length = (count - 1) * pitch;
+    return Math.max(bounds.from, Math.min(sum / count - length / 2, bounds.to - length));
+  };
+  for (const x of places) {
+    let run = { sum: x, count: 1 };
+    for (let last = runs.at(-1); last !== undefined; last = runs.at(-1)) {
+      if (startOf(last) + last.count * pitch <= startOf(run)) break;
+      run = { sum: last.sum + run.sum, count: last.count + run.count };
+      runs.pop();
+    }
+    runs.push(run);
+  }
+  return runs.flatMap((run) =>
+    Array.from({ length: run.count }, (_, i) => startOf(run) + i * pitch),
+  );
+}
+
+/** A length of the drawing in CSS, where it follows the size of type. */
+export const px = (length: number): string => `calc(${length.toFixed(1)} * var(--px))`;

@@ -1,34 +1,47 @@
 import { describe, expect, test } from 'vitest';
+import { commandMark } from '../../../projections/commands/all.ts';
+import { OWN_VOICE } from '../../../projections/wording/voice.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import { splitFixture } from '../../../testing/fixtures/weave-fixtures.ts';
-import { markAt, timelineModel } from './timeline-model.ts';
-import { commandMark } from '../../../projections/commands/all.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
+import { layoutTimeline } from './timeline-layout.ts';
+import { borderWords, commandLabels, markAt, timelineModel } from './timeline-model.ts';
+
+const layoutFrom = (from: number) =>
+  layoutTimeline({ from, to: from + 16_000_000 }, { width: 1040, left: 100, rightMargin: 40 });
+const layout = layoutFrom(0);
 
 describe('the timeline of the first picture', () => {
   const world = worldOf(ringFixture());
-  const model = timelineModel(world, 1, { from: 0, to: 16_000_000 });
+  const subject = { region: 1, showsTerms: true };
+  const model = timelineModel(world, layout, subject);
 
   test('nobody, then S1, then nobody', () => {
-    expect(model.bands.map((band) => [band.kind, band.text, band.to])).toEqual([
+    expect(model.bands.map((band) => [band.kind, band.texts[0], band.to])).toEqual([
       ['before', 'no leader yet', 1_723_760],
-      ['led', 'term 6, leader S1', 12_528_578],
+      ['led', 'S1, term 6', 12_528_578],
       ['nobody', 'no leader', null],
+    ]);
+    expect(timelineModel(world, layout, { region: 1, showsTerms: false }).bands[1]?.texts).toEqual([
+      'S1',
     ]);
   });
 
-  test('one campaign was won, one is open; a write waits; a store was killed', () => {
-    expect(model.campaigns.map((mark) => mark.won)).toEqual([true, false]);
-    expect(model.writes.at(-1)).toMatchObject({ outcome: null });
-    expect(model.commands.at(-1)).toMatchObject({
-      at: 12_528_578,
-      text: 'kill S1',
-      kind: 'fault',
-    });
+  test('one campaign is open, and a store was killed', () => {
+    expect(model.campaigns).toMatchObject([{ store: 's2' }]);
+    expect(model.commands.at(-1)).toMatchObject({ at: 12_528_578, kind: 'fault' });
+  });
+
+  test('a command is labeled in the voice of who gave it', () => {
+    const kill = { type: 'kill', node: 's1' } as const;
+    expect(commandLabels(kill, world, OWN_VOICE)).toEqual(['You killed S1', 'kill S1']);
+    expect(commandLabels(kill, world, { ...OWN_VOICE, actor: 'lesson' })[0]).toBe(
+      'The lesson killed S1',
+    );
   });
 
   test('what lies outside the window is left out', () => {
-    const late = timelineModel(world, 1, { from: 13_000_000, to: 29_000_000 });
+    const late = timelineModel(world, layoutFrom(13_000_000), subject);
     expect(late.commands).toEqual([]);
     expect(late.bands.map((band) => band.kind)).toEqual(['nobody']);
   });
@@ -57,28 +70,22 @@ const { records } = await splitFixture();
 
 describe('the timeline of many Regions', () => {
   const world = worldOf({ records });
-  const window = { from: 0, to: 16_000_000 };
+  const modelOf = (region: number | null) =>
+    timelineModel(world, layout, { region, showsTerms: false });
 
-  test('of all: elections by bucket, and no terms', () => {
-    const model = timelineModel(world, 3, window, true);
-    expect(model.bands).toEqual([]);
-    expect(model.campaigns).toEqual([]);
-    const { bars } = model;
-    if (bars === null) throw new Error('no bars');
-    const filled = bars.elections.flatMap((count, i) => (count > 0 ? [[i, count]] : []));
+  test('of all: elections by bucket, and no leaders', () => {
+    const model = modelOf(null);
+    expect([model.bands, model.campaigns]).toEqual([[], []]);
     // Three new Regions elect at 2.5 s.
-    expect(bars.bucket).toBe(160_000);
-    expect(filled).toContainEqual([15, 3]);
-    expect(markAt(model, 2_500_000)).toBe(': 3 candidacies');
+    expect(markAt(model, layout, 2_500_000)).toBe('3 elections');
     const { at = 0 } = world.timeline.splits.at(-1) ?? {};
-    expect(markAt(model, at)).toBe(': R1001 splits at b');
+    expect(markAt(model, layout, at)).toBe('R1001 split at b');
   });
 
-  test('of one: its own splits', () => {
-    const textsOf = (region: number) =>
-      timelineModel(world, region, window).splits.map(({ text }) => text);
-    expect(textsOf(1013)).toEqual(['R1001 splits at b']);
-    expect(textsOf(1005)).toEqual(['R1 splits at h']);
-    expect(timelineModel(world, 1005, window).bars).toBeNull();
+  test('of one: its own splits, and no band from before it existed', () => {
+    expect(modelOf(1013).splits.map(borderWords)).toEqual(['R1001 split at b']);
+    expect(modelOf(1005).splits.map(borderWords)).toEqual(['R1 split at h']);
+    expect(modelOf(1005).elections).toBeNull();
+    expect(modelOf(1005).bands[0]?.from).toBe(modelOf(1005).splits[0]?.at);
   });
 });

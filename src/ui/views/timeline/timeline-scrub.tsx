@@ -1,12 +1,15 @@
 // The hand on the timeline: press, drag and click to look back; the playhead as a slider for keys and screen readers. At an
-// edge the timeline moves on under the hand. What an instant is, is said beside the pointer.
+// edge the timeline moves on under the hand. A label beside the pointer names the instant.
 
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { World } from '../../../projections/state/world.ts';
-import { clock, duration } from '../../../projections/state/format.ts';
+import { t } from '../../../language/translate.ts';
+import { duration, shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { typeScale } from '../../kit/use-size.ts';
-import { openWhatIf } from '../../actions/open-what-if.ts';
+import { moveByKey } from '../../actions/move-by-key.ts';
+import { setStretch, zoomBy } from '../../viewer/timeline-stretch.ts';
+import { spanOf } from '../../viewer/timeline-window.ts';
 import {
   useFrame,
   useFrameAndLayout,
@@ -14,15 +17,12 @@ import {
   useLiveModel,
   useLooking,
 } from '../../world/live.ts';
-import { moveByKey } from './move-by-key.ts';
-import { snapped, type TimelineLayout, type TimelineWindow } from './timeline-layout.ts';
-import { markAt, type TimelineModel } from './timeline-model.ts';
-import { setStretch, zoomBy } from './timeline-stretch.ts';
+import { snapped, px, type TimelineLayout } from './timeline-layout.ts';
+import { instantsOf, markAt, type TimelineModel } from './timeline-model.ts';
 
 export interface TimelineScrubProps {
   readonly model: TimelineModel;
   readonly layout: TimelineLayout;
-  readonly window: TimelineWindow;
 }
 
 /** So near an edge the timeline moves on. */
@@ -41,26 +41,22 @@ function preventFlings(timeline: HTMLElement | null): void {
   timeline?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
 }
 
-export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
-  const { session, source } = useLive();
+export function TimelineScrub({ model, layout }: TimelineScrubProps) {
+  const { window } = layout;
+  const { source } = useLive();
   const { lookBack } = source;
   const [pointed, setPointed] = useState<Micros | null>(null);
   /** Where the pointer is pressed, in the drawing's own units. */
   const held = useRef<number | null>(null);
   const placeOf = (event: PointerEvent<HTMLElement>) =>
     (event.clientX - event.currentTarget.getBoundingClientRect().left) / typeScale();
-  const instantAt = (x: number) =>
-    snapped(
-      layout,
-      x,
-      model.marks.map((mark) => mark.at),
-    );
+  const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
 
   const press = (event: PointerEvent<HTMLElement>) => {
     if (event.button !== 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     held.current = placeOf(event);
-    setStretch({ from: window.from });
+    setStretch({ held: window });
     lookBack.to(instantAt(held.current));
   };
   const move = (event: PointerEvent<HTMLElement>) => {
@@ -72,7 +68,7 @@ export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
   };
   const release = () => {
     held.current = null;
-    if (source.looking === null) setStretch({ from: null });
+    if (source.looking === null) setStretch({ held: null });
   };
   useFrame(() => {
     const x = held.current;
@@ -83,8 +79,8 @@ export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
         : x > layout.right - EDGE
           ? x - layout.right + EDGE
           : 0;
-    if (past === 0) return;
-    const span = window.to - window.from;
+    if (past === 0 || (past > 0 && source.liveAt() <= window.to)) return;
+    const span = spanOf(window);
     const by = Math.round(span * PER_FRAME * Math.max(-1, Math.min(1, past / (2 * EDGE))));
     const least = Math.max(0, lookBack.begins() - span / 8);
     const from = Math.min(
@@ -92,7 +88,7 @@ export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
       Math.max(least, source.liveAt() - span / 2),
     );
     if (from === window.from) return;
-    setStretch({ from });
+    setStretch({ held: { from, to: from + span } });
     lookBack.to(layout.at(x));
   });
   return (
@@ -109,18 +105,6 @@ export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
     >
       <Pointed at={pointed} model={model} layout={layout} />
       <Handle layout={layout} />
-      {/* Shortcuts for the pointer. The deck’s own button gives the keyboard the same choice. */}
-      {model.commands.map(({ key, at, command, text }) => (
-        <span
-          key={key}
-          className="timeline-command"
-          title={`What if? Change “${text}”`}
-          aria-hidden="true"
-          style={{ left: `calc(${layout.x(at)} * var(--px))` }}
-          onPointerDown={(event) => event.stopPropagation()}
-          onClick={() => openWhatIf(session, { at, command })}
-        />
-      ))}
     </div>
   );
 }
@@ -134,11 +118,13 @@ function Pointed({
   const { source } = useLive();
   if (at === null || at > source.liveAt()) return null;
   const x = layout.x(at);
+  const mark = markAt(model, layout, at);
+  const time = shortClock(at);
   const left = x > (layout.left + layout.right) / 2;
   return (
-    <div className="timeline-pointed" style={{ left: `calc(${x} * var(--px))` }} aria-hidden="true">
+    <div className="timeline-pointed" style={{ left: px(x) }} aria-hidden="true">
       <span className={left ? 'timeline-pointed-words is-left' : 'timeline-pointed-words'}>
-        {clock(at)}&nbsp;s{markAt(model, at)}
+        {mark === '' ? t('{time}\u00a0s', { time }) : t('{time}\u00a0s: {mark}', { time, mark })}
       </span>
     </div>
   );
@@ -152,7 +138,7 @@ function Handle({ layout }: { layout: TimelineLayout }) {
   const looking = useLooking();
   const live = useLiveModel(liveTenths);
   useFrameAndLayout((now) => {
-    const left = `calc(${layout.x(now).toFixed(1)} * var(--px))`;
+    const left = px(layout.x(now));
     // Reading a style is cheaper than parsing it again.
     if (ref.current !== null && ref.current.style.left !== left) ref.current.style.left = left;
   });
@@ -169,14 +155,14 @@ function Handle({ layout }: { layout: TimelineLayout }) {
       className="timeline-handle"
       role="slider"
       tabIndex={0}
-      aria-label="Playhead"
+      aria-label={t('Playhead')}
       aria-valuemin={tenths(lookBack.begins())}
       aria-valuemax={live}
       aria-valuenow={shown}
       aria-valuetext={
         looking === null
-          ? `${live} seconds, now`
-          : `${clock(looking.at)} seconds, ${duration(ago)} ago`
+          ? t('{time} seconds, now', { time: live })
+          : t('{time} seconds, {ago} ago', { time: shortClock(looking.at), ago: duration(ago) })
       }
       onKeyDown={keyed}
     />

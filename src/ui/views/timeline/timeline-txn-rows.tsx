@@ -1,11 +1,9 @@
 // Transactions along the timeline: a bar for each phase, and the line of the commit point, from which on nothing can undo one.
 
 import { useRef } from 'react';
-import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { useFrameAndLayout, useLive } from '../../world/live.ts';
-import type { TimelineLayout } from './timeline-layout.ts';
-import type { Rows } from './timeline-model.ts';
+import type { Rows, TimelineLayout } from './timeline-layout.ts';
 import type { TimelineTxn } from './timeline-txns.ts';
 
 interface RowsProps {
@@ -17,7 +15,7 @@ interface RowsProps {
 }
 
 export function TxnRows({ txns, chosen, layout, rows, labelled }: RowsProps) {
-  const height = rows.writes + 9 - rows.band;
+  const height = rows.foot - rows.band;
   const pitch = height / 3;
   const commit = txns.find(({ startTs }) => startTs === chosen);
   return (
@@ -26,8 +24,8 @@ export function TxnRows({ txns, chosen, layout, rows, labelled }: RowsProps) {
         const y = rows.band + i * pitch;
         return (
           <g key={txn.startTs}>
-            <text className="timeline-txn-name" x={labelled ? 20 : 2} y={y + pitch - 4}>
-              {txn.name.slice(0, labelled ? 12 : 1)}
+            <text className="timeline-txn-name" x={labelled ? 32 : 12} y={y + pitch / 2 + 3.5}>
+              {txn.name.slice(0, labelled ? 11 : 4)}
             </text>
             {txn.spans.map((span) => (
               <SpanBox key={span.from} span={span} y={y} height={pitch - 2} layout={layout} />
@@ -36,7 +34,10 @@ export function TxnRows({ txns, chosen, layout, rows, labelled }: RowsProps) {
         );
       })}
       {commit !== undefined && commit.committedAt !== null && (
-        <CommitPoint at={commit.committedAt} name={commit.name} layout={layout} rows={rows} />
+        <path
+          className="commit-line"
+          d={`M${layout.x(commit.committedAt)} ${rows.marks}V${rows.foot}`}
+        />
       )}
     </g>
   );
@@ -64,29 +65,8 @@ function SpanBox({ span, y, height, layout }: SpanProps) {
   return (
     <g className={`timeline-span times-span times-${span.does}`}>
       <rect ref={box} x={from} y={y} height={height} />
-      <text ref={words} x={from + 6} y={y + height - 3}>
+      <text ref={words} x={from + 6} y={y + height / 2 + 4.3}>
         {span.words}
-      </text>
-    </g>
-  );
-}
-
-interface CommitProps {
-  readonly at: Micros;
-  readonly name: string;
-  readonly layout: TimelineLayout;
-  readonly rows: Rows;
-}
-
-function CommitPoint({ at, name, layout, rows }: CommitProps) {
-  const x = layout.x(at);
-  const words = `${name}’s commit point`;
-  const fits = x - textWidth(words, 12, true) > layout.left;
-  return (
-    <g className="timeline-commit">
-      <path d={`M${x} ${rows.band - 4}V${rows.writes + 9}`} />
-      <text x={fits ? x - 4 : x + 4} y={rows.band - 4} textAnchor={fits ? 'end' : 'start'}>
-        {words}
       </text>
     </g>
   );

@@ -1,77 +1,91 @@
-// The timeline: terms, writes and faults along time, with the playhead at the moment shown.
+// The timeline: leaders, writes and commands along time, with the playhead at the moment shown.
 
-import { memo, useEffect, useRef } from 'react';
-import { clock, plural } from '../../../projections/state/format.ts';
-import type { Micros } from '../../../tikv/ids.ts';
-import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
-import { PinnedBands } from './pinned-timeline.tsx';
-import { usePinned } from '../../world/pins.ts';
+import { memo, useMemo, useRef } from 'react';
+import { t } from '../../../language/translate.ts';
+import { series, shortClock } from '../../../projections/state/format.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { textWidth } from '../../kit/text-width.ts';
-import { useFrameAndLayout, useIsPast, useLive, useLiveModel, useModel } from '../../world/live.ts';
-import { useOfAllRegions } from '../../world/use-view.ts';
-import {
-  layoutTimeline,
-  timelineWindow,
-  usualSpan,
-  windowAround,
-  type TimelineLayout,
-  type TimelineWindow,
-} from './timeline-layout.ts';
-import { timelineModel, type Band, type TimelineModel } from './timeline-model.ts';
-import { Bars } from './timeline-bars.tsx';
-import { Commands, Cross, Splits } from './timeline-commands.tsx';
-import type { PartProps, Rows } from './timeline-model.ts';
+import { usePanels } from '../../viewer/panels.ts';
+import { usualSpan } from '../../viewer/timeline-window.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
+import { useWhyMarks } from '../../viewer/why-marks.ts';
+import { useFrameAndLayout, useIsPast, useLive, useLiveModel } from '../../world/live.ts';
+import { usePinned } from '../../world/pins.ts';
+import { useOfAllRegions } from '../../world/use-view.ts';
+import { histogramPath } from './histogram.ts';
+import { LeaderRow } from './leader-row.tsx';
+import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
+import { PinnedBands } from './pinned-timeline.tsx';
+import { setChanged } from './set-changed.ts';
+import { Labels, Ticks, type TimelineWord } from './timeline-commands.tsx';
+import { around, layoutTimeline, rowsOf, spread, type Extent } from './timeline-layout.ts';
+import {
+  borderWords,
+  timelineModel,
+  type PartProps,
+  type TimelineModel,
+} from './timeline-model.ts';
 import { TimelineScrub } from './timeline-scrub.tsx';
-import { setStretch, useStretch } from './timeline-stretch.ts';
 import { TxnRows } from './timeline-txn-rows.tsx';
 import { timelineTxns } from './timeline-txns.ts';
+import { useTimelineWindow } from './use-window.ts';
+import { StepLeads, WhySteps } from './why-steps.tsx';
+import { writesModel } from './writes-model.ts';
+import { WritesRow } from './writes-row.tsx';
 
 export interface TimelineViewProps {
   readonly width: number;
   readonly height: number;
-  /** Rows have names at the left. */
-  readonly labelled: boolean;
+  /** A phone has no room for the names of the rows. */
+  readonly phone: boolean;
 }
 
-const LABELS = 112;
-/** Names of pinned keys on a phone. */
-const SHORT_LABELS = 54;
-const MARGIN = 20;
-const TALL: Rows = { band: 17, bandHeight: 26, writes: 56, axis: 70 };
-const LOW: Rows = { band: 15, bandHeight: 22, writes: 48, axis: null };
-const TALL_FROM = 84;
+type Place = Omit<PartProps, 'model'>;
 
 export const TimelineView = memo(function TimelineView({
   width,
   height,
-  labelled,
+  phone,
 }: TimelineViewProps) {
   const keys = usePinned();
-  const left = labelled ? LABELS : keys.length > 0 ? SHORT_LABELS : 16;
-  const inner = width - left - MARGIN;
   const chosen = useViewer(({ selection }) =>
     selection?.type === 'transaction' && keys.length === 0 ? selection.startTs : null,
   );
   const txns = useLiveModel((world, now) => timelineTxns(world, now, chosen), [chosen]);
-  const usual = txns?.stretch ?? usualSpan(inner);
-  const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN);
-  const all = useOfAllRegions();
-  const model = useLiveModel(
-    (world, _now, region) => timelineModel(world, region, window, all),
-    [window, all],
+  const isOfRegions = keys.length === 0 && txns === null;
+  const left = phone ? (isOfRegions ? 16 : 54) : isOfRegions ? 100 : 124;
+  const rightMargin = phone ? 16 : 32;
+  const usual = txns?.stretch ?? usualSpan(width - left - rightMargin);
+  const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN, isOfRegions);
+  const layout = useMemo(
+    () => layoutTimeline(window, { width, left, rightMargin }),
+    [window, width, left, rightMargin],
   );
-  const { lookBack } = useLive().source;
-  // From when on the past can be looked at; 0: from the beginning.
-  const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
-  const layout = layoutTimeline(window, { width, left, rightMargin: MARGIN });
-  const rows = height >= TALL_FROM ? TALL : LOW;
+  const rows = rowsOf(height);
+  const all = useOfAllRegions();
+  const showsTerms = usePanels(({ drawer }) => drawer.includes('logs'));
+  const model = useLiveModel(
+    (world, _now, region) =>
+      timelineModel(world, layout, { region: all ? null : region, showsTerms }),
+    [layout, all, showsTerms],
+  );
+  const marks = useWhyMarks((why) => why.marks);
+  const explained = marks?.op ?? null;
+  const writes = useLiveModel(
+    (world, now) => (isOfRegions ? writesModel(world, now, layout, explained) : null),
+    [isOfRegions, layout, explained],
+  );
   const pinned = useLiveModel(
     (world, now) => (keys.length === 0 ? null : pinnedTimeline(world, keys, window, now)),
     [keys, window],
   );
-  const isOfRegions = pinned === null && txns === null;
+  const bounds = { from: Math.max(left, 22), to: layout.right - 6 };
+  const places = spread(marks?.steps.map(layout.x) ?? [], phone ? 44 : 26, bounds);
+  const discs = places.map((x) => around(x, 15));
+  const now = useNowMark({ layout, rows });
+  const commit = txns?.txns.find(({ startTs }) => startTs === chosen);
+  const more = pinned?.words ?? commitWords(commit);
+  const part = { model, layout, rows };
   return (
     <>
       <svg
@@ -86,243 +100,192 @@ export const TimelineView = memo(function TimelineView({
             timeline={pinned}
             layout={layout}
             top={rows.band}
-            height={rows.writes + 8 - rows.band}
+            height={rows.foot - rows.band}
           />
         )}
-        {labelled && isOfRegions && (
-          <g className="timeline-label">
-            <text x="20" y={rows.band + 18}>
-              {all ? 'Elections' : `Terms, R${model.region}`}
-            </text>
-            <text x="20" y={rows.writes + 4}>
-              Writes
-            </text>
-          </g>
-        )}
-        {isOfRegions && <Activity model={model} layout={layout} rows={rows} />}
         {txns !== null && (
-          <TxnRows {...txns} chosen={chosen} layout={layout} rows={rows} labelled={labelled} />
+          <TxnRows {...txns} chosen={chosen} layout={layout} rows={rows} labelled={!phone} />
         )}
-        {!labelled && all && isOfRegions && (
-          <text className="timeline-inside" x={left + 6} y={rows.band + 14}>
-            elections, writes
-          </text>
-        )}
-        <Splits model={model} layout={layout} rows={rows} />
-        <Commands model={model} layout={layout} rows={rows} more={pinned?.words ?? []} />
-        {rows.axis !== null && <Axis layout={layout} y={rows.axis} />}
-        <Edges layout={layout} rows={rows} kept={kept} window={window} />
-        <Playhead layout={layout} bottom={rows.axis ?? height} />
+        {writes !== null && <RegionRows {...part} counts={writes.counts} phone={phone} />}
+        <Ticks {...part} />
+        <Axis layout={layout} rows={rows} />
+        <Gone layout={layout} rows={rows} />
+        {marks !== null && <StepLeads marks={marks} places={places} layout={layout} rows={rows} />}
+        {now !== null && <Now x={now} layout={layout} rows={rows} discs={discs} />}
       </svg>
-      <TimelineScrub model={model} layout={layout} window={window} />
+      <TimelineScrub model={model} layout={layout} />
+      <Labels
+        {...part}
+        more={more}
+        obstacles={now === null ? discs : [...discs, around(now, 18)]}
+        size={phone ? 12 : 13}
+      />
+      {writes !== null && (
+        <WritesRow model={writes} layout={layout} rows={rows} explained={explained} phone={phone} />
+      )}
+      <svg className="timeline-above" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
+        <Playhead layout={layout} rows={rows} discs={discs} />
+      </svg>
+      {marks !== null && <WhySteps marks={marks} places={places} layout={layout} rows={rows} />}
     </>
   );
 });
 
-/** Terms, elections and writes. */
-const Activity = (props: PartProps) => (
-  <>
-    <rect
-      className="timeline-future"
-      x={props.layout.left}
-      y={props.rows.band}
-      width={props.layout.right - props.layout.left}
-      height={props.rows.bandHeight}
-    />
-    <Bands {...props} />
-    <Bars {...props} />
-    <Writes {...props} />
-    <Campaigns {...props} />
-  </>
-);
-
-/** The visible part of the timeline. It moves in steps, and not while you view the past, so it changes rarely. */
-function useTimelineWindow(usual: Micros): TimelineWindow {
-  const { span: wanted, from } = useStretch();
-  const span = wanted ?? usual;
-  const following = useLiveModel((_, now) => timelineWindow(now, span), [span]);
-  const around = useModel(
-    (_, now) => windowAround(now, from ?? following.from, span),
-    [from, following, span],
-  );
-  const isPast = useIsPast();
-  useEffect(() => setStretch({ shown: span }), [span]);
-  useEffect(() => setStretch({ from: isPast ? around.from : null }), [isPast, around.from]);
-  return isPast || from !== null ? around : following;
+function commitWords(txn?: { name: string; committedAt: number | null }): TimelineWord[] {
+  if (txn === undefined || txn.committedAt === null) return [];
+  const wordings = [t('{txn}’s commit point', { txn: txn.name })];
+  return [{ key: 'commit', at: txn.committedAt, wordings, kind: 'commit' }];
 }
 
-function timelineSays(model: TimelineModel): string {
-  const { bars } = model;
-  const sum = (counts: readonly number[]) => counts.reduce((all, count) => all + count, 0);
-  const counts =
-    bars === null
-      ? []
-      : [
-          `all Regions: ${plural(sum(bars.elections), 'candidacy', 'candidacies')}`,
-          plural(sum(bars.writes), 'write'),
-        ];
-  const bands = model.bands.map((band) => band.text).slice(-4);
-  const splits = model.splits.map((split) => split.text).slice(-4);
-  const commands = model.commands.map((command) => command.text).slice(-4);
-  return `Timeline: ${[...counts, ...bands, ...splits, ...commands].join('; ')}`;
+interface RegionRowsProps extends PartProps {
+  readonly counts: readonly number[] | null;
+  readonly phone: boolean;
 }
 
-function Bands({ model, layout, rows }: PartProps) {
-  return model.bands.map((band) => (
-    <BandBox key={band.key} band={band} layout={layout} rows={rows} />
-  ));
-}
-
-/** Setting an SVG attribute invalidates the layout, even if the value is the same. */
-function setChanged(element: Element | null, name: string, value: string): void {
-  if (element?.getAttribute(name) !== value) element?.setAttribute(name, value);
-}
-
-/** A band that is still going on ends at the playhead: its width is set once a frame. */
-function BandBox({ band, layout, rows }: Omit<PartProps, 'model'> & { band: Band }) {
-  const box = useRef<SVGRectElement>(null);
-  const words = useRef<SVGGElement>(null);
-  const from = layout.x(band.from);
-  const textSize = textWidth(band.text, 12) + 20;
-  const grow = (now: Micros) => {
-    const width = Math.max(0, layout.x(band.to ?? now) - from);
-    setChanged(box.current, 'width', width.toFixed(1));
-    setChanged(words.current, 'visibility', width > textSize ? 'visible' : 'hidden');
-  };
-  const { source } = useLive();
-  useFrameAndLayout(() => {
-    if (band.to === null) grow(source.liveAt());
-  });
-  const width = band.to === null ? 0 : Math.max(0, layout.x(band.to) - from);
-  const open = band.to === null;
-  return (
-    <g className={`band band-${band.kind} ${band.odd ? 'band-odd' : ''}`}>
-      <rect
-        ref={box}
-        className="band-box"
-        x={from}
-        y={rows.band}
-        height={rows.bandHeight}
-        {...(open ? {} : { width })}
-      />
-      <g ref={words} visibility={!open && width > textSize ? 'visible' : 'hidden'}>
-        {band.kind === 'nobody' && (
-          <rect
-            className="band-plate"
-            x={from + 5}
-            y={rows.band + 4}
-            width={textSize - 10}
-            height={rows.bandHeight - 8}
-          />
-        )}
-        <text
-          className={open ? 'band-text band-now' : 'band-text'}
-          x={from + 10}
-          y={rows.band + rows.bandHeight / 2 + 4.5}
-        >
-          {band.text}
-        </text>
-      </g>
-    </g>
-  );
-}
-
-function Writes({ model, layout, rows }: PartProps) {
-  return model.writes.map(({ key, at, outcome }) => {
-    const x = layout.x(at);
-    if (outcome === 'failed') return <Cross key={key} x={x} y={rows.writes} arm={3.5} />;
-    const mark = outcome === 'ok' ? 'write-ok' : outcome === null ? 'write-open' : 'write-unsure';
-    return (
-      <path key={key} data-mark={mark} className={mark} d={`M${x} ${rows.writes}${SHAPES[mark]}`} />
-    );
-  });
-}
-
-/** Two discs, the open one a little smaller, and a diamond. */
-const SHAPES = {
-  'write-ok': 'm-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0',
-  'write-open': 'm-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0',
-  'write-unsure': 'm0-4.5l4.5 4.5-4.5 4.5-4.5-4.5z',
-} as const;
-
-function Campaigns({ model, layout, rows }: PartProps) {
-  return model.campaigns.map((mark) => {
-    const half = mark.won ? 6 : 5;
-    return (
-      <path
-        key={mark.key}
-        data-mark={mark.won ? 'elected' : 'campaign'}
-        className={mark.won ? 'campaign campaign-won' : 'campaign'}
-        d={`M${layout.x(mark.at)} ${rows.band - half}l${half} ${half}-${half} ${half}-${half}-${half}z`}
-      />
-    );
-  });
-}
-
-function Axis({ layout, y }: { layout: TimelineLayout; y: number }) {
-  return (
-    <g className="axis">
-      {layout.ticks.map((tick, i) => (
-        <g key={tick.label}>
-          <path d={`M${tick.x} ${y - 5}v4`} />
-          <text
-            x={tick.x}
-            y={y + 12}
-            textAnchor={i === 0 ? 'start' : tick.x > layout.right - 10 ? 'end' : 'middle'}
-          >
-            {tick.label}
-          </text>
-        </g>
-      ))}
-    </g>
-  );
-}
-
-/** What is not kept any more, and what lies after the moment that is looked at. */
-interface EdgesProps extends Omit<PartProps, 'model'> {
-  readonly kept: Micros;
-  readonly window: TimelineWindow;
-}
-
-function Edges({ layout, rows, kept, window }: EdgesProps) {
-  const later = useRef<SVGRectElement>(null);
-  const { source } = useLive();
-  useFrameAndLayout((now) => {
-    const x = layout.x(now);
-    setChanged(later.current, 'x', x.toFixed(1));
-    const width = source.looking === null ? 0 : layout.right - x;
-    setChanged(later.current, 'width', width.toFixed(1));
-  });
-  const end = layout.x(kept);
-  const bottom = rows.writes + 9;
-  const words = `history starts at ${clock(kept)}\u00a0s`;
+function RegionRows({ counts, phone, ...part }: RegionRowsProps) {
+  const { model, layout, rows } = part;
+  const { elections } = model;
+  const foot = rows.band + rows.bandHeight;
   return (
     <>
-      <rect ref={later} className="timeline-later" y="0" height={bottom} />
-      {kept > window.from && (
-        <g className="timeline-gone">
-          <rect x={layout.left} y="0" width={end - layout.left} height={bottom} />
-          <path d={`M${end} 2V${bottom}`} />
-          {end - layout.left > textWidth(words, 12) + 16 && (
-            <text x={end - 8} y={rows.writes + 4} textAnchor="end">
-              {words}
-            </text>
-          )}
+      {!phone && (
+        <g className="timeline-label">
+          <text x="32" y={rows.band + rows.bandHeight / 2 + 4.5}>
+            {elections === null ? t('Leader') : t('Elections')}
+          </text>
+          <text x="32" y={rows.writes + 4.5}>
+            {t('Writes')}
+          </text>
         </g>
+      )}
+      <LeaderRow {...part} />
+      {elections !== null && (
+        <>
+          <path className="timeline-base" d={`M${layout.left} ${foot + 0.5}H${layout.right}`} />
+          <path
+            data-mark="elections"
+            className="bars-elections"
+            d={histogramPath(layout, elections, { foot, height: rows.bandHeight })}
+          />
+        </>
+      )}
+      {elections !== null && phone && (
+        <text className="timeline-inside" x={layout.left} y={rows.band + 12}>
+          {t('Elections')}
+        </text>
+      )}
+      {counts !== null && (
+        <path
+          data-mark="writes"
+          className="bars-writes"
+          d={histogramPath(layout, counts, { foot: rows.foot, height: 24 })}
+        />
       )}
     </>
   );
 }
 
-function Playhead({ layout, bottom }: { layout: TimelineLayout; bottom: number }) {
-  const ref = useRef<SVGGElement>(null);
-  useFrameAndLayout((now) => {
-    setChanged(ref.current, 'transform', `translate(${layout.x(now).toFixed(1)} 0)`);
+function timelineSays({ bands, splits, commands }: TimelineModel): string {
+  const marks = [
+    ...bands.slice(-4).map(({ kind, texts: [text = ''] }) => {
+      return kind === 'led' ? t('leader {leader}', { leader: text }) : text;
+    }),
+    ...splits.slice(-4).map(borderWords),
+    ...commands.slice(-4).map(({ text }) => text),
+  ];
+  return marks.length === 0 ? t('Timeline') : t('Timeline: {marks}', { marks: series(marks) });
+}
+
+/** Two slashes across the rows show where the squeezed time begins. */
+function Axis({ layout, rows }: Place) {
+  const { axis, band, bandHeight } = rows;
+  const { squeezedFrom } = layout.window;
+  const x = squeezedFrom === undefined ? null : layout.x(squeezedFrom);
+  const slash = (by: number): string => `M${by + 3} ${band - 3}l-6 ${bandHeight + 6}`;
+  return (
+    <g className="axis">
+      {axis !== null &&
+        layout.ticks.map((tick) => (
+          <g key={tick.label}>
+            <path d={`M${tick.x} ${axis}v5`} />
+            <text x={tick.x} y={axis + 18} textAnchor="middle">
+              {tick.label}
+            </text>
+          </g>
+        ))}
+      {x !== null && (
+        <g data-mark="squeezed">
+          <path className="axis-gap" d={slash(x)} />
+          <path d={`${slash(x - 3)}${slash(x + 3)}`} />
+        </g>
+      )}
+    </g>
+  );
+}
+
+/** The part of the past that is no longer kept. */
+function Gone({ layout, rows }: Place) {
+  const { lookBack } = useLive().source;
+  const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
+  if (kept <= layout.window.from) return null;
+  const end = layout.x(kept);
+  const words = t('history starts at {time}\u00a0s', { time: shortClock(kept) });
+  return (
+    <g className="timeline-gone">
+      <rect x={layout.left} y="0" width={end - layout.left} height={rows.foot} />
+      <path d={`M${end} ${rows.band}V${rows.foot}`} />
+      {end - layout.left > textWidth(words, 12) + 16 && (
+        <text x={end - 8} y={rows.band + rows.bandHeight / 2 + 4} textAnchor="end">
+          {words}
+        </text>
+      )}
+    </g>
+  );
+}
+
+/** Where the present is while you look at the past, if it is in view. */
+function useNowMark({ layout }: Place): number | null {
+  const isPast = useIsPast();
+  return useLiveModel(
+    (_, now) => (isPast && now <= layout.window.to ? Math.round(layout.x(now)) : null),
+    [isPast, layout],
+  );
+}
+
+const isUnder = (discs: readonly Extent[], x: number, half: number): boolean =>
+  discs.some(({ from, to }) => x + half > from && x - half < to);
+
+function Now({ x, layout, rows, discs }: Place & { x: number; discs: readonly Extent[] }) {
+  const word = useRef<SVGTextElement>(null);
+  useFrameAndLayout((shown) => {
+    const taken = [...discs, around(layout.x(shown), 9)];
+    const after = Math.max(...taken.map(({ to }) => to)) + 13;
+    const place = isUnder(taken, x, 13) ? Math.min(after, layout.right + 2) : x;
+    setChanged(word.current, 'x', place.toFixed(0));
+    setChanged(word.current, 'visibility', isUnder(taken, place, 12) ? 'hidden' : 'visible');
   });
   return (
-    <g ref={ref} className="playhead" aria-hidden="true">
-      <path d={`M0 4V${bottom}`} />
-      <path className="playhead-cap" d="M-6 -5H6V2L0 8L-6 2Z" transform="translate(0 4)" />
+    <g className="timeline-now">
+      <path d={`M${x} ${rows.marks + 11}V${rows.foot + 6}`} />
+      <text ref={word} y={rows.marks + 4} textAnchor="middle">
+        {t('now')}
+      </text>
+    </g>
+  );
+}
+
+/** A numbered mark takes the place of its cap. */
+function Playhead({ layout, rows, discs }: Place & { readonly discs: readonly Extent[] }) {
+  const ref = useRef<SVGGElement>(null);
+  useFrameAndLayout((now) => {
+    const x = layout.x(now);
+    setChanged(ref.current, 'transform', `translate(${x.toFixed(1)} 0)`);
+    setChanged(ref.current, 'data-capped', String(!isUnder(discs, x, 3)));
+  });
+  return (
+    <g ref={ref} className="playhead">
+      <path d={`M0 ${rows.marks + 8}V${rows.foot + 6}`} />
+      <path className="playhead-cap" d={`M-6 ${rows.marks - 2}h12v8l-6 5l-6-5z`} />
     </g>
   );
 }

@@ -7,7 +7,7 @@ import { placeOf } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
 import { useLive, useModel, type Live } from '../../world/live.ts';
 import { act } from '../../actions/tools.ts';
-import { setViewer } from '../../viewer/viewer-store.ts';
+import { showStatus } from '../../viewer/viewer-store.ts';
 import { columnAt } from './columns.ts';
 import type { Place } from './accessible-grid-model.ts';
 import { cellBox, rowAt, type WeaveLayout } from './weave-layout.ts';
@@ -102,6 +102,6 @@ async function askForMove({ session, source }: Live, from: Place, to: NodeId): P
   if (request !== null) return act(session, { type: 'pd', request });
   const answer =
     'Drag a leader onto a follower of its Region, or a replica onto a store without one.';
-  setViewer({ said: { line: '', answer, refused: true, op: null } });
+  showStatus('', answer, true);
   return undefined;
 }

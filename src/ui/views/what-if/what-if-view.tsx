@@ -19,7 +19,7 @@ import { closeLayer, isCurrent } from '../../navigation/navigate.ts';
 import { listenToKeys } from '../../navigation/keys.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { useAskedWhatIf } from '../../actions/open-what-if.ts';
-import { noteDone, showHistoryNote } from '../../actions/history-note.ts';
+import { noteDone } from '../../actions/history-note.ts';
 import { useSession } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { voiceOfRun } from '../../world/scene-voice.ts';
@@ -38,6 +38,7 @@ import {
   SIDES,
   worldAt,
 } from './what-if-model.ts';
+import { showAnswer } from '../../viewer/viewer-store.ts';
 
 const close = (): void => closeLayer('whatIf');
 
@@ -232,13 +233,13 @@ function Keep({ result, isStale, at, chosen }: KeepProps) {
     setBusy(false);
     if (!done.ok) return setRefusal(done.reason);
     close();
-    noteDone('begun', done);
+    noteDone(session, 'begun', done);
     if (command === null) return undefined;
     const answer =
       at >= result.end
         ? await session.give(command)
         : (await session.histories.actAt({ at, records: null }, { command })).answer;
-    return answer?.ok === false ? showHistoryNote({ words: answer.reason, back: null }) : undefined;
+    return answer?.ok === false ? showAnswer(answer.reason, true) : undefined;
   };
   const node = chosen === null ? undefined : worldAt(result.other, at).nodes[chosen];
   const type = node?.status === 'down' ? 'restart' : 'kill';

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import type { JournalRecord } from '../../sim/record.ts';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import type { WriteMark } from '../state/timeline.ts';
+import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './writes.ts';
+
+const write = (op: number, fromMs: number, ms: number, outcome = 'ok'): WriteMark => ({
+  op,
+  client: 'c1',
+  startedAt: fromMs * 1000,
+  endedAt: (fromMs + ms) * 1000,
+  outcome: outcome as WriteMark['outcome'],
+});
+
+test('a write is slow above half a second and three times the recent median', () => {
+  const slow = (...writes: WriteMark[]) => [...slowWrites(writes)];
+  expect(slow(write(1, 0, 501))).toEqual([1]);
+  expect(slow(write(1, 0, 10), write(2, 1000, 500))).toEqual([]);
+  expect(slow(write(1, 0, 400), write(2, 1000, 1200), write(3, 5000, 1201))).toEqual([3]);
+});
+
+test('all writes that wait for the same outage are slow', () => {
+  const waiting = Array.from({ length: 50 }, (_, i) => write(i + 2, 1000 + i, 2000 - i));
+  expect(slowWrites([write(1, 0, 100), ...waiting]).size).toBe(50);
+});
+
+test('the question is about the last write that was slow or went wrong', () => {
+  const writes = [write(1, 0, 9000, 'failed'), write(2, 100, 900), write(3, 9500, 50)];
+  expect(writeInQuestion(writes, slowWrites(writes))?.op).toBe(1);
+  expect(writeInQuestion(writes.slice(2), new Set())).toBeNull();
+});
+
+test('a write during an election lasts from its start in the journal to its answer there', async () => {
+  const records: JournalRecord[] = [];
+  const lab = await labOf(7, {}, (more) => void records.push(...more));
+  await runAll(lab, ['wait 3s', 'put b 1', 'wait 1s', 'kill leader', 'wait 200ms', 'put a 1']);
+  await runAll(lab, ['wait 4s']);
+  const { writes, faults } = lab.world.timeline;
+  const asked = writeInQuestion(writes, slowWrites(writes));
+  if (asked === null) throw new Error('no write was slow');
+  const at = (type: string) => records.findLast(({ event }) => event.type === type)?.at;
+  expect(asked).toMatchObject({
+    op: 2,
+    startedAt: at('client/op-started'),
+    endedAt: at('client/op-ended'),
+  });
+  expect(storyStart(lab.world, asked)).toBe(faults.at(-1)?.at);
+  expect(hasCommandSince(lab.world, asked)).toBe(false);
+  await runAll(lab, ['get a']);
+  expect(hasCommandSince(lab.world, asked)).toBe(true);
+});

@@ -1,0 +1,81 @@
+// Which writes deserve a question: those that were slow, and those that did not end well.
+
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { commandMark } from '../commands/all.ts';
+import type { WriteMark } from '../state/timeline.ts';
+import type { World } from '../state/world.ts';
+
+/** No write is slow below this duration. */
+export const SLOW_FROM: Micros = 500_000;
+const TIMES_THE_MEDIAN = 3;
+/** The median is taken over this many writes. */
+const RECENT = 20;
+
+export type EndedWrite = WriteMark & { readonly endedAt: Micros };
+
+const hasEnded = (write: WriteMark): write is EndedWrite => write.endedAt !== null;
+const took = ({ startedAt, endedAt }: EndedWrite): Micros => endedAt - startedAt;
+
+function medianOf(writes: readonly EndedWrite[]): Micros {
+  const durations = writes.map(took).toSorted((a, b) => a - b);
+  return durations[Math.floor((durations.length - 1) / 2)] ?? 0;
+}
+
+/**
+ * The operations of the slow writes. Each is compared with the writes that were done when it was sent, so that the victims of
+ * one outage do not make each other look usual.
+ */
+export function slowWrites(writes: readonly WriteMark[]): ReadonlySet<number> {
+  const done = writes.filter(hasEnded).filter(({ outcome }) => outcome === 'ok');
+  const long = done.filter((write) => took(write) > SLOW_FROM);
+  const slow = new Set<number>();
+  if (long.length === 0) return slow;
+  done.sort((a, b) => a.endedAt - b.endedAt);
+  let before = 0;
+  let median = 0;
+  for (const write of long) {
+    const known = before;
+    while ((done[before]?.endedAt ?? Infinity) <= write.startedAt) before++;
+    if (before > known) median = medianOf(done.slice(Math.max(0, before - RECENT), before));
+    if (took(write) > TIMES_THE_MEDIAN * median) slow.add(write.op);
+  }
+  return slow;
+}
+
+/** Of the writes that were slow or did not end well, the one that ended last. */
+export function writeInQuestion(
+  writes: readonly WriteMark[],
+  slow: ReadonlySet<number>,
+): EndedWrite | null {
+  let newest: EndedWrite | null = null;
+  for (const write of writes) {
+    if (!hasEnded(write) || (write.outcome === 'ok' && !slow.has(write.op))) continue;
+    if (newest === null || write.endedAt >= newest.endedAt) newest = write;
+  }
+  return newest;
+}
+
+/** Whether anyone has given a command since this write ended. A load's operations are not commands. */
+export function hasCommandSince({ timeline, clients }: World, write: EndedWrite): boolean {
+  const { endedAt, op } = write;
+  // A write that its client's death ends has the same instant as that command.
+  const isLater = (at: Micros): boolean =>
+    write.outcome === 'abandoned' ? at > endedAt : at >= endedAt;
+  if (isLater(timeline.faults.at(-1)?.at ?? -1)) return true;
+  return Object.values(clients).some(({ open, ended }) =>
+    [...open, ...ended].some(
+      (each) => each.op !== op && !isLoadOp(each.op) && isLater(each.startedAt),
+    ),
+  );
+}
+
+/** A fault longer before a write than this is not shown with it. */
+const FAULT_BEFORE: Micros = 3_000_000;
+
+/** When the story of a write begins: with the fault shortly before it, or else when it was sent. */
+export function storyStart(world: World, { startedAt }: WriteMark): Micros {
+  const fault = world.timeline.faults.findLast(({ at }) => at <= startedAt);
+  if (fault === undefined || startedAt - fault.at > FAULT_BEFORE) return startedAt;
+  return commandMark(fault.command, world).kind === 'fault' ? fault.at : startedAt;
+}

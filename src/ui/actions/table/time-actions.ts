@@ -1,0 +1,210 @@
+// The actions of the timeline and the status line: running, stepping, the speed, looking back, and Undo.
+
+import { t } from '../../../language/translate.ts';
+import { INTERESTS } from '../../../projections/cluster/interest.ts';
+import { interestMeaning, interestName } from '../../../projections/cluster/interest-words.ts';
+import { capital } from '../../../projections/state/format.ts';
+import type { IconName } from '../../kit/icon.tsx';
+import { stepped } from '../../viewer/speed.ts';
+import { zoomBy } from '../../viewer/timeline-stretch.ts';
+import type { Live } from '../../world/live.ts';
+import { moveByKey } from '../move-by-key.ts';
+import { openWhatIf } from '../open-what-if.ts';
+import { isTimeRunning, toggleTime } from '../playground.ts';
+import { lookAtPrevious, runToNext, toggleKind, useRunOn } from '../run-on.ts';
+import { undoNewest } from '../undo.ts';
+import type { Action } from './action.ts';
+
+type Entry = Omit<Action, 'place' | 'section'>;
+
+const placed = (place: Action['place'], section: string, entries: readonly Entry[]): Action[] =>
+  entries.map((entry) => ({ ...entry, place, section }));
+
+/** The three buttons of the deck. */
+export function transportActions({ session, source }: Live): Action[] {
+  const { looking } = source;
+  const isRunning = looking?.replaying ?? isTimeRunning(session.state());
+  const inPast = isRunning ? t('Pause') : t('Play from here');
+  const inPresent = isRunning ? t('Stop time') : t('Run time');
+  const isNotable = useRunOn.getState().stepBy === 'notable';
+  return placed('own', 'time', [
+    {
+      id: 'run-time',
+      label: looking === null ? inPresent : inPast,
+      icon: isRunning ? 'pause' : 'play',
+      shortcut: 'Space',
+      keywords: ['play', 'pause'],
+      run: () => (source.looking === null ? toggleTime(session) : source.lookBack.toggleReplay()),
+    },
+    {
+      id: 'step-back',
+      label: isNotable ? t('Go back one notable event') : t('Go back one event'),
+      icon: 'step-back',
+      shortcut: ',',
+      keywords: ['step'],
+      run: (live) => (isNotable ? lookAtPrevious(live) : source.lookBack.step(-1)),
+    },
+    {
+      id: 'step',
+      label: isNotable ? t('Go forward one notable event') : t('Go forward one event'),
+      icon: 'step',
+      shortcut: '.',
+      keywords: ['step'],
+      run: (live) => {
+        if (isNotable) void runToNext(live);
+        else if (source.looking === null) void session.step();
+        else source.lookBack.step(1);
+      },
+    },
+  ]);
+}
+
+function speedActions({ session, source }: Live): Action[] {
+  const state = session.state();
+  const hurry: Entry = {
+    id: 'hurry',
+    label: t('Hurry when idle'),
+    icon: 'next',
+    shortcut: 'Shift S',
+    keywords: ['auto pace'],
+    isOn: state.autoPace,
+    staysOpen: true,
+    run: () => session.setAutoPace(!state.autoPace),
+  };
+  // In the past, the large button plays the past.
+  const cluster: Entry = {
+    id: 'run-cluster',
+    label: isTimeRunning(state) ? t('Stop the cluster') : t('Run the cluster'),
+    icon: isTimeRunning(state) ? 'pause' : 'play',
+    run: () => toggleTime(session),
+  };
+  return [
+    ...placed('speed', 'pace', source.looking === null ? [hurry] : [hurry, cluster]),
+    ...placed('speed', 'go', [
+      {
+        id: 'next-notable',
+        label: t('Next notable event'),
+        icon: 'next',
+        shortcut: 'N',
+        run: (live) => void runToNext(live),
+      },
+      {
+        id: 'previous-notable',
+        label: t('Previous one'),
+        title: t('Previous notable event'),
+        icon: 'previous',
+        shortcut: 'Shift N',
+        run: lookAtPrevious,
+      },
+      {
+        id: 'run-until',
+        label: t('Run until…'),
+        icon: 'target',
+        keywords: ['condition'],
+        run: () => useRunOn.setState({ isAsking: true }),
+      },
+    ]),
+    ...placed('speed', 'zoom', [
+      {
+        id: 'zoom-in',
+        label: t('Zoom in on the timeline'),
+        icon: 'zoom-in',
+        staysOpen: true,
+        run: () => zoomBy(1, source.liveAt()),
+      },
+      {
+        id: 'zoom-out',
+        label: t('Zoom out'),
+        title: t('Zoom out on the timeline'),
+        icon: 'zoom-out',
+        staysOpen: true,
+        run: () => zoomBy(-1, source.liveAt()),
+      },
+    ]),
+  ];
+}
+
+/** The speed menu has these under “Step by”. */
+function stepActions(): Action[] {
+  const { stepBy, kinds } = useRunOn.getState();
+  const by = (size: typeof stepBy, label: string, title: string): Entry => ({
+    id: `step-by-${size}`,
+    label,
+    title,
+    heading: t('Step by'),
+    icon: 'step',
+    isOn: stepBy === size,
+    staysOpen: true,
+    run: () => useRunOn.setState({ stepBy: size }),
+  });
+  const notable = INTERESTS.map(({ id }): Entry => ({
+    id: `notable-${id}`,
+    label: capital(interestName(id)),
+    title: t('Count as notable: {kind}', { kind: interestName(id) }),
+    heading: t('Which events are notable'),
+    icon: 'filter',
+    hint: interestMeaning(id),
+    isOn: kinds.includes(id),
+    staysOpen: true,
+    run: () => toggleKind(id),
+  }));
+  return [
+    ...placed('speed', 'step-by', [
+      by('event', t('One event'), t('Step by one event')),
+      by('notable', t('One notable event'), t('Step by one notable event')),
+    ]),
+    ...placed('speed', 'notable', notable),
+  ];
+}
+
+/** The playhead and the speed slider do these by hand. */
+function keyActions({ session, source }: Live): Action[] {
+  const move = (shortcut: string, key: string, label: string, icon: IconName): Entry => ({
+    id: `playhead-${shortcut}`,
+    label,
+    icon,
+    shortcut,
+    run: () => void moveByKey(source, key, shortcut.startsWith('Shift')),
+  });
+  const speed = (by: 1 | -1, label: string, shortcut: string): Entry => ({
+    id: by > 0 ? 'faster' : 'slower',
+    label,
+    icon: by > 0 ? 'next' : 'slow',
+    shortcut,
+    keywords: ['speed'],
+    run: () => session.setSpeed(stepped(session.state().speed, by)),
+  });
+  return placed('own', 'time', [
+    speed(1, t('Let time run faster'), '+'),
+    speed(-1, t('Let time run slower'), '−'),
+    move('←', 'ArrowLeft', t('Look back 0.1 s'), 'left'),
+    move('→', 'ArrowRight', t('Look forward 0.1 s'), 'right'),
+    move('Shift ←', 'ArrowLeft', t('Look back 1 s'), 'left'),
+    move('Shift →', 'ArrowRight', t('Look forward 1 s'), 'right'),
+    move('Home', 'Home', t('Look at the beginning'), 'previous'),
+    move('End', 'End', t('Back to now'), 'clock'),
+    {
+      id: 'undo',
+      label: t('Undo'),
+      title: t('Undo the last command'),
+      icon: 'undo',
+      shortcut: 'Ctrl Z',
+      run: (live) => void undoNewest(live),
+    },
+    {
+      id: 'what-if',
+      label: t('What if…'),
+      title: t('What if: change a command, and compare'),
+      icon: 'branch',
+      shortcut: 'I',
+      run: () => openWhatIf(session, { at: source.shownAt() }),
+    },
+  ]);
+}
+
+export const timeActions = (live: Live): Action[] => [
+  ...transportActions(live),
+  ...speedActions(live),
+  ...stepActions(),
+  ...keyActions(live),
+];

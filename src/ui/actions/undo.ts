@@ -1,0 +1,51 @@
+// Undo takes commands out of the history, as if they had never been given.
+
+import type { Session } from '../../browser/protocol/session-types.ts';
+import type { GivenAt, Switched } from '../../lab/histories/histories.ts';
+import { newestUndo } from '../../projections/fold/undo.ts';
+import { closeNotice, passingNotice } from '../platform/notices.ts';
+import type { Live } from '../world/live.ts';
+import { noteDone, noteSwitch } from './history-note.ts';
+import { isFollowing } from './playground.ts';
+import { undoStartOver } from './say-done.ts';
+
+/** A program has seen what happened in a playground, so a fault is repaired there, and not erased. */
+async function repair(session: Session): Promise<void> {
+  const { runLine } = await import('./tools.ts');
+  await runLine(session, 'undo');
+}
+
+export function canUndo({ session, source }: Live, commands: readonly GivenAt[]): boolean {
+  if (!isFollowing(session.state())) return true;
+  return commands.length === 1 && newestUndo(source.live)?.command === commands[0]?.command;
+}
+
+/** Undoes the commands of one action. Redo leads back to the history that has them all. */
+export async function undoCommands(session: Session, commands: readonly GivenAt[]): Promise<void> {
+  if (isFollowing(session.state())) return repair(session);
+  const switches: Switched[] = [];
+  for (const given of commands.toReversed()) {
+    const done = await session.histories.undo(given);
+    if (!done.ok) return noteDone(session, 'undone', done);
+    switches.push(done);
+  }
+  const [first] = switches;
+  if (first === undefined) return undefined;
+  const { history } = switches.at(-1) ?? first;
+  const dropped = switches.flatMap((each) => each.dropped);
+  return noteSwitch(session, 'undone', { history, left: first.left, dropped }, commands.length);
+}
+
+/** Undoes what the status line offers, else the newest command, else the start over. */
+export async function undoNewest({ session }: Live): Promise<void> {
+  const undo = passingNotice()?.undo;
+  if (undo !== undefined) {
+    closeNotice();
+    return undo.run();
+  }
+  if (isFollowing(session.state())) return repair(session);
+  const done = await session.histories.undo();
+  if (!done.ok && done.kind === 'nothing-to-undo' && session.state().cluster?.canUndo === true)
+    return undoStartOver(session);
+  return noteDone(session, 'undone', done);
+}

@@ -1,0 +1,21 @@
+// Keeps a notice in the status line for as long as a component renders it.
+
+import { useEffect } from 'react';
+import { closeNotice, showNotice, updateNotice, type Notice } from '../../platform/notices.ts';
+
+/** What the visitor has closed stays closed when they come back from another screen. */
+const closed = new Set<string>();
+
+type Props = Notice & { readonly topic: string };
+
+/** A notice with its own `onClose` is ended by its owner, so it is not remembered as closed. */
+export function Lasting(notice: Props): null {
+  const { topic } = notice;
+  const shown = { onClose: () => void closed.add(topic), ...notice };
+  useEffect(() => {
+    if (!closed.has(topic)) showNotice({ topic, text: '' });
+    return () => closeNotice(topic);
+  }, [topic]);
+  useEffect(() => updateNotice(shown));
+  return null;
+}

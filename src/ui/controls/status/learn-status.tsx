@@ -1,0 +1,15 @@
+// The status line of the first screen and of lessons.
+
+import { StatusRow, useNewestNotice, useOwnPlace } from './status-row.tsx';
+import { usePastOr } from './use-past.tsx';
+
+/** Above an open timeline it keeps its row, so that nothing jumps when you drag the playhead. */
+export function LearnStatus({ isKept }: { readonly isKept: boolean }) {
+  useOwnPlace();
+  const { notice, more } = usePastOr(useNewestNotice());
+  return (
+    <StatusRow notice={notice} isKept={isKept}>
+      {more}
+    </StatusRow>
+  );
+}

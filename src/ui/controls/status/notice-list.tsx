@@ -1,0 +1,35 @@
+// The button that lists the notices which still hold, once the line shows something else.
+
+import { Popover } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../kit/icon.tsx';
+import type { Notice } from '../../platform/notices.ts';
+import { NoticeView } from './notice-view.tsx';
+
+export function NoticeList({ notices }: { readonly notices: readonly Notice[] }) {
+  const count = notices.length;
+  return (
+    <Popover.Root>
+      <Popover.Trigger className="status-count">
+        <span>
+          <Icon name="info" size={14} />
+          {t('{count, plural, one {# notice} other {# notices}}', { count })}
+        </span>
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Content
+          className="status-notices floating"
+          aria-label={t('Notices')}
+          side="top"
+          align="end"
+          sideOffset={6}
+          collisionPadding={8}
+        >
+          {notices.toReversed().map((notice) => (
+            <NoticeView key={notice.topic} notice={notice} isLive={false} />
+          ))}
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}

@@ -1,0 +1,60 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { setStretch, useStretch, zoomBy } from './timeline-stretch.ts';
+import { episodeWindow, spanOf, timelineWindow, windowAround, zoomed } from './timeline-window.ts';
+
+const SPAN = 16_000_000;
+const instant = fc.integer({ min: 0, max: 36_000_000_000 });
+
+test('a young recording begins at zero, and marks stand still between steps', () => {
+  expect(timelineWindow(13_705_000, SPAN)).toEqual({ from: 0, to: SPAN });
+  expect(timelineWindow(21_000_000, SPAN)).toEqual(timelineWindow(20_000_000, SPAN));
+});
+
+test('now is always in view, with some future before it', () => {
+  fc.assert(
+    fc.property(instant, (now) => {
+      const { from, to } = timelineWindow(now, SPAN);
+      expect(to - now).toBeGreaterThanOrEqual(0.1 * SPAN);
+      expect(now - from).toBeGreaterThanOrEqual(now > SPAN ? SPAN / 2 : 0);
+    }),
+  );
+});
+
+test('an episode keeps its place and its scale however long time runs, and now stays in view', () => {
+  fc.assert(
+    fc.property(instant, fc.nat(90_000_000), instant, (from, length, later) => {
+      const episode = { from, to: from + length };
+      const first = episodeWindow(episode, episode.to, null);
+      const window = episodeWindow(episode, episode.to + later, null);
+      expect([window.from, spanOf(window)]).toEqual([first.from, spanOf(first)]);
+      expect(window.from).toBeLessThanOrEqual(from);
+      expect(window.squeezedFrom ?? window.to).toBeGreaterThan(episode.to);
+      expect(window.to).toBeGreaterThan(episode.to + later);
+    }),
+  );
+});
+
+test('a held window moves only to show the moment that is looked at', () => {
+  const held = { from: 4_000_000, to: 20_000_000 };
+  expect(windowAround(5_000_000, held)).toBe(held);
+  fc.assert(
+    fc.property(instant, (at) => {
+      const { from, to } = windowAround(at, held);
+      expect([from >= 0, from <= at, at <= to]).toEqual([true, true, true]);
+    }),
+  );
+});
+
+test('it shows from two seconds to everything', () => {
+  expect(zoomed(SPAN, 1, 0)).toBe(8_000_000);
+  expect(zoomed(2_000_000, 1, 0)).toBe(2_000_000);
+  expect(zoomed(SPAN, -1, 5_000_000)).toBe(SPAN);
+  expect(zoomed(512_000_000, -1, 600_000_000)).toBeGreaterThan(600_000_000);
+});
+
+test('zooming out while you view the past reaches back to the beginning', () => {
+  setStretch({ span: null, shown: SPAN, held: { from: 20_000_000, to: 36_000_000 } });
+  for (let i = 0; i < 3; i++) zoomBy(-1, 30_000_000);
+  expect(useStretch.getState().held?.from).toBe(0);
+});

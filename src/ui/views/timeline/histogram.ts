@@ -1,0 +1,45 @@
+// Counts events along the timeline, for rows that have too many to draw one by one. Pure.
+
+import type { Micros } from '../../../tikv/ids.ts';
+import type { TimelineLayout } from './timeline-layout.ts';
+
+const BUCKETS = 100;
+/** A bucket with this many events fills the row, unless another has more. */
+const FULL = 4;
+
+const pitchOf = ({ left, right }: TimelineLayout): number => (right - left) / BUCKETS;
+
+export const bucketOf = (layout: TimelineLayout, at: Micros): number =>
+  Math.min(BUCKETS - 1, Math.floor((layout.x(at) - layout.left) / pitchOf(layout)));
+
+/** All buckets are equally wide on the screen. */
+export function histogram(layout: TimelineLayout, instants: readonly Micros[]): number[] {
+  const { from, to } = layout.window;
+  const counts = Array.from({ length: BUCKETS }, () => 0);
+  for (const at of instants) {
+    if (at < from || at > to) continue;
+    const bucket = bucketOf(layout, at);
+    counts[bucket] = (counts[bucket] ?? 0) + 1;
+  }
+  return counts;
+}
+
+/** The height of a column is a rate, because a bucket holds more time where time is squeezed. */
+export function histogramPath(
+  layout: TimelineLayout,
+  counts: readonly number[],
+  { foot, height }: { readonly foot: number; readonly height: number },
+): string {
+  const pitch = pitchOf(layout);
+  const xOf = (bucket: number): number => layout.left + bucket * pitch;
+  const timeIn = (bucket: number): Micros => layout.at(xOf(bucket + 1)) - layout.at(xOf(bucket));
+  const rates = counts.map((count, i) => (count === 0 ? 0 : (count * timeIn(0)) / timeIn(i)));
+  const most = Math.max(FULL, ...rates);
+  return rates
+    .flatMap((rate, i) => {
+      if (rate === 0) return [];
+      const high = Math.max(3, (height * rate) / most).toFixed(1);
+      return [`M${xOf(i).toFixed(1)} ${foot}v-${high}h${(pitch - 1).toFixed(1)}V${foot}z`];
+    })
+    .join('');
+}

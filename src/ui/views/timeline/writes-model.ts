@@ -1,0 +1,155 @@
+// The Writes row: a bar for each write, from sent to done. Under load, quick writes become a histogram. Pure.
+
+import { t } from '../../../language/translate.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
+import { SLOW_FROM, slowWrites, writeInQuestion } from '../../../projections/clients/writes.ts';
+import { operation } from '../../../projections/cluster/questions.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { WriteMark } from '../../../projections/state/timeline.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { histogram } from './histogram.ts';
+import type { TimelineLayout } from './timeline-layout.ts';
+
+export type Ending = 'waiting' | 'done' | 'failed' | 'unknown';
+
+export interface WriteBar extends Pick<WriteMark, 'op' | 'client' | 'startedAt' | 'endedAt'> {
+  readonly ending: Ending;
+  /** As on the client's card: `put a 1`. It is null once the operation is too old to be kept. */
+  readonly line: string | null;
+  /** In its dictionary form: `write a = 1`. */
+  readonly operation: string;
+  /** Bars that overlap share the row's height. */
+  readonly lane: number;
+  readonly lanes: number;
+}
+
+export interface WritesModel {
+  /** In the order in which they were sent. */
+  readonly bars: readonly WriteBar[];
+  /** Overlapping writes of which only some have a bar. */
+  readonly crowds: readonly { readonly at: Micros; readonly count: number }[];
+  /** Under load, how many writes were done in each bucket. */
+  readonly counts: readonly number[] | null;
+  /** The write that offers a question, if it is in view. */
+  readonly asked: number | null;
+}
+
+/** More writes in view than this are a load. */
+const MOST_BARS = 16;
+const MOST_LANES = 3;
+/** The mark at a bar's end reaches this far beyond it. */
+export const END_RADIUS = 7;
+
+function endingOf({ outcome }: WriteMark): Ending {
+  if (outcome === null) return 'waiting';
+  if (outcome === 'ok') return 'done';
+  return outcome === 'failed' ? 'failed' : 'unknown';
+}
+
+// Untranslated: these are console lines.
+function lineOf(request: ClientRequest): string {
+  if (request.type === 'put') return `put ${shown(request.key)} ${shown(request.value)}`;
+  if (request.type === 'move') return `move ${request.amount}`;
+  return 'key' in request ? `${request.type} ${shown(request.key)}` : request.type;
+}
+
+interface Placed {
+  readonly write: WriteMark;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Runs of bars that touch each other. */
+function groupsOf(placed: readonly Placed[]): Placed[][] {
+  const groups: Placed[][] = [];
+  let end = -Infinity;
+  for (const each of placed) {
+    if (each.from >= end) groups.push([]);
+    groups.at(-1)?.push(each);
+    end = Math.max(end, each.to);
+  }
+  return groups;
+}
+
+/** The most telling bars choose first: those that are asked about, those that went wrong, and then the longest. */
+function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): Placed[][] {
+  const rank = ({ write }: Placed): number =>
+    first.includes(write.op) ? 2 : Number(write.outcome !== 'ok' && write.outcome !== null);
+  const lanes: Placed[][] = [];
+  const inTurn = group.toSorted((a, b) => rank(b) - rank(a) || b.to - b.from - (a.to - a.from));
+  for (const each of inTurn) {
+    const free = lanes.find((lane) =>
+      lane.every((other) => each.to <= other.from || each.from >= other.to),
+    );
+    if (free !== undefined) free.push(each);
+    else if (lanes.length < MOST_LANES) lanes.push([each]);
+  }
+  const start = (lane: readonly Placed[]): number => Math.min(...lane.map(({ from }) => from));
+  return lanes.toSorted((a, b) => start(a) - start(b));
+}
+
+function barOf(world: World, write: WriteMark, lane: number, lanes: number): WriteBar {
+  const { op, client, startedAt, endedAt } = write;
+  const request = operation(world, op)?.request;
+  return {
+    op,
+    client,
+    startedAt,
+    endedAt,
+    ending: endingOf(write),
+    line: request === undefined ? null : lineOf(request),
+    operation: request === undefined ? t('write') : requestWords(request),
+    lane,
+    lanes,
+  };
+}
+
+/** `explained` is the operation that an open Why is about. It always has a bar. */
+export function writesModel(
+  world: World,
+  now: Micros,
+  layout: TimelineLayout,
+  explained: number | null,
+): WritesModel {
+  const { writes } = world.timeline;
+  const { from, to } = layout.window;
+  const inView = writes.filter((write) => write.startedAt <= to && (write.endedAt ?? now) >= from);
+  const slow = slowWrites(writes);
+  const asked = writeInQuestion(writes, slow)?.op ?? null;
+  const isLoad = inView.length > MOST_BARS;
+  const standsOut = ({ op, outcome, startedAt }: WriteMark): boolean =>
+    outcome === null ? now - startedAt > SLOW_FROM : outcome !== 'ok' || slow.has(op);
+  const placed = inView
+    .filter((write) => !isLoad || write.op === explained || standsOut(write))
+    .map((write) => {
+      const end = layout.x(write.endedAt ?? now);
+      const start = Math.min(layout.x(write.startedAt), end - END_RADIUS);
+      return { write, from: start, to: end + END_RADIUS };
+    })
+    .toSorted((a, b) => a.from - b.from);
+  const groups = groupsOf(placed).map((group) => {
+    const lanes = lanesOf(group, [asked, explained]);
+    const bars = lanes.flatMap((lane, i) =>
+      lane.map(({ write }) => barOf(world, write, i, lanes.length)),
+    );
+    return {
+      bars,
+      at: Math.min(...group.map(({ write }) => write.startedAt)),
+      count: group.length,
+    };
+  });
+  const bars = groups.flatMap((group) => group.bars).toSorted((a, b) => a.startedAt - b.startedAt);
+  const doneAt = inView.flatMap(({ outcome, endedAt }) =>
+    outcome === 'ok' && endedAt !== null ? [endedAt] : [],
+  );
+  return {
+    bars,
+    crowds: groups
+      .filter((group) => group.count > group.bars.length)
+      .map(({ at, count }) => ({ at, count })),
+    counts: isLoad ? histogram(layout, doneAt) : null,
+    asked: bars.some(({ op }) => op === asked) ? asked : null,
+  };
+}
