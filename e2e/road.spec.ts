@@ -49,6 +49,8 @@ test('the road fits its window with few controls, and its folds and doors have a
   await button(page, /^Gradebook/).click();
   await expect(page).toHaveTitle('Gradebook · Loom');
   await button(page, 'For teachers').click();
+  await button(page, /^Write a lesson/).click();
+  await button(page, 'Close the editor').click();
   await expect(page).toHaveURL(/\?teachers&/);
 });
 
@@ -66,7 +68,8 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   page,
 }) => {
   const title = 'Why are two stores not enough?';
-  const [RIGHT, WRONG] = ['.answer >> nth=0', '.answer >> nth=1'];
+  const RIGHT = '.answer >> nth=0';
+  const WRONG = '.answer >> nth=1';
   const END = 'button:has-text("Next lesson")';
   const answer = async (option: string): Promise<void> => {
     await playUntil(page, option);

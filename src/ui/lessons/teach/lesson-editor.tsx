@@ -8,7 +8,6 @@ import { plural } from '../../../projections/state/format.ts';
 import guide from '../../../manual/writing-lessons.md?raw';
 import { Button } from '../../kit/button.tsx';
 import { navigate, openHelp, replaceRoute } from '../../navigation/navigate.ts';
-import { clusterScreen } from '../../actions/cluster-screen.ts';
 import { keepScene } from '../../player/own-scenes.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { playScene } from '../../player/scene-player.ts';
@@ -27,7 +26,7 @@ const PATIENCE_MS = 500;
 /** A lesson that is playing stays on screen. */
 function close(): void {
   const { scene } = useScene.getState();
-  if (scene === null) navigate(clusterScreen());
+  if (scene === null) navigate({ screen: 'teachers' });
   else replaceRoute({ screen: 'scene', source: scene.id });
 }
 
