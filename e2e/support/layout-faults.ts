@@ -11,7 +11,7 @@ export interface Fault {
 /** Returns the function that lists the faults of whatever the page shows. */
 export function layoutInspector(): () => Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
-  const CARDS = `.card-ground, .side-ground, .learn-ground, .account, .teller, .bank-cell, .bank-chip, .keys-region,
+  const CARDS = `.side-ground, .learn-ground, .account, .teller, .bank-cell, .bank-chip, .keys-region,
     .keys-column, .weave-phone-store`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** A learner must see how to go on without scrolling for it. */
@@ -142,7 +142,7 @@ export function layoutInspector(): () => Fault[] {
       const by = cutBy(box, owner);
       if (by !== undefined) return `${words} is cut off by ${by.classList[0] ?? by.tagName}`;
       const card = owner.closest('.account, .teller, .button, .big-button, .answer');
-      const drawn = owner.closest('.card, .side-card, .learn-card')?.querySelector(CARDS);
+      const drawn = owner.closest('.side-card, .learn-card')?.querySelector(CARDS);
       const edge = boxOf(card ?? drawn ?? document.body);
       const seen = seenPart(box, owner);
       const leaves = seen.left < edge.left - 1.5 || seen.right > edge.right + 1.5;

@@ -85,7 +85,7 @@ export function textsInTheWay(page: Page): Promise<string[]> {
     seen.forEach((a, i) => {
       const card = a.text
         .closest('.card, .side-card, .partition-card')
-        ?.querySelector('.card-ground, .side-ground');
+        ?.querySelector('.learn-ground, .side-ground');
       const edge = card?.getBoundingClientRect();
       if (edge && (a.box.right > edge.right + 0.5 || a.box.left < edge.left - 0.5))
         found.push(`leaves its card: ${a.text.textContent}`);

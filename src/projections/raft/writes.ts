@@ -2,12 +2,11 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { dataAt } from '../state/region-data.ts';
 import { entryAt } from '../state/log-window.ts';
 import { replicasOf } from '../cluster/questions.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
-import { entryState, lastIndexOf } from './entry.ts';
+import { entryState } from './entry.ts';
 
 export interface RecentWrite {
   readonly key: Bytes;
@@ -47,42 +46,12 @@ export function hasWrite(world: World, replica: Replica, { entry }: RecentWrite)
 }
 
 /** Of an entry in this replica's log. It is committed as soon as any store knows that. */
-export function hasEntry(world: World, replica: Replica, { index, term }: LogEntry): HasWrite {
+export function hasEntry(
+  world: World,
+  replica: Replica,
+  { index, term }: LogEntry,
+): Exclude<HasWrite, 'no'> {
   if (entryState(world, replica, index) === 'memory') return 'memory';
   const knows = ({ commit, log }: Replica) => commit >= index && entryAt(log, index)?.term === term;
   return replicasOf(world, replica.region).some(knows) ? 'yes' : 'open';
-}
-
-/** The newest value that this replica itself has for the key of a write: others may have a newer or an older one. */
-export function heldOf(
-  world: World,
-  replica: Replica,
-  write: RecentWrite,
-): { readonly value: Bytes; readonly has: HasWrite } {
-  const { key, value, entry } = write;
-  if (entry === null) return { value, has: hasWrite(world, replica, write) };
-  const own = lastPut(replica, key, lastIndexOf(world, replica));
-  if (own !== null) return { value: own.value, has: hasEntry(world, replica, own.entry) };
-  const older = replica.initialized ? valueBeforeLog(world, replica, key) : null;
-  return older === null ? { value, has: 'no' } : { value: older, has: 'yes' };
-}
-
-function lastPut({ log }: Replica, key: Bytes, upTo: number) {
-  const entry = log.entries.findLast(
-    ({ index, content }) => index <= upTo && content.type === 'put' && content.key === key,
-  );
-  return entry?.content.type === 'put' ? { entry, value: entry.content.value } : null;
-}
-
-/** What a replica has compacted is in the Region's data, unless that was overwritten since: then only a longer log tells. */
-function valueBeforeLog(world: World, { region, log }: Replica, key: Bytes): Bytes | null {
-  const all = replicasOf(world, region);
-  const state = world.regions[region];
-  const isNewer = (each: Replica) =>
-    (lastPut(each, key, each.commit)?.entry.index ?? 0) >= log.firstKept;
-  if (state !== undefined && !all.some(isNewer)) return dataAt(state, key);
-  const puts = all.flatMap(
-    (each) => lastPut(each, key, Math.min(each.commit, log.firstKept - 1)) ?? [],
-  );
-  return puts.toSorted((a, b) => a.entry.index - b.entry.index).at(-1)?.value ?? null;
 }

@@ -3,14 +3,22 @@
 import { assertNever } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { hasManyRegions, isAlive, termSpans, votingReplicas } from '../cluster/questions.ts';
 import {
+  canDecide,
+  hasManyRegions,
+  isAlive,
+  termSpans,
+  votingReplicas,
+} from '../cluster/questions.ts';
+import {
+  lastLeadership,
   regionStatus,
   type Candidate,
   type Impairment,
   type StatusOfKind,
 } from './region-status.ts';
 import { canServe } from '../cluster/store-status.ts';
+import { regionKeys } from '../raft/region-keys.ts';
 import { votersWho, votesOf } from '../raft/vote.ts';
 import { hasWrite, recentWrites } from '../raft/writes.ts';
 import { capital, counted, duration, nodeName, nodeNames, shown } from '../state/format.ts';
@@ -89,11 +97,44 @@ function leaderless(world: World, region: RegionId): PlainMoment {
   const voters = votingReplicas(world, region)
     .map(({ store }) => store)
     .filter((store) => canServe(world, store));
-  const next = t(
-    '{count, plural, one {{stores} will ask for votes.} other {{stores} will ask each other for a vote.}}',
-    { stores: nodeNames(voters), count: voters.length },
+  const title = t('There is no leader');
+  if (voters.length === 0) return plain(title);
+  const stores = nodeNames(voters);
+  const count = voters.length;
+  const last = lastLeadership(world, region)?.store;
+  const isExpected = voters.every((store) => world.replicas[store]?.[region]?.leader === last);
+  return plain(
+    title,
+    last !== undefined && isExpected
+      ? t(
+          '{stores} {count, plural, one {is} other {are}} still waiting for a heartbeat from {leader}.',
+          { stores, count, leader: nodeName(last) },
+        )
+      : t(
+          '{count, plural, one {{stores} will ask for votes.} other {{stores} will ask each other for a vote.}}',
+          { stores, count },
+        ),
   );
-  return plain(t('No leader'), voters.length === 0 ? null : next);
+}
+
+/** Which stores have the write of the newest command, and why that is enough. It is empty unless that write is committed. */
+export function freshWriteSentences(world: World, region: RegionId): string[] {
+  const fresh = regionKeys(world, region).followed.find(({ isFresh }) => isFresh);
+  if (fresh?.newest.has !== 'yes' || regionStatus(world, region).kind !== 'led') return [];
+  const voters = votingReplicas(world, region).map(({ store }) => store);
+  const holders = voters.filter((store) => {
+    const held = fresh.held[store];
+    return held?.value === fresh.newest.value && held.has === 'yes';
+  });
+  if (!canDecide(world, region, (store) => holders.includes(store))) return [];
+  const count = holders.length;
+  const who = t('{stores} {count, plural, one {has} other {have}} the new write.', {
+    stores: nodeNames(holders),
+    count,
+  });
+  if (count === voters.length) return [who];
+  const values = { holders: capital(counted(count)), voters: counted(voters.length) };
+  return [who, t('{holders} of {voters} are a majority.', values)];
 }
 
 const IMPAIRED: Readonly<Record<Impairment, (store: string) => PlainMoment>> = {

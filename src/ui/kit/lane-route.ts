@@ -11,6 +11,7 @@ import {
   rightOf,
   type Box,
   type Point,
+  type Segment,
 } from './geometry.ts';
 
 export interface Place {
@@ -37,6 +38,8 @@ export interface RoutePlaces {
   readonly all: readonly Place[];
   /** Words in the middle: lanes of clients and PD go around them. */
   readonly words: Box | null;
+  /** Where the lanes of a pair should run if that way is free. Without it, they run from middle to middle. */
+  readonly wish?: (a: Place, b: Place) => Segment | null;
 }
 
 /** Both lanes of every pair of nodes. */
@@ -49,7 +52,7 @@ export function routeLanes(places: RoutePlaces): Lanes {
       const bothStores = isStore.has(a.node) && isStore.has(b.node);
       const others = places.words === null || bothStores ? cards : [...cards, places.words];
       const half = bothStores ? HALF_STORE_LANES : HALF_OTHER_LANES;
-      const axis = axisBetween(a.box, b.box, others);
+      const axis = axisBetween(a.box, b.box, others, places.wish?.(a, b) ?? null);
       lanes.set(`${a.node}>${b.node}`, laneBeside(axis, a.box, b.box, half));
       lanes.set(`${b.node}>${a.node}`, laneBeside(axis.toReversed(), b.box, a.box, half));
     }
@@ -65,7 +68,7 @@ function laneBeside(axis: Lane, a: Box, b: Box, half: number): Lane {
 }
 
 /** Every point moved to the right of the travel; bends keep the distance. */
-function movedRight(axis: Lane, distance: number): Lane {
+export function movedRight(axis: Lane, distance: number): Lane {
   return axis.map((point, i) => {
     const before = axis[i - 1];
     const after = axis[i + 1];
@@ -92,10 +95,11 @@ function cutBefore(lane: Lane, box: Box): Lane {
   return lane;
 }
 
-/** From the middle of `a` to the middle of `b` where that meets no other box; else around them; else straight after all. */
-function axisBetween(a: Box, b: Box, others: readonly Box[]): Lane {
+/** The first way that meets no other box: the wished one, the straight one, or one around them. It is straight if none does. */
+function axisBetween(a: Box, b: Box, others: readonly Box[], wished: Segment | null): Lane {
   const straight = [centreOf(a), centreOf(b)];
   const obstacles = others.map((box) => grown(box, CLEARANCE));
+  if (wished !== null && isFree(wished.from, wished.to, obstacles)) return [wished.from, wished.to];
   if (isFree(straight[0] as Point, straight[1] as Point, obstacles)) return straight;
   return wayAround(a, b, others, obstacles) ?? straight;
 }

@@ -11,13 +11,15 @@ const ADVANCES = (
 
 /** Of a character that the table does not have. */
 const OTHER = 70;
+/** Characters beyond the table that drawings often use. */
+const SPECIAL: Readonly<Record<string, number>> = { '·': 29, '’': 26, '…': 88, '“': 45, '”': 45 };
 
 /** Pixels that `text` takes at `size`; a few per cent more for bold. */
 export function textWidth(text: string, size: number, bold = false): number {
   let sum = 0;
   for (const char of text) {
     const code = char === '\u00a0' ? 32 : (char.codePointAt(0) ?? 0);
-    sum += ADVANCES[code - 32] ?? OTHER;
+    sum += ADVANCES[code - 32] ?? SPECIAL[char] ?? OTHER;
   }
   return (sum / 100) * size * (bold ? 1.04 : 1);
 }
@@ -34,4 +36,15 @@ export function wrapped(text: string, size: number, room: number): string[] {
     } else line = longer;
   }
   return line === '' ? lines : [...lines, line];
+}
+
+/** All letters of the font for code are equally wide. */
+export const codeWidth = (text: string, size: number): number => text.length * size * 0.6;
+
+/** The text, cut short with an ellipsis if it would be wider than `room`. */
+export function clippedTo(text: string, size: number, room: number, bold = false): string {
+  if (textWidth(text, size, bold) <= room) return text;
+  let kept = text.length - 1;
+  while (kept > 1 && textWidth(`${text.slice(0, kept)}…`, size, bold) > room) kept--;
+  return `${text.slice(0, kept)}…`;
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { t } from '../../language/translate.ts';
 import type { MessageLook } from '../kit/message-look.ts';
 import { MessageMark } from '../views/ring/message-mark.tsx';
-import { VoteMark } from '../views/ring/store-card.tsx';
+import { VoteMark } from '../views/ring/vote-mark.tsx';
 
 export interface Mark {
   /** The values of `data-mark` that it explains. The first is its name. */

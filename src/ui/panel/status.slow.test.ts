@@ -91,7 +91,7 @@ const READERS: Readonly<Record<string, Reader>> = {
       forced: /leads by force/,
       'no-majority': /^(No majority|Nobody can read or write)\|/,
       electing: /^S\d+ asks for votes\|/,
-      leaderless: /^No leader/,
+      leaderless: /^There is no leader/,
       impaired: /still the leader, but/,
       rivals: /not know yet|^Two leaders/,
       led: /leader\|(It takes|It took|It does not have|Writes wait)/,

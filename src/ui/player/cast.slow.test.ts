@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
+import { comesBefore } from '../../lessons/road.ts';
 import { hasManyRegions } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { playScene } from '../../scenes/play-scene.ts';
@@ -12,15 +13,16 @@ import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { bankModel } from '../world/bank-model.ts';
 import { hasCuts, nodesOf } from '../world/readings.ts';
 import { sceneCardsModel } from '../views/cards/card-model.ts';
+import { regionModel } from '../views/cards/region-model.ts';
 import { ringModel } from '../views/ring/ring-model.ts';
 import { sidesOf } from '../views/weave/sides.ts';
 
 /** The nodes in the picture that a scene gets. The bank and the Weave have a row for every store. */
-function drawnIn(world: World, { picture, cluster }: Scene): string[] {
+function drawnIn(world: World, { id, picture, cluster }: Scene): string[] {
   const nodes = (cards: readonly { node: string }[]) => cards.map(({ node }) => node);
-  const stores = nodesOf(world, 'store').map(({ id }) => id);
+  const stores = nodesOf(world, 'store').map((store) => store.id);
   if (picture === 'cards') {
-    const { cards, clients, pd } = sceneCardsModel(world, world.at, 1);
+    const { cards, clients = [], pd = null } = sceneCardsModel(world, world.at, 1);
     return nodes([...cards, ...clients, ...(pd === null ? [] : [pd])]);
   }
   if (picture === 'bank') {
@@ -28,8 +30,9 @@ function drawnIn(world: World, { picture, cluster }: Scene): string[] {
     return [...stores, ...tellers.map(({ client }) => client)];
   }
   if (hasManyRegions(world)) return [...stores, ...nodes(sidesOf(world).sides)];
-  const ring = ringModel(world, 1);
-  return nodes([...ring.stores, ...ring.clients, ...(ring.pd === null ? [] : [ring.pd])]);
+  const cast = comesBefore(id, 'pd') ? 'no-pd' : 'all';
+  const ring = regionModel(world, world.at, 1, { isDense: true, isScene: true, cast });
+  return nodes([...ring.cards, ...(ring.clients ?? []), ...(ring.pd ? [ring.pd] : [])]);
 }
 
 const scenes = [...new Set([...SCENES, ...CHALLENGES])].map((source) => {
@@ -71,8 +74,13 @@ test('the ring and the Weave have room for the clients of every scene', async ()
   );
   const lab = await labOf(1, { clients });
   const all = [...Object.keys(lab.world.clients), 'pd1'];
-  const scene = scenes.find(({ picture }) => picture === null)!;
-  expect(drawnIn(lab.world, scene)).toEqual(expect.arrayContaining(all));
+  for (const scene of scenes.filter(({ picture }) => picture === null)) {
+    const drawn = drawnIn(lab.world, scene);
+    expect(drawn).toEqual(expect.arrayContaining(Object.keys(lab.world.clients)));
+    // The road's first stops leave PD out, so their words must not point at it.
+    const isPointedAt = scene.script.some(({ highlight }) => highlight.includes('pd'));
+    expect(drawn.includes('pd1'), scene.id).toBe(isPointedAt || !comesBefore(scene.id, 'pd'));
+  }
   expect(sidesOf(lab.world).sides.map(({ node }) => node)).toEqual(all);
 });
 

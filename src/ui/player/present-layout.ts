@@ -34,8 +34,8 @@ export interface PresentLayout {
   /** In the units of lessons. */
   readonly picture: Size & {
     readonly stores: readonly Place[];
-    /** Null: lanes run through it. */
-    readonly centre: { readonly x: number; readonly y: number; readonly width: number } | null;
+    /** The box for a few words in the middle. It is null if lanes run through there. */
+    readonly words: Box | null;
     readonly radius: number;
     readonly lanes: ReturnType<typeof routeLanes>;
   };
@@ -99,8 +99,10 @@ export function arrangePresent(screen: Size, names: readonly string[]): PresentL
       width: width / CARD_SCALE,
       height: height / CARD_SCALE,
       stores,
-      centre:
-        names.length > 3 ? null : { x: width / 2 / CARD_SCALE, y: middle / CARD_SCALE, width: 230 },
+      words:
+        names.length > 3
+          ? null
+          : { x: width / 2 / CARD_SCALE - 105, y: middle / CARD_SCALE + 6, width: 210, height: 40 },
       radius: 10,
       lanes: routeLanes({ stores, all: stores, words: null }),
     },

@@ -12,7 +12,7 @@ const STYLERS: readonly (readonly [RegExp, Styler])[] = [
   [
     /^(?:store|client):([sc]\d+)$/,
     ([node]) =>
-      `[data-node='${node}'] :is(.card-focus, .learn-ring) ${RING} :is(.weave-cell, .bank-cell)[data-cell^='${node} '], .teller[data-node='${node}'] ${FRAME}`,
+      `[data-node='${node}'] .card-focus ${RING} :is(.weave-cell, .bank-cell)[data-cell^='${node} '], .teller[data-node='${node}'] ${FRAME}`,
   ],
   [
     /^key:([\w./-]+)$/,

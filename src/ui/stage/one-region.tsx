@@ -1,23 +1,34 @@
-// The picture of one Region.
+// The picture of one Region: its cards, or the two sides of a partition. A lesson about Raft has the logs beside them.
 
-import { useState } from 'react';
+import { t } from '../../language/translate.ts';
+import { comesBefore } from '../../lessons/road.ts';
+import { pdMembers } from '../../projections/cluster/pd-group.ts';
 import { storesOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
+import { sidesAction } from '../actions/table/one-region-actions.ts';
 import { Button } from '../kit/button.tsx';
-import { typeScale } from '../kit/use-size.ts';
+import { placeOf } from '../kit/place.ts';
+import { typeScale, type Size } from '../kit/use-size.ts';
+import { useRoute } from '../navigation/navigate.ts';
+import { usePanels } from '../viewer/panels.ts';
+import { useSidesChoice } from '../viewer/sides-store.ts';
 import { useViewer } from '../viewer/viewer-store.ts';
+import { RegionHead } from '../views/cards/region-head.tsx';
+import { RegionPicture } from '../views/cards/region-picture.tsx';
 import { LogTableButton } from '../views/logs/log-table.tsx';
 import { LogView } from '../views/logs/log-view.tsx';
 import { quorumModel } from '../views/logs/quorum-model.ts';
 import { QuorumRow } from '../views/logs/quorum-row.tsx';
-import { RingView } from '../views/ring/ring-view.tsx';
+import { hasRoomForPd } from '../views/ring/cluster-layout.ts';
 import { SidesView } from '../views/sides/sides-view.tsx';
 import { useSides } from '../views/sides/use-sides.ts';
-import { useModel } from '../world/live.ts';
-import { useInScene } from '../world/scene-store.ts';
+import { useLive, useModel } from '../world/live.ts';
+import { useScene } from '../world/scene-store.ts';
+import { useManyRegions } from '../world/use-view.ts';
 import { arrangeStage } from './stage-layout.ts';
 
 export const storeCount = (world: World) => storesOf(world).length || world.cluster.stores || 3;
+const memberCount = (world: World): number => pdMembers(world).length;
 
 export interface ArrangedProps {
   readonly width: number;
@@ -25,71 +36,96 @@ export interface ArrangedProps {
   readonly phone: boolean;
 }
 
-/** A partition is drawn as two sides. The ring stays a click away, for its terms, timers and links. */
-export function OneRegion(props: ArrangedProps) {
+/** Whether a lesson is open without its tools, and the road has not come to this word yet. */
+function useIsBefore(word: 'region' | 'pd'): boolean {
+  const hasTools = useRoute((route) => route.tools === true);
+  return useScene(({ scene }) => scene !== null && comesBefore(scene.id, word)) && !hasTools;
+}
+
+/** A partition is drawn as two sides. The ring stays a click away, for its links and PD. */
+export function OneRegion({ width, height, phone }: ArrangedProps) {
+  const live = useLive();
   const hasSides = useSides();
-  const scene = useInScene();
-  const [wantsRing, setWantsRing] = useState(false);
+  const isScene = useScene(({ scene }) => scene !== null);
+  const wantsRing = useSidesChoice((choice) => choice.wantsRing) && !isScene;
+  const hasSwitch = hasSides && !isScene;
+  const hasOthers = useManyRegions();
+  // A phone has no room for a title that says nothing new.
+  const hasHead = !useIsBefore('region') && (!phone || hasOthers || hasSwitch);
   const type = typeScale();
-  const height = props.height - (scene ? 0 : (props.phone ? 56 : 40) * type);
+  const size = { width: width / type, height: height / type };
+  const { label, run } = sidesAction(wantsRing);
   return (
     <>
-      {hasSides && !wantsRing ? (
-        <>
-          <div className="stage-part" style={{ left: 0, top: 0, width: props.width, height }}>
-            <SidesView width={props.width / type} height={height / type} />
-          </div>
-        </>
-      ) : (
-        <Arranged {...props} />
+      {hasHead && (
+        <RegionHead>
+          {hasSwitch && (
+            <Button look="small" onClick={() => run(live)}>
+              {label}
+            </Button>
+          )}
+        </RegionHead>
       )}
-      {hasSides && !scene && (
-        <Button look="small" className="sides-switch" onClick={() => setWantsRing(!wantsRing)}>
-          {wantsRing ? 'Show the two sides' : 'Show the ring'}
-        </Button>
+      {hasSides && !wantsRing ? (
+        <div className="stage-part" style={placeOf({ x: 0, y: 0, ...size })}>
+          <SidesView {...size} />
+        </div>
+      ) : (
+        <Cards {...size} phone={phone} hasPdRow={hasSides} />
       )}
     </>
   );
 }
 
-/** The drawings have units of their own: as many as fit at the present size of type. */
-function Arranged({ width, height, phone }: ArrangedProps) {
+interface CardsProps extends Size {
+  readonly phone: boolean;
+  /** The stage shows PD's members in a row, however much room there is. */
+  readonly hasPdRow: boolean;
+}
+
+function Cards({ width, height, phone, hasPdRow }: CardsProps) {
   const stores = useModel(storeCount);
-  const type = typeScale();
-  const { ring, logs, logsBelow, side } = arrangeStage({
-    width: width / type,
-    height: height / type,
+  const members = useModel(memberCount);
+  const isScene = useScene(({ scene }) => scene !== null);
+  const isAboutRaft = useScene(({ scene }) => scene !== null && scene.picture !== 'cards');
+  const isBench = useRoute((route) => route.tools === true) || !isScene;
+  const hasDrawerLogs = usePanels(({ drawer }) => drawer.includes('logs')) && isBench;
+  const isBeforePd = useIsBefore('pd');
+  const { ring, logs, logsBelow, rule } = arrangeStage({
+    width,
+    height,
     stores,
-    headline: false,
-    phone,
+    hasLogs: isAboutRaft && !hasDrawerLogs && !phone,
   });
-  const px = (box: { x: number; y: number; width: number; height: number }) => ({
-    left: box.x * type,
-    top: box.y * type,
-    width: box.width * type,
-    height: box.height * type,
-  });
+  const hasMembers = !hasPdRow && hasRoomForPd(width, stores, members);
   return (
     <>
-      <div className="stage-part" style={px({ ...ring, width: width / type })}>
-        <RingView width={width / type} ringWidth={ring.width} height={ring.height} />
+      <div className="stage-part" style={placeOf(ring)}>
+        <RegionPicture
+          width={ring.width}
+          height={ring.height}
+          isDense={isAboutRaft || hasDrawerLogs}
+          isPhone={phone}
+          hasActions={isBench}
+          cast={isBeforePd ? 'no-pd' : hasMembers ? 'all' : 'no-members'}
+        />
       </div>
       {logs !== null && (
-        <div className={logsBelow ? 'stage-part stage-logs' : 'stage-part'} style={px(logs)}>
+        <div className={logsBelow ? 'stage-part stage-logs' : 'stage-part'} style={placeOf(logs)}>
           <LogView width={logs.width} height={logs.height} />
           <LogTableButton />
         </div>
       )}
-      {side !== null && (
+      {rule !== null && (
         // It scrolls in a low window, so the keyboard must be able to reach it.
         <div
           className="stage-part stage-why"
-          style={px(side)}
+          style={placeOf(rule)}
           tabIndex={0}
           role="group"
-          aria-label="The commit rule"
+          aria-label={t('The commit rule')}
         >
-          <Why />
+          <CommitRule />
         </div>
       )}
     </>
@@ -97,7 +133,7 @@ function Arranged({ width, height, phone }: ArrangedProps) {
 }
 
 /** Why the entry in question is committed, or is not. */
-function Why() {
+function CommitRule() {
   const chosen = useViewer((viewer) =>
     viewer.selection?.type === 'entry' ? viewer.selection.index : viewer.hoveredIndex,
   );

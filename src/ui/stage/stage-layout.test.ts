@@ -19,15 +19,14 @@ const SIZES = [
 describe('the stage', () => {
   test.each(SIZES)('parts of %d × %d lie inside it and beside each other', (width, height) => {
     for (let stores = 1; stores <= 7; stores++)
-      for (const headline of [false, true]) {
-        const { ring, logs, side } = arrangeStage({
+      for (const hasLogs of [false, true]) {
+        const { ring, logs, rule } = arrangeStage({
           width,
           height,
           stores,
-          headline,
-          phone: false,
+          hasLogs,
         });
-        const boxes = [ring, logs, side].filter((box) => box !== null);
+        const boxes = [ring, logs, rule].filter((box) => box !== null);
         for (const { height: high, width: wide } of boxes)
           expect(Math.min(high, wide)).toBeGreaterThanOrEqual(0);
         for (const box of boxes) expect(within(box, { x: 0, y: 0, width, height })).toBe(true);
@@ -42,8 +41,7 @@ describe('the stage', () => {
       width: 816,
       height: 628,
       stores: 3,
-      headline: false,
-      phone: false,
+      hasLogs: true,
     });
     expect(ring.height).toBe(432);
     expect(logs?.width).toBe(768);
@@ -54,10 +52,10 @@ describe('the stage', () => {
       width: 1052,
       height: 628,
       stores: 5,
-      headline: false,
-      phone: false,
+      hasLogs: true,
     });
     expect(parts.logs?.x).toBeGreaterThan(540);
-    expect(parts.side).not.toBeNull();
+    // The commit rule reaches the lower edge, so that it is never cut while there is room below it.
+    expect((parts.rule?.y ?? 0) + (parts.rule?.height ?? 0)).toBe(628);
   });
 });

@@ -7,7 +7,7 @@ import { later } from '../kit/later.ts';
 import { isKeyPicture } from '../../scenes/scene-format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { typeScale, useSize } from '../kit/use-size.ts';
-import { hasRoomForPd } from '../views/ring/ring-view.tsx';
+import { hasRoomForPd } from '../views/ring/cluster-layout.ts';
 import { BankStage } from '../views/bank/bank-stage.tsx';
 import { usePinned } from '../world/pins.ts';
 import { ChronicleView } from '../views/chronicle/chronicle-view.tsx';

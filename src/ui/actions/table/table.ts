@@ -9,6 +9,7 @@ import { kindOf } from '../../navigation/route.ts';
 import { useChronicle } from '../../viewer/chronicle-store.ts';
 import { useMessagesView } from '../../viewer/messages-store.ts';
 import { usePanels } from '../../viewer/panels.ts';
+import { useSidesChoice } from '../../viewer/sides-store.ts';
 import { thingId, thingOf, thingWithBar } from '../../viewer/things.ts';
 import { useViewer, type Target } from '../../viewer/viewer-store.ts';
 import type { Live } from '../../world/live.ts';
@@ -23,6 +24,7 @@ import { clusterActions } from './cluster-actions.ts';
 import { handActions } from './hand-actions.ts';
 import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
+import { oneRegionActions } from './one-region-actions.ts';
 import { courseAction, pageActions } from './page-actions.ts';
 import { panelActions } from './panel-actions.ts';
 import { pictureActions, rowActions } from './picture-actions.ts';
@@ -45,6 +47,7 @@ function benchActions(live: Live): Action[] {
     ...viewActions(viewNow(live), hasCalls(live)),
     ...pictureActions(live),
     courseAction(),
+    ...oneRegionActions(live),
     ...panelActions(usePanels.getState()),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
     evictionAction(live.source.world),
@@ -64,6 +67,7 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
     useChronicle.subscribe(changed),
     useMessagesView.subscribe(changed),
     useRunOn.subscribe(changed),
+    useSidesChoice.subscribe(changed),
     useScene.subscribe(changed),
     useNavigation.subscribe(changed),
   ];

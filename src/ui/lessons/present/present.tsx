@@ -2,6 +2,7 @@
 // edge, into the margin below the picture.
 
 import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
@@ -13,7 +14,7 @@ import { KeyPicture } from '../../views/map/key-picture.tsx';
 import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { useSize, type Size } from '../../kit/use-size.ts';
-import { CardsPicture, type Parts } from '../../views/cards/card-stage.tsx';
+import { CardsPicture, type Parts, type QuestionProps } from '../../views/cards/cards-picture.tsx';
 import { plainVisit } from '../learn/first-visit-words.ts';
 import { useLearnTime } from '../learn/learn-time.ts';
 import { SceneMarks } from '../../player/scene-marks.tsx';
@@ -23,11 +24,14 @@ import { BankWall } from './bank-wall.tsx';
 import {
   arrangeKeys,
   arrangePresent,
+  CARD_SCALE,
   fitted,
   LINE_GAP,
   LINE_HEIGHT,
+  SMALLEST_TYPE,
   unitOf,
   wordsAboveBank,
+  type PresentLayout,
   type Saying,
 } from '../../player/present-layout.ts';
 import { isQuestionShown, markedOf, sayingOf } from '../../player/sayings.ts';
@@ -114,18 +118,35 @@ function Wall({ size }: { size: Size }) {
   const isOpen = isQuestionShown(scene) && scene.asking;
   return (
     <>
-      <CardsPicture
-        width={picture.width}
-        height={picture.height}
-        layout={picture}
-        lines={false}
-        make={wallModelOf(scene.scene)}
+      <WallCards
+        picture={picture}
         parts={partsOf(scene, chosen)}
         onAnswer={isOpen ? choose : undefined}
       />
       <Words saying={saying} unit={unit} box={words} />
       <Foot />
     </>
+  );
+}
+
+/** The smallest type on a card, in the units of the cards. */
+const LEAST_ON_CARDS = Math.ceil(SMALLEST_TYPE / CARD_SCALE);
+
+function WallCards({ picture, ...question }: Pick<PresentLayout, 'picture'> & QuestionProps) {
+  const make = useScene(({ scene }) => wallModelOf(scene));
+  const model = useStageModel(make, [make]);
+  const layout = useMemo(() => ({ ...picture, clients: [], members: [], pd: null }), [picture]);
+  return (
+    <CardsPicture
+      {...question}
+      width={picture.width}
+      height={picture.height}
+      label={t('{count, plural, one {# store} other {# stores}}', { count: model.cards.length })}
+      model={{ ...model, sentences: [] }}
+      layout={layout}
+      messages="none"
+      leastType={LEAST_ON_CARDS}
+    />
   );
 }
 

@@ -1,10 +1,12 @@
 // The cluster on paper: each store with what it has, the accounts, or the keys. The same models as on the wall, without color.
 
+import { t } from '../../../language/translate.ts';
 import { isKeyPicture, type Scene } from '../../../scenes/scene-format.ts';
 import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
 import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { bankModel } from '../../world/bank-model.ts';
+import { moreKeysWords } from '../../views/cards/card-model.ts';
 import { afterName, footOf, wallModelOf } from '../../views/cards/wall-model.ts';
 import { clientMapOf, type Described } from '../../views/map/client-map-model.ts';
 import { locksOf } from '../../views/map/locks-model.ts';
@@ -24,11 +26,13 @@ export function HandoutPicture({ world, scene }: { world: World; scene: Scene })
   return (
     <>
       <ul className="paper-picture">
-        {model.cards.map(({ node, look, name, word, log, asks, writes }) => (
+        {model.cards.map(({ node, look, name, word, log, dial, writes, otherKeys }) => (
           <li key={node} data-look={look}>
             <strong>{name}</strong> {word}
             {log && <span>term {log.term}</span>}
-            {asks !== null && <span>asks in {duration(asks.to - world.at)}</span>}
+            {dial !== null && (
+              <span>{t('asks in {time}', { time: duration(dial.to - world.at) })}</span>
+            )}
             {log?.rows.map(({ index, term, what, has }) => (
               <span key={index} className="paper-boxes">
                 <span data-has={has}>
@@ -43,6 +47,7 @@ export function HandoutPicture({ world, scene }: { world: World; scene: Scene })
                 </span>
               ))}
             </span>
+            {otherKeys !== null && otherKeys > 0 && <span>{moreKeysWords(otherKeys)}</span>}
           </li>
         ))}
       </ul>

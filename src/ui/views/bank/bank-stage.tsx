@@ -5,7 +5,7 @@ import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { placeOf } from '../../kit/place.ts';
-import { RingView } from '../ring/ring-view.tsx';
+import { RegionPicture } from '../cards/region-picture.tsx';
 import { useInScene } from '../../world/scene-store.ts';
 import { useStageModel } from '../../world/live.ts';
 import { useView } from '../../world/use-view.ts';
@@ -105,7 +105,14 @@ function Ring({ model, layout }: { model: BankModel; layout: BankLayout }) {
   return (
     <>
       <div className="stage-part" style={placeOf({ x, y, width: ring, height })}>
-        <RingView width={ring} ringWidth={ring} height={height} bare />
+        <RegionPicture
+          width={ring}
+          height={height}
+          isDense
+          isPhone={false}
+          hasActions={false}
+          cast="stores"
+        />
       </div>
       <BankLog box={{ ...log, height: log.height - foot }} />
       <div className="bank-foot" style={placeOf({ ...log, y: y + height - foot, height: foot })}>

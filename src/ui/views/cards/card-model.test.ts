@@ -27,11 +27,40 @@ test('a store that is down keeps its value', async () => {
   expect(await heldAfter('kill s3', 'put ann 7', 'put bob 2')).toEqual([
     'ann 7, bob 2',
     'ann 7, bob 2',
-    'ann 1, no bob',
+    'ann 1 (missed a newer write), no bob',
   ]);
 });
 
-test('keys that have no box are counted', async () => {
-  const [first] = await heldAfter('put bob 2', 'wait 1s', 'put joe 3', 'wait 1s', 'put eve 4');
-  expect(first).toBe('more +2, joe 3, eve 4');
+test('a card has the four newest keys in key order, and counts the others that it holds', async () => {
+  const keys = ['zoe', 'bob', 'joe', 'eve', 'amy'];
+  const [first, , down] = await heldAfter(
+    'kill s3',
+    ...keys.flatMap((key) => [`put ${key} 2`, 'wait 300ms']),
+  );
+  expect(first).toBe('amy 2, bob 2, eve 2, joe 2, 2 more keys');
+  expect(down).toBe('no amy, no bob, no eve, no joe, 1 more key');
+});
+
+test('a deleted key leaves each store that has the delete', async () => {
+  expect(await heldAfter('put bob 2', 'wait 500ms', 'delete ann')).toEqual(Array(3).fill('bob 2'));
+  expect(await heldAfter('kill s3', 'delete ann')).toEqual([
+    'no ann',
+    'no ann',
+    'ann 1 (missed a newer write)',
+  ]);
+});
+
+test('a swap changes a key only if the comparison holds', async () => {
+  const [first] = await heldAfter('cas ann 1 2', 'wait 500ms', 'cas ann 1 3');
+  expect(first).toBe('ann 2');
+});
+
+test('keys that a transaction wrote are on the cards too', async () => {
+  const [first] = await heldAfter('begin', 'put ann 5', 'put bob 6', 'commit', 'wait 1s');
+  expect(first).toBe('ann 1, txn ann 5, bob 6');
+});
+
+test('after a split, a card has only the keys of its Region', async () => {
+  const [first] = await heldAfter('put zoe 2', 'wait 500ms', 'split joe', 'wait 2s');
+  expect(first).toBe('zoe 2');
 });

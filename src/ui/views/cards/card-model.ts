@@ -1,35 +1,41 @@
-// What a large card shows: the name, the role, and up to three writes. Nothing that a newcomer could not read.
+// What a store's card shows to a beginner: its name, its role and its newest keys.
 
-import type { MemberModel } from '../pd/member-model.ts';
-import {
-  heldOf,
-  recentWrites,
-  type HasWrite,
-  type RecentWrite,
-} from '../../../projections/raft/writes.ts';
+import { t } from '../../../language/translate.ts';
 import { leaderOf } from '../../../projections/cluster/questions.ts';
-import { mapRegions } from '../../../projections/cluster/region-map.ts';
-import type { Replica } from '../../../projections/state/raft.ts';
-import { plainMoment } from '../../../projections/status/plain-moment.ts';
-import { shown } from '../../../projections/state/format.ts';
+import { canTalk } from '../../../projections/cluster/reach.ts';
+import { canServe } from '../../../projections/cluster/store-status.ts';
+import { regionKeys, type FollowedKey } from '../../../projections/raft/region-keys.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
+import type { Vote } from '../../../projections/raft/vote.ts';
+import type { HasWrite } from '../../../projections/raft/writes.ts';
+import { series, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { isCut } from '../../world/readings.ts';
+import type { MemberModel } from '../pd/member-model.ts';
+import type { DialModel } from '../ring/dial-words.ts';
 import {
+  isOut,
   ringModel,
   type CardLook,
   type ClientCardModel,
   type LinkModel,
   type PdCardModel,
+  type RingModel,
+  type StoreCardModel,
 } from '../ring/ring-model.ts';
-
-const WRITES_SHOWN = 3;
 
 export interface WriteBox {
   readonly key: string;
   readonly value: string;
   /** `leads`: the box is a Region, and the store is its leader. */
   readonly has: HasWrite | 'leads';
+  /** The newest key has 0. A card with room for fewer keys leaves out the oldest. */
+  readonly age: number;
+  /** Why the store lacks the key, or its newest value. */
+  readonly lack?: 'missed' | 'coming' | 'deleted' | 'none';
+  readonly isFresh?: boolean;
 }
 
 export interface EntryRow {
@@ -44,12 +50,28 @@ export interface LearnCard {
   readonly name: string;
   readonly look: CardLook;
   readonly word: string;
+  /** For a card on which the word does not fit. */
+  readonly shortWord?: string;
   readonly paused: boolean;
+  readonly isLearner?: boolean;
+  /** In the order of their keys. */
   readonly writes: readonly WriteBox[];
+  /** How many keys the store holds besides these. It is null if the boxes are not keys, and none may be left out. */
+  readonly otherKeys: number | null;
+  /** What stands in place of the keys if there are none. */
+  readonly empty?: string;
   /** In place of the writes, where sentences speak of terms and entries. */
   readonly log?: { readonly term: number; readonly rows: readonly EntryRow[] };
-  /** When it will ask for votes; null: it hears a leader. */
-  readonly asks: { readonly from: Micros; readonly to: Micros } | null;
+  readonly dial: DialModel | null;
+  readonly votes?: readonly Vote[];
+  /** A few words at the end of the first line. */
+  readonly remark?: { readonly text: string; readonly isFault: boolean };
+  /** Wordings of the second line, the longest first. */
+  readonly details?: readonly string[];
+  /** A dense card always has that second line, and one line for each key. */
+  readonly isDense?: boolean;
+  /** The oldest synced write that is under way. */
+  readonly writing?: { readonly from: Micros; readonly to: Micros };
   readonly ariaLabel: string;
 }
 
@@ -58,112 +80,138 @@ export interface CardsModel {
   readonly links: readonly LinkModel[];
   readonly title: string;
   readonly sentences: readonly string[];
+  /** The first screen and the wall of a talk show stores alone. */
+  readonly clients?: readonly ClientCardModel[];
+  readonly pd?: PdCardModel | null;
+  readonly members?: readonly MemberModel[];
 }
-
-const WORDS: Readonly<Partial<Record<CardLook, string>>> = {
-  'pre-candidate': 'follower',
-  starting: 'starting',
-  destroyed: 'gone',
-};
 
 export const isOpen = ({ has }: Pick<WriteBox, 'has'>): boolean =>
   has === 'open' || has === 'memory';
 
-export const openWords = (box: Pick<WriteBox, 'has'>): string =>
-  isOpen(box) ? ' (not committed)' : '';
-
-/** Keys without a box of their own are counted in the first one, so that none seems lost. */
-function boxesOf(
-  world: World,
-  replica: Replica | undefined,
-  recent: readonly RecentWrite[],
-): WriteBox[] {
-  const held = recent.map((write) => ({
-    ...write,
-    has: 'no' as const,
-    ...(replica && heldOf(world, replica, write)),
-  }));
-  const older = held.length > WRITES_SHOWN ? held.slice(0, 1 - WRITES_SHOWN) : [];
-  const boxes = held
-    .slice(older.length)
-    .map(({ key, value, has }) => ({ key: shown(key), value: shown(value), has }));
-  if (older.length === 0) return boxes;
-  const count = older.filter(({ has }) => has !== 'no').length;
-  return [{ key: 'more', value: `+${count}`, has: count > 0 ? 'yes' : 'no' }, ...boxes];
+/** A store that runs and hears a leader which has the write is about to get it. */
+function isComing(world: World, region: RegionId, store: NodeId, key: FollowedKey): boolean {
+  const leader = leaderOf(world, region)?.store;
+  if (leader === undefined || key.held[leader]?.value !== key.newest.value) return false;
+  return canServe(world, store) && canServe(world, leader) && canTalk(world, leader, store);
 }
 
-export function cardsModel(world: World, _now: Micros, region: RegionId): CardsModel {
-  const { stores, links } = ringModel(world, region);
-  const recent = recentWrites(world, region, Infinity);
-  const led = stores.some(({ look }) => look === 'leader');
-  const cards = stores.map(({ node, name, look, paused, timer }): LearnCard => {
-    const isSpare =
-      look === 'starting' &&
-      mapRegions(world).some(({ id, stores: holders }) => id === region && !holders.includes(node));
-    const writes = isSpare ? [] : boxesOf(world, world.replicas[node]?.[region], recent);
-    const word = paused ? 'paused' : isSpare ? 'no replica' : (WORDS[look] ?? look);
-    const lacks = writes.filter(({ has }) => has === 'no').map(({ key }) => `no ${key}`);
-    const has = writes.filter((write) => write.has !== 'no');
-    const listed = [...has.map((box) => `${box.key} ${box.value}${openWords(box)}`), ...lacks].join(
-      ', ',
-    );
-    return {
-      node,
-      name,
-      look,
-      word,
-      paused,
-      writes,
-      asks: led || look !== 'follower' ? null : timer,
-      ariaLabel: `${name}, ${word}${listed === '' ? '' : `: ${listed}`}`,
-    };
-  });
-  const isDown = (node: NodeId) =>
-    cards.some((card) => card.node === node && (card.look === 'down' || card.look === 'destroyed'));
+function boxOf(world: World, region: RegionId, store: NodeId, followed: FollowedKey) {
+  const { held, newest, isFresh } = followed;
+  const { value = null, has = 'yes', isDeleted = false } = held[store] ?? {};
+  const isBehind = value !== newest.value;
+  const late = isBehind && isComing(world, region, store, followed) ? 'coming' : 'missed';
+  if (value === null) {
+    const lack = isBehind ? late : isDeleted ? 'deleted' : 'none';
+    return { value: '', has: 'no', lack } as const;
+  }
+  const hasMissed = isBehind && late === 'missed' && has === 'yes' && newest.has === 'yes';
   return {
-    cards,
-    // Nothing is said to or by a store that is down.
-    links: links.map((link) =>
-      isDown(link.a) || isDown(link.b) ? { ...link, talking: false } : link,
-    ),
-    ...plainMoment(world, region),
+    value: shown(value),
+    has,
+    ...(hasMissed && { lack: 'missed' as const }),
+    ...(isFresh && !isBehind && has === 'yes' && { isFresh }),
   };
 }
 
-export interface SceneCardsModel extends CardsModel {
-  readonly clients: readonly ClientCardModel[];
-  /** PD is drawn only while something is wrong with it. */
-  readonly pd: PdCardModel | null;
-  /** A scene that has a PD group is about it, so its members are always drawn. */
-  readonly members: readonly MemberModel[];
+/** The keys on a store's card. Raw keys come before transactional ones, as on the disk. */
+export function keysOf(
+  world: World,
+  region: RegionId,
+  { node, look, hasReplica }: StoreCardModel,
+): Pick<LearnCard, 'writes' | 'otherKeys'> {
+  if (look === 'destroyed' || !hasReplica) return { writes: [], otherKeys: 0 };
+  const { followed, others } = regionKeys(world, region);
+  const isTwin = ({ space, key }: FollowedKey) =>
+    space === 'txn' && followed.some((other) => other.space === 'raw' && other.key === key);
+  const writes = followed
+    .toSorted((a, b) => (a.space + a.key < b.space + b.key ? -1 : 1))
+    .map((each) => ({
+      key: isTwin(each) ? t('txn {key}', { key: shown(each.key) }) : shown(each.key),
+      age: followed.indexOf(each),
+      ...boxOf(world, region, node, each),
+    }));
+  return { writes, otherKeys: others[node] ?? 0 };
 }
 
-/** In a lesson or a challenge the clients take part, each with its link to the store that it needs. */
-export function sceneCardsModel(world: World, now: Micros, region: RegionId): SceneCardsModel {
-  const model = cardsModel(world, now, region);
-  const { clients, pd, members } = ringModel(world, region);
-  const links = clients.flatMap(({ node: a }): LinkModel[] => {
+export const moreKeysWords = (count: number): string =>
+  t('{count, plural, one {# more key} other {# more keys}}', { count });
+
+function boxWords({ key, value, has, lack }: WriteBox): string {
+  if (has === 'no') return t('no {key}', { key });
+  if (isOpen({ has })) return t('{key} {value} (not committed)', { key, value });
+  return lack === 'missed'
+    ? t('{key} {value} (missed a newer write)', { key, value })
+    : t('{key} {value}', { key, value });
+}
+
+/** A card's name for screen readers: who the store is, and then its keys. */
+export function labelOf(who: string, keys: Pick<LearnCard, 'writes' | 'otherKeys'>): string {
+  const more = keys.otherKeys ? [moreKeysWords(keys.otherKeys)] : [];
+  const listed = [...keys.writes.map(boxWords), ...more];
+  return listed.length === 0 ? who : t('{who}: {keys}', { who, keys: series(listed) });
+}
+
+/** A beginner has not met the pre-vote, and is not told of the roles in a membership change. */
+function plainWord({ look, paused, word }: StoreCardModel): string {
+  if (paused) return standingWord('paused');
+  return look === 'pre-candidate' || look === 'follower' ? standingWord('follower') : word;
+}
+
+/** Until there is a leader, each follower shows when it will ask for votes. */
+export function askingDial({ stores }: RingModel, store: StoreCardModel): DialModel | null {
+  const isLed = stores.some(({ look }) => look === 'leader');
+  if (isLed || store.look !== 'follower' || store.paused || store.timer === null) return null;
+  return { kind: 'asks', ...store.timer };
+}
+
+function plainCards(world: World, ring: RingModel): CardsModel {
+  const cards = ring.stores.map((store): LearnCard => {
+    const { node, name, look, paused } = store;
+    const word = plainWord(store);
+    const { writes, otherKeys } = keysOf(world, ring.region, store);
+    const keys = { writes: writes.map(({ isFresh: _, ...box }) => box), otherKeys };
+    const ariaLabel = labelOf(series([name, word]), keys);
+    return { node, name, look, word, paused, ...keys, dial: askingDial(ring, store), ariaLabel };
+  });
+  return { cards, links: ring.links, ...plainMoment(world, ring.region) };
+}
+
+export const cardsModel = (world: World, _now: Micros, region: RegionId): CardsModel =>
+  plainCards(world, ringModel(world, region));
+
+/** Each client has a link to the leader, and to any other store that it is talking to. */
+export function clientLinks(world: World, { region, clients, stores }: RingModel): LinkModel[] {
+  return clients.flatMap(({ node: a }) => {
     const asked = world.clients[a]?.open.flatMap(({ to }) => to ?? []) ?? [];
     const flying = world.flights.flatMap(({ from, to }) =>
       from === a ? to : to === a ? from : [],
     );
     const needed = new Set([leaderOf(world, region)?.store, ...asked, ...flying]);
-    return model.cards
+    return stores
       .filter(({ node }) => needed.has(node))
-      .map(({ node: b }) => ({
+      .map(({ node: b, look }) => ({
         a,
         b,
         talking: true,
+        isRequest: true,
+        isDown: isOut(look),
         cutThere: isCut(world, a, b),
         cutBack: isCut(world, b, a),
       }));
   });
+}
+
+/** In a lesson or a challenge the clients take part. A lone PD is drawn only while something is wrong with it. */
+export function sceneCardsModel(world: World, _now: Micros, region: RegionId): CardsModel {
+  const ring = ringModel(world, region);
+  const { clients, pd, members } = ring;
   return {
-    ...model,
+    ...plainCards(world, ring),
     clients,
     members,
     pd: pd?.status === 'up' ? null : pd,
     // Where two links cross, a click means the one between stores, which is drawn last.
-    links: [...links, ...model.links],
+    links: [...clientLinks(world, ring), ...ring.links],
   };
 }

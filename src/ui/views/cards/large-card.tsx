@@ -16,48 +16,49 @@ interface Props {
   readonly looks?: readonly string[];
   /** A card of a partition glides to its side of the picture. */
   readonly isInPartition?: boolean;
-  readonly isHatched?: boolean;
-  /** The style sheets choose smaller type by these. */
-  readonly sizes: Readonly<Partial<Record<'compact' | 'narrow' | 'row', boolean>>>;
+  /** The width of the hatched border of a store that is down. */
+  readonly hatch?: number;
+  /** The style sheet of a partition chooses smaller type for a card that is one row high. */
+  readonly isRow?: boolean;
+  /** Its name in the legend. */
+  readonly mark?: string;
   readonly part?: CardPart;
-  /** The focus ring's distance from the ground, and the radius of its corners. */
-  readonly ring: { readonly gap: number; readonly radius: number };
+  readonly isSelected?: boolean | undefined;
   readonly onChoose: (node: string, isShifted: boolean) => void;
   readonly heading: ReactNode;
   readonly children?: ReactNode;
 }
 
 export function LargeCard(props: Props) {
-  const { node, box, looks = [], isInPartition = false, sizes, ring, onChoose } = props;
+  const { node, box, looks = [], isInPartition = false, hatch = 0, onChoose } = props;
   const { x, y, width, height } = box;
   const classes = ['card', ...looks].map((look) => `learn-${look}`).join(' ');
   return (
     <g
-      className={isInPartition ? `${classes} partition-card` : classes}
+      className={`${classes} ${isInPartition ? 'partition-card' : 'card'}`}
       // Only a transform in CSS can have a transition in every browser.
       style={isInPartition ? { transform: `translate(${x}px, ${y}px)` } : undefined}
       transform={isInPartition ? undefined : `translate(${x} ${y})`}
       aria-label={props.label}
       data-node={node}
-      data-compact={sizes.compact || undefined}
-      data-narrow={sizes.narrow || undefined}
-      data-row={sizes.row || undefined}
+      aria-pressed={props.isSelected}
+      data-mark={props.mark}
+      data-row={props.isRow || undefined}
       data-part={props.part ?? undefined}
       {...button(({ shiftKey }) => onChoose(node, shiftKey))}
     >
-      <rect
-        className="learn-ring"
-        x={-ring.gap}
-        y={-ring.gap}
-        width={width + 2 * ring.gap}
-        height={height + 2 * ring.gap}
-        rx={ring.radius}
-      />
+      <rect className="card-focus" x={-5} y={-5} width={width + 10} height={height + 10} rx={11} />
       <rect className="learn-ground" width={width} height={height} rx={6} />
-      {props.isHatched && (
+      {hatch > 0 && (
         <>
           <rect className="card-hatch" width={width} height={height} rx={6} />
-          <rect className="learn-plate" x={9} y={9} width={width - 18} height={height - 18} />
+          <rect
+            className="learn-plate"
+            x={hatch}
+            y={hatch}
+            width={width - 2 * hatch}
+            height={height - 2 * hatch}
+          />
         </>
       )}
       {props.heading}
@@ -72,20 +73,24 @@ interface CardBoxProps {
   readonly has: HasWrite | 'leads';
   /** The index of the log entry that it shows, if it shows one. */
   readonly index?: number;
+  /** Its name in the legend. */
+  readonly mark?: string | undefined;
   readonly children: ReactNode;
 }
 
 /** The box of one write or entry. It is an empty outline if the store lacks it. */
-export function CardBox({ place: { x, y, width, height }, has, index, children }: CardBoxProps) {
+export function CardBox({ place, has, index, mark, children }: CardBoxProps) {
+  const { x, y, width, height } = place;
   return (
     <g
       className={`learn-write learn-has-${has}`}
       data-index={index}
+      data-mark={mark}
       transform={`translate(${x} ${y})`}
     >
       <rect width={width} height={height} rx={3} />
       {children}
-      {has !== 'no' && <path className="learn-foot" d={`M0 ${height}H${width}`} />}
+      {has !== 'no' && <path className="learn-foot" d={`M0 ${height - 0.5}H${width}`} />}
     </g>
   );
 }

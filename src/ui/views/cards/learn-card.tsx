@@ -1,135 +1,173 @@
-// A large card: name, role, and up to three writes with an empty box for each one that the store lacks.
+// A store's card: its name, its role and its newest keys. A dense card adds Raft's numbers and timers.
 
 import { memo } from 'react';
-import type { Micros } from '../../../tikv/ids.ts';
+import { t } from '../../../language/translate.ts';
+import type { Vote } from '../../../projections/raft/vote.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM } from '../../../tikv/raftstore/bootstrap.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import type { LearnCard, WriteBox } from './card-model.ts';
-import { CardBox, LargeCard, type CardPart } from './large-card.tsx';
-import { useCountdown } from '../ring/dial.tsx';
+import { dialWordings } from '../ring/dial-words.ts';
+import { Dial, WritingMark } from '../ring/dial.tsx';
+import { isOut } from '../ring/ring-model.ts';
+import { VoteMark } from '../ring/vote-mark.tsx';
+import { cardFace, SMALLEST_TYPE, VOTE_PITCH, type CardFace } from './card-face.ts';
+import type { LearnCard } from './card-model.ts';
+import { KeyTile } from './key-tile.tsx';
+import { LargeCard, type CardPart } from './large-card.tsx';
 
 interface Props {
   readonly card: LearnCard;
   readonly box: Box;
-  readonly part: CardPart;
-  readonly tag: string | null;
-  readonly onChoose: (node: string) => void;
+  readonly part?: CardPart;
+  readonly tag?: string | null;
+  readonly isSelected?: boolean | undefined;
+  /** The smallest size of type. */
+  readonly least?: number | undefined;
+  readonly onChoose: (node: string, keep: boolean) => void;
 }
 
-/** The width of a timer, with its words and without. */
-const ASKS_WIDTH = 138;
-const DIAL_WIDTH = 30;
-/** On a card this narrow, as on a phone, the timer has a line of its own. */
-const isNarrow = (box: Box): boolean => box.width < 260;
-
-const WIDE = { pad: 16, ring: 8, gap: 5, line: 36, word: 16 };
-const NARROW = { pad: 12, ring: 5, gap: 4, line: 30, word: 16 };
-/** Where five stores share a small stage. */
-const COMPACT = { pad: 7, ring: 3, gap: 4, line: 23, word: 13 };
+interface FaceProps {
+  readonly card: LearnCard;
+  readonly face: CardFace;
+}
 
 export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
-  const { card, box, part, tag, onChoose } = props;
-  const { name, word, look, writes } = card;
-  const compact = box.height < 100;
-  const nameWidth = textWidth(name, compact ? 18 : 24, true);
-  const narrow = isNarrow(box);
-  const { pad, ring, gap, line, word: wordSize } = compact ? COMPACT : narrow ? NARROW : WIDE;
-  // The narrowest card has room for the newest two writes.
-  const room = box.width < 130 ? 2 : 3;
-  const width = (box.width - 2 * pad - gap * (room - 1)) / room;
-  const height = compact ? 38 : narrow ? (box.height < 130 ? 42 : 52) : 60;
-  const free = box.width - 2 * pad - nameWidth - 7;
-  const asks = card.paused || compact ? null : card.asks;
-  const asksWords = narrow || free > ASKS_WIDTH;
-  const asksWidth = asks === null || narrow ? 0 : asksWords ? ASKS_WIDTH : DIAL_WIDTH;
-  const heading = (
-    <>
-      <text className="learn-name" x={pad} y={line}>
-        {name}
-      </text>
-      {textWidth(word, wordSize, true) + asksWidth < free && (
-        <text className="learn-word" x={pad + nameWidth + 7} y={line}>
-          {word}
-        </text>
-      )}
-    </>
-  );
+  const { card, box, part = null, tag = null, least = SMALLEST_TYPE } = props;
+  const { look, paused, isLearner, empty } = card;
+  const face = cardFace(card, box, least);
+  const { pad, keyArea, smallSize } = face;
   return (
     <LargeCard
       node={card.node}
       label={card.ariaLabel}
       box={box}
-      looks={card.paused ? [look, 'paused'] : [look]}
-      isHatched={look === 'down' || look === 'destroyed'}
-      sizes={{ compact, narrow: box.width < 200 }}
+      looks={[look, ...(paused ? ['paused'] : []), ...(isLearner ? ['learner'] : [])]}
+      mark={isLearner && !isOut(look) ? 'learner' : look}
+      hatch={isOut(look) ? Math.min(8, pad - 3) : 0}
       part={part}
-      ring={{ gap: ring, radius: 11 }}
-      onChoose={(node) => onChoose(node)}
-      heading={heading}
+      isSelected={props.isSelected}
+      onChoose={props.onChoose}
+      heading={<FirstLine card={card} face={face} />}
     >
-      <Log log={card.log} asks={asks} x={pad} width={box.width - 2 * pad} />
-      {asks !== null && card.log === undefined && (
-        <Asks {...asks} x={narrow ? pad : box.width - pad} words={asksWords} narrow={narrow} />
-      )}
-      {writes.slice(-room).map((write, i) => (
-        <Write
-          key={i}
-          write={write}
-          place={{ x: pad + i * (width + gap), y: box.height - pad - height, width, height }}
-        />
-      ))}
-      {tag !== null && part !== null && (
-        <g
-          className={`learn-tag learn-tag-${part}`}
-          transform={narrow ? 'translate(12 -22)' : 'translate(16 -47)'}
+      <SecondLine card={card} face={face} />
+      {face.count !== null && (
+        <text
+          className="learn-aside learn-count"
+          x={face.count.x}
+          y={face.count.y}
+          fontSize={smallSize}
         >
-          <rect
-            width={textWidth(tag, 14, true) + (part === 'right' ? 50 : 30)}
-            height={28}
-            rx={14}
-          />
-          {part === 'right' && <path className="learn-tick" d="M15 14.5l4 4 7.5 -9" />}
-          <text x={part === 'right' ? 35 : 15} y={19}>
-            {tag}
-          </text>
-        </g>
+          {face.count.text}
+        </text>
       )}
+      <Log card={card} face={face} width={box.width - 2 * pad} />
+      {face.tiles.map((tile) => (
+        <KeyTile key={`${tile.write.key} ${tile.place.x}`} {...tile} least={least} />
+      ))}
+      {empty !== undefined && keyArea !== null && textWidth(empty, smallSize) < box.width - pad && (
+        <text
+          className="learn-detail learn-empty"
+          x={pad}
+          y={keyArea.y + keyArea.height / 2 + 5}
+          fontSize={smallSize}
+        >
+          {empty}
+        </text>
+      )}
+      {tag !== null && part !== null && <Tag tag={tag} part={part} isNear={box.width < 260} />}
     </LargeCard>
   );
 });
 
-interface LogProps extends Pick<Box, 'x' | 'width'> {
-  readonly log: LearnCard['log'];
-  readonly asks: LearnCard['asks'];
+function FirstLine({ card, face }: FaceProps) {
+  const { pad, firstLine: y, aside, mark, smallSize } = face;
+  const middle = y - smallSize * 0.36;
+  return (
+    <>
+      <text className="learn-name" x={pad} y={y} style={{ fontSize: face.nameSize }}>
+        {card.name}
+      </text>
+      {face.word !== null && (
+        <text className="learn-word" x={face.wordX} y={y} style={{ fontSize: face.wordSize }}>
+          {face.word}
+        </text>
+      )}
+      {aside !== null && aside.kind !== 'dial' && (
+        <text
+          className="learn-aside"
+          data-kind={aside.kind}
+          data-mark={aside.kind === 'votes' ? 'votes' : undefined}
+          x={aside.x}
+          y={y}
+          fontSize={smallSize}
+        >
+          {aside.text}
+        </text>
+      )}
+      {mark !== null && card.dial !== null && (
+        <Dial
+          {...card.dial}
+          {...mark}
+          y={middle}
+          words={aside?.kind === 'dial' ? { choice: aside.form, size: smallSize } : null}
+        />
+      )}
+      {mark !== null && card.paused && (
+        <path
+          className="card-bars"
+          data-mark="paused"
+          d={`M${mark.x - 2} ${middle - mark.radius}v${2 * mark.radius}m8 0v${-2 * mark.radius}`}
+        />
+      )}
+    </>
+  );
 }
 
-/** The term with the timer beside it, then a row for each entry: its index, its term, and what it does where that fits. */
-function Log({ log, asks, x, width }: LogProps) {
-  if (log === undefined) return null;
+function SecondLine({ card, face }: FaceProps) {
+  const { secondLine: y, detail, votes, writingX } = face;
+  if (y === null) return null;
   return (
-    <g className="learn-log" transform={`translate(${x} 0)`}>
-      <text className="learn-word" y={49}>
-        term {log.term}
-      </text>
-      {asks !== null && (
-        <g transform="translate(0 14)">
-          <Asks {...asks} x={width} words={width > ASKS_WIDTH + 50} narrow={false} />
+    <>
+      {detail !== null && (
+        <g>
+          {card.isDense && <title>{firstTermWords()}</title>}
+          <text className="learn-detail" x={face.pad} y={y} fontSize={face.smallSize}>
+            {detail}
+          </text>
         </g>
       )}
-      {log.rows.map(({ index, term, what, has }, i) => (
-        <g
-          key={index}
-          className={`learn-write learn-has-${has}`}
-          data-index={index}
-          transform={`translate(0 ${58 + i * 22})`}
-        >
-          <rect width={width} height={19} rx={3} />
-          <text x={5} y={15}>
-            <tspan fontWeight={700}>#{index}</tspan> term {term}
-          </text>
-          {textWidth(`#${index} term ${term} ${what}`, 15, true) < width - 10 && (
-            <text className="learn-what" x={width - 5} y={15}>
-              {what}
+      {votes !== null && <Votes votes={card.votes ?? []} {...votes} y={y} />}
+      {card.writing !== undefined && writingX !== null && (
+        <WritingMark {...card.writing} x={writingX} y={y - 11} />
+      )}
+    </>
+  );
+}
+
+/** Why no Region begins with term 1. */
+const firstTermWords = (): string =>
+  t(
+    'Terms count elections. TiKV creates a Region as if it already had a log up to entry {index} of term {term}, so the first election is for term {first}.',
+    { index: RAFT_INIT_LOG_INDEX, term: RAFT_INIT_LOG_TERM, first: RAFT_INIT_LOG_TERM + 1 },
+  );
+
+interface VotesProps {
+  readonly votes: readonly Vote[];
+  readonly x: number;
+  readonly y: number;
+  readonly pitch: number;
+}
+
+function Votes({ votes, x, y, pitch }: VotesProps) {
+  return (
+    <g data-mark="votes">
+      {votes.map(({ store, state }, i) => (
+        <g key={store} transform={`translate(${x + i * pitch + 5} ${y - 4.5})`}>
+          <VoteMark state={state} radius={5} />
+          {pitch === VOTE_PITCH.named && (
+            <text className="card-small" x={9} y={4.5}>
+              {nodeName(store)}
             </text>
           )}
         </g>
@@ -138,90 +176,71 @@ function Log({ log, asks, x, width }: LogProps) {
   );
 }
 
-function Write({ write, place }: { readonly write: WriteBox; readonly place: Box }) {
-  const { key, value, has } = write;
-  const { width, height } = place;
-  const middle = width / 2;
+interface TagProps {
+  readonly tag: string;
+  readonly part: NonNullable<CardPart>;
+  /** It sits on the card's edge, because a small card has no room above it. */
+  readonly isNear: boolean;
+}
+
+function Tag({ tag, part, isNear }: TagProps) {
   return (
-    <CardBox place={place} has={has}>
-      {has === 'no' ? (
-        <text className="learn-lacks" x={middle} y={height / 2 + 5}>
-          <Fitted before="no " text={key} size={height < 40 ? 12 : 14} room={width} />
-        </text>
-      ) : (
-        <>
-          <text className="learn-key" x={middle} y={height * 0.37}>
-            <Fitted text={key} size={height < 50 ? 13 : 14} room={width - 2} code />
-          </text>
-          <text className="learn-value" x={middle} y={height * (height < 50 ? 0.84 : 0.79)}>
-            <Fitted text={value} size={height < 40 ? 16 : width < 60 ? 18 : 21} room={width - 2} />
-          </text>
-        </>
-      )}
-    </CardBox>
+    <g
+      className={`learn-tag learn-tag-${part}`}
+      transform={isNear ? 'translate(12 -22)' : 'translate(16 -42)'}
+    >
+      <rect width={textWidth(tag, 14, true) + (part === 'right' ? 50 : 30)} height={28} rx={14} />
+      {part === 'right' && <path className="learn-tick" d="M15 14.5l4 4 7.5 -9" />}
+      <text x={part === 'right' ? 35 : 15} y={19}>
+        {tag}
+      </text>
+    </g>
   );
 }
 
-interface FittedProps {
-  readonly before?: string;
-  readonly text: string;
-  /** The type size that the style sheet gives it, which is the largest. */
-  readonly size: number;
-  readonly room: number;
-  readonly code?: boolean;
-}
-
-const SMALLEST_TYPE = 12;
-
-/** A long key or value gets smaller type, and then loses its beginning, because similar keys differ at the end. */
-function Fitted({ before = '', text, size, room, code = false }: FittedProps) {
-  const widthOf = (words: string, type: number) =>
-    code ? words.length * type * 0.6 : textWidth(before + words, type, true);
-  if (widthOf(text, size) <= room) return before + text;
-  const fontSize = Math.max(SMALLEST_TYPE, Math.floor((size * room) / widthOf(text, size)));
-  let rest = text;
-  const shown = () => (rest === text ? text : `…${rest}`);
-  while (rest.length > 1 && widthOf(shown(), fontSize) > room + 2) rest = rest.slice(1);
-  return <tspan style={{ fontSize }}>{before + shown()}</tspan>;
-}
-
-interface AsksProps {
-  readonly from: Micros;
-  readonly to: Micros;
-  readonly x: number;
-  readonly words: boolean;
-  /** Below the name. */
-  readonly narrow: boolean;
-}
-
-/** `asks in 0.20 s` where there is room, and a ring that empties. */
-function Asks({ from, to, x, words: hasWords, narrow }: AsksProps) {
-  const { arc, text } = useCountdown(from, to, 'asks in ');
-  const [at, line, cx] = narrow ? [x + 26, 54, x + 10] : [x - 34, 35, x - 13];
-  const cy = line - 5;
-  const r = narrow ? 8 : 11;
+/** The term with the timer beside it, then a row for each entry: its index, its term, and what it does where that fits. */
+function Log({ card: { log, dial }, face, width }: FaceProps & { readonly width: number }) {
+  if (log === undefined) return null;
+  const { smallSize: size } = face;
+  const term = t('term {term}', { term: log.term });
+  const room = width - textWidth(term, face.wordSize, true) - 32;
+  const wordings = dial === null ? [] : dialWordings(dial.kind, dial.to - dial.from);
+  const choice = wordings.findIndex((wording) => textWidth(wording, size) < room);
   return (
-    <g aria-hidden="true" data-mark="timer">
-      {hasWords && (
-        <text
-          ref={text}
-          className="learn-asks"
-          x={at}
-          y={line}
-          textAnchor={narrow ? 'start' : 'end'}
+    <g className="learn-log" transform={`translate(${face.pad} 0)`}>
+      <text className="learn-word" y={51} style={{ fontSize: face.wordSize }}>
+        {term}
+      </text>
+      {dial !== null && (
+        <Dial
+          {...dial}
+          x={width - 9}
+          y={46}
+          radius={8}
+          words={choice < 0 ? null : { choice, size }}
         />
       )}
-      <circle className="dial-track" cx={cx} cy={cy} r={r} strokeWidth={3.5} />
-      <circle
-        ref={arc}
-        className="learn-dial"
-        cx={cx}
-        cy={cy}
-        r={r}
-        pathLength={1}
-        strokeDasharray="1 1"
-        transform={`rotate(-90 ${cx} ${cy})`}
-      />
+      {log.rows.map(({ index, term: of, what, has }, i) => {
+        const entry = t('#{index} term {term}', { index, term: of });
+        return (
+          <g
+            key={index}
+            className={`learn-write learn-has-${has}`}
+            data-index={index}
+            transform={`translate(0 ${59 + i * 22})`}
+          >
+            <rect width={width} height={19} rx={3} />
+            <text x={5} y={15}>
+              {entry}
+            </text>
+            {textWidth(entry, 15) + textWidth(what, 15, true) < width - 16 && (
+              <text className="learn-what" x={width - 5} y={15}>
+                {what}
+              </text>
+            )}
+          </g>
+        );
+      })}
     </g>
   );
 }

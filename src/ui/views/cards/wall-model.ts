@@ -1,5 +1,6 @@
 // What cards show on the wall: the newest writes, or, once there are several Regions, which of them each store has and leads.
 
+import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { lastIndexOf } from '../../../projections/raft/entry.ts';
 import { hasEntry } from '../../../projections/raft/writes.ts';
@@ -7,13 +8,13 @@ import { isAlive } from '../../../projections/cluster/questions.ts';
 import type { LogEntry } from '../../../projections/state/raft.ts';
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { operationStatus } from '../../../projections/clients/operation-status.ts';
-import { plural, shown } from '../../../projections/state/format.ts';
+import { plural, series, shown } from '../../../projections/state/format.ts';
 import { endedHeadline } from '../../../projections/clients/outcome-words.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { TellerModel } from '../../world/bank-model.ts';
-import { cardsModel, isOpen, openWords, type CardsModel, type WriteBox } from './card-model.ts';
+import { cardsModel, isOpen, type CardsModel, type EntryRow } from './card-model.ts';
 
 /** More are counted. */
 const REGIONS_SHOWN = 3;
@@ -28,13 +29,7 @@ const short = (text: string): string =>
 function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
   const model = cardsModel(world, now, focus);
   const regions = mapRegions(world);
-  if (regions.length < 2) {
-    const fits = ({ key, value, has }: WriteBox) => ({ key: short(key), value: short(value), has });
-    return {
-      ...model,
-      cards: model.cards.map((card) => ({ ...card, writes: card.writes.map(fits) })),
-    };
-  }
+  if (regions.length < 2) return model;
   const cards = model.cards.map((card) => {
     const runs = isAlive(world, card.node);
     const replicas = regions.map(({ id }) => world.replicas[card.node]?.[id]);
@@ -43,11 +38,12 @@ function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
     const writes = regions.map(({ id }, i) => ({
       key: 'Region',
       value: `${id}`,
+      age: i,
       has: leads[i] ? ('leads' as const) : replicas[i] ? ('yes' as const) : ('no' as const),
     }));
     const counts = [
-      { key: 'has', value: `${held}`, has: 'yes' as const },
-      { key: 'leads', value: `${led}`, has: led ? ('leads' as const) : ('yes' as const) },
+      { key: 'has', value: `${held}`, has: 'yes' as const, age: 0 },
+      { key: 'leads', value: `${led}`, has: led ? ('leads' as const) : ('yes' as const), age: 1 },
     ];
     return {
       ...card,
@@ -55,7 +51,8 @@ function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
       look: runs ? ('follower' as const) : card.look,
       word: runs && !card.paused ? '' : card.word,
       writes: regions.length > REGIONS_SHOWN ? counts : writes,
-      asks: null,
+      otherKeys: null,
+      dial: null,
       ariaLabel: `${card.name}${runs ? '' : `, ${card.word}`}: has ${plural(held ?? 0, 'Region')}, leads ${led}`,
     };
   });
@@ -66,6 +63,11 @@ const whatOf = ({ content }: LogEntry): string =>
   content.type === 'put'
     ? `${short(shown(content.key))} ${short(shown(content.value))}`
     : content.type;
+
+const rowWords = ({ index, term, what, has }: EntryRow): string =>
+  isOpen({ has })
+    ? t('entry {index} of term {term}: {what} (not committed)', { index, term, what })
+    : t('entry {index} of term {term}: {what}', { index, term, what });
 
 /** Each store's term and the end of its own log. */
 function logsModel(world: World, now: Micros, focus: RegionId): CardsModel {
@@ -83,9 +85,6 @@ function logsModel(world: World, now: Micros, focus: RegionId): CardsModel {
         what: whatOf(entry),
         has: hasEntry(world, replica, entry),
       }));
-    const said = rows.map(
-      (row) => `; entry ${row.index} of term ${row.term}, ${row.what}${openWords(row)}`,
-    );
     const log = { term: replica.term, rows };
     // After a snapshot a store has data and no entries.
     if (rows.length === 0) return { ...card, log };
@@ -93,7 +92,13 @@ function logsModel(world: World, now: Micros, focus: RegionId): CardsModel {
       ...card,
       log,
       writes: [],
-      ariaLabel: `${card.name}, ${card.word}, term ${log.term}${said.join('')}`,
+      otherKeys: 0,
+      ariaLabel: series([
+        card.name,
+        card.word,
+        t('term {term}', { term: log.term }),
+        ...rows.map(rowWords),
+      ]),
     };
   });
   return { ...model, cards };

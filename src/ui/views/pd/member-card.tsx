@@ -31,10 +31,9 @@ export const MemberCard = memo(function MemberCard(props: MemberCardProps) {
       {...button(() => onChoose(card.node))}
     >
       <rect className="card-focus" {...ring} />
-      {selected && <rect className="card-selected" {...ring} />}
       <rect className="side-ground" width={width} height={height} rx="5" />
       {card.isCutOff && <rect className="side-cut" width={width} height={height} rx="5" />}
-      <text className="member-name" x="9" y={baseline}>
+      <text className="member-name" x={width >= WIDE ? 9 : (width - 27) / 2} y={baseline}>
         {card.name}
       </text>
       {width >= WIDE && (

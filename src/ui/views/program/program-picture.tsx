@@ -22,7 +22,7 @@ import { isCut } from '../../world/readings.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import { cardsModel } from '../cards/card-model.ts';
 import { LearnStoreCard } from '../cards/learn-card.tsx';
-import { layoutCards } from '../ring/cluster-layout.ts';
+import { layoutCluster } from '../ring/cluster-layout.ts';
 import { LanesView, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { ringModel } from '../ring/ring-model.ts';
@@ -66,7 +66,12 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
   return {
     cards: cards.map((card) => {
       const term = world.replicas[card.node]?.[region]?.term;
-      return { ...card, writes: [], ...(term !== undefined && { log: { term, rows: [] } }) };
+      return {
+        ...card,
+        writes: [],
+        otherKeys: 0,
+        ...(term !== undefined && { log: { term, rows: [] } }),
+      };
     }),
     links: [...cuts, ...links],
     pd: ringModel(world, region).pd,
@@ -120,12 +125,8 @@ function layoutOf(stores: readonly NodeId[], client: string, pd: string | null, 
     width: width - left - right,
     height: height - top - (isNarrow ? 4 : 20),
   };
-  const ring = layoutCards({ stores, clients: [], pd: null }, room, {
-    card: [width < 860 ? 120 : 176, 64],
-    smaller: [[112, 56]],
-    widest: 200,
-    radius: 8,
-  });
+  const card = { width: width < 860 ? 120 : 176, height: 64 };
+  const ring = layoutCluster({ stores, clients: [], pd: null }, room, { card });
   const sides: Place[] = [
     { node: client, box: own },
     ...(pd === null ? [] : [{ node: pd, box: pdBox }]),

@@ -1,104 +1,60 @@
-// The election timer: a ring that empties, with the time that is left. Drawn once a frame, outside React.
+// The marks on a card that move with time: the election timer, the lease, and a disk write. They are drawn once a frame,
+// outside React.
 
 import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useFrame } from '../../world/live.ts';
-
-export interface DialProps {
-  readonly from: Micros;
-  readonly to: Micros;
-  readonly x: number;
-  readonly y: number;
-  readonly radius: number;
-  /** Where the number ends; null: the ring alone. */
-  readonly numberX: number | null;
-  readonly colour: string;
-  readonly hollow?: boolean;
-}
+import { useFrameAndLayout } from '../../world/live.ts';
+import { dialWordings, type DialKind, type DialModel } from './dial-words.ts';
 
 const SOON: Micros = 300_000;
 
-/** Empties the circle `arc`, whose `pathLength` is 1, and writes the time that is left into `text`. */
-export function useCountdown(from: Micros, to: Micros, prefix = '') {
+const isLease = (kind: DialKind): boolean => kind !== 'asks' && kind !== 'election';
+
+interface DialProps extends DialModel {
+  readonly x: number;
+  readonly y: number;
+  readonly radius: number;
+  /** Which of the wordings fits, and its size. It is null for the ring alone. */
+  readonly words: { readonly choice: number; readonly size: number } | null;
+}
+
+/** A ring that empties. It is drawn in strokes while a lease is suspect. */
+export function Dial({ kind, from, to, x, y, radius, words }: DialProps) {
   const arc = useRef<SVGCircleElement>(null);
   const text = useRef<SVGTextElement>(null);
-  useFrame((now) => {
+  useFrameAndLayout((now) => {
     const left = Math.max(0, to - now);
-    const part = to > from ? Math.min(1, left / (to - from)) : 0;
-    arc.current?.setAttribute('stroke-dasharray', `${part.toFixed(4)} 1`);
-    if (text.current === null) return;
-    const words = `${prefix}${(left / 1_000_000).toFixed(2)}\u00a0s`;
-    if (text.current.textContent !== words) text.current.textContent = words;
-    text.current.toggleAttribute('data-soon', left < SOON);
-  });
-  return { arc, text };
-}
-
-export function Dial({ from, to, x, y, radius, numberX, colour, hollow = false }: DialProps) {
-  const { arc, text } = useCountdown(from, to);
-  return (
-    <g aria-hidden="true" data-mark="timer">
-      {numberX !== null && (
-        <text ref={text} className="card-small" x={numberX} y={y + 4} textAnchor="end" />
-      )}
-      <circle cx={x} cy={y} r={radius} className="dial-track" />
-      <circle
-        ref={arc}
-        cx={x}
-        cy={y}
-        r={radius}
-        pathLength={1}
-        fill="none"
-        stroke={colour}
-        strokeWidth={hollow ? 1.5 : 3}
-        strokeDasharray="1 1"
-        transform={`rotate(-90 ${x} ${y})`}
-      />
-    </g>
-  );
-}
-
-export interface LeaseDialProps extends Pick<DialProps, 'from' | 'to' | 'x' | 'y' | 'radius'> {
-  readonly state: 'valid' | 'suspect' | 'none';
-  /** Where the words end; null: the ring alone. */
-  readonly words: { readonly x: number; readonly y: number } | null;
-}
-
-/** What is left of a leader's lease: a solid ring that empties; broken while it is suspect; empty once it is over. */
-export function LeaseDial({ state, from, to, x, y, radius, words: at }: LeaseDialProps) {
-  const arc = useRef<SVGCircleElement>(null);
-  const words = useRef<SVGTextElement>(null);
-  useFrame((now) => {
-    const left = state === 'none' ? 0 : Math.max(0, to - now);
-    const part = to > from ? Math.min(1, left / (to - from)) : 0;
     const whole = 2 * Math.PI * radius;
-    const length = part * whole;
-    // A suspect lease is drawn in strokes as long as it lasts.
-    const strokes = Array.from({ length: Math.floor(length / 5) }, () => '3 2').join(' ');
-    const dashes = state === 'suspect' ? `${strokes} 0 ${whole}` : `${length} ${whole}`;
-    arc.current?.setAttribute('stroke-dasharray', dashes.trim());
-    const text = words.current;
-    if (text === null) return;
-    const said =
-      left === 0
-        ? state === 'none'
-          ? 'no lease'
-          : 'lease over'
-        : `${state === 'suspect' ? 'suspect' : 'lease'} ${(left / 1_000_000).toFixed(2)}\u00a0s`;
-    if (text.textContent !== said) text.textContent = said;
+    const length = to > from ? Math.min(1, left / (to - from)) * whole : 0;
+    const dashes = kind === 'suspect' ? `${'3 2 '.repeat(length / 5)}0` : length.toFixed(2);
+    arc.current?.setAttribute('stroke-dasharray', `${dashes} ${whole.toFixed(2)}`);
+    if (text.current === null || words === null) return;
+    const said = dialWordings(kind, left)[words.choice] ?? '';
+    if (text.current.textContent !== said) text.current.textContent = said;
+    text.current.toggleAttribute('data-soon', left < SOON && !isLease(kind));
   });
   return (
-    <g aria-hidden="true" data-mark="lease" data-lease={state}>
-      {at !== null && (
-        <text ref={words} className="card-small" x={at.x} y={at.y} textAnchor="end" />
+    <g
+      aria-hidden="true"
+      data-mark={isLease(kind) ? 'lease' : 'timer'}
+      data-lease={isLease(kind) ? kind : undefined}
+    >
+      {words !== null && (
+        <text
+          ref={text}
+          className="dial-words"
+          x={x - radius - 8}
+          y={y + words.size * 0.36}
+          fontSize={words.size}
+        />
       )}
-      <circle cx={x} cy={y} r={radius} className="lease-track" />
+      <circle className="dial-track" cx={x} cy={y} r={radius} />
       <circle
         ref={arc}
+        className="dial-arc"
         cx={x}
         cy={y}
         r={radius}
-        className={`lease-arc lease-${state}`}
         transform={`rotate(-90 ${x} ${y})`}
       />
     </g>
@@ -108,7 +64,7 @@ export function LeaseDial({ state, from, to, x, y, radius, words: at }: LeaseDia
 /** A disk with a write under way: a cylinder that fills. */
 export function WritingMark({ from, to, x, y }: Pick<DialProps, 'from' | 'to' | 'x' | 'y'>) {
   const level = useRef<SVGRectElement>(null);
-  useFrame((now) => {
+  useFrameAndLayout((now) => {
     const part = to > from ? Math.min(1, Math.max(0, (now - from) / (to - from))) : 1;
     level.current?.setAttribute('height', (part * 10).toFixed(2));
     level.current?.setAttribute('y', (12 - part * 10).toFixed(2));

@@ -7,7 +7,7 @@ import type { Place } from '../../kit/lane-route.ts';
 import type { VoterSet } from './ring-model.ts';
 
 /** How far the lines stay off the cards: never on one another. */
-const PAD = { old: 12, new: 19 } as const;
+const PAD = { old: 8, new: 13 } as const;
 
 export function JointSets({
   sets,

@@ -1,47 +1,45 @@
-// The lanes: two hairlines for a pair that talks, dots for a pair that is quiet, red dashes with a cross where cut. A lane can
-// be touched: by a tool, or for its menu.
+// The lanes: two hairlines for a pair that talks, dots to a store that is down or has nothing to say, and red dashes with a
+// cross where a link is cut. A click selects a link, or uses the tool in hand on it.
 
 import { memo } from 'react';
 import type { AtPoint } from '../../controls/faults/use-touch.ts';
 import type { Lane, Lanes } from '../../kit/lane-route.ts';
 import type { LinkModel } from './ring-model.ts';
-import { spotOn } from '../../kit/message-path.ts';
+import { laneLength, spotOn } from '../../kit/message-path.ts';
 
 export interface LanesViewProps {
   readonly lanes: Lanes;
   readonly links: readonly LinkModel[];
   /** Pairs of which one is no store, while something travels between them: `c1>s2`. */
   readonly busy: readonly string[];
+  readonly selected?: { readonly from: string; readonly to: string } | null;
   readonly onChoose: (a: string, b: string, at: AtPoint) => void;
 }
 
-export const LanesView = memo(function LanesView({ lanes, links, busy, onChoose }: LanesViewProps) {
+export const LanesView = memo(function LanesView(props: LanesViewProps) {
+  const { lanes, links, busy, selected, onChoose } = props;
+  const ends = [selected?.from, selected?.to];
   return (
     <g aria-hidden="true">
       {busy.map((key) => (
         <path key={key} className="lane lane-side" d={pathOf(lanes.get(key))} />
       ))}
       {links.map((link) => {
-        const there = lanes.get(`${link.a}>${link.b}`);
-        const back = lanes.get(`${link.b}>${link.a}`);
+        const { a, b } = link;
+        const there = lanes.get(`${a}>${b}`);
+        const back = lanes.get(`${b}>${a}`);
         if (there === undefined || back === undefined) return null;
-        const quiet = !link.talking && !link.cutThere && !link.cutBack;
         return (
-          <g key={`${link.a}-${link.b}`} data-link={`${link.a}-${link.b}`}>
-            {quiet ? (
-              <path className="lane lane-quiet" d={pathOf(middle(there, back))} />
-            ) : (
-              <>
-                <OneWay lane={there} cut={link.cutThere} />
-                <OneWay lane={back} cut={link.cutBack} />
-              </>
-            )}
+          <g
+            key={`${a}-${b}`}
+            data-link={`${a}-${b}`}
+            data-selected={(ends.includes(a) && ends.includes(b)) || undefined}
+          >
+            <Lines link={link} there={there} back={back} />
             <path
               className="lane-hit"
               d={pathOf(middle(there, back))}
-              onClick={({ shiftKey, clientX: x, clientY: y }) =>
-                onChoose(link.a, link.b, { shiftKey, x, y })
-              }
+              onClick={({ shiftKey, clientX: x, clientY: y }) => onChoose(a, b, { shiftKey, x, y })}
             />
           </g>
         );
@@ -50,17 +48,50 @@ export const LanesView = memo(function LanesView({ lanes, links, busy, onChoose 
   );
 });
 
-function OneWay({ lane, cut }: { lane: Lane; cut: boolean }) {
+function Lines({ link, there, back }: { link: LinkModel; there: Lane; back: Lane }) {
+  const { talking, isDown, isRequest, cutThere, cutBack } = link;
+  const isCut = cutThere || cutBack;
+  if (!talking && !isCut)
+    return <path className="lane lane-quiet" d={pathOf(middle(there, back))} />;
+  const mark = isDown ? 'link-down' : 'link';
+  if (isRequest && !isCut) return <OneWay lane={middle(there, back)} mark={mark} />;
+  return (
+    <>
+      <OneWay lane={there} mark={cutThere ? 'cut' : mark} />
+      <OneWay lane={back} mark={cutBack ? 'cut' : mark} />
+    </>
+  );
+}
+
+const LANE_CLASSES = { link: 'lane', 'link-down': 'lane lane-down', cut: 'lane lane-cut' } as const;
+
+function OneWay({ lane, mark }: { lane: Lane; mark: keyof typeof LANE_CLASSES }) {
   const spot = spotOn(lane, 0.5);
   return (
     <>
-      <path
-        className={cut ? 'lane lane-cut' : 'lane'}
-        d={pathOf(lane)}
-        {...(cut ? { 'data-mark': 'cut' } : {})}
-      />
-      {cut && <Cross x={spot.x} y={spot.y} arm={5} />}
+      <path className={LANE_CLASSES[mark]} d={pathOf(lane)} data-mark={mark} />
+      {mark === 'cut' && <Cross x={spot.x} y={spot.y} arm={5} />}
     </>
+  );
+}
+
+interface ArrowProps {
+  readonly lane: Lane;
+  readonly tone: 'request' | 'answer' | 'refusal' | 'election';
+}
+
+/** An arrow along a lane, which stays clear of the rings around both cards. */
+export function LaneArrow({ lane, tone }: ArrowProps) {
+  const clear = Math.min(0.2, 4 / (laneLength(lane) || 1));
+  const tip = spotOn(lane, 1 - clear);
+  return (
+    <g className="lane-arrow" data-says={tone}>
+      <path d={pathOf([spotOn(lane, clear), ...lane.slice(1, -1), tip])} />
+      <path
+        d="M-7 -4.5L0 0L-7 4.5"
+        transform={`translate(${tip.x} ${tip.y}) rotate(${tip.heading})`}
+      />
+    </g>
   );
 }
 

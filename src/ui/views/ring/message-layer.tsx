@@ -121,7 +121,7 @@ export const MessageLayer = memo(function MessageLayer(props: MessageLayerProps)
 const isShown = ({ lanes, region, words }: MessageLayerProps, flight: Flight): boolean =>
   lanes.has(`${flight.from}>${flight.to}`) &&
   // That nobody answers from there is plain enough.
-  !(words === 'plain' && flight.doomed?.reason === 'receiver-down') &&
+  !(words === 'plain' && flight.doomed?.reason === 'receiver-down' && flight.heldAt === null) &&
   (region === undefined || (flight.region === region && flight.message.type === 'raft'));
 
 /** A heartbeat that also confirms a read is a heartbeat to a newcomer. */
@@ -252,6 +252,8 @@ function wordsFor(
   const routine =
     (isHeartbeat(flight.kind) && flight.heldAt === null) || (isPdReport(flight) && !still);
   if (words === 'none' || routine) return [null, null];
+  if (words === 'plain' && flight.heldAt !== null)
+    return [plainLabel(flight) ?? '', fateLine(flight, now)];
   if (words === 'plain') return [flight.doomed === null ? plainLabel(flight) : null, null];
   if (words === 'full') return [messageLabel(flight.message), fateLine(flight, now)];
   if (flight.heldAt !== null) return [shortLabel(flight) ?? '', fateLine(flight, now)];

@@ -15,21 +15,20 @@ describe('the ring of the first picture', () => {
   const world = worldOf(ringFixture());
 
   test('the dead leader is down, and only its disk speaks', () => {
-    expect(card(world, 's1')).toMatchObject({ look: 'down', term: null, timer: null, votes: null });
-    expect(card(world, 's1').diskLines[1]).toBe('memory is gone');
+    expect(card(world, 's1')).toMatchObject({ look: 'down', timer: null, votes: null });
+    expect(card(world, 's1').ariaLabel).toMatch(/^S1, down, on disk: term 6, log to \d+$/);
   });
 
   test('the candidate has its own vote, one is coming, one never will', () => {
-    expect(card(world, 's2')).toMatchObject({ look: 'candidate', term: 7 });
+    expect(card(world, 's2')).toMatchObject({ look: 'candidate', numbers: { term: 7 } });
     expect(card(world, 's2').votes?.map((vote) => vote.state)).toEqual(['none', 'has', 'coming']);
   });
 
   test('the voter says whom it voted for', () => {
     expect(card(world, 's3')).toMatchObject({
       look: 'follower',
-      note: 'voted for S2',
-      lastIndex: 12,
-      commit: 11,
+      votedFor: 's2',
+      numbers: { lastIndex: 12, commit: 11 },
     });
   });
 

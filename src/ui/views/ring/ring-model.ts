@@ -1,8 +1,9 @@
-// What the ring shows of a world: one plain card per store, client and driver, and the state of each lane. Messages are
-// drawn apart, once a frame.
+// The facts behind the cards of one Region: each store, client and PD, and the state of each link. Messages are drawn apart,
+// once a frame.
 
 import { assertNever } from '../../../base/assert.ts';
 import { printWhat } from '../../../lab/commands/clients.ts';
+import { t } from '../../../language/translate.ts';
 import type { ClientState, Operation } from '../../../projections/state/clients.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import type { Replica, Role } from '../../../projections/state/raft.ts';
@@ -10,7 +11,7 @@ import { fateOf } from '../../../projections/programs/wire.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import { answerWords } from '../../../projections/programs/wire-words.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { storeOfPeer } from '../../../projections/cluster/region.ts';
 import { isPdGroup } from '../../../projections/cluster/pd-group.ts';
 import { votersWho, votesOf } from '../../../projections/raft/vote.ts';
@@ -24,7 +25,7 @@ import {
 } from '../../../projections/cluster/questions.ts';
 import { backOffShort } from '../../../projections/clients/failure-words.ts';
 import { cutWords } from '../../../projections/cluster/reach-words.ts';
-import { commas, nodeName, plural } from '../../../projections/state/format.ts';
+import { commas, nodeName, series, shown } from '../../../projections/state/format.ts';
 import { lagOf, roleOf } from '../../../projections/raft/replica-status.ts';
 import { operationStatus } from '../../../projections/clients/operation-status.ts';
 import { storeStatus, type StoreStatus } from '../../../projections/cluster/store-status.ts';
@@ -33,24 +34,20 @@ import { installWords } from '../../controls/raft/progress-words.ts';
 import { outcomeWord, servedWord } from '../../kit/words.ts';
 import { memberModels } from '../pd/member-model.ts';
 import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../world/readings.ts';
-import { culpritOf } from '../../../projections/rules/written-words.ts';
+import type { DialModel } from './dial-words.ts';
 
 /** What a card looks like. `starting`: it runs and has no replica. */
 export type CardLook = Role | 'starting' | 'down' | 'destroyed';
 
 export type StoreCardModel = ReturnType<typeof storeCard>;
 
-export interface LeaseDialModel {
-  readonly state: 'valid' | 'suspect' | 'none';
-  readonly from: Micros;
-  readonly to: Micros;
-}
+export const isOut = (look: CardLook): boolean => look === 'down' || look === 'destroyed';
 
 /** While the configuration is joint: who votes on one side, and how many of them decide. */
 export interface VoterSet {
   readonly side: 'old' | 'new';
   readonly nodes: readonly NodeId[];
-  /** `old 2 of 3` */
+  /** For example, “old voters: 2 of 3”. */
   readonly words: string;
 }
 
@@ -61,6 +58,9 @@ export interface ClientCardModel {
   readonly asks: string | null;
   readonly tone: 'quiet' | 'waits' | 'ok' | 'unsure' | 'failed';
   readonly answer: string | null;
+  /** The answer in a word, or the value that was read. */
+  readonly state: string | null;
+  readonly isRead: boolean;
   /** Which of its links are cut, in words; null: none is. */
   readonly cut: string | null;
   readonly ariaLabel: string;
@@ -70,11 +70,24 @@ export interface PdCardModel {
   readonly node: NodeId;
   readonly status: NodeState['status'];
   readonly line: string;
+  readonly cut: string | null;
   readonly ariaLabel: string;
 }
 
 export type RingModel = ReturnType<typeof ringModel>;
-export type LinkModel = RingModel['links'][number];
+
+export interface LinkModel {
+  readonly a: NodeId;
+  readonly b: NodeId;
+  /** Two stores that have nothing to say to each other get only a faint line. */
+  readonly talking: boolean;
+  /** One of its ends is down. */
+  readonly isDown?: boolean;
+  /** It joins a client to a store, and is drawn as one line. */
+  readonly isRequest?: boolean;
+  readonly cutThere: boolean;
+  readonly cutBack: boolean;
+}
 
 /** A follower that is further behind than this says so instead of its role. */
 const LAG_WORTH_A_WORD = 4;
@@ -90,9 +103,8 @@ export function ringModel(world: World, region: RegionId) {
     members: memberModels(world),
     memberLinks: memberLinks(world),
     links: linksOf(world, stores, region),
-    /** `3 replicas` · `3 voters, 1 learner` */
-    replicas: replicasWords(world, region),
-    /** The old and the new voters; none where it is not joint. */
+    isCreated: world.regions[region] !== undefined,
+    /** The old and the new voters. It is empty unless the configuration is joint. */
     sets: voterSets(world, region),
   };
 }
@@ -100,7 +112,7 @@ export function ringModel(world: World, region: RegionId) {
 /** The card, and the same in words, for screen readers. */
 function storeCard(world: World, node: NodeState, region: RegionId) {
   const card = cardOf(world, node, region);
-  return { ...card, ariaLabel: cardSays(card, world.replicas[node.id]?.[region] ?? null) };
+  return { ...card, ariaLabel: cardSays(card) };
 }
 
 function cardOf(world: World, node: NodeState, region: RegionId) {
@@ -117,15 +129,15 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
     look,
     paused,
     /** The role in a word, in full and for narrow cards. */
-    word: paused ? `${word}, paused` : word,
+    word: paused ? t('{role}, paused', { role: word }) : word,
     shortWord:
       paused || look === 'pre-candidate'
         ? shortStandingWord(paused ? 'paused' : 'pre-candidate')
         : word,
-    term: alive ? (replica?.term ?? null) : null,
-    note: alive ? noteOf(replica) : null,
-    lastIndex: replica?.log.lastIndex ?? 0,
-    commit: replica?.commit ?? 0,
+    hasReplica: replica !== null,
+    numbers: replica === null || look === 'destroyed' ? null : numbersOf(replica, alive),
+    votedFor:
+      alive && replica?.role === 'follower' && replica.leader === null ? replica.votedFor : null,
     votes: alive && replica !== null ? votesOf(world, replica) : null,
     /** The election timer: when it was set and when it runs out. */
     timer:
@@ -137,40 +149,45 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
         : null,
     /** Of a leader: until when it may answer reads alone. */
     lease: alive && replica !== null ? leaseDial(world, replica) : null,
-    learner: replica !== null && replica.members.learners.includes(replica.peer),
+    isLearner: replica !== null && replica.members.learners.includes(replica.peer),
     /** The snapshot that it takes in, and how far that is. */
     installing: alive && replica !== null ? installWords(replica) : null,
     /** The oldest synced write under way. */
     writing: write && alive ? { from: write.startedAt, to: write.durableAt } : null,
-    /** Of a store that is down: what its disk holds. */
-    diskLines: alive ? [] : diskLines(world, node, replica, false),
-    shortDiskLines: alive ? [] : diskLines(world, node, replica, true),
-    regionExists: world.regions[region] !== undefined,
   };
 }
+
+/** A store that is down has only what its disk holds. */
+const numbersOf = ({ term, log, commit, disk }: Replica, isRunning: boolean) =>
+  isRunning
+    ? { term, lastIndex: log.lastIndex, commit }
+    : { term: disk.term, lastIndex: disk.lastIndex, commit };
 
 const lookOf = ({ kind }: StoreStatus, replica: Replica | null): CardLook =>
   kind === 'destroyed' || kind === 'down' ? kind : (replica?.role ?? 'starting');
 
 function cardWord(world: World, look: CardLook, replica: Replica | null, region: RegionId): string {
-  if (look === 'starting') return world.regions[region] === undefined ? 'starting' : 'no replica';
-  if (look === 'destroyed') return 'disk gone';
+  if (look === 'starting')
+    return world.regions[region] === undefined ? t('starting') : t('no replica');
+  if (look === 'destroyed') return t('disk gone');
   if (look !== 'follower' || replica === null) return standingWord(look);
   const role = roleOf(replica);
   const lag = lagOf(replica, leaderOf(world, region));
-  return role === 'follower' && lag > LAG_WORTH_A_WORD ? `lags ${commas(lag)}` : standingWord(role);
+  return role === 'follower' && lag > LAG_WORTH_A_WORD
+    ? t('lags {lag, number}', { lag })
+    : standingWord(role);
 }
 
-function leaseDial(world: World, replica: Replica): LeaseDialModel | null {
+function leaseDial(world: World, replica: Replica): DialModel | null {
   if (replica.role !== 'leader') return null;
   const lease = leaseOf(world, replica);
   return lease === null
-    ? { state: 'none', from: 0, to: 0 }
-    : { state: lease.state, from: lease.from, to: lease.until };
+    ? { kind: 'none', from: 0, to: 0 }
+    : { kind: lease.state, from: lease.from, to: lease.until };
 }
 
 /** Who votes on each side, while there are two. */
-function voterSets(world: World, region: RegionId): VoterSet[] {
+export function voterSets(world: World, region: RegionId): VoterSet[] {
   const replicas = replicasOf(world, region);
   const known = world.regions[region]?.region;
   return majoritiesOf(membersIn(world, region)).flatMap(({ side, voters, needed }) => {
@@ -179,78 +196,94 @@ function voterSets(world: World, region: RegionId): VoterSet[] {
       const store = storeOfPeer(known, peer) ?? replicas.find((each) => each.peer === peer)?.store;
       return store === undefined ? [] : [store];
     });
-    return [{ side, nodes, words: `${side} ${needed} of ${voters.length}` }];
+    const values = { needed, count: voters.length };
+    const words =
+      side === 'old'
+        ? t('old voters: {needed} of {count}', values)
+        : t('new voters: {needed} of {count}', values);
+    return [{ side, nodes, words }];
   });
 }
 
-function replicasWords(world: World, region: RegionId): string {
-  const { learners } = membersIn(world, region);
+export function replicasWords(world: World, region: RegionId): string {
+  const learners = membersIn(world, region).learners.length;
   const voters = votersIn(membersIn(world, region)).length;
-  if (learners.length === 0) return plural(voters || replicasOf(world, region).length, 'replica');
-  return `${plural(voters, 'voter')}, ${plural(learners.length, 'learner')}`;
+  if (learners > 0)
+    return t(
+      '{voters, plural, one {# voter} other {# voters}}, {learners, plural, one {# learner} other {# learners}}',
+      { voters, learners },
+    );
+  const count = voters || replicasOf(world, region).length;
+  return t('{count, plural, one {# replica} other {# replicas}}', { count });
 }
 
-function noteOf(replica: Replica | null): string | null {
-  if (replica === null || replica.role !== 'follower') return null;
-  if (replica.leader !== null || replica.votedFor === null) return null;
-  return `voted for ${nodeName(replica.votedFor)}`;
-}
-
-function diskLines(
-  world: Pick<World, 'hasStrayed'>,
-  node: NodeState,
-  replica: Replica | null,
-  short: boolean,
-): string[] {
-  if (node.status === 'destroyed') return [short ? 'disk gone' : 'its disk is gone'];
-  if (node.panic !== null) return [`stopped by ${culpritOf(world)}`, 'its disk is intact'];
-  if (replica === null) return ['no replica here', 'memory is gone'];
-  const what = short ? '' : `term ${commas(replica.disk.term)}, log `;
-  return [`disk: ${what}to ${commas(replica.disk.lastIndex)}`, 'memory is gone'];
-}
-
-function cardSays(card: ReturnType<typeof cardOf>, replica: Replica | null): string {
-  const parts = [card.name, card.word];
-  if (card.term !== null) parts.push(`term ${card.term}`);
-  if (card.diskLines.length > 0) parts.push(...card.diskLines);
-  else if (replica !== null)
-    parts.push(`log to ${commas(card.lastIndex)}`, `commit ${commas(card.commit)}`);
-  if (card.votes !== null)
-    parts.push(`${votersWho(card.votes, 'has').length} of ${card.votes.length} votes`);
-  return parts.join(', ');
+function cardSays({ name, word, look, numbers, votes }: ReturnType<typeof cardOf>): string {
+  const parts = [name, word];
+  if (numbers !== null) {
+    const term = commas(numbers.term);
+    const log = commas(numbers.lastIndex);
+    const commit = commas(numbers.commit);
+    parts.push(
+      look === 'down'
+        ? t('on disk: term {term}, log to {log}', { term, log })
+        : t('term {term}, log to {log}, commit {commit}', { term, log, commit }),
+    );
+  }
+  if (votes !== null) {
+    const count = votersWho(votes, 'has').length;
+    parts.push(t('{count} of {voters} votes', { count, voters: votes.length }));
+  }
+  return series(parts);
 }
 
 export function clientCard(world: World, node: NodeState): ClientCardModel {
   const card = clientAtWork(world, node);
   const cut = cutWords(world, node.id);
-  return { ...card, cut, ariaLabel: cut === null ? card.ariaLabel : `${card.ariaLabel}, ${cut}` };
+  return { ...card, cut, ariaLabel: cut === null ? card.ariaLabel : series([card.ariaLabel, cut]) };
 }
 
-function clientAtWork(world: World, node: NodeState): Omit<ClientCardModel, 'cut'> {
-  const client = world.clients[node.id];
+const statusWord = (status: NodeState['status']): string =>
+  standingWord(status === 'paused' ? status : 'down');
+
+function clientAtWork(world: World, { id, status }: NodeState): Omit<ClientCardModel, 'cut'> {
+  const client = world.clients[id];
   const operation = client === undefined ? undefined : newestOf(client);
-  const base = { node: node.id, status: node.status };
-  if (node.status !== 'up')
-    return {
-      ...base,
-      asks: node.status,
-      answer: null,
-      tone: 'failed',
-      ariaLabel: `Client ${node.id}, ${node.status}`,
-    };
-  if (world.program?.client === node.id)
-    return { ...base, ...programAtWork(world, world.program.newest) };
-  if (operation === undefined)
-    return {
-      ...base,
-      asks: null,
-      answer: null,
-      tone: 'quiet',
-      ariaLabel: `Client ${node.id}, idle`,
-    };
+  const idle = { node: id, status, asks: null, answer: null, state: null, isRead: false };
+  const labelled = (doing: string) => t('Client {client}, {doing}', { client: id, doing });
+  if (status !== 'up') {
+    const word = statusWord(status);
+    return { ...idle, asks: word, tone: 'failed', ariaLabel: labelled(word) };
+  }
+  if (world.program?.client === id) {
+    const work = programAtWork(world, world.program.newest);
+    return { ...idle, ...work, state: STATES[work.tone]() };
+  }
+  if (operation === undefined) return { ...idle, tone: 'quiet', ariaLabel: labelled(t('idle')) };
   const asks = printWhat(operation.request);
   const { tone, answer } = answerOf(operation);
-  return { ...base, asks, tone, answer, ariaLabel: `Client ${node.id}, ${asks}, ${answer}` };
+  const found = foundBy(operation);
+  const state = found ?? STATES[tone]();
+  const ariaLabel = labelled(series([asks, answer]));
+  return { ...idle, asks, tone, answer, state, isRead: found !== null, ariaLabel };
+}
+
+const STATES = {
+  waits: () => t('waiting'),
+  ok: () => t('done'),
+  unsure: () => t('unknown'),
+  failed: () => t('failed'),
+} as const;
+
+/** What an operation found, if there is more to say than that it is done. */
+function foundBy({ outcome }: Operation): string | null {
+  if (outcome?.status !== 'ok') return null;
+  const { result } = outcome;
+  if (result.type === 'get')
+    return result.value === null ? t('not found') : t('= {value}', { value: shown(result.value) });
+  if (result.type === 'cas') return result.succeeded ? null : t('no swap');
+  if (result.type !== 'scan' && result.type !== 'keys') return null;
+  const count = (result.type === 'scan' ? result.pairs : result.keys).length;
+  return t('{count, plural, one {# key} other {# keys}}', { count });
 }
 
 const FATE_TONES = { open: 'waits', ok: 'ok', retry: 'waits', error: 'failed' } as const;
@@ -258,30 +291,38 @@ const FATE_TONES = { open: 'waits', ok: 'ok', retry: 'waits', error: 'failed' } 
 function programAtWork(world: World, newest: Exchange) {
   const fate = fateOf(newest);
   const answer =
-    fate === 'open' ? `waiting for ${nodeName(newest.to)}` : answerWords(world, newest);
+    fate === 'open'
+      ? t('waiting for {node}', { node: nodeName(newest.to) })
+      : answerWords(world, newest);
   const asks = newest.rpc;
-  return { asks, answer, tone: FATE_TONES[fate], ariaLabel: `Your program, ${asks}, ${answer}` };
+  return {
+    asks,
+    answer,
+    tone: FATE_TONES[fate],
+    ariaLabel: series([t('Your program'), asks, answer]),
+  };
 }
 
 const newestOf = (client: ClientState): Operation | undefined =>
   client.open.at(-1) ?? client.ended.at(-1);
 
-function answerOf(operation: Operation): Pick<ClientCardModel, 'tone' | 'answer'> {
+function answerOf(operation: Operation): { tone: keyof typeof STATES; answer: string } {
   const status = operationStatus(operation);
   switch (status.kind) {
     case 'asking-pd':
       return {
         tone: 'waits',
-        answer: status.wants === 'region' ? 'asking PD for the Region' : 'waiting for PD',
+        answer:
+          status.wants === 'region' ? t('asking PD for the Region') : t('waiting for a timestamp'),
       };
     case 'waiting':
-      return { tone: 'waits', answer: `waiting for ${nodeName(status.store)}` };
+      return { tone: 'waits', answer: t('waiting for {node}', { node: nodeName(status.store) }) };
     case 'retrying':
       return { tone: 'waits', answer: backOffShort(status.backoff.kind, status.backoff.error) };
     case 'abandoned':
-      return { tone: 'failed', answer: 'the client lost power' };
+      return { tone: 'failed', answer: t('the client lost power') };
     case 'unknown':
-      return { tone: 'unsure', answer: 'unknown' };
+      return { tone: 'unsure', answer: t('unknown') };
     case 'ok':
     case 'failed': {
       const parts = [outcomeWord(operation, status.outcome), servedWord(operation)];
@@ -291,21 +332,23 @@ function answerOf(operation: Operation): Pick<ClientCardModel, 'tone' | 'answer'
   return assertNever(status);
 }
 
-function pdCard(world: World, node: NodeState, region: RegionId): PdCardModel {
+function pdLine(world: World, { status }: NodeState, region: RegionId): string {
+  if (status !== 'up') return statusWord(status);
   const known = world.pd.regions[region];
-  const line =
-    node.status !== 'up'
-      ? node.status
-      : known === undefined
-        ? Object.keys(world.pd.regions).length === 0
-          ? 'no Region yet'
-          : 'leader: unknown'
-        : `routes to ${nodeName(`s${known.leader.storeId}`)}`;
-  return { node: node.id, status: node.status, line, ariaLabel: `Placement driver, ${line}` };
+  if (known !== undefined)
+    return t('routes to {store}', { store: nodeName(`s${known.leader.storeId}`) });
+  return Object.keys(world.pd.regions).length === 0 ? t('no Region yet') : t('leader: unknown');
+}
+
+function pdCard(world: World, node: NodeState, region: RegionId): PdCardModel {
+  const line = pdLine(world, node, region);
+  const cut = cutWords(world, node.id);
+  const ariaLabel = series([t('Placement driver'), line, ...(cut === null ? [] : [cut])]);
+  return { node: node.id, status: node.status, line, cut, ariaLabel };
 }
 
 /** Neighbors in a group of three, and any two members whose link is cut while one of them has others. */
-function memberLinks(world: World) {
+function memberLinks(world: World): LinkModel[] {
   const members = memberModels(world);
   return members.flatMap((a, i) =>
     members.slice(i + 1).flatMap((b, j) => {
@@ -319,16 +362,19 @@ function memberLinks(world: World) {
 }
 
 /** Each pair of stores: talking (two lanes), quiet (dots), or cut one way or both. */
-function linksOf(world: World, stores: readonly NodeState[], region: RegionId) {
+function linksOf(world: World, stores: readonly NodeState[], region: RegionId): LinkModel[] {
   const centre = candidateOf(world, region) ?? lastLeaderOf(world, region);
   const talk = (a: NodeId, b: NodeId) =>
     world.flights.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
   const leaders = new Set([centre?.store, leaderOf(world, region)?.store]);
+  const holders = new Set(replicasOf(world, region).map(({ store }) => store));
+  const isLed = (a: NodeId, b: NodeId) => leaders.has(a) && holders.has(b);
   return stores.flatMap((a, i) =>
     stores.slice(i + 1).map((b) => ({
       a: a.id,
       b: b.id,
-      talking: stores.length <= 3 || leaders.has(a.id) || leaders.has(b.id) || talk(a.id, b.id),
+      talking: stores.length <= 3 || isLed(a.id, b.id) || isLed(b.id, a.id) || talk(a.id, b.id),
+      isDown: !isAlive(world, a.id) || !isAlive(world, b.id),
       cutThere: isCut(world, a.id, b.id),
       cutBack: isCut(world, b.id, a.id),
     })),

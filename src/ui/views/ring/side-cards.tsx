@@ -1,86 +1,162 @@
-// Clients and the placement driver: small cards in the corners of the ring.
+// The small cards of clients and of PD.
 
 import { memo, type PropsWithChildren } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
+import { clippedTo, codeWidth, textWidth } from '../../kit/text-width.ts';
 import { clipped } from '../../kit/words.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { CLIENT_HEIGHT } from './arrangements.ts';
 import type { ClientCardModel, PdCardModel } from './ring-model.ts';
 
 interface SideProps<Card> {
   readonly card: Card;
   readonly box: Box;
   readonly selected: boolean;
-  readonly onChoose: (node: string) => void;
+  readonly onChoose: (node: string, keep: boolean) => void;
 }
 
-export const ClientCard = memo(function ClientCard(props: SideProps<ClientCardModel>) {
-  const { card, box } = props;
-  const tall = box.height >= 56;
-  const lines = [
-    {
-      text: card.asks ?? 'idle',
-      className: card.asks === null ? 'card-small' : 'side-code',
-    },
-    { text: card.answer ?? '', className: `card-small answer-${card.tone}` },
-  ];
+interface ClientProps extends SideProps<ClientCardModel> {
+  /** It can be given requests here. Its card then says in a word what came of the last one. */
+  readonly takesRequests?: boolean;
+}
+
+/** A lower card has only one line. */
+const isChip = ({ height }: Box): boolean => height < 56;
+const padOf = ({ width }: Box): number => (width < 80 ? 6 : width < 136 ? 10 : 14);
+
+const arrowAt = (x: number, y: number): string => `M${x} ${y}h12m-5 -5l5 5l-5 5`;
+
+export const ClientCard = memo(function ClientCard(props: ClientProps) {
+  const { card, box, takesRequests = false } = props;
+  const pad = padOf(box);
+  const hasThreeLines = !takesRequests && !isChip(box);
+  const line = isChip(box) ? box.height / 2 + 5 : hasThreeLines ? 21 : 26;
+  const afterName = pad + 27 + textWidth(card.node, 14, true);
+  const room = box.width - afterName - pad / 2;
+  const cut = card.cut !== null && (textWidth(card.cut, 12, true) <= room ? card.cut : t('cut'));
   return (
-    <SideFrame {...props}>
-      <path className="side-mark" d="M13 10l6 6-6 6-6-6z" />
-      <text className="side-name" x="26" y="21">
+    <SideFrame {...props} isFaulty={card.cut !== null || card.status !== 'up'}>
+      {card.answer !== null && <title>{card.answer}</title>}
+      <path className="side-mark" d={`M${pad + 6} ${line - 11}l6 6-6 6-6-6z`} />
+      <text className="side-name" x={pad + (pad < 10 ? 16 : 20)} y={line}>
         {card.node}
       </text>
-      {card.cut !== null && (
-        <rect className="side-cut" width={box.width} height={box.height} rx="6" />
-      )}
-      {(tall || card.cut !== null) && (
-        <text className={`card-small ${card.cut === null ? '' : 'answer-failed'}`} x="46" y="21">
-          {card.cut === null ? 'client' : cutLabel(card.cut, box.width - 50)}
+      {cut !== false && room > 20 && (
+        <text className="card-small answer-failed" x={afterName} y={line}>
+          {cut}
         </text>
       )}
-      {(tall ? lines : lines.slice(card.answer === null ? 0 : 1)).map((line, i) => (
-        <text key={i} className={line.className} x="10" y={38 + i * 17}>
-          {fitted(line.text, box.width - 18, line.className === 'side-code')}
+      {cut === false && isChip(box) && <ChipWords {...props} x={afterName} y={line} />}
+      {cut === false && !isChip(box) && (
+        <text className="side-word" x={afterName} y={line}>
+          {t('client')}
         </text>
-      ))}
+      )}
+      {!isChip(box) && (hasThreeLines ? <LongRequest {...props} /> : <ShortRequest {...props} />)}
+      {box.height >= CLIENT_HEIGHT.full && (
+        <g className="client-foot" transform={`translate(0 ${CLIENT_HEIGHT.brief})`}>
+          <path className="client-line" d={`M0 0H${box.width}`} />
+          <path className="client-arrow" d={arrowAt(pad, 19)} />
+          <text className="client-offer" x={pad + 22} y={23.5}>
+            {t('Write or read')}
+          </text>
+        </g>
+      )}
     </SideFrame>
   );
 });
+
+/** One line offers a request, unless the last one still needs attention. */
+function ChipWords(props: ClientProps & { readonly x: number; readonly y: number }) {
+  const { card, box, takesRequests, x, y } = props;
+  const room = box.width - x - 8;
+  const offer = t('Write or read');
+  const isAtRest = card.tone === 'quiet' || (card.tone === 'ok' && !card.isRead);
+  if (takesRequests === true && isAtRest && textWidth(offer, 13) + 24 <= room)
+    return (
+      <g className="client-foot">
+        <text className="client-offer" x={x} y={y}>
+          {offer}
+        </text>
+        <path className="client-arrow" d={arrowAt(box.width - 26, y - 5)} />
+      </g>
+    );
+  const words = [card.answer, card.state].find(
+    (each) => each !== null && textWidth(each, 12, true) <= room,
+  );
+  return (
+    <text className={`card-small answer-${card.tone}`} x={x} y={y}>
+      {card.tone === 'ok' && !card.isRead && room > 32 ? card.state : words}
+    </text>
+  );
+}
+
+function ShortRequest({ card, box }: ClientProps) {
+  const pad = padOf(box);
+  const room = box.width - 2 * pad;
+  const state = clippedTo(card.state ?? '', 13, room * 0.55, true);
+  const letters = (room - textWidth(state, 13, true) - 6) / codeWidth('x', 13);
+  return (
+    <>
+      <text className={card.asks === null ? 'side-word' : 'side-code'} x={pad} y={50}>
+        {card.asks === null ? t('no request yet') : clipped(card.asks, Math.floor(letters))}
+      </text>
+      <text className={`client-state answer-${card.tone}`} x={box.width - pad} y={50}>
+        {state}
+      </text>
+    </>
+  );
+}
+
+function LongRequest({ card, box }: ClientProps) {
+  const pad = padOf(box);
+  const room = box.width - pad - 6;
+  return (
+    <>
+      <text className={card.asks === null ? 'card-small' : 'side-code'} x={pad} y={38}>
+        {clipped(card.asks ?? t('idle'), Math.floor(room / codeWidth('x', 13)))}
+      </text>
+      <text className={`card-small answer-${card.tone}`} x={pad} y={55}>
+        {clippedTo(card.answer ?? '', 12, room, true)}
+      </text>
+    </>
+  );
+}
 
 export const PdCard = memo(function PdCard(props: SideProps<PdCardModel>) {
   const { card, box } = props;
+  const pad = padOf(box);
+  const line = isChip(box) ? box.height / 2 + 5 : box.height / 2 - 7;
+  const isOut = card.status !== 'up';
+  const fault = isOut && isChip(box) ? card.line : card.cut;
+  const word = fault ?? t('planner');
+  const x = pad + 47;
   return (
-    <SideFrame {...props}>
-      <rect className="side-mark" x="9" y="9" width="11" height="11" rx="1.5" />
-      <text className="side-name" x="26" y="20">
-        PD
+    <SideFrame {...props} isFaulty={isOut || card.cut !== null}>
+      <rect className="side-mark" x={pad + 1} y={line - 10.5} width="11" height="11" rx="1.5" />
+      <text className="side-name" x={pad + 20} y={line}>
+        {t('PD')}
       </text>
-      {box.height >= 44 && (
-        <text className="card-small" x="9" y="37">
-          {fitted(card.line, box.width - 16)}
+      {x + textWidth(word, 13) <= box.width - 4 && (
+        <text className={fault === null ? 'side-word' : 'side-word answer-failed'} x={x} y={line}>
+          {word}
+        </text>
+      )}
+      {!isChip(box) && (
+        <text className={isOut ? 'side-line answer-failed' : 'side-line'} x={pad} y={line + 24}>
+          {clippedTo(card.line, 13, box.width - pad - 4)}
         </text>
       )}
     </SideFrame>
   );
 });
 
-const cutLabel = (cut: string, room: number): string =>
-  textWidth(cut, 12, true) <= room ? cut : 'cut';
+type FrameProps = SideProps<ClientCardModel | PdCardModel> & { readonly isFaulty: boolean };
 
-/** The text, shortened until it fits. */
-function fitted(text: string, room: number, code = false): string {
-  if (code) return clipped(text, Math.max(3, Math.floor(room / CODE_WIDTH)));
-  let most = text.length;
-  while (most > 3 && textWidth(clipped(text, most), 12) > room) most--;
-  return clipped(text, most);
-}
-
-/** All letters of code are as wide. */
-const CODE_WIDTH = 7.25;
-
-function SideFrame(props: PropsWithChildren<SideProps<ClientCardModel | PdCardModel>>) {
-  const { card, box, selected, onChoose, children } = props;
-  const ring = { x: -5, y: -5, width: box.width + 10, height: box.height + 10, rx: 9 };
+function SideFrame(props: PropsWithChildren<FrameProps>) {
+  const { card, box, selected, isFaulty, onChoose, children } = props;
+  const { width, height } = box;
   return (
     <g
       className="side-card"
@@ -88,12 +164,11 @@ function SideFrame(props: PropsWithChildren<SideProps<ClientCardModel | PdCardMo
       aria-label={card.ariaLabel}
       aria-pressed={selected}
       data-node={card.node}
-      {...button(() => onChoose(card.node))}
+      {...button(({ shiftKey }) => onChoose(card.node, shiftKey))}
     >
-      <rect className="card-focus" {...ring} />
-      {selected && <rect className="card-selected" {...ring} />}
-      <rect className="card-halo" width={box.width} height={box.height} rx="6" />
-      <rect className="side-ground" width={box.width} height={box.height} rx="6" />
+      <rect className="card-focus" x={-4} y={-4} width={width + 8} height={height + 8} rx={10} />
+      <rect className="side-ground" width={width} height={height} rx="6" />
+      {isFaulty && <rect className="side-cut" width={width} height={height} rx="6" />}
       {children}
     </g>
   );

@@ -11,6 +11,7 @@ import type { EntryBox, SideClient, SideStore } from './sides-model.ts';
 interface CardProps<Card> {
   readonly card: Card;
   readonly box: Box;
+  readonly isSelected: boolean;
   readonly onChoose: (node: string, keep: boolean) => void;
 }
 
@@ -34,8 +35,6 @@ export function entryPlace(card: Box, n: number): Box {
   return { x: left + n * (width + space), y: card.height - pad - height, width, height };
 }
 
-const RING = { gap: 3.5, radius: 9 };
-
 function entryLabel({ index, has, top, bottom, isWrite }: EntryBox): string {
   if (has === 'no') return `no entry ${index}`;
   return `entry ${index} ${top}${isWrite ? ' =' : ''} ${bottom}${has === 'yes' ? '' : ' (not committed)'}`;
@@ -44,7 +43,7 @@ function entryLabel({ index, has, top, bottom, isWrite }: EntryBox): string {
 const roleWords = ({ word, wasLeader }: SideStore): string =>
   wasLeader ? `${word}, was the leader` : word;
 
-export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
+export function SideStoreCard({ card, box, isSelected, onChoose }: CardProps<SideStore>) {
   const { node, boxes, struck } = card;
   const contents = [
     ...boxes.map(entryLabel),
@@ -58,8 +57,8 @@ export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
       box={box}
       looks={[card.look]}
       isInPartition
-      sizes={{ row: isRow(box) }}
-      ring={RING}
+      isRow={isRow(box)}
+      isSelected={isSelected}
       onChoose={onChoose}
       heading={<Heading card={card} box={box} />}
     >
@@ -70,7 +69,7 @@ export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
   );
 }
 
-type HeadingProps = Omit<CardProps<SideStore>, 'onChoose'>;
+type HeadingProps = Pick<CardProps<SideStore>, 'card' | 'box'>;
 
 /** In a card that is one row high, the name and the role are to the left of the entries. */
 function RowHeading({ card: { node, struck, shortWord }, box }: HeadingProps) {
@@ -149,7 +148,7 @@ function Entry({ entry, place }: { readonly entry: EntryBox; readonly place: Box
   );
 }
 
-export function SideClientCard({ card, box, onChoose }: CardProps<SideClient>) {
+export function SideClientCard({ card, box, isSelected, onChoose }: CardProps<SideClient>) {
   const { node, does, tone } = card;
   const isLow = box.height < 50;
   const state = isLow ? (card.shortState ?? card.state) : card.state;
@@ -172,8 +171,8 @@ export function SideClientCard({ card, box, onChoose }: CardProps<SideClient>) {
       label={`${node} ${does}: ${card.state}`}
       box={box}
       isInPartition
-      sizes={{ row: isLow }}
-      ring={RING}
+      isRow={isLow}
+      isSelected={isSelected}
       onChoose={onChoose}
       heading={heading}
     >

@@ -35,6 +35,7 @@ export const SidesView = memo(function SidesView({ width, height }: Pick<Box, 'w
   const keepsSecret = useScene(hasQuestionAhead);
   const tool = useViewer((viewer) => viewer.tool);
   const { chooseNode } = useTouch(tool);
+  const selected = useViewer(({ selection }) => selection?.type === 'node' && selection.node);
   const names = JSON.stringify(
     model.sides.map(({ clients, stores }) => ({
       clients: clients.map(({ node }) => node),
@@ -48,7 +49,9 @@ export const SidesView = memo(function SidesView({ width, height }: Pick<Box, 'w
   const placed = <Card extends { readonly node: string }>(cards: readonly Card[]) =>
     cards.flatMap((card) => {
       const box = layout.boxes.get(card.node);
-      return box === undefined ? [] : [{ card, box, onChoose: chooseNode }];
+      return box === undefined
+        ? []
+        : [{ card, box, isSelected: card.node === selected, onChoose: chooseNode }];
     });
   return (
     <svg

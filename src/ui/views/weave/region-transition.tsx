@@ -30,10 +30,10 @@ let leaves: Leaves | null = null;
 function placesIn(root: Element, region: number): Places {
   const places = new Map<string, Stood>();
   for (const card of root.querySelectorAll('.ring .card')) {
-    const ground = card.querySelector('.card-ground') ?? card;
+    const ground = card.querySelector('.learn-ground') ?? card;
     places.set((card as SVGElement).dataset['node'] ?? '', {
       box: ground.getBoundingClientRect(),
-      leads: card.classList.contains('card-leader'),
+      leads: card.classList.contains('learn-leader'),
     });
   }
   for (const cell of root.querySelectorAll<HTMLElement>('.weave-cell')) {

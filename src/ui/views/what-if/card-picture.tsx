@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react';
 import { keyPairs } from '../../../lab/what-if/data.ts';
+import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { Box } from '../../kit/geometry.ts';
@@ -12,8 +13,10 @@ import { textWidth } from '../../kit/text-width.ts';
 import { useSize, type Size } from '../../kit/use-size.ts';
 import { regionShown } from '../../world/readings.ts';
 import { cardsModel, type LearnCard } from '../cards/card-model.ts';
+import { useNodes } from '../cards/cards-picture.tsx';
 import { LearnStoreCard } from '../cards/learn-card.tsx';
-import { layoutCards } from '../ring/cluster-layout.ts';
+import { Middle } from '../cards/middle.tsx';
+import { layoutCluster } from '../ring/cluster-layout.ts';
 import { LanesView } from '../ring/lanes-view.tsx';
 import { MessageMark } from '../ring/message-mark.tsx';
 
@@ -38,6 +41,7 @@ export function CardPicture(props: PictureProps) {
 }
 
 const modelOf = (world: World) => cardsModel(world, world.at, regionShown(world, null));
+const CARD: Size = { width: 300, height: 140 };
 const NONE: readonly string[] = [];
 const ignore = (): void => undefined;
 
@@ -56,20 +60,14 @@ function Cards({
     () => keyPairs(world, beside).every(({ yours, other }) => yours.value === other.value),
     [world, beside],
   );
-  const names = model.cards.map(({ node }) => node).join(' ');
-  // A small picture is drawn larger and scaled down, because the cards' type has fixed sizes.
-  const isMany = model.cards.length > 3;
-  const scale = Math.max(1, (isMany ? 560 : 380) / size.width, (isMany ? 470 : 290) / size.height);
-  const width = size.width * scale;
-  const height = size.height * scale;
+  const nodes = useNodes(model);
+  const { width, height } = size;
   const layout = useMemo(() => {
-    const isNarrow = width < 760 || height < 440 || isMany;
-    const card = isNarrow ? ([Math.min(220, width / 2 - 22), 118] as const) : ([300, 140] as const);
-    const [side, top] = isNarrow ? [12, 20] : [40, 44];
-    const area = { x: side, y: top, width: width - 2 * side, height: height - 2 * top };
-    const stores = names === '' ? [] : names.split(' ');
-    return layoutCards({ stores, clients: [], pd: null }, area, { card, widest: 320, radius: 10 });
-  }, [names, width, height, isMany]);
+    const [side, top] = width < 760 || height < 440 ? [12, 20] : [40, 44];
+    const area = { x: side, y: top, width: width - 2 * side, height: height - 1.5 * top };
+    return layoutCluster(nodes, area, { card: CARD, hasWords: height >= 360 });
+  }, [nodes, width, height]);
+  const verdict = isSame ? t('The data is the same in both.') : t('The data differs.');
   return (
     <svg
       className="ring card-ring"
@@ -79,18 +77,12 @@ function Cards({
     >
       <Patterns prefix="ring" />
       <LanesView lanes={layout.lanes} links={model.links} busy={NONE} onChoose={ignore} />
-      {layout.centre !== null && height >= 440 && (
-        <g className="learn-centre" transform={`translate(${layout.centre.x} ${layout.centre.y})`}>
-          <text className="learn-centre-head" y={-6}>
-            {model.title}
-          </text>
-          {besideName !== null && (
-            <text className="learn-centre-line" y={22}>
-              {isSame ? 'The data is the same in both.' : 'The data differs.'}
-            </text>
-          )}
-        </g>
-      )}
+      <Middle
+        layout={layout}
+        title={model.title}
+        sentences={besideName === null ? NONE : [verdict]}
+        keepsLast
+      />
       {layout.stores.map(({ node, box }, i) => {
         const card = model.cards[i];
         if (card === undefined) return null;
@@ -101,10 +93,9 @@ function Cards({
         return (
           <g key={node}>
             <LearnStoreCard
-              card={{ ...card, asks: null }}
+              card={{ ...card, dial: null }}
               box={box}
               part={node === chosen ? 'chosen' : null}
-              tag={null}
               onChoose={onChoose}
             />
             {differs !== null && besideName !== null && (

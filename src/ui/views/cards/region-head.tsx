@@ -1,0 +1,88 @@
+// One Region's title in the row above the picture: its name, its keys and its replicas, and the way to another Region.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import { mapped, mapRegions, type MappedRegion } from '../../../projections/cluster/region-map.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { showRegion } from '../../actions/table/one-region-actions.ts';
+import { useTouch } from '../../controls/faults/use-touch.ts';
+import { Button } from '../../kit/button.tsx';
+import { Menu, MenuItem } from '../../kit/menu.tsx';
+import { PictureHead } from '../../kit/picture-head.tsx';
+import { useViewer } from '../../viewer/viewer-store.ts';
+import { useModel } from '../../world/live.ts';
+import { replicasWords, voterSets } from '../ring/ring-model.ts';
+
+function keysWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+  if (from === null) return to === null ? t('all keys') : t('keys before {to}', { to });
+  return to === null ? t('keys from {from} on', { from }) : t('keys {from} to {to}', { from, to });
+}
+
+function headOf(world: World, _now: Micros, region: RegionId) {
+  const state = world.regions[region];
+  const about =
+    state &&
+    t('{keys}, {replicas}', {
+      keys: keysWords(mapped(state.region)),
+      replicas: replicasWords(world, region),
+    });
+  return { region, about, sets: voterSets(world, region), hasOthers: hasManyRegions(world) };
+}
+
+export function RegionHead({ children }: { readonly children?: ReactNode }) {
+  const { region, about, sets, hasOthers } = useModel(headOf);
+  const { chooseRegion } = useTouch(useViewer((viewer) => viewer.tool));
+  const isSelected = useViewer(
+    ({ selection }) => selection?.type === 'region' && selection.region === region,
+  );
+  const title = (
+    <>
+      <button
+        type="button"
+        className="region-name"
+        data-region={region}
+        aria-pressed={isSelected}
+        onClick={({ shiftKey }) => chooseRegion(region, shiftKey)}
+      >
+        {t('Region {region}', { region })}
+      </button>
+      {hasOthers && (
+        <Menu opener={<Button look="plain small" icon="down" hint={t('Go to another Region')} />}>
+          <OtherRegions shown={region} />
+        </Menu>
+      )}
+    </>
+  );
+  return (
+    <PictureHead title={<span className="region-title">{title}</span>} about={about}>
+      {sets.map(({ side, words }) => (
+        <span key={side} className="region-voters">
+          <svg viewBox="0 0 20 14" aria-hidden="true">
+            <rect className={`voters-${side}`} x="1" y="1" width="18" height="12" rx="3" />
+          </svg>
+          {words}
+        </span>
+      ))}
+      {children}
+    </PictureHead>
+  );
+}
+
+const regionList = (world: World) =>
+  mapRegions(world).map((region) => ({ id: region.id, keys: keysWords(region) }));
+
+/** It is mounted only while the menu is open, because a cluster can have hundreds of Regions. */
+function OtherRegions({ shown }: { readonly shown: RegionId }) {
+  return useModel(regionList).map(({ id, keys }) => (
+    <MenuItem
+      key={id}
+      icon={id === shown ? 'check' : 'stage'}
+      aside={keys}
+      onSelect={() => showRegion(id)}
+    >
+      {t('Region {region}', { region: id })}
+    </MenuItem>
+  ));
+}
