@@ -350,6 +350,16 @@ const requests: Source = (world, at) => {
 const newest: Source = (world, at, voiceAt) => {
   const item = world.history.at(-1);
   if (item === undefined) return null;
-  const explanation = explanationOf(world, item) ?? transactions(world, at);
+  const explanation =
+    explanationOf(world, item) ?? transactions(world, at) ?? readWords(world, item);
   return { ...itemHeadline(item, voiceAt(item.at), explanation), item };
 };
+
+/** Only an ordinary read is sure to be answered by the leader, and only while every rule is followed. */
+function readWords({ broken }: World, item: ActivityItem): string | null {
+  if (item.type !== 'single' || item.single.type !== 'operation' || broken.length > 0) return null;
+  const { request, outcome } = item.single.operation;
+  return request.type === 'get' && request.read === undefined && outcome.status === 'ok'
+    ? t('A read goes to the leader, which has every confirmed write.')
+    : null;
+}

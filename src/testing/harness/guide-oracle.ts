@@ -280,7 +280,7 @@ const NOW: Claims = [
 
 /** How Raft and TiKV work: these claim nothing about this cluster. */
 const EXPLANATIONS =
-  /^(Nothing is committed yet|Each store |Each Region holds|Its writes wait|This pre-vote|The first store whose|Regions work without PD|A (killed|paused|restarted) node|Any locks|A new (store|replica|leader of PD)|PD decides|A store can leave|A write is confirmed|All of a transaction|Garbage collection|Without an answer|PD waits|A leader’s heartbeats|Each part is|No data is copied|Moving a leader)/;
+  /^(Nothing is committed yet|Each store |Each Region holds|Its writes wait|This pre-vote|The first store whose|Regions work without PD|A (killed|paused|restarted) node|Any locks|A new (store|replica|leader of PD)|PD decides|A store can leave|A write is confirmed|A read goes to|All of a transaction|Garbage collection|Without an answer|PD waits|A leader’s heartbeats|Each part is|No data is copied|Moving a leader)/;
 
 export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 

@@ -31,16 +31,24 @@ function crossed(parent: Node, y: number): DOMRect[] {
   });
 }
 
+/** The nearest height from `y` on, toward the box's middle, that runs through no line. Clearing one line can cut its neighbor. */
+function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): number {
+  const inward = edge === 'top' ? Math.min : Math.max;
+  let clear = y;
+  for (;;) {
+    const next = inward(clear, ...crossed(box, clear).map((line) => line[edge]));
+    if (next === clear || Math.abs(next - y) > TALLEST_COVERED) return clear;
+    clear = next;
+  }
+}
+
 function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
   const { top, bottom } = box.getBoundingClientRect();
   const hasMore = box.scrollHeight - box.scrollTop - box.clientHeight > 1;
-  const lines = (y: number): DOMRect[] =>
-    crossed(box, y).filter(({ height }) => height <= TALLEST_COVERED);
-  const above = box.scrollTop > 0 ? lines(top).map((line) => line.bottom - top) : [];
-  const edge = bottom - MORE_HEIGHT;
-  const below = hasMore ? [MORE_HEIGHT, ...lines(edge).map((line) => bottom - line.top)] : [];
-  frame.style.setProperty('--cut-above', `${Math.max(0, ...above)}px`);
-  frame.style.setProperty('--cut-below', `${Math.max(0, ...below)}px`);
+  const above = box.scrollTop > 0 ? clearHeight(box, top, 'bottom') - top : 0;
+  const below = hasMore ? bottom - clearHeight(box, bottom - MORE_HEIGHT, 'top') : 0;
+  frame.style.setProperty('--cut-above', `${above}px`);
+  frame.style.setProperty('--cut-below', `${below}px`);
   frame.toggleAttribute('data-more', hasMore);
   // The keyboard must be able to scroll it, even if it holds no control.
   if (box.scrollHeight > box.clientHeight + 1) box.tabIndex = 0;

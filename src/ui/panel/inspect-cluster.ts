@@ -1,6 +1,8 @@
 // Clients, operations, PD, Regions and links under the inspector.
 
 import { assertNever } from '../../base/assert.ts';
+import { t } from '../../language/translate.ts';
+import { mapped } from '../../projections/cluster/region-map.ts';
 import { isPdGroup, pdMembers } from '../../projections/cluster/pd-group.ts';
 import { journalWords } from '../../projections/journal/journal-sentences.ts';
 import { memberSentence, memberWords } from '../../projections/pd/pd-group-words.ts';
@@ -311,8 +313,8 @@ export function inspectRegion(world: World, id: RegionId): Inspected | null {
   if (state === undefined) return null;
   const { region, applied, data } = state;
   const values = {
-    start_key: keyWords(region.startKey),
-    end_key: keyWords(region.endKey),
+    start_key: mapped(region).from ?? t('none'),
+    end_key: mapped(region).to ?? t('none'),
     conf_ver: commas(region.epoch.confVer),
     version: commas(region.epoch.version),
     commit: commas(commitOf(world, id)),
@@ -340,8 +342,6 @@ export function inspectRegion(world: World, id: RegionId): Inspected | null {
     ],
   };
 }
-
-const keyWords = (key: string): string => (key === '' ? 'none' : shown(key));
 
 const OF_LINK = {
   latency: 'How long a message takes in this direction.',

@@ -106,7 +106,7 @@ interface Rested {
 /** The word in a picture on which the mouse rests. Texts there let the pointer through, so their boxes are asked. */
 function restedOn(x: number, y: number): Rested | null {
   const stage = document.elementFromPoint(x, y)?.closest('.stage');
-  for (const text of stage?.querySelectorAll('svg text') ?? []) {
+  for (const text of stage?.querySelectorAll('svg text:not(.log-term)') ?? []) {
     const box = text.getBoundingClientRect();
     if (x < box.left || x > box.right || y < box.top || y > box.bottom) continue;
     const [term] = termsOf(text.textContent);

@@ -19,7 +19,8 @@ test('a long log shows its end, and can be scrolled to its start but no further'
   expect(indexes({ ...long, from: 99 }).at(-1)).toBe(40);
 });
 
-test('seven replicas fit in the drawer', () => {
+test('seven replicas fit in the drawer, also on a projector', () => {
+  expect(layoutLogs({ ...drawer, rows: 7, width: 510, height: 159 }).height).toBeLessThan(160);
   expect(layoutLogs({ ...drawer, rows: 7 }).height).toBeLessThanOrEqual(drawer.height);
 });
 

@@ -24,8 +24,10 @@ export interface LogColumn {
 
 export interface LogLayout {
   readonly density: LogDensity;
-  /** The names are too narrow for a second fact, such as `next`. */
+  /** Its cells are narrower, too. */
   readonly isNarrow: boolean;
+  /** The names have no room for a second number, such as `next`. */
+  readonly hasShortNames: boolean;
   readonly cellHeight: number;
   readonly pitch: number;
   readonly columns: readonly LogColumn[];
@@ -46,19 +48,29 @@ const NARROW = 420;
 const SIZES = {
   roomy: { cell: 65, height: 50, pitch: 62, names: 108 },
   tight: { cell: 65, height: 34, pitch: 38, names: 108 },
-  flat: { cell: 98, height: 23, pitch: 27, names: 206 },
+  flat: { cell: 98, height: 23, pitch: 27, names: 166 },
 } as const;
 
 /** A narrow cell still holds `ann=100`. */
 const NARROW_SIZES = { cell: 57, names: 86 } as const;
 
+/** Flat rows move closer together, down to this pitch, before the logs have to scroll down. */
+const FLATTEST = 19;
+
 const heightOf = (density: LogDensity, rows: number): number =>
   HEAD + (rows - 1) * SIZES[density].pitch + SIZES[density].height + 2;
+
+function rowSizes(density: LogDensity, { rows, height }: LogLayoutInput) {
+  const { pitch, height: cellHeight } = SIZES[density];
+  if (density !== 'flat') return { rowPitch: pitch, cellHeight };
+  const rowPitch = Math.max(FLATTEST, Math.min(pitch, Math.floor((height - HEAD) / rows)));
+  return { rowPitch, cellHeight: Math.min(cellHeight, rowPitch - 2) };
+}
 
 function densityOf({ rows, width, height }: LogLayoutInput): LogDensity {
   if (heightOf('roomy', rows) <= height) return 'roomy';
   // Flat cells are wide, so they are no help where few would fit.
-  return heightOf('tight', rows) <= height || width < 560 ? 'tight' : 'flat';
+  return heightOf('tight', rows) <= height || width < 470 ? 'tight' : 'flat';
 }
 
 export function layoutLogs(input: LogLayoutInput): LogLayout {
@@ -67,6 +79,7 @@ export function layoutLogs(input: LogLayoutInput): LogLayout {
   const isNarrow = width < NARROW;
   const { cell, names } = isNarrow ? NARROW_SIZES : SIZES[density];
   const pitch = cell + GAP;
+  const { rowPitch, cellHeight } = rowSizes(density, input);
   const entries = Math.max(1, lastIndex - firstIndex + 1);
   const fit = Math.max(1, Math.floor((width - names + GAP) / pitch));
   const count = Math.min(fit, entries);
@@ -82,12 +95,13 @@ export function layoutLogs(input: LogLayoutInput): LogLayout {
   return {
     density,
     isNarrow,
-    cellHeight: SIZES[density].height,
+    hasShortNames: isNarrow || density === 'flat',
+    cellHeight,
     pitch,
     columns: hasBlock ? [{ index: firstIndex - 1, x: names, width: COMPACTED }, ...cells] : cells,
     hidden,
     older,
-    rowTops: Array.from({ length: rows }, (_, row) => HEAD + row * SIZES[density].pitch),
-    height: heightOf(density, Math.max(1, rows)),
+    rowTops: Array.from({ length: rows }, (_, row) => HEAD + row * rowPitch),
+    height: HEAD + Math.max(0, rows - 1) * rowPitch + cellHeight + 2,
   };
 }

@@ -19,16 +19,20 @@ interface RowProps {
 const LINES = {
   roomy: { name: 19, under: 38, word: 22, term: 38 },
   tight: { name: 14, under: 29, word: 14, term: 28 },
-  flat: { name: 16, under: 16, word: 15, term: 15 },
 } as const;
 
-/** So many characters fit under a name. Beyond that the text is squeezed. */
+function baselines({ density, cellHeight }: LogLayout) {
+  const y = cellHeight / 2 + 3.5;
+  return density === 'flat' ? { name: y + 1, under: y + 1, word: y, term: y } : LINES[density];
+}
+
+/** So many characters fit under a name. */
 const LONGEST_UNDER = 17;
 
 export const Row = memo(function Row({ row, top, layout, written }: RowProps) {
-  const lines = LINES[layout.density];
+  const lines = baselines(layout);
   const isFlat = layout.density === 'flat';
-  const isShort = layout.isNarrow || row.under.length > LONGEST_UNDER;
+  const isShort = layout.hasShortNames || row.under.length > LONGEST_UNDER;
   return (
     <g
       className="log-replica"
@@ -47,7 +51,7 @@ export const Row = memo(function Row({ row, top, layout, written }: RowProps) {
         </text>
         <text
           className="log-under"
-          x={isFlat ? 96 : 0}
+          x={isFlat ? 92 : 0}
           y={lines.under}
           data-stale={row.stale && row.match !== null}
         >
@@ -130,7 +134,7 @@ interface CellWordsProps {
 }
 
 function CellWords({ word, term, width, layout }: CellWordsProps) {
-  const lines = LINES[layout.density];
+  const lines = baselines(layout);
   const isFlat = layout.density === 'flat';
   const shown = clipped(word, layout.isNarrow ? 7 : 8);
   return (
