@@ -4,6 +4,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
+import { fromBar, nodeOf, statusLine } from './support/bench.ts';
 
 const commands = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
@@ -17,23 +18,21 @@ test('acting in the past starts a history, and the old one is kept', async ({ pa
   await openStopped(page, '?seed=7&host=one');
   for (const line of ['wait 3s', 'kill s1', 'wait 500ms']) await run(page, line);
   const hash = await page.evaluate(() => window.lab.hash());
-  const note = page.getByTestId('history-note');
+  const note = statusLine(page);
   const menu = page.getByRole('button', { name: /^Histories/ });
-  const banner = page.getByRole('region', { name: 'Looking back' });
   await expect(menu).toBeHidden();
 
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect(banner).toContainText('Acting here starts a new history');
+  await expect(note).toContainText('Acting here starts a new history');
   await shoot(page, 'histories-past');
   const clock = (await page.getByTestId('clock').textContent()) ?? '';
   // A program still talks to the present.
   expect(await page.evaluate(() => window.lab.run('restart s2'))).toMatchObject({
     at: await page.evaluate(() => window.lab.now()),
   });
-  await page.getByRole('button', { name: /^Kill/ }).first().click();
-  await page.getByRole('button', { name: /^S2, / }).click();
+  await fromBar(nodeOf(page, 's2'), 'Kill');
   await expect(note).toContainText(/History 2 begins at .* History 1 is kept/);
-  await expect(banner).toBeHidden();
+  await expect(note.getByRole('button')).toHaveText(['Back to History 1']);
   await expect(page.getByTestId('clock')).toHaveText(clock);
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, down/ })).toBeHidden();

@@ -4,6 +4,7 @@ import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { axeFindings, showStaticPage, smallTexts, sendStaticPage } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
+import { statusLine } from './support/bench.ts';
 
 const { records } = ringFixture();
 const at = 13_705_000;
@@ -61,13 +62,14 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
     behind: 4,
     notices: [{ id: 1, kind: 'node-died', node: 's2', reason: 'gone' }],
   });
-  await expect(page.getByText('This cluster is only in memory.')).toBeVisible();
   await expect(page.getByText('4× slower than asked')).toBeVisible();
   await expect(page.getByRole('progressbar', { name: 'Replayed' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Restart Store 2' })).toBeVisible();
   const stage = await page.locator('.stage').boundingBox();
-  const notices = await page.locator('.notices').boundingBox();
+  const notices = await statusLine(page).boundingBox();
   expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((notices?.y ?? 0) + 1);
+  await statusLine(page).getByRole('button', { name: '3 notices' }).click();
+  await expect(page.getByText('This cluster is only in memory.')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Restart Store 2' })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
 

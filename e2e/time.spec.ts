@@ -1,7 +1,8 @@
 // Time in the hand: looking back by drag, by key and by event, running on to what comes next, taking back.
 
 import { expect, test, type Page } from './support/test.ts';
-import { openLoom, openStopped } from './support/live-page.ts';
+import { fromSpeedMenu, menuEntry, sidePanel, statusLine } from './support/bench.ts';
+import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 
@@ -9,7 +10,7 @@ const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '30s' }), expression);
 const clockOf = async (page: Page): Promise<number> =>
   Number((await page.getByTestId('clock').textContent())?.replace(/[^\d.]/g, ''));
-const line = (page: Page) => page.getByTestId('console-line');
+const PAST = 'You are looking at the past';
 
 /** A leader, a write, the leader's death, the next leader; time stands. */
 async function playScript(page: Page): Promise<number> {
@@ -34,20 +35,19 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   const y = timeline.y + timeline.height / 2;
   await page.mouse.move(handle.x + handle.width / 2, y);
   await page.mouse.down();
-  await page.mouse.move(timeline.x + 180, y, { steps: 12 });
+  await page.mouse.move(timeline.x + 160, y, { steps: 12 });
   await page.mouse.up();
-  const banner = page.getByRole('region', { name: 'Looking back' });
-  await expect(banner).toBeVisible();
+  await expect(statusLine(page)).toContainText(PAST);
   expect(await clockOf(page)).toBeLessThan(1.2);
   await expect(page.getByRole('button', { name: /^S3, follower/ })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S\d, leader/ })).toHaveCount(0);
-  await expect(banner).toContainText('the cluster is at');
+  await expect(page.locator('.timeline-now')).toHaveText('now');
   await shoot(page, 'time-past');
   expect(await axeFindings(page)).toEqual([]);
 
   await page.keyboard.press('End');
-  await expect(banner).toBeHidden();
-  expect(await clockOf(page)).toBeCloseTo(now / 1000, 2);
+  await expect(statusLine(page)).not.toContainText(PAST);
+  expect(await clockOf(page)).toBeCloseTo(now / 1000, 1);
   await expect(page.getByRole('button', { name: /^S3, down/ })).toBeVisible();
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
@@ -57,16 +57,22 @@ test('keys move through time: by 100 ms, by a second, by an event, to the beginn
 }) => {
   const now = (await playScript(page)) / 1000;
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(() => clockOf(page)).toBeCloseTo(now - 0.1, 2);
+  await expect.poll(() => clockOf(page)).toBeCloseTo(now - 0.1, 1);
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect.poll(() => clockOf(page)).toBeCloseTo(now - 1.1, 2);
+  await expect.poll(() => clockOf(page)).toBeCloseTo(now - 1.1, 1);
   await page.keyboard.press('ArrowRight');
-  await expect.poll(() => clockOf(page)).toBeCloseTo(now - 1, 2);
-  const before = await page.locator('.clock-event').textContent();
+  await expect.poll(() => clockOf(page)).toBeCloseTo(now - 1, 1);
+  const counted = async () => {
+    await page.mouse.move(0, 0);
+    await page.getByTestId('clock').hover();
+    return page.getByTestId('clock').getAttribute('title');
+  };
+  const before = await counted();
+  expect(before).toMatch(/^Event \d/);
   await page.keyboard.press(',');
-  await expect(page.locator('.clock-event')).not.toHaveText(before ?? '');
+  await expect.poll(counted).not.toBe(before);
   await page.keyboard.press('.');
-  await expect(page.locator('.clock-event')).toHaveText(before ?? '');
+  await expect.poll(counted).toBe(before);
   const slider = page.getByRole('slider', { name: 'Playhead' });
   await slider.focus();
   await page.keyboard.press('Home');
@@ -81,17 +87,18 @@ test('the cluster goes on while one looks back, and the past can be played up to
 }) => {
   await playScript(page);
   await page.keyboard.press('Shift+ArrowLeft');
-  await expect(page.getByTestId('shown-at')).toBeVisible();
-  const shown = await page.getByTestId('shown-at').textContent();
-  const live = await page.getByTestId('live-at').textContent();
-  await page.getByRole('button', { name: 'Run the cluster' }).click();
-  await expect(page.getByTestId('live-at')).not.toHaveText(live ?? '');
-  await expect(page.getByTestId('shown-at')).toHaveText(shown ?? '');
-  await page.getByRole('button', { name: 'Stop the cluster' }).click();
+  await expect(statusLine(page)).toContainText(PAST);
+  const shown = await clockOf(page);
+  const now = () => page.evaluate(() => window.lab.now());
+  const before = await now();
+  await fromSpeedMenu(page, 'Run the cluster');
+  await expect.poll(now).toBeGreaterThan(before);
+  expect(await clockOf(page)).toBe(shown);
+  await fromSpeedMenu(page, 'Stop the cluster');
   await page.evaluate(() => window.lab.play(2000));
   await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Play from here' }).first().click();
-  await expect(page.getByRole('region', { name: 'Looking back' })).toBeHidden({ timeout: 30_000 });
+  await expect(statusLine(page)).not.toContainText(PAST, { timeout: 30_000 });
 });
 
 test('N runs to the next event that is looked for, Shift N looks back at the one before', async ({
@@ -100,9 +107,9 @@ test('N runs to the next event that is looked for, Shift N looks back at the one
   await openStopped(page, '?seed=7&storage=memory');
   await until(page, "leader('r1') != null");
   await page.evaluate(() => window.lab.run("kill {leader('r1')}"));
-  await page.getByRole('button', { name: /^What to look for/ }).click();
-  const others = ['commit', 'step of a', 'fault', 'refusal', 'answer', 'change of a Region'];
-  for (const kind of others) await page.getByRole('menuitemcheckbox', { name: kind }).click();
+  await fromSpeedMenu(page, 'Step by');
+  const others = ['Commit', 'Step of a', 'Fault', 'Refusal', 'Answer', 'Change of a Region'];
+  for (const kind of others) await menuEntry(page, kind).click();
   await page.keyboard.press('Escape');
   const candidate = page.getByRole('button', { name: /^S\d, candidate/ });
   const leader = page.getByRole('button', { name: /^S\d, leader/ });
@@ -126,24 +133,24 @@ test('N runs to the next event that is looked for, Shift N looks back at the one
 
 test('a condition is checked as it is typed, and time stands where it holds', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
-  await page.getByRole('button', { name: 'until …' }).click();
-  const field = page.getByLabel('Run until this is true');
+  await fromSpeedMenu(page, 'Run until');
+  const field = page.getByRole('textbox', { name: 'Condition' });
   await field.fill('leadr() != null');
   await expect(page.getByText(/There is no `leadr`/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeDisabled();
   await field.fill("leader('r1') != null");
   await field.press('Enter');
-  await expect(line(page)).toContainText('This is true now');
+  await expect(statusLine(page)).toContainText('This is true now');
   expect(
     await page.evaluate(() => window.lab.until("leader('r1') != null", { within: 0 })),
   ).toMatchObject({
     met: true,
   });
   // What never comes about says so.
-  await page.getByRole('button', { name: 'until …' }).click();
+  await fromSpeedMenu(page, 'Run until');
   await field.fill('region(1).term > 900');
   await field.press('Enter');
-  await expect(line(page)).toContainText('did not happen within', { timeout: 60_000 });
+  await expect(statusLine(page)).toContainText('did not happen within', { timeout: 60_000 });
 });
 
 test('Undo takes a fault out of the history, by key and by button', async ({ page }) => {
@@ -152,28 +159,76 @@ test('Undo takes a fault out of the history, by key and by button', async ({ pag
   await page.keyboard.press('r');
   await expect(page.getByRole('button', { name: /^S3, (follower|starting)/ })).toBeVisible();
   await page.keyboard.press('x');
-  await expect(line(page)).toContainText('isolate s3');
-  await expect(page.getByRole('group', { name: 'Undo' })).toContainText('You cut S3 off');
+  await expect(statusLine(page)).toContainText('You cut S3 off');
   await page.keyboard.press('Control+z');
-  await expect(page.getByTestId('history-note')).toContainText('Undone: isolate s3');
-  await expect(page.getByRole('group', { name: 'Undo' })).toBeHidden();
+  await expect(statusLine(page)).toContainText('Undone: isolate s3');
+  await expect(page.getByRole('button', { name: /^Undo/ })).toBeHidden();
   await page.keyboard.press('f');
   await page.getByRole('button', { name: /^Undo/ }).click();
-  await expect(page.getByTestId('history-note')).toContainText('Undone: pause s3');
+  await expect(statusLine(page)).toContainText('Undone: pause s3');
   const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as {
     commands: { command: { type: string } }[];
   };
   expect(recording.commands.at(-1)?.command.type).toBe('restart');
 });
 
-test('speed and standing time survive a reload', async ({ page }) => {
+test('a write is a bar that is done only with its answer, and a slow one asks why', async ({
+  page,
+}) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  const status = statusLine(page);
+  const bar = page.getByRole('option', { name: /write a = 1/ });
+  const question = page.getByRole('button', { name: 'Why so slow?' });
+  for (const line of ['wait 3s', 'kill leader', 'put a 1', 'wait 600ms']) await run(page, line);
+  await expect(bar).toHaveAccessibleName(/waiting$/);
+  await expect(status).toContainText('c1 is waiting to write a = 1.');
+  await expect(question).toBeHidden();
+  await run(page, 'wait 30s');
+  await expect(bar).toHaveAccessibleName(/done after \d\.\d\d\ss$/);
+  await expect(status).toContainText('c1 wrote a = 1.');
+  expect((await status.boundingBox())?.height).toBe(44);
+  const end = await bar.boundingBox();
+  const elected = await page.locator('.band-elected').last().boundingBox();
+  expect((end?.x ?? 0) + (end?.width ?? 0)).toBeGreaterThan(elected?.x ?? Infinity);
+  await expect(question).toBeVisible();
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.getByRole('listbox', { name: /^Writes/ }).press('Enter');
+  await expect(sidePanel(page)).toContainText('You killed S3');
+  await page.getByRole('button', { name: /^Step 1, at/ }).click();
+  await expect(status).toContainText('You are looking at step 1, in the past.');
+  await page.keyboard.press('Escape');
+
+  // The notice that the cluster is only in memory still holds.
+  await status.getByRole('button', { name: '1 notice' }).click();
+  await page.getByRole('button', { name: 'Close this notice' }).click();
+  await expect(status.getByRole('button', { name: /notice/ })).toBeHidden();
+
+  await expect(status.getByRole('button', { name: /fault/ })).toBeHidden();
+  await run(page, 'isolate s1');
+  await expect(question).toBeHidden();
+  await status.getByRole('button', { name: '2 faults' }).click();
+  await expect(page.getByRole('menuitem')).toHaveText([/^S3 is down/, /^S1 is cut off/]);
+  await page.keyboard.press('Escape');
+  await status.getByRole('button', { name: 'Heal everything' }).click();
+  await expect(status).toContainText('You healed the network. You restarted S3.');
+  await status.getByRole('button', { name: 'Undo' }).click();
+  await expect(status.getByRole('button', { name: '2 faults' })).toBeVisible();
+  await expect(status).toContainText('Undone: 2 commands.');
+});
+
+test('speed and standing time survive a reload, which every screen calls a power cut', async ({
+  page,
+}) => {
   await openLoom(page, '?seed=7&host=one');
-  await page.keyboard.press('Space');
-  await page.keyboard.press('-');
-  await page.reload();
+  await page.getByRole('button', { name: 'Stop time' }).click();
+  await page.getByRole('button', { name: '¼ speed' }).press('Enter');
+  await menuEntry(page, 'One real second is 250').press('ArrowLeft');
+  await page.keyboard.press('Escape');
+  await reload(page);
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
-  await expect(page.getByRole('slider', { name: 'Speed' })).toHaveAttribute(
-    'aria-valuetext',
-    /100/,
-  );
+  await expect(page.getByRole('button', { name: '1/10 speed' })).toBeVisible();
+  await expect(statusLine(page)).toContainText('The reload was a power cut.');
+  await page.locator('.bench-home').click();
+  await expect(page.locator('.learn-plain')).toContainText('The reload was a power cut.');
 });

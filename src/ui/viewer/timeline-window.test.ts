@@ -4,6 +4,7 @@ import { setStretch, useStretch, zoomBy } from './timeline-stretch.ts';
 import { episodeWindow, spanOf, timelineWindow, windowAround, zoomed } from './timeline-window.ts';
 
 const SPAN = 16_000_000;
+const framing = { chosen: null, phone: false };
 const instant = fc.integer({ min: 0, max: 36_000_000_000 });
 
 test('a young recording begins at zero, and marks stand still between steps', () => {
@@ -25,8 +26,8 @@ test('an episode keeps its place and its scale however long time runs, and now s
   fc.assert(
     fc.property(instant, fc.nat(90_000_000), instant, (from, length, later) => {
       const episode = { from, to: from + length };
-      const first = episodeWindow(episode, episode.to, null);
-      const window = episodeWindow(episode, episode.to + later, null);
+      const first = episodeWindow(episode, episode.to, framing);
+      const window = episodeWindow(episode, episode.to + later, framing);
       expect([window.from, spanOf(window)]).toEqual([first.from, spanOf(first)]);
       expect(window.from).toBeLessThanOrEqual(from);
       expect(window.squeezedFrom ?? window.to).toBeGreaterThan(episode.to);

@@ -37,20 +37,27 @@ export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
   return { from, to: from + span };
 }
 
-const CLOSE_UP: Micros = 4_500_000;
-/** An episode lies between these shares of the width. A command's label goes before it, and a question after it. */
-const EPISODE = { from: 0.22, to: 0.66 };
+/** An episode lies between these shares of the width, which leaves room for a label before it and a question after it. */
+const WIDE = { from: 0.22, to: 0.66, closeUp: 4_500_000 };
+const NARROW = { from: 0.08, to: 0.7, closeUp: 3_000_000 };
 
-/** The episode stands still however long time runs on. `chosen` is the span that the viewer zoomed to. */
+export interface Framing {
+  /** The span that the viewer zoomed to. */
+  readonly chosen: Micros | null;
+  readonly phone: boolean;
+}
+
+/** The episode stands still however long time runs on. */
 export function episodeWindow(
   episode: Episode,
   now: Micros,
-  chosen: Micros | null,
+  { chosen, phone }: Framing,
 ): TimelineWindow {
-  const needed = (episode.to - episode.from) / (EPISODE.to - EPISODE.from);
-  const span = chosen ?? Math.max(CLOSE_UP, Math.ceil(needed / SECOND) * SECOND);
-  const wished = Math.max(episode.from - span * EPISODE.from, episode.to - span * EPISODE.to);
-  const step = span < CLOSE_UP ? SECOND / 10 : SECOND / 4;
+  const frame = phone ? NARROW : WIDE;
+  const needed = (episode.to - episode.from) / (frame.to - frame.from);
+  const span = chosen ?? Math.max(frame.closeUp, Math.ceil(needed / 250_000) * 250_000);
+  const wished = Math.max(episode.from - span * frame.from, episode.to - span * frame.to);
+  const step = span < WIDE.closeUp ? SECOND / 10 : SECOND / 4;
   const from = Math.max(0, Math.floor(wished / step) * step);
   if (now <= from + span * 0.97) return { from, to: from + span };
   const squeezedFrom = from + Math.round(span * UNSQUEEZED);

@@ -53,7 +53,11 @@ function newsOf(world: World, op: number): Pick<Notice, 'text' | 'icon' | 'tone'
   }
   const values = { client, operation: requestWords(found.request) };
   if (status.kind !== 'abandoned')
-    return { text: t('{client} is trying to {operation}.', values), icon: 'slow', tone: 'waiting' };
+    return {
+      text: t('{client} is waiting to {operation}.', values),
+      icon: 'slow',
+      tone: 'waiting',
+    };
   const text = t('Outcome unknown: {client} lost power while it tried to {operation}.', values);
   return { text, ...ENDINGS.unknown };
 }

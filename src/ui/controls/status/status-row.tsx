@@ -1,10 +1,12 @@
 // The status line of every screen but the workbench. It takes a row only while it has something to say.
 
-import { Suspense, useLayoutEffect, type ReactNode } from 'react';
+import { Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
 import { later } from '../../kit/later.ts';
-import { useNotices, type Notice } from '../../platform/notices.ts';
+import { useNavigation } from '../../navigation/navigate.ts';
+import { kindOf } from '../../navigation/route.ts';
+import { closeNotice, useNotices, type Notice } from '../../platform/notices.ts';
 import { NoticeView } from './notice-view.tsx';
 
 const NoticeList = later(() => import('./notice-list.tsx'), 'NoticeList');
@@ -54,8 +56,16 @@ export const StatusRow = ({ notice, isKept = false, children }: RowProps) => (
   </section>
 );
 
+/** What was said about a cluster, a lesson or a page makes no sense on another kind of screen. */
+const closeOnLeaving = (): (() => void) =>
+  useNavigation.subscribe(({ route, visit }, before) => {
+    const staysInCluster = kindOf(route) === 'cluster' && kindOf(before.route) === 'cluster';
+    if (visit !== before.visit && !staysInCluster) closeNotice();
+  });
+
 /** It stands below a screen that has no place of its own for the line. */
 export function PageStatus() {
   const notice = useNewestNotice();
+  useEffect(closeOnLeaving, []);
   return usePlaces(({ count }) => count > 0) ? null : <StatusRow notice={notice} />;
 }

@@ -7,10 +7,15 @@ import { useFrameAndLayout, useLive } from '../../world/live.ts';
 import { setChanged } from './set-changed.ts';
 import type { Band, PartProps } from './timeline-model.ts';
 
-export const LeaderRow = ({ model, layout, rows }: PartProps) => (
+interface RowProps extends PartProps {
+  /** Of its type. */
+  readonly size: number;
+}
+
+export const LeaderRow = ({ model, layout, rows, size }: RowProps) => (
   <>
     {model.bands.map((band) => (
-      <BandBox key={band.key} band={band} layout={layout} rows={rows} />
+      <BandBox key={band.key} band={band} layout={layout} rows={rows} size={size} />
     ))}
     {model.campaigns.map(({ key, at }) => (
       <path
@@ -24,17 +29,18 @@ export const LeaderRow = ({ model, layout, rows }: PartProps) => (
 );
 
 /** A band that goes on ends at the present, so its width is set once a frame. */
-function BandBox({ band, layout, rows }: Omit<PartProps, 'model'> & { readonly band: Band }) {
+function BandBox(props: Omit<RowProps, 'model'> & { readonly band: Band }) {
+  const { band, layout, rows } = props;
   const { source } = useLive();
   const box = useRef<SVGRectElement>(null);
   const words = useRef<SVGGElement>(null);
   const from = layout.x(band.from);
   const widthTo = (at: Micros): number => Math.max(0, layout.x(at) - from);
   const isLed = band.kind === 'led';
-  const sizeOf = (text: string): number => textWidth(text, 13, isLed);
+  const sizeOf = (text: string): number => textWidth(text, props.size, isLed) * 0.96;
   const width = widthTo(band.to ?? source.liveAt());
   const room = band.to === null ? layout.right - from : width;
-  const text = band.texts.find((each) => sizeOf(each) + 20 < room) ?? '';
+  const text = band.texts.find((each) => sizeOf(each) + 16 < room) ?? '';
   const size = sizeOf(text);
   const inset = isLed ? 11 : Math.min(21, (room - size) / 2);
   const visibility = (grown: number): string => (grown > inset + size + 6 ? 'visible' : 'hidden');

@@ -42,7 +42,7 @@ export function rowsOf(height: number): Rows {
 }
 
 const SECOND: Micros = 1_000_000;
-const PIXELS_PER_TICK = 140;
+const PIXELS_PER_TICK = 170;
 /** A label of the axis needs this much room. */
 const TICK_ROOM = 40;
 

@@ -56,7 +56,7 @@ export const TimelineView = memo(function TimelineView({
   const left = phone ? (isOfRegions ? 16 : 54) : isOfRegions ? 100 : 124;
   const rightMargin = phone ? 16 : 32;
   const usual = txns?.stretch ?? usualSpan(width - left - rightMargin);
-  const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN, isOfRegions);
+  const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN, isOfRegions, phone);
   const layout = useMemo(
     () => layoutTimeline(window, { width, left, rightMargin }),
     [window, width, left, rightMargin],
@@ -158,7 +158,7 @@ function RegionRows({ counts, phone, ...part }: RegionRowsProps) {
           </text>
         </g>
       )}
-      <LeaderRow {...part} />
+      <LeaderRow {...part} size={phone ? 12 : 13} />
       {elections !== null && (
         <>
           <path className="timeline-base" d={`M${layout.left} ${foot + 0.5}H${layout.right}`} />

@@ -30,20 +30,24 @@ function writeEpisode(world: World): Episode | null {
 }
 
 /** `showsWrites` is false while the rows are those of accounts or transactions. */
-export function useTimelineWindow(usual: Micros, showsWrites: boolean): TimelineWindow {
+export function useTimelineWindow(
+  usual: Micros,
+  showsWrites: boolean,
+  phone: boolean,
+): TimelineWindow {
   const { span, held } = useStretch();
   const firstStep = useWhyMarks(({ marks }) => marks?.steps[0]);
   const lastStep = useWhyMarks(({ marks }) => marks?.steps.at(-1));
   const following = useLiveModel(
     (world, now) => {
       if (firstStep !== undefined && lastStep !== undefined)
-        return episodeWindow({ from: firstStep, to: lastStep }, now, null);
+        return episodeWindow({ from: firstStep, to: lastStep }, now, { chosen: null, phone });
       const episode = showsWrites ? writeEpisode(world) : null;
       return episode === null
         ? timelineWindow(now, span ?? usual)
-        : episodeWindow(episode, now, span);
+        : episodeWindow(episode, now, { chosen: span, phone });
     },
-    [span, usual, showsWrites, firstStep, lastStep],
+    [span, usual, showsWrites, phone, firstStep, lastStep],
   );
   const around = useModel((_, now) => windowAround(now, held ?? following), [held, following]);
   const isPast = useIsPast();

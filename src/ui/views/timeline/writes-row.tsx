@@ -110,13 +110,16 @@ interface BarProps {
 }
 
 const CODE_WIDTH = 7.8;
-const PADDING = 26;
+const PADDING = 20;
 
-/** The words that fit into a bar of this width. The duration goes last. */
+/** The words that fit into a bar of this width. The duration is the last to go. */
 function wordsIn(width: number, line: string | null, time: string): [string, string] {
-  const room = width - PADDING - textWidth(time, 13, true);
-  if (room < -4) return ['', ''];
-  return [line !== null && (line.length + 1) * CODE_WIDTH < room ? line : '', time];
+  const room = width - PADDING - textWidth(time, 13);
+  if (room < -3) return ['', ''];
+  const fitting = [line ?? '', line?.split(' ')[0] ?? ''].find(
+    (words) => (words.length + 1) * CODE_WIDTH < room,
+  );
+  return [fitting ?? '', time];
 }
 
 /** A bar grows while its write waits, so its width and words are set once a frame. */

@@ -267,7 +267,9 @@ function Operations({
     return (
       <g key={asked.id} className="what-if-operation" data-ending={endingOf(asked)}>
         <path d={`M${from} ${y - 5}v10m0 -5H${to}`} />
-        {asked.endedAt !== null && <circle cx={to} cy={y} r={5} />}
+        {asked.endedAt !== null && asked.endedAt <= layout.window.to && (
+          <circle cx={to} cy={y} r={5} />
+        )}
         {x !== null && (
           <text x={x} y={y + 4.5}>
             {words}
