@@ -9,6 +9,7 @@ import { closeClipboard } from './support/gestures.ts';
 import { frames, openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
+import { fromClusterMenu, statusLine } from './support/bench.ts';
 
 /** A link to a moment after a write and a kill, with the hash there. */
 async function makeMoment(page: Page): Promise<{ link: string; hash: string; now: number }> {
@@ -84,18 +85,18 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
       journal.append(at, id, cause, event);
     return journal.digits();
   };
-  const past = page.getByRole('region', { name: 'Looking back' });
   for (const key of ['Shift+ArrowLeft', 'Shift+ArrowLeft', ',']) {
     await page.keyboard.press(key);
-    await expect(past).toBeVisible();
+    await expect(statusLine(page)).toContainText('You are looking at the past');
     // The moment is drawn with the next frame.
     await frames(page, 3);
   }
   await page.keyboard.press('c');
   const dialog = page.getByRole('dialog', { name: /^Link to \d/ });
   const address = await dialog.getByRole('textbox', { name: 'The link' }).inputValue();
-  const shown = await page.getByTestId('shown-at').textContent();
-  await expect(dialog).toContainText(`opens the cluster at ${shown}`);
+  const shown = Number.parseFloat((await page.getByTestId('clock').textContent()) ?? '');
+  const said = /opens the cluster at ([\d.]+)/.exec((await dialog.textContent()) ?? '');
+  expect(Number(said?.[1])).toBeCloseTo(shown, 1);
   await shoot(page, 'link-share-past');
   const read = readLink(address);
   if (!read.ok) throw new Error(read.reason);
@@ -140,10 +141,10 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
   for (const [text, reason] of bad) {
     await page.evaluate((to) => (location.hash = to), text);
     await waitForNotice(page, 'link-refused');
-    await expect(page.locator('.notices')).toContainText(reason);
+    await expect(statusLine(page)).toContainText(reason);
     expect(await place(page)).toMatchObject({ name: before.name, clusters: before.clusters });
     await page.getByRole('button', { name: 'Close this notice' }).click();
-    await expect(page.locator('.notices')).not.toContainText('Loom could not open this link');
+    await expect(statusLine(page)).not.toContainText('Loom could not open this link');
   }
   // Loaded with the page, too: what was open last is opened.
   await page.goto(`/?seed=7&again=1${link.slice(0, 80)}`);
@@ -151,7 +152,7 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
   await waitForNotice(page, 'link-refused');
   await page.evaluate(() => window.lab.stop());
   expect((await place(page)).clusters).toEqual(before.clusters);
-  expect(await axeFindings(page, page.locator('.notices'))).toEqual([]);
+  expect(await axeFindings(page, statusLine(page))).toEqual([]);
   expect(await scrolls(page)).toBe(false);
 });
 
@@ -164,7 +165,7 @@ test('a link whose history is another one here says so', async ({ page }) => {
   if (!made.ok) throw new Error(made.reason);
   await page.evaluate((to) => (location.hash = to), made.fragment);
   await waitForNotice(page, 'link-differs');
-  await expect(page.locator('.notices')).toContainText('may show a different history');
+  await expect(statusLine(page)).toContainText('may show a different history');
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the original' }).click();
   expect((await saved).suggestedFilename()).toBe('history-original.loom.json');
@@ -186,8 +187,8 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
     });
   });
   await openStopped(page, '?seed=7&host=one');
-  await page.getByRole('button', { name: 'Copy a link to this moment' }).click();
-  await expect(page.getByTestId('console-line')).toContainText(/Copied a link to [\d.]+\ss/);
+  await fromClusterMenu(page, 'Share this moment');
+  await expect(statusLine(page)).toContainText(/Copied a link to [\d.]+\ss/);
   const copied = await page.evaluate(() => (globalThis as unknown as { copied: string[] }).copied);
   expect(readLink(copied[0] ?? '')).toMatchObject({ ok: true });
   await page.evaluate(() => Object.assign(globalThis, { shut: true }));

@@ -1,5 +1,7 @@
 import { expect, freshTest as test } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';
+import { fromClusterMenu, showView } from './support/bench.ts';
+import { answers, type } from './support/gestures.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -23,15 +25,16 @@ test('no view needs anything but the page’s own files, and nothing else can be
   });
   page.on('pageerror', (error) => complaints.push(String(error)));
   await openLoom(page, '?seed=7');
-  await page.getByRole('button', { name: 'Weave', exact: true }).click();
-  await page.keyboard.press('/');
-  await page.locator('.console-editor').getByRole('textbox', { name: 'Command' }).fill('help');
-  await page.keyboard.press('Enter');
-  await expect(page.getByRole('log')).toContainText('kill');
+  await showView(page, 'All Regions');
+  await type(page, 'help');
+  await expect(answers(page)).toContainText('kill');
   await page.keyboard.press('Escape');
   const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: /^Cluster/ }).click();
-  await page.getByRole('menuitem', { name: /^Save/ }).first().click();
+  await fromClusterMenu(page, 'Export');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /recording/i })
+    .click();
   expect(await (await saved).failure()).toBeNull();
   await page.goto('/?scene=elect');
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();

@@ -2,11 +2,12 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';
+import { fromClusterMenu } from './support/bench.ts';
 
 async function choose(page: Page, text: string): Promise<void> {
-  await page.getByRole('button', { name: /^Cluster/ }).click();
+  await fromClusterMenu(page, 'All clusters');
   const chosen = page.waitForEvent('filechooser');
-  await page.getByRole('menuitem', { name: 'Open a recording' }).click();
+  await page.getByRole('button', { name: 'Open a recording' }).click();
   const file = {
     name: 'session.loom.json',
     mimeType: 'application/json',

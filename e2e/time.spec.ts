@@ -229,6 +229,6 @@ test('speed and standing time survive a reload, which every screen calls a power
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
   await expect(page.getByRole('button', { name: '1/10 speed' })).toBeVisible();
   await expect(statusLine(page)).toContainText('The reload was a power cut.');
-  await page.locator('.bench-home').click();
+  await page.locator('.bench-home button').click();
   await expect(page.locator('.learn-plain')).toContainText('The reload was a power cut.');
 });

@@ -4,6 +4,7 @@ import { expect, test } from './support/test.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
+import { fromMore, nodeOf, statusLine } from './support/bench.ts';
 
 const KILL = [
   'put bob 70',
@@ -26,12 +27,11 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   const view = page.getByRole('dialog');
   const button = (name: string | RegExp) => view.getByRole('button', { name });
 
-  await page.getByRole('group', { name: 'Undo' }).getByRole('button', { name: 'What if' }).click();
-  await expect(view).toHaveAccessibleName('What if you had not killed S2?');
+  await statusLine(page).getByRole('button', { name: 'What if' }).click();
+  await expect(view).toHaveAccessibleName(/^What if .*ann/);
   await page.keyboard.press('Escape');
   await expect(view).toBeHidden();
-  await page.keyboard.press('2');
-  await page.getByRole('button', { name: 'What if it had stayed up?' }).click();
+  await fromMore(nodeOf(page, 's2'), 'What if it had stayed up?');
   await expect(view).toHaveAccessibleName('What if you had not killed S2?');
   await expect(view.getByRole('status')).toHaveText(
     /^The data would be the same\. But c1 would have waited only 0\.\d\d\ss to write ann = 130/,
@@ -66,7 +66,7 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   await button('Earlier').press('Enter');
   await expect(view).toHaveAccessibleName(/^What if you had killed S2 100\sms earlier\?/);
   await button('Keep this history').click();
-  await expect(page.getByTestId('history-note')).toContainText('History 1 is kept');
+  await expect(statusLine(page)).toContainText('History 1 is kept');
   const kept = JSON.parse(await page.evaluate(() => window.lab.export())) as {
     commands: { at: number; command: { type: string } }[];
   };

@@ -12,6 +12,7 @@ import { moveByKey } from '../move-by-key.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { isTimeRunning, toggleTime } from '../playground.ts';
 import { lookAtPrevious, runToNext, toggleKind, useRunOn } from '../run-on.ts';
+import { undoStartOver } from '../say-done.ts';
 import { undoNewest } from '../undo.ts';
 import type { Action } from './action.ts';
 
@@ -157,7 +158,7 @@ function stepActions(): Action[] {
   ];
 }
 
-/** The playhead and the speed slider do these by hand. */
+/** The playhead, the speed slider and the status line have controls for these. */
 function keyActions({ session, source }: Live): Action[] {
   const move = (shortcut: string, key: string, label: string, icon: IconName): Entry => ({
     id: `playhead-${shortcut}`,
@@ -174,6 +175,12 @@ function keyActions({ session, source }: Live): Action[] {
     keywords: ['speed'],
     run: () => session.setSpeed(stepped(session.state().speed, by)),
   });
+  const startOver: Entry = {
+    id: 'undo-start-over',
+    label: t('Undo start over'),
+    icon: 'undo',
+    run: () => void undoStartOver(session),
+  };
   return placed('own', 'time', [
     speed(1, t('Let time run faster'), '+'),
     speed(-1, t('Let time run slower'), '−'),
@@ -191,6 +198,7 @@ function keyActions({ session, source }: Live): Action[] {
       shortcut: 'Ctrl Z',
       run: (live) => void undoNewest(live),
     },
+    ...(session.state().cluster?.canUndo === true ? [startOver] : []),
     {
       id: 'what-if',
       label: t('What if…'),
