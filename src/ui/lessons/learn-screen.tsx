@@ -126,7 +126,7 @@ function ClusterScreen() {
 }
 
 const Foot = ({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) => (
-  <div className="learn-foot">
+  <div className="learn-deck">
     <LearnStatus isKept={timeline && !phone} />
     {timeline && <TimelineDeck phone={phone} />}
   </div>

@@ -32,7 +32,7 @@ export interface Notice {
   readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
   /** Only the workbench shows a notice about a command. Both kinds go when another cluster opens. */
   readonly about?: 'command' | 'history';
-  /** It matters less than the lasting notices, so it is shown only once they are closed. */
+  /** It matters less than any other notice, so it replaces none, and waits behind the lasting ones. */
   readonly givesWay?: boolean;
   /** The client's operation that it is about. The line tells how that goes on, in place of the text. */
   readonly op?: number;
@@ -57,6 +57,7 @@ const without = (topic: string | undefined): Notice[] =>
   useNotices.getState().notices.filter((notice) => notice.topic !== topic);
 
 export function showNotice(notice: Notice): void {
+  if (notice.givesWay && passingNotice() !== undefined) return;
   const others = without(notice.topic);
   useNotices.setState({ notices: notice.givesWay ? [notice, ...others] : [...others, notice] });
 }

@@ -3,17 +3,20 @@
 import { Popover } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
 import type { Notice } from '../../platform/notices.ts';
 import { NoticeView } from './notice-view.tsx';
 
 export function NoticeList({ notices }: { readonly notices: readonly Notice[] }) {
   const count = notices.length;
+  const label = t('{count, plural, one {# notice} other {# notices}}', { count });
+  const { phone } = useScreenKind();
   return (
     <Popover.Root>
-      <Popover.Trigger className="status-count">
+      <Popover.Trigger className="status-count" aria-label={label}>
         <span>
           <Icon name="info" size={14} />
-          {t('{count, plural, one {# notice} other {# notices}}', { count })}
+          {phone ? count : label}
         </span>
       </Popover.Trigger>
       <Popover.Portal>

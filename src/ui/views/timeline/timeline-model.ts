@@ -103,7 +103,8 @@ export function commandLabels(command: Command, world: World, voice: Voice): str
   if (line === null) return [text];
   const deed = textOfParts(line.parts.filter(({ tone }) => tone === 'strong'));
   const sentence = withoutStop(commandSentence({ given, hitsLeader: false }, voice));
-  return [...new Set([sentence, deed, text])];
+  // “You asked PD” says less than the mark does.
+  return [...new Set(command.type === 'pd' ? [sentence, text] : [sentence, deed, text])];
 }
 
 /** Everything that has an instant of its own, for the pointer to snap to. */

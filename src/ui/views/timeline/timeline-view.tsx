@@ -169,11 +169,6 @@ function RegionRows({ counts, phone, ...part }: RegionRowsProps) {
           />
         </>
       )}
-      {elections !== null && phone && (
-        <text className="timeline-inside" x={layout.left} y={rows.band + 12}>
-          {t('Elections')}
-        </text>
-      )}
       {counts !== null && (
         <path
           data-mark="writes"
