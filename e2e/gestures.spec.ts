@@ -315,7 +315,9 @@ const MESSAGES: readonly Action[] = [
     },
     event: { type: 'network/lost', sent: 'MESSAGE', reason: 'dropped' },
     look: (page, message) =>
-      page.locator(`[data-message="${message}"][data-state=lost]`).getByText('you dropped it'),
+      page
+        .locator(`[data-message="${message}"][data-state=lost]`)
+        .getByText('it was dropped on purpose'),
   },
   {
     name: 'duplicate',

@@ -136,7 +136,9 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   );
   await page.keyboard.press('Enter');
   await expect(line(page)).toContainText(`drop ${dropped}`);
-  await expect(list.locator('[data-state=lost]').first()).toContainText('you dropped it');
+  await expect(list.locator('[data-state=lost]').first()).toContainText(
+    'it was dropped on purpose',
+  );
   await page.keyboard.press('v');
   await expect(list).toBeHidden();
 

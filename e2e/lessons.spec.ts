@@ -37,7 +37,7 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   await expect(page.getByRole('heading', { name: /^S\d is down\.$/ })).toBeVisible();
   await page.getByRole('button', { name: 'Back to now' }).click();
   await page.getByRole('button', { name: /^S\d, leader/ }).click();
-  await page.getByRole('button', { name: 'Why is it leader?' }).click();
+  await page.getByRole('button', { name: 'Why is it the leader?' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText(
     /it got 2 votes.*You killed/,
   );

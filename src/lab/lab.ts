@@ -55,6 +55,7 @@ import { withProgress } from './replay-progress.ts';
 import { helpText } from './console/all.ts';
 import { lineRefused, type LineRefused, type RefusalKind, type Refused } from './verbs/refusals.ts';
 import type { Action, Change, HistoryRequest } from './verbs/verb.ts';
+import { askedOf } from './why-asked.ts';
 import { vocabularyOf } from './conditions/vocabulary.ts';
 import { answerWhatIf } from './what-if/what-if.ts';
 
@@ -241,7 +242,7 @@ export class Lab {
         return { ok: true, kind: 'text', text, ...(action.look && { look: action.look }), at };
       }
       case 'why': {
-        const answer = why({ world: this.world, records: this.journal }, action.subject);
+        const answer = why(askedOf(this.world, this.journal, this.conductor.now), action.subject);
         return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
       }
       case 'compare':

@@ -1,15 +1,20 @@
 // Checks `why` by experiment. Each run has one fault and some harmless commands, and is repeated without the fault. An election
 // or a failure that only the first run has must be explained by the fault, and no answer may name a harmless command.
-// LOOM_WHY_RUNS sets the number of runs.
+// The first sentence must name the fault too. LOOM_WHY_RUNS sets the number of runs, and LOOM_WHY_SEED the first seed.
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick } from '../base/rng.ts';
 import type { RecordOf } from '../projections/why/search.ts';
-import { why, whyText, type WhySubject } from '../projections/why/why.ts';
+import { BRIEF_STEPS_MAX } from '../projections/why/brief-steps.ts';
+import { reasonSentence, type Brief } from '../projections/why/brief.ts';
+import { HUNDREDTH, nodeName } from '../projections/state/format.ts';
+import type { WhySubject } from '../projections/why/subject.ts';
+import { why, whyText } from '../projections/why/why.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 const RUNS = Number(process.env['LOOM_WHY_RUNS'] ?? 20);
+const FIRST_SEED = Number(process.env['LOOM_WHY_SEED'] ?? 1);
 
 interface Cast {
   leader: string;
@@ -128,10 +133,31 @@ const failures = (lab: Lab, from: number) =>
     event.outcome.status === 'ok' ? [] : [event.op],
   );
 
+/** The node that a fault's line names first, as a sentence writes it. */
+const victimOf = (line: string): string => nodeName(/\b(?:s|c|pd)\d+\b/.exec(line)?.[0] ?? '');
+
+/** What is wrong with the form of a brief. */
+function flawsOf({ bar, steps }: Brief): string[] {
+  const total = bar === null ? 0 : Math.round((bar.to - bar.from) / HUNDREDTH) * HUNDREDTH;
+  const parts = bar?.parts.map(({ time }) => time) ?? [];
+  const edges = bar === null ? [] : [{ to: bar.from }, ...bar.stretches, { from: bar.to }];
+  const checks = {
+    'has parts that do not add up': parts.reduce((sum, time) => sum + time, 0) !== total,
+    'has a part that is not rounded': parts.some((time) => time % HUNDREDTH !== 0),
+    'has a hole in its bar': edges.some((edge, i) => {
+      const before = edges[i - 1];
+      return before !== undefined && 'to' in before && 'from' in edge && before.to !== edge.from;
+    }),
+    'has too many steps, or none': steps.length === 0 || steps.length > BRIEF_STEPS_MAX,
+    'has steps out of order': steps.some(({ at }, i) => at < (steps[i - 1]?.at ?? 0)),
+  };
+  return Object.entries(checks).flatMap(([flaw, isSo]) => (isSo ? [flaw] : []));
+}
+
 test('an answer names the fault that made the difference, and never a harmless command', async () => {
   const counts = { elections: 0, failures: 0, others: 0 };
   const wrong: string[] = [];
-  for (let seed = 1; seed <= RUNS; seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + RUNS; seed++) {
     const { lab, from, line, harmless, fault } = await play(seed, true);
     const without = await play(seed, false);
     const ask = (kind: keyof typeof counts, subject: WhySubject) => {
@@ -140,7 +166,12 @@ test('an answer names the fault that made the difference, and never a harmless c
       counts[kind] += 1;
       if (kind !== 'others' && !named.includes(fault))
         wrong.push(`${seed} lacks ${line}\n${whyText(answer)}`);
-      if (named.some((n) => harmless.has(n)))
+      const { reason } = answer.brief;
+      const root = reason.root.kind === 'command' ? reason.root.n : -1;
+      if (kind !== 'others' && (root !== fault || !reasonSentence(reason).includes(victimOf(line))))
+        wrong.push(`${seed} does not begin with ${line}\n${whyText(answer)}`);
+      for (const flaw of flawsOf(answer.brief)) wrong.push(`${seed} ${flaw}\n${whyText(answer)}`);
+      if ([root, ...named].some((n) => harmless.has(n)))
         wrong.push(`${seed} blames a harmless command, not ${line}\n${whyText(answer)}`);
     };
     const wasQuiet = since(without.lab, 'raft/became-leader', without.from).length === 0;

@@ -19,6 +19,7 @@ import './lessons/road/sketches.css';
 import './views/logs/log-table.css';
 import './views/logs/logs.css';
 import './panel/event-log.css';
+import './panel/why/why-panel.css';
 import './views/ring/messages.css';
 import './views/ring/ring.css';
 import './views/pd/pd.css';

@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import type { WhySubject } from '../../projections/why/why.ts';
+import type { WhySubject } from '../../projections/why/subject.ts';
 import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;

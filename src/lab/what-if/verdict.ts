@@ -11,6 +11,7 @@ import {
   listed,
   nodeName,
   shown,
+  seconds,
 } from '../../projections/state/format.ts';
 import { brokenClause } from '../../projections/rules/broken-words.ts';
 import { asSentence } from '../../projections/wording/line.ts';
@@ -266,9 +267,6 @@ function answerClause([yours, other]: Twins): string[] {
       : t('{request} would have found other data', { request }),
   ];
 }
-
-/** `0.12 s`. Both waits have the same unit, so that they compare at a glance. */
-export const seconds = (micros: Micros): string => `${(micros / 1e6).toFixed(2)}\u00a0s`;
 
 /** The waits of the operations that got the same kind of answer in both histories, the largest difference first. */
 function waitsOf(twins: readonly Twins[]) {

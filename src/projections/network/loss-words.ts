@@ -8,7 +8,7 @@ import { LONE_PD, nameIn, type WithPds } from '../state/format.ts';
 const LOST: Readonly<Record<LossReason, (flight: Flight, world: WithPds) => string>> = {
   cut: () => t('the link is cut'),
   chance: () => t('the link loses messages'),
-  dropped: () => t('you dropped it'),
+  dropped: () => t('it was dropped on purpose'),
   'receiver-down': ({ to }, world) => t('{node} is down', { node: nameIn(world, to) }),
   'receiver-full': ({ to }, world) =>
     t('{node} has too many messages waiting', { node: nameIn(world, to) }),

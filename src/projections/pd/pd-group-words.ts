@@ -20,7 +20,7 @@ const noPdLeader = (): string => t('PD has no leader. No timestamps or new order
 const STEP_DOWN_REASONS: Readonly<Record<StepDownReason, () => string>> = {
   'lease-expired': () => t('no majority renewed its lease in time'),
   'lost-raft': () => t('it is no longer the group’s Raft leader'),
-  resigned: () => t('you asked it to'),
+  resigned: () => t('it was asked to resign'),
   'slow-disk': () => t('its disk is too slow'),
   'key-deleted': () => t('its leader key was deleted'),
 };

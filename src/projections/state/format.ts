@@ -70,11 +70,16 @@ export function clock(at: Micros): string {
   return `${commas(Math.floor(ms / 1000))}.${String(ms % 1000).padStart(3, '0')}`;
 }
 
+export const HUNDREDTH: Micros = 10_000;
+
 /** A moment in seconds, rounded to two decimals: `86.05`. */
 export function shortClock(at: Micros): string {
-  const hundredths = Math.round(at / 10_000);
+  const hundredths = Math.round(at / HUNDREDTH);
   return `${commas(Math.floor(hundredths / 100))}.${String(hundredths % 100).padStart(2, '0')}`;
 }
+
+/** `1.05 s`: a time in Why, in What if and on the timeline, which must agree. */
+export const seconds = (micros: Micros): string => `${shortClock(micros)}${NBSP}s`;
 
 /** `430 ms`, `1.2 s`, `2 min 5 s`: how long something takes. */
 export function duration(micros: Micros): string {
@@ -83,9 +88,9 @@ export function duration(micros: Micros): string {
   if (ms < 1000) return `${ms}${NBSP}ms`;
   const tenths = Math.round(ms / 100);
   if (tenths < 1200) return `${Math.floor(tenths / 10)}.${tenths % 10}${NBSP}s`;
-  const seconds = Math.round(ms / 1000);
-  const minutes = `${Math.floor(seconds / 60)}${NBSP}min`;
-  return seconds % 60 === 0 ? minutes : `${minutes} ${seconds % 60}${NBSP}s`;
+  const whole = Math.round(ms / 1000);
+  const minutes = `${Math.floor(whole / 60)}${NBSP}min`;
+  return whole % 60 === 0 ? minutes : `${minutes} ${whole % 60}${NBSP}s`;
 }
 
 /** `12,405`. */

@@ -70,6 +70,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   /** The rule that blocks or decided. */
   readonly rule?: string;
   readonly act?: Act;
+  /** The same for a brief: as what a cause led to, or in one sentence without a period. */
+  readonly gist?: { readonly effect?: string; readonly plain?: string };
   /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
   readonly because: () => readonly Cause[];
 }

@@ -32,20 +32,23 @@ const ORIGINS: Readonly<Partial<Record<CauseKind, Origin>>> = {
   'first-pd-election': 'chance',
 } satisfies Record<'action' | ChanceKind, Origin>;
 
-interface Branch {
+export interface Branch {
   readonly cause: Cause;
   readonly branches: Branch[];
 }
 
-/** The tree in reading order. A cause that several steps share is given once, under the step nearest to the question. Only actions are repeated. */
-export function chainOf(causes: readonly Cause[]): Step[] {
+/** The tree in reading order. */
+export const chainOf = (causes: readonly Cause[]): Step[] => stepsOf(treeOf(causes, STEPS_MAX), 0);
+
+/** A cause that several steps share is given once, under the step nearest to the question. Only actions are repeated. */
+export function treeOf(causes: readonly Cause[], most: number): Branch[] {
   const seen = new Set<string>();
   const queue: Branch[] = [];
   const grow = (more: readonly Cause[], parent: number): Branch[] =>
     more.flatMap((cause) => {
       const { kind, record, details } = cause;
       const key = JSON.stringify([kind, record.n, kind === 'action' ? parent : details]);
-      if (seen.has(key) || seen.size === STEPS_MAX) return [];
+      if (seen.has(key) || seen.size === most) return [];
       seen.add(key);
       queue.push({ cause, branches: [] });
       return queue.slice(-1);
@@ -54,7 +57,7 @@ export function chainOf(causes: readonly Cause[]): Step[] {
   // The loop also visits what `grow` adds to the queue.
   for (const [i, { cause, branches }] of queue.entries())
     branches.push(...grow(cause.because(), i));
-  return stepsOf(top, 0);
+  return top;
 }
 
 const stepsOf = (branches: readonly Branch[], depth: number): Step[] =>

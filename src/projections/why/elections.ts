@@ -48,7 +48,7 @@ export const lastElection = (asked: Asked, region: RegionId, limit: Limit): Won 
   last(asked, 'raft/became-leader', limit, ({ event }) => event.region === region);
 
 /** The shortest election timeout. A store draws its own between this and twice this. */
-const electionTimeout = ({ world: { settings } }: Asked): Micros =>
+export const electionTimeout = ({ world: { settings } }: Asked): Micros =>
   microsOf(settings['raftstore.raft-base-tick-interval']) *
   settings['raftstore.raft-election-timeout-ticks'];
 

@@ -7,12 +7,12 @@ import { nodeName } from '../state/format.ts';
 import { linkKey } from '../state/world.ts';
 import { answer, explained, type Root } from './cause.ts';
 import { event, message, sending } from './events.ts';
-import { linkTroubles, type Way } from './obstacles.ts';
+import { linkTroubles, lossiness, type Way } from './obstacles.ts';
 import { newest, present, withId, type Asked } from './search.ts';
 import { writtenAnswer } from './written-rules.ts';
 
 export function whyLink(asked: Asked, way: Way): Root {
-  const causes = linkTroubles(asked, way, present(asked));
+  const causes = [...linkTroubles(asked, way, present(asked)), ...lossiness(asked, way)];
   const from = nodeName(way.from);
   const to = nodeName(way.to);
   if (asked.world.links[linkKey(way.from, way.to)]?.cut === true)

@@ -169,6 +169,12 @@ function losses(asked: Asked, way: Way, span: Span): Cause[] {
   ];
 }
 
+/** The command that makes a link lose messages now, even if it has lost none at this instant. */
+export function lossiness(asked: Asked, way: Way): Cause[] {
+  const set = settingOf(asked, way, asked.world.at, 'lossPerMillion');
+  return set === null || set.event.lossPerMillion === 0 ? [] : commandBehind(asked, set);
+}
+
 /** A link counts as slow from this multiple of the cluster's latency on. */
 const SLOW = 2;
 

@@ -22,8 +22,11 @@ import { unreported } from './routes.ts';
 import { operator as operatorCause, unheardByPd } from './scheduling.ts';
 import { last, lastCommand, newest, present, type Asked } from './search.ts';
 
-const obstacle = (sentence: string, causes: readonly Cause[]): Root =>
-  answer(null, sentence, () => causes);
+/** `effect` says the same as the second half of a sentence that begins with a cause. */
+const obstacle = (sentence: string, causes: readonly Cause[], effect?: string): Root => ({
+  ...answer(null, sentence, () => causes),
+  ...(effect !== undefined && { gist: { effect } }),
+});
 
 export function pdInaction(asked: Asked, region: RegionId): Root | null {
   const { world } = asked;
@@ -34,6 +37,7 @@ export function pdInaction(asked: Asked, region: RegionId): Root | null {
         ? t('PD moves nothing, because it has no leader.')
         : t('PD moves nothing, because it is not running.'),
       pdOutages(asked, now),
+      t('nothing moves until PD is back'),
     );
   const stage = isRecovering(world.recovery)
     ? newest(asked, 'pd/recovery-stage', () => true)
@@ -43,6 +47,7 @@ export function pdInaction(asked: Asked, region: RegionId): Root | null {
     return obstacle(
       t('PD moves nothing while an unsafe recovery is under way.'),
       own.length > 0 ? own : [stageCause(asked, stage)],
+      t('PD moves nothing until the unsafe recovery is over'),
     );
   }
   if (world.pd.regions[region] === undefined) return unknown(asked, region);
@@ -53,6 +58,7 @@ export function pdInaction(asked: Asked, region: RegionId): Root | null {
         { region },
       ),
       leadership(asked, region, world.at),
+      t('Region {region} has no leader to take PD’s orders', { region }),
     );
   return (
     moving(asked, region) ??
@@ -68,6 +74,7 @@ function unknown(asked: Asked, region: RegionId): Root | null {
   return obstacle(
     t('PD cannot send clients to Region {region} until its leader has reported it.', { region }),
     unreported(asked, region, final),
+    t('no leader has reported Region {region} to PD yet', { region }),
   );
 }
 
@@ -78,7 +85,9 @@ function changing(asked: Asked, region: RegionId): Root | null {
     'PD cannot change Region {region} until the change that is under way has ended.',
     { region },
   );
-  return causes.length === 0 ? null : obstacle(sentence, causes);
+  return causes.length === 0
+    ? null
+    : obstacle(sentence, causes, t('an earlier change of the Region cannot end'));
 }
 
 function moving(asked: Asked, region: RegionId): Root | null {
@@ -141,6 +150,7 @@ function repairing(asked: Asked, region: RegionId): Root | null {
         { store, time },
       ),
       causes,
+      t('PD gives {store} {time} to come back (pd.max-store-down-time)', { store, time }),
     );
   }
   if (!Object.values(pd.stores).some(({ id, state }) => state === 'Up' && !holders.includes(id)))
@@ -150,6 +160,7 @@ function repairing(asked: Asked, region: RegionId): Root | null {
         { store },
       ),
       causes,
+      t('no other store is free to take the replica on {store}', { store }),
     );
   const setting = (
     [
@@ -167,6 +178,11 @@ function repairing(asked: Asked, region: RegionId): Root | null {
         value: String(settings[setting]),
       }),
       [...changed(asked, setting), ...causes],
+      t('PD leaves the replica on {store} alone while {setting} is {value}', {
+        store,
+        setting,
+        value: String(settings[setting]),
+      }),
     );
   return obstacle(
     t(
@@ -174,6 +190,7 @@ function repairing(asked: Asked, region: RegionId): Root | null {
       { store },
     ),
     causes,
+    t('PD is still waiting for a free slot and a store that its rules allow'),
   );
 }
 
@@ -211,6 +228,7 @@ function balancing(asked: Asked, region: RegionId): Root {
     return obstacle(
       t('PD only repairs Region {region}, because its keys are pinned.', { region }),
       askedOfPd(/^pin-regions/),
+      t('PD only repairs pinned Regions'),
     );
   const causes: Cause[] = [];
   const blocked = (kind: 'leader' | 'region'): string | null => {
@@ -252,11 +270,22 @@ function balancing(asked: Asked, region: RegionId): Root {
       : t(
           'it moves one leader at a time, and skips Regions that are hot or have a lagging replica',
         ));
-  return obstacle(
+  const root = obstacle(
     t(
       'PD is not moving a replica of Region {region}, because {replicaReason}. It is not moving the leader, because {leaderReason}.',
       { region, replicaReason: replicas, leaderReason: leader },
     ),
     causes,
+    t('PD has stopped that kind of balancing'),
   );
+  if (gap > tolerance || (blocked('leader') ?? blocked('region')) !== null) return root;
+  const plain =
+    spare.length === 0
+      ? t(
+          'Nothing needs to move: every running store has a replica, and the leaders are spread evenly',
+        )
+      : t(
+          'The leaders are spread evenly, and PD moves a replica only to a store that holds much less',
+        );
+  return { ...root, gist: { plain } };
 }

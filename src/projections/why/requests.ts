@@ -68,7 +68,7 @@ export function isOfNewestCall(
   return ({ event }) => event.client === client && event.request === call;
 }
 
-const callId = ({ event: { message } }: Sent): number | null =>
+export const callId = ({ event: { message } }: Sent): number | null =>
   'id' in message ? message.id : null;
 
 /** The call that a client sent where it had routed an operation. */
@@ -86,8 +86,15 @@ export function callOf(asked: Asked, routed: RecordOf<'client/routed'>): Sent | 
 }
 
 /** When a call's answer arrived, or `until` if it had not by then. */
-export function awaitedUntil(asked: Asked, call: Sent | null, until: Micros): Micros {
-  if (call === null) return until;
+export const awaitedUntil = (asked: Asked, call: Sent | null, until: Micros): Micros =>
+  (call === null ? null : replyTo(asked, call, until))?.arrivedAt ?? until;
+
+/** A call's answer, if it had arrived by then. */
+export function replyTo(
+  asked: Asked,
+  call: Sent,
+  until: Micros,
+): { sent: Sent; arrivedAt: Micros } | null {
   const { from, to } = call.event;
   const arrivals = during(
     asked,
@@ -95,11 +102,11 @@ export function awaitedUntil(asked: Asked, call: Sent | null, until: Micros): Mi
     { from: call.at, to: until },
     ({ event }) => event.to === from && event.sent.node === to,
   );
-  const answered = arrivals.find((arrival) => {
-    const reply = withId(asked, 'network/sent', arrival, arrival.event.sent);
-    return reply !== null && callId(reply) === callId(call);
-  });
-  return answered?.at ?? until;
+  for (const arrival of arrivals) {
+    const sent = withId(asked, 'network/sent', arrival, arrival.event.sent);
+    if (sent !== null && callId(sent) === callId(call)) return { sent, arrivedAt: arrival.at };
+  }
+  return null;
 }
 
 /** The operation that a message between a client and a store belongs to. */

@@ -2,6 +2,7 @@
 
 import { countWhile } from '../../base/sorted.ts';
 import type { Command } from '../../sim/command.ts';
+import type { Violation } from '../../sim/judges/judge.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { sameId, type RecordId } from '../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -24,6 +25,10 @@ interface Records {
 export interface Asked {
   readonly world: World;
   readonly records: Records;
+  /** The moment itself, if it is later than the world's last record. A wait has grown up to it. */
+  readonly now?: Micros;
+  /** What the judges have found, if the reader knows it. */
+  readonly violations?: readonly Violation[];
 }
 
 /** A store's replica of a Region. */

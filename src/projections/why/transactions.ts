@@ -48,7 +48,7 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span): Ca
   const isOurs = ({ event }: { event: { startTs: number } }): boolean => event.startTs === startTs;
   const locking =
     last(asked, 'client/txn-prewriting', span.to, isOurs) ??
-    last(asked, 'client/txn-locking', span.to, isOurs);
+    last(asked, 'client/txn-locking', span.from, isOurs);
   if (locking === null) return [];
   const client = locking.id.node;
   const since = whileAlive(asked, client, { from: locking.at, to: span.to });

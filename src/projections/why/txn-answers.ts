@@ -116,7 +116,13 @@ const STEPS = [
   'client/txn-locking',
   'client/txn-prewriting',
   'client/lock-met',
+  'client/txn-ended',
 ] as const;
+
+/** A transaction is where its newest operation that reached a store has left it. */
+export const lastOperationOf = (asked: Asked, startTs: number): number | null =>
+  latest(STEPS.map((type) => newest(asked, type, ({ event }) => event.startTs === startTs)))?.event
+    .op ?? null;
 
 export function whyTransaction(asked: Asked, name: string): Root[] {
   const { world } = asked;
@@ -126,9 +132,8 @@ export function whyTransaction(asked: Asked, name: string): Root[] {
     event.startTs === txn.startTs;
   const ended = newest(asked, 'client/txn-ended', isOurs);
   const root = answer(ended, phaseWords(txn), () => {
-    // A transaction is where its newest operation that reached a store has left it.
-    const step = latest([ended, ...STEPS.map((type) => newest(asked, type, isOurs))]);
-    return step === null ? [] : operation(asked, step.event.op);
+    const op = lastOperationOf(asked, txn.startTs);
+    return op === null ? [] : operation(asked, op);
   });
   const refused = latest(
     (['txn/prewrite-rejected', 'txn/commit-rejected'] as const).map((type) =>

@@ -1,44 +1,31 @@
 // Why something is as it is. One search gives a tree: its roots are the answer, with the rule that blocks or decided, and the
 // rest is the chain. The engine wrote its verdicts into the journal, so nothing is decided again here.
 
+import { must } from '../../base/assert.ts';
 import { byType, type ByType } from '../../base/by-type.ts';
-import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { RecordId } from '../../sim/record-id.ts';
-import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { clock, series } from '../state/format.ts';
 import { reasonedRule } from '../rules/rule-words.ts';
+import { reasonSentence, type Brief } from './brief.ts';
 import type { Root } from './cause.ts';
 import { chainOf, type Step } from './chain.ts';
 import { whyClient, whyOperation } from './client-answers.ts';
 import { whyEntry } from './entry-answers.ts';
 import { whyEvent, whyLink, whyMessage } from './event-answers.ts';
+import { operationBrief } from './operation-brief.ts';
 import { whyMember, whyRoute } from './pd-answers.ts';
 import type { Asked } from './search.ts';
 import { whyRegion, whyStore, whyVote } from './store-answers.ts';
-import { whyKey, whyTransaction } from './txn-answers.ts';
+import type { WhySubject } from './subject.ts';
+import { topicBrief } from './topic-brief.ts';
+import { topicOf } from './topics.ts';
+import { lastOperationOf, whyKey, whyTransaction } from './txn-answers.ts';
 import { writtenAnswers } from './written-rules.ts';
 
-export type WhySubject =
-  | { readonly type: 'store'; readonly store: NodeId; readonly region: RegionId }
-  | { readonly type: 'vote'; readonly store: NodeId; readonly region: RegionId }
-  | { readonly type: 'entry'; readonly index: number; readonly region: RegionId }
-  /** Why it has this leader, or none. */
-  | { readonly type: 'region'; readonly region: RegionId }
-  /** What PD believes of a Region, and why it does or does not move it. */
-  | { readonly type: 'route'; readonly region: RegionId }
-  /** Why a PD group has this leader, or none, and what one of its members is. */
-  | { readonly type: 'member'; readonly member: NodeId }
-  | { readonly type: 'client'; readonly client: NodeId }
-  | { readonly type: 'operation'; readonly op: number }
-  | { readonly type: 'key'; readonly key: Bytes }
-  | { readonly type: 'transaction'; readonly name: string }
-  | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId }
-  | { readonly type: 'message'; readonly sent: RecordId }
-  /** A record, by its place in the journal. */
-  | { readonly type: 'event'; readonly n: number };
-
 export interface WhyAnswer {
+  readonly brief: Brief;
   /** The roots. One without a record comes from the present state. */
   readonly reasons: readonly {
     readonly sentence: string;
@@ -68,11 +55,13 @@ const ROOTS: ByType<WhySubject, Root[], [asked: Asked]> = {
 /** Never empty. */
 export function why(asked: Asked, subject: WhySubject): WhyAnswer {
   const isDecided = !['link', 'route', 'message', 'event'].includes(subject.type);
+  const own = byType(ROOTS, subject, asked);
   const roots = [
-    ...byType(ROOTS, subject, asked),
+    ...own,
     ...(isDecided ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
   ];
   return {
+    brief: briefOf(atNow(asked), subject, own),
     reasons: roots
       .filter(({ sentence }) => sentence !== '')
       .map(({ sentence, rule = null, record }) => ({
@@ -86,8 +75,47 @@ export function why(asked: Asked, subject: WhySubject): WhyAnswer {
   };
 }
 
-/** As the console prints it: each reason with where to look it up, then the chain, indented by depth. */
-export function whyText({ reasons, chain }: WhyAnswer): string {
+const atNow = (asked: Asked): Asked =>
+  asked.now === undefined ? asked : { ...asked, world: { ...asked.world, at: asked.now } };
+
+function briefOf(asked: Asked, subject: WhySubject, [first, ...rest]: readonly Root[]): Brief {
+  const op = operationBehind(asked, subject);
+  return (
+    (op === null ? null : operationBrief(asked, op)) ??
+    topicBrief(asked, topicOf(asked, subject, [must(first, 'an answer'), ...rest]))
+  );
+}
+
+/** The operation that a question is really about, if there is one. */
+function operationBehind(asked: Asked, subject: WhySubject): number | null {
+  const { world } = asked;
+  switch (subject.type) {
+    case 'operation':
+      return subject.op;
+    case 'client': {
+      const state = world.clients[subject.client];
+      const isUp = world.nodes[subject.client]?.status === 'up';
+      return isUp ? ((state?.open[0] ?? state?.ended.at(-1))?.op ?? null) : null;
+    }
+    case 'transaction': {
+      const txn = world.transactions.list.findLast(({ name }) => name === subject.name);
+      if (txn === undefined || txn.phase === 'abandoned') return null;
+      return txn.phase === 'open'
+        ? (world.clients[txn.client]?.open[0]?.op ?? null)
+        : lastOperationOf(asked, txn.startTs);
+    }
+    case 'event': {
+      const event = asked.records.numbered(subject.n)?.event;
+      const isTold = event?.type.startsWith('client/') && event.type !== 'client/op-started';
+      return isTold && event && 'op' in event ? event.op : null;
+    }
+    default:
+      return null;
+  }
+}
+
+/** As the console prints it: the one sentence, each reason with where to look it up, then the chain, indented by depth. */
+export function whyText({ brief, reasons, chain }: WhyAnswer): string {
   const answer = reasons.flatMap(({ sentence, rule, record, at }) => {
     const sources = [
       ...(rule === null ? [] : [t('rule {rule}', { rule })]),
@@ -105,5 +133,7 @@ export function whyText({ reasons, chain }: WhyAnswer): string {
     ({ depth, at, sentence }) => `${'  '.repeat(depth + 1)}${clock(at)}  ${sentence}`,
   );
   const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];
-  return [...answer, ...heading, ...steps].join('\n');
+  const first = reasonSentence(brief.reason);
+  const lead = first === answer[0] ? [] : [first];
+  return [...lead, ...answer, ...heading, ...steps].join('\n');
 }

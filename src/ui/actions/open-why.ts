@@ -1,25 +1,148 @@
-// Opens and closes Why.
+// Opens and closes Why. While it is open, time is paused and the picture shows one of its steps.
 
 import { t } from '../../language/translate.ts';
-import { closeLayer, openLayer, routeNow } from '../navigation/navigate.ts';
-import { kindOf } from '../navigation/route.ts';
-import { closeSide, showSide } from '../viewer/panels.ts';
-import { select, showStatus, type Selection } from '../viewer/viewer-store.ts';
+import type { Brief } from '../../projections/why/brief.ts';
+import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
+import {
+  closeLayer,
+  isCurrent,
+  openLayer,
+  routeNow,
+  setMode,
+  useNavigation,
+} from '../navigation/navigate.ts';
+import { isOnBench, kindOf } from '../navigation/route.ts';
+import { closeSide, showSide, usePanels } from '../viewer/panels.ts';
+import { setViewer, showStatus, useViewer, type Selection } from '../viewer/viewer-store.ts';
+import { useShownStep, useWhyMarks } from '../viewer/why-marks.ts';
 import { useWhy } from '../viewer/why-store.ts';
 import type { Live } from '../world/live.ts';
-import { answerAbout } from './why-answer.ts';
+import { answerAbout, operationIn } from './why-answer.ts';
 
-export function openWhy(live: Live, about: Selection | null): void {
-  if (about === null)
-    return showStatus('why', t('Select something first, such as a store or a write.'), true);
-  useWhy.setState({ open: { about, answer: answerAbout(live, about) } });
-  select(null);
-  showSide('why');
-  if (about.type === 'operation' && kindOf(routeNow()) === 'cluster') openLayer('why', about.op);
+/** What closing Why has to put back. It lasts from the first question through any that follow. */
+interface Stay {
+  readonly live: Live;
+  readonly visit: string;
+  readonly wasPlaying: boolean;
+  readonly focus: Element | null;
+  /** Stops watching for whatever closes this question. */
+  readonly stop: () => void;
 }
 
+let stay: Stay | null = null;
+/** The step that was last chosen. The playhead may have left it since. */
+let chosen: number | null = null;
+
+/** `step` is the index of the step to begin at. By default that is the first symptom. */
+export function openWhy(live: Live, about: Selection | null, step?: number): void {
+  if (about === null)
+    return showStatus('why', t('Select something first, such as a store or a write.'), true);
+  if (stay !== null && stay.live.session !== live.session) closeWhy();
+  const before = stay;
+  before?.stop();
+  const wasPlaying = before?.wasPlaying ?? live.session.state().playing;
+  live.session.stop();
+  const answer = answerAbout(live, about);
+  const op = kindOf(routeNow()) === 'cluster' ? operationIn(about) : null;
+  useWhy.setState({ open: { about, answer } });
+  if (isOnBench(routeNow())) {
+    setViewer({ selection: null, panelOpen: false });
+    showSide('why');
+  } else setViewer({ selection: null, panelOpen: true });
+  if (op === null) closeLayer('why');
+  else openLayer('why', op);
+  const { steps, symptom } = answer.brief;
+  const isStep = step !== undefined && step in steps;
+  setMode({ whyStep: isStep && op !== null ? step + 1 : undefined });
+  moveTo(live, answer.brief, isStep ? step : symptom);
+  stay = {
+    live,
+    visit: useNavigation.getState().visit,
+    wasPlaying,
+    focus: before?.focus ?? document.activeElement,
+    stop: watch(live, answer.brief, op),
+  };
+}
+
+/** Moves the picture to a step of the open question. */
+export function showWhyStep(index: number): void {
+  const { open } = useWhy.getState();
+  if (stay === null || open === null) return;
+  stay.live.session.stop();
+  moveTo(stay.live, open.answer.brief, index);
+  if (routeNow().why !== undefined) setMode({ whyStep: index + 1 });
+}
+
+function moveTo({ source }: Live, brief: Brief, index: number | null): void {
+  chosen = index;
+  const step = index === null ? undefined : brief.steps[index];
+  if (step !== undefined) source.lookBack.to(step.at);
+  mark(brief, index);
+}
+
+function mark({ steps, bar }: Brief, current: number | null): void {
+  const marks = { steps: steps.map(({ at }) => at), current, op: bar?.op ?? null };
+  useWhyMarks.setState({ marks: { ...marks, show: showWhyStep } });
+  const step = current === null ? undefined : steps[current];
+  const shown = step && { node: step.node, exchange: step.exchange ?? null };
+  useShownStep.setState({ step: shown ? { ...shown, number: (current ?? 0) + 1 } : null });
+}
+
+/** Closes Why once anything else takes its place, and unmarks its step once the playhead has left it. */
+function watch({ source }: Live, brief: Brief, op: number | null): () => void {
+  const { history } = source;
+  const { visit, route } = useNavigation.getState();
+  const isBench = isOnBench(route);
+  const stops = [
+    source.subscribeStage(() => {
+      if (source.history !== history) return closeWhy();
+      // The step is on its way to the screen.
+      if (source.looking === null && !source.lookBack.isLive) return undefined;
+      const isThere = chosen !== null && brief.steps[chosen]?.at === source.shownAt();
+      const current = isThere ? chosen : null;
+      return current === useWhyMarks.getState().marks?.current ? undefined : mark(brief, current);
+    }),
+    useNavigation.subscribe((now) => {
+      const hasLeft = now.visit !== visit || isOnBench(now.route) !== isBench;
+      if (hasLeft || (op !== null && now.route.why === undefined)) closeWhy();
+    }),
+    isBench
+      ? usePanels.subscribe(({ side, isSheetOpen }) => {
+          if (side !== 'why' || !isSheetOpen) closeWhy();
+        })
+      : useViewer.subscribe(({ panelOpen, selection }) => {
+          if (!panelOpen || selection !== null) closeWhy();
+        }),
+    listenToKeys('why', (event) => (isEscapeFor(event) ? closeWhy : null)),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+/** Esc first belongs to a menu, a dialog, the tool in hand and the selection. */
+function isEscapeFor(event: KeyboardEvent): boolean {
+  const { selection, tool } = useViewer.getState();
+  if (event.key !== 'Escape' || event.defaultPrevented || isInside(event, FIELDS)) return false;
+  return selection === null && tool === null;
+}
+
+/** Returns to the present, and to how time ran. */
 export function closeWhy(): void {
+  if (stay === null) return;
+  const { live, visit, wasPlaying, focus, stop } = stay;
+  stay = null;
+  stop();
+  const hasFocus = document.activeElement?.closest('.why-panel') !== null;
   useWhy.setState({ open: null });
+  useWhyMarks.setState({ marks: null });
+  useShownStep.setState({ step: null });
+  live.source.lookBack.backToNow();
   closeSide('why');
-  closeLayer('why');
+  if (useViewer.getState().selection === null) setViewer({ panelOpen: false });
+  // Another screen has an address of its own, which may ask another question.
+  if (isCurrent(visit)) closeLayer('why');
+  const isShown = isCurrent(visit) || kindOf(routeNow()) === 'cluster';
+  if (wasPlaying && isShown) live.session.play();
+  if (hasFocus && (focus instanceof HTMLElement || focus instanceof SVGElement)) focus.focus();
 }

@@ -4,7 +4,8 @@ import { isPdGroup } from '../../projections/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import { txnLabel } from '../../projections/transactions/txn-words.ts';
 import { recordsOf } from '../../projections/why/search.ts';
-import { why, type WhyAnswer, type WhySubject } from '../../projections/why/why.ts';
+import type { WhySubject } from '../../projections/why/subject.ts';
+import { why, type WhyAnswer } from '../../projections/why/why.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { Selection } from '../viewer/viewer-store.ts';
 import type { Live } from '../world/live.ts';
@@ -38,17 +39,27 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
   }
 }
 
-/** The answer for the moment on the screen. */
+/** Only a question about an operation has an address. */
+export const operationIn = (selection: Selection): number | null =>
+  selection.type === 'operation' && selection.via === undefined ? selection.op : null;
+
+/** An event or an operation is explained with all that is known by now. Anything else is, for the moment on the screen. */
 export function answerAbout(live: Live, selection: Selection): WhyAnswer {
-  const { world } = live.source;
-  const kept = live.session.kept();
-  // An event in the list may lie after the moment on screen.
-  const isEvent = selection.via !== undefined;
-  const records = recordsOf(isEvent ? kept : kept.slice(0, world.records - (kept[0]?.n ?? 0)));
-  const asked = { world: isEvent ? live.source.live : world, records };
+  const { session, source } = live;
+  const isWhole = selection.via !== undefined || ['operation', 'event'].includes(selection.type);
+  const world = isWhole ? source.live : source.world;
+  const now = isWhole ? source.liveAt() : source.shownAt();
+  const kept = session.kept();
+  const records = recordsOf(kept.slice(0, world.records - (kept[0]?.n ?? 0)));
+  const violations = session.state().violations.map(({ violation }) => violation);
+  const asked = { world, records, now, violations };
   const answer = why(asked, subjectOf(selection, world, regionNow(live)));
-  if (selection.type !== 'region') return answer;
+  if (selection.type !== 'region' || selection.via !== undefined) return answer;
   const route = why(asked, { type: 'route', region: selection.region });
   const more = route.chain.filter((step) => !answer.chain.some(({ n }) => n === step.n));
-  return { reasons: [...answer.reasons, ...route.reasons], chain: [...answer.chain, ...more] };
+  return {
+    ...answer,
+    reasons: [...answer.reasons, ...route.reasons],
+    chain: [...answer.chain, ...more],
+  };
 }

@@ -100,3 +100,10 @@ export const servedWord = ({ served }: Operation): string | null =>
 /** The text, cut to `most` characters with an ellipsis. */
 export const clipped = (text: string, most: number): string =>
   text.length <= most ? text : `${text.slice(0, most - 1)}…`;
+
+/** What must stay on one line: `a = 1`, `term 9`, `1.5 s`. */
+const BOUND = / = |\b(?:[Tt]erm|[Ee]ntry|Region|[Oo]peration) (?=\d)|(?<=\d) (?=m?s\b)/g;
+
+/** The same text, which cannot break inside a pair, or between a number and its word. This is typography only. */
+export const unbroken = (text: string): string =>
+  text.replace(BOUND, (bound) => bound.replaceAll(' ', NBSP));

@@ -18,6 +18,7 @@ import { refusedVote } from '../../projections/raft/refused-vote.ts';
 import { regionStatus } from '../../projections/status/region-status.ts';
 import { useLive, useModel } from '../world/live.ts';
 import { setViewer, useViewer } from '../viewer/viewer-store.ts';
+import { useWhy } from '../viewer/why-store.ts';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { LearnStatus } from '../controls/status/learn-status.tsx';
 import { CardStage } from '../views/cards/card-stage.tsx';
@@ -40,6 +41,7 @@ const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeC
 const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
 const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
 const ActivityList = later(() => import('../panel/activity-list.tsx'), 'ActivityList');
+const WhyPanel = later(() => import('../panel/why/why-panel.tsx'), 'WhyPanel');
 const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 'TimelineDeck');
 
 /** The visitor's cluster has no leader, but will elect one. */
@@ -132,9 +134,16 @@ const Foot = ({ timeline, phone }: { readonly timeline: boolean; readonly phone:
   </div>
 );
 
-/** What happened, or the thing that was chosen, which has a close button of its own. */
+/** What happened, the thing that was chosen, or Why. The last two have close buttons of their own. */
 function Events() {
   const selection = useViewer((viewer) => viewer.selection);
+  const isWhy = useWhy(({ open }) => open !== null);
+  if (isWhy)
+    return (
+      <div className="learn-events" data-why>
+        <WhyPanel />
+      </div>
+    );
   return (
     // The list begins at its top, however far an answer was scrolled.
     <div key={selection === null ? 'list' : 'chosen'} className="learn-events">

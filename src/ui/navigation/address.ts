@@ -102,6 +102,7 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
     present: isOn('present'),
     tools: kind === 'scene' || kind === 'editor' ? isOn('tools') : undefined,
     why: kind === 'cluster' ? number('why', /^op-(\d{1,15})$/) : undefined,
+    whyStep: kind === 'cluster' && query.has('why') ? number('step', /^([1-9])$/) : undefined,
     whatIf: kind === 'page' ? undefined : number('what-if', /^(\d{1,15})$/),
     // An address leaves out the page's `.md`.
     help: query.get('help')?.replace(/^([\w-]+)(?=#|$)/, '$1.md'),
@@ -166,6 +167,7 @@ export function print(route: Route, search = ''): string {
       tools: route.tools,
       present: route.present,
       why: route.why === undefined ? undefined : `op-${route.why}`,
+      step: route.why === undefined ? undefined : route.whyStep,
       'what-if': route.whatIf,
       help: route.help?.replace(/\.md(?=#|$)/, ''),
     }),

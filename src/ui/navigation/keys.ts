@@ -3,7 +3,7 @@
 /** These scopes get a key before the element that has the focus, and a key that they take never reaches it. */
 const BEFORE_FOCUS = ['palette', 'talk', 'answers', 'lesson', 'first-screen', 'picture'] as const;
 /** These scopes get what the element with the focus has let pass. */
-const AFTER_FOCUS = ['what-if', 'cluster', 'ended-talk'] as const;
+const AFTER_FOCUS = ['what-if', 'why', 'cluster', 'ended-talk'] as const;
 
 type Scope = (typeof BEFORE_FOCUS)[number] | (typeof AFTER_FOCUS)[number];
 

@@ -72,6 +72,8 @@ export interface Modes {
   readonly present?: boolean | undefined;
   /** The scene is shown in the workbench. */
   readonly tools?: boolean | undefined;
+  /** The step of Why that was chosen, from 1. It means nothing while Why is closed. */
+  readonly whyStep?: number | undefined;
 }
 
 export type Route = Screen & Layers & Modes;

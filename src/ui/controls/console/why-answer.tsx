@@ -1,8 +1,10 @@
-// An answer to "why": the reasons, then the chain behind them. Each step that has a moment leads to it.
+// The whole answer to “why”: the reasons, then the chain behind them. Each step of the chain leads to its moment.
 
 import type { CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { stepInVoice } from '../../../projections/why/acts.ts';
+import { reasonSentence } from '../../../projections/why/brief.ts';
 import type { Step } from '../../../projections/why/chain.ts';
 import type { WhyAnswer } from '../../../projections/why/why.ts';
 import { reasonedRule } from '../../../projections/rules/rule-words.ts';
@@ -13,7 +15,19 @@ import { voiceAt } from '../../world/scene-voice.ts';
 /** A narrow panel has no room to indent a long chain further. */
 const DEEPEST = 5;
 
-export function WhyAnswerView({ answer: { reasons, chain } }: { answer: WhyAnswer }) {
+/** The console's answer, which begins with the one sentence. */
+export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
+  const scene = useScene();
+  const sentence = reasonSentence(answer.brief.reason, (at) => voiceAt(scene, at));
+  return (
+    <>
+      {sentence !== answer.reasons[0]?.sentence && <p className="why-lead">{sentence}</p>}
+      <WhyDetails answer={answer} />
+    </>
+  );
+}
+
+export function WhyDetails({ answer: { reasons, chain } }: { readonly answer: WhyAnswer }) {
   const { session, source } = useLive();
   const scene = useScene();
   const looking = useLooking();
@@ -29,7 +43,7 @@ export function WhyAnswerView({ answer: { reasons, chain } }: { answer: WhyAnswe
         </p>
       ))}
       {chain.length > 0 && (
-        <ol className="why-chain" aria-label="Reasons">
+        <ol className="why-chain" aria-label={t('Reasons')}>
           {chain.map((step, i) => (
             <li
               key={i}

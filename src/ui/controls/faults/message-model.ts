@@ -20,7 +20,7 @@ export interface MessageRow {
   readonly way: string;
   /** `entries 7 to 9`. */
   readonly label: string;
-  /** `arrives in 19 ms`, `held since 3.120`, `lost at 3.120: you dropped it`. */
+  /** `arrives in 19 ms`, `held since 3.120`, `lost at 3.120: it was dropped on purpose`. */
   readonly fate: string;
 }
 

@@ -1,6 +1,7 @@
 // What was clicked, for a newcomer: what a store is doing, why there is such a role, and why this store has it. Each reason
 // leads to its moment.
 
+import { t } from '../../../language/translate.ts';
 import { longName } from '../../../projections/state/format.ts';
 import { TERMS } from '../../../projections/wording/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -28,20 +29,33 @@ export function ChosenThing({ selection }: { selection: Selection }) {
   );
 }
 
+/** `word` is the card's label, and `state` the fact behind it. */
+function roleOf(world: World, now: Micros, region: RegionId, node: NodeId) {
+  const card = cardsModel(world, now, region).cards.find((each) => each.node === node);
+  if (card === undefined) return { word: '', state: '' };
+  const state = card.look === 'pre-candidate' ? 'candidate' : card.look;
+  return { word: card.word, state: card.paused ? 'paused' : state };
+}
+
+const whyLabel = (state: string): string =>
+  t(
+    '{state, select, leader {Why is it the leader?} follower {Why is it a follower?} candidate {Why is it a candidate?} down {Why is it down?} paused {Why is it paused?} other {Why?}}',
+    { state },
+  );
+
 function ChosenStore({ node, selection }: { node: NodeId; selection: Selection }) {
-  const role = useModel(
-    (world: World, now: Micros, region: RegionId) =>
-      cardsModel(world, now, region).cards.find((card) => card.node === node)?.word ?? '',
+  const { word, state } = useModel(
+    (world, now, region) => roleOf(world, now, region, node),
     [node],
   );
-  const term = TERMS[role]?.();
+  const term = TERMS[state]?.();
   return (
     <section className="chosen" aria-label={longName(node)}>
       <header className="panel-head">
         <h2>
-          {longName(node)} <span>{role}</span>
+          {longName(node)} <span>{word}</span>
         </h2>
-        <CloseButton closes="Close" onClose={() => select(null)} />
+        <CloseButton closes={t('Close')} onClose={() => select(null)} />
       </header>
       {term !== undefined && (
         <p>
@@ -49,7 +63,7 @@ function ChosenStore({ node, selection }: { node: NodeId; selection: Selection }
         </p>
       )}
       <ThingButtons thing={{ type: 'node', node }} hasWhy={false} />
-      <WhyButton selection={selection} label={`Why is it ${role}?`} />
+      <WhyButton selection={selection} label={whyLabel(state)} />
     </section>
   );
 }

@@ -5,6 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { operation } from '../../../projections/cluster/questions.ts';
 import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { openWhy } from '../../actions/open-why.ts';
+import { routeNow } from '../../navigation/navigate.ts';
 import { reportFailure } from '../../viewer/viewer-store.ts';
 import { useWhy } from '../../viewer/why-store.ts';
 import { useLive } from '../../world/live.ts';
@@ -15,9 +16,9 @@ export function WhyLayer({ op }: { readonly op: number }): null {
     let isWanted = true;
     const ask = (): void => {
       if (!isWanted) return;
-      if (operation(live.source.world, op) === null)
+      if (operation(live.source.live, op) === null)
         return refuseLayer('why', t('This run has no operation {op}, so Why cannot open.', { op }));
-      openWhy(live, { type: 'operation', op });
+      openWhy(live, { type: 'operation', op }, (routeNow().whyStep ?? 0) - 1);
     };
     const about = useWhy.getState().open?.about;
     // After a reload, the page has all its records only once the cluster has answered.

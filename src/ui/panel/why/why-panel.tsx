@@ -1,18 +1,118 @@
-// Why, as a job of the side panel.
+// Why, with the reason first: the question, one sentence, where the time went, a few steps, and the whole chain folded away.
 
+import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
-import { closeWhy } from '../../actions/open-why.ts';
-import { WhyAnswerView } from '../../controls/console/why-answer.tsx';
+import { seconds } from '../../../projections/state/format.ts';
+import { reasonSentence, stepSentence, type Brief } from '../../../projections/why/brief.ts';
+import { replayWords } from '../../../projections/why/deed-words.ts';
+import { actorName } from '../../../projections/wording/voice.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { closeWhy, showWhyStep } from '../../actions/open-why.ts';
+import { WhyDetails } from '../../controls/console/why-answer.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { useWhy } from '../../viewer/why-store.ts';
+import { Icon } from '../../kit/icon.tsx';
+import { WholeLines } from '../../kit/whole-lines.tsx';
+import { unbroken } from '../../kit/words.ts';
+import { useWhyMarks } from '../../viewer/why-marks.ts';
+import { useWhy, type OpenWhy } from '../../viewer/why-store.ts';
+import { useSession } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
+import { voiceAt } from '../../world/scene-voice.ts';
+import { TimeBarView } from './time-bar-view.tsx';
+
+/** A longer sentence is set smaller, so that the steps stay in sight. */
+const LARGE_LETTERS = 84;
 
 export function WhyPanel() {
   const open = useWhy((state) => state.open);
-  if (open === null) return null;
+  // Each question begins at the top, with its details folded.
+  return open && <Answer key={JSON.stringify(open.about)} open={open} />;
+}
+
+function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
+  const { brief } = answer;
+  const scene = useScene();
+  const sentence = reasonSentence(brief.reason, (at) => voiceAt(scene, at));
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [answer]);
   return (
-    <section aria-label={t('Why')}>
-      <CloseButton closes={t('Close Why')} onClose={closeWhy} />
-      <WhyAnswerView answer={open.answer} />
+    <section className="job why-panel" aria-label={t('Why')}>
+      <header className="why-top">
+        <h2 ref={heading} tabIndex={-1} aria-describedby="why-sentence">
+          {unbroken(brief.question)}
+        </h2>
+        <CloseButton closes={t('Close Why')} onClose={closeWhy} />
+      </header>
+      <WholeLines className="why-body">
+        {about.via !== undefined && brief.bar === null && (
+          <p className="why-about">{unbroken(about.via.text)}</p>
+        )}
+        <p
+          id="why-sentence"
+          className="job-headline why-sentence"
+          data-long={sentence.length > LARGE_LETTERS || undefined}
+        >
+          {unbroken(sentence)}
+        </p>
+        {brief.bar !== null && <TimeBarView bar={brief.bar} />}
+        {brief.steps.length > 0 && <Steps steps={brief.steps} />}
+        <details className="why-fold">
+          <summary>
+            <Icon name="right" />
+            {brief.bar === null
+              ? t('Details: every reason')
+              : t('Details: every attempt and its reason')}
+          </summary>
+          <WhyDetails answer={answer} />
+        </details>
+      </WholeLines>
+      <WhatIfNot brief={brief} />
     </section>
+  );
+}
+
+function Steps({ steps }: Pick<Brief, 'steps'>) {
+  const scene = useScene();
+  const current = useWhyMarks(({ marks }) => marks?.current ?? null);
+  return (
+    <ol className="why-steps" aria-label={t('Steps')}>
+      {steps.map((step, i) => (
+        <li key={step.n}>
+          <button
+            type="button"
+            aria-current={i === current ? 'step' : undefined}
+            onClick={() => showWhyStep(i)}
+          >
+            <span className="why-number">{i + 1}</span>
+            <span>{unbroken(stepSentence(step, voiceAt(scene, step.at)))}</span>
+            <time>{seconds(step.at)}</time>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** It is absent unless somebody's command is the root. */
+function WhatIfNot({ brief: { reason } }: { readonly brief: Brief }) {
+  const session = useSession();
+  const scene = useScene();
+  const { root } = reason;
+  if (root.kind !== 'command' && root.kind !== 'written') return null;
+  const { at, given } = root;
+  return (
+    <footer className="job-foot">
+      <button
+        type="button"
+        className="why-what-if"
+        onClick={() => openWhatIf(session, { at, command: given.command })}
+      >
+        <Icon name="branch" size={20} />
+        <strong>
+          {t('What if {actor} had not?', { actor: actorName(voiceAt(scene, at).actor) })}
+        </strong>
+        <small>{replayWords(given)}</small>
+      </button>
+    </footer>
   );
 }

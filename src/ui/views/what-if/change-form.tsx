@@ -4,7 +4,7 @@ import { memo, useMemo } from 'react';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
-import { clock } from '../../../projections/state/format.ts';
+import { seconds } from '../../../projections/state/format.ts';
 import type { Recording, TimedCommand } from '../../../sim/recording.ts';
 import { Button } from '../../kit/button.tsx';
 import { givesAway } from '../../../projections/wording/voice.ts';
@@ -30,7 +30,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
     return recording.commands.slice(first, index + NEIGHBORS).map((timed, i) => (
       <option key={first + i} value={first + i} disabled={hides(timed)}>
         {first + i + 1}. {hides(timed) ? 'hidden until you answer' : printCommand(timed.command)} (
-        {clock(timed.at)} s)
+        {seconds(timed.at)})
       </option>
     ));
   }, [recording, index, isRuleSecret]);

@@ -5,7 +5,8 @@ import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
 import { endingOf } from '../../../lab/what-if/verdict.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
-import { clock } from '../../../projections/state/format.ts';
+import { t } from '../../../language/translate.ts';
+import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { textWidth } from '../../kit/text-width.ts';
@@ -87,7 +88,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
         <input
           type="range"
           aria-label="Playhead of both histories"
-          aria-valuetext={`${clock(at)} seconds`}
+          aria-valuetext={t('{time} seconds', { time: shortClock(at) })}
           min={Math.floor(from / 10_000)}
           max={Math.ceil(until / 10_000)}
           value={at >= until ? Math.ceil(until / 10_000) : Math.round(at / 10_000)}

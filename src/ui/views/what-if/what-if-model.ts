@@ -7,12 +7,19 @@ import { changeWords, type ChangeWords } from '../../../lab/what-if/change-words
 import { changedCommand } from '../../../lab/what-if/change.ts';
 import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
-import { endingOf, seconds } from '../../../lab/what-if/verdict.ts';
+import { endingOf } from '../../../lab/what-if/verdict.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { versionsNow } from '../../../projections/transactions/key-home.ts';
 import { hasManyRegions, leaderOf, storesOf } from '../../../projections/cluster/questions.ts';
 import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
-import { duration, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import {
+  duration,
+  listed,
+  nodeName,
+  plural,
+  seconds,
+  shown,
+} from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { Recording } from '../../../sim/recording.ts';

@@ -6,7 +6,7 @@ import type { Change } from '../../../lab/verbs/verb.ts';
 import { forkOf } from '../../../lab/what-if/change.ts';
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
-import { clock, nodeName } from '../../../projections/state/format.ts';
+import { nodeName, seconds } from '../../../projections/state/format.ts';
 import { commitMoment } from '../../../projections/transactions/commit-step-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
@@ -14,6 +14,7 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
+import { unbroken } from '../../kit/words.ts';
 import { t } from '../../../language/translate.ts';
 import { closeLayer, isCurrent } from '../../navigation/navigate.ts';
 import { listenToKeys } from '../../navigation/keys.ts';
@@ -130,7 +131,7 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
     go(null, false);
   };
   return (
-    <Window open onClose={close} title={title} className="what-if" closes="Close What if">
+    <Window open onClose={close} title={unbroken(title)} className="what-if" closes="Close What if">
       <div className="what-if-words">
         <Answer result={result} progress={progress} failure={failure} />
         <button
@@ -156,7 +157,7 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
           <Button onClick={runLonger}>Run both 5 s longer</Button>
           {end > zoomedEnd && (
             <Button aria-pressed={!isZoomed} onClick={() => setZoomed(!isZoomed)}>
-              Show up to {clock(end)} s
+              {t('Show up to {time}', { time: seconds(end) })}
             </Button>
           )}
         </div>
@@ -183,7 +184,7 @@ function Answer({ result, progress, failure }: ReturnType<typeof useComparison>)
     <div className="what-if-answer" data-stale={progress !== null || undefined}>
       <p role="status">
         {failure === null
-          ? (result?.sentence ?? 'Running both histories…')
+          ? unbroken(result?.sentence ?? t('Running both histories…'))
           : `The two histories could not be compared: ${failure}`}
       </p>
       {progress !== null && <progress aria-label="Progress of the comparison" value={progress} />}
@@ -198,7 +199,7 @@ function Details({ result: { change, more, dropped, end } }: { result: Playable 
         <h3>{head}</h3>
         <ul>
           {lines.map((line, i) => (
-            <li key={i}>{line}</li>
+            <li key={i}>{unbroken(line)}</li>
           ))}
         </ul>
       </section>
@@ -210,7 +211,7 @@ function Details({ result: { change, more, dropped, end } }: { result: Playable 
       )}
       {list('Also', more)}
       {list('Left out, because it no longer applies', dropped)}
-      <p className="what-if-note">Both histories end at {clock(end)} s.</p>
+      <p className="what-if-note">{t('Both histories end at {time}.', { time: seconds(end) })}</p>
     </>
   );
 }
@@ -254,7 +255,10 @@ function Keep({ result, isStale, at, chosen }: KeepProps) {
           disabled={isStale || isBusy}
           onClick={() => void keep({ type, node: node.id })}
         >
-          Keep it and {type} {nodeName(node.id)} at {clock(at)} s
+          {t(
+            '{type, select, restart {Keep it and restart {node} at {time}} other {Keep it and kill {node} at {time}}}',
+            { type, node: nodeName(node.id), time: seconds(at) },
+          )}
         </Button>
       )}
       {refusal !== null && <p role="alert">{refusal}</p>}
@@ -284,7 +288,7 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
         return (
           <section key={side} aria-label={nameOf(scene, result, side)}>
             <h3>
-              {nameOf(scene, result, side)} <span>{clock(at)} s</span>
+              {nameOf(scene, result, side)} <span>{seconds(at)}</span>
             </h3>
             {isCards ? <CardPicture {...props} at={at} /> : <BoardPicture {...props} />}
           </section>

@@ -1,0 +1,23 @@
+// What a lab knows for a question to `why`. It has no judges, so it asks them only if something could have broken a rule.
+
+import type { World } from '../projections/state/world.ts';
+import { lastCommand, type Asked } from '../projections/why/search.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
+import type { Micros } from '../tikv/ids.ts';
+import type { JournalTail } from './conditions/journal-tail.ts';
+
+export function askedOf(world: World, journal: JournalTail, now: Micros): Asked {
+  const asked = { world, records: journal, now };
+  const isAtRisk =
+    (world.cluster.broken ?? []).length > 0 ||
+    lastCommand(
+      asked,
+      world.at,
+      (command) =>
+        ['mutate', 'write-rule', 'skew'].includes(command.type) ||
+        (command.type === 'disk' && command.fault.type === 'lying'),
+    ) !== null;
+  // The judges need the journal from its first record.
+  if (!isAtRisk || journal.first > 0) return asked;
+  return { ...asked, violations: new InvariantMonitor().observe(journal.since(0)) };
+}

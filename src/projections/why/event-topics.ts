@@ -1,0 +1,119 @@
+// The questions about one message, and about one event.
+
+import { t } from '../../language/translate.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { sameId, type RecordId } from '../../sim/record-id.ts';
+import { rpcName } from '../network/rpc-name.ts';
+import { nameIn } from '../state/format.ts';
+import { withoutStop } from '../wording/line.ts';
+import type { Root } from './cause.ts';
+import { ofKind } from './delays.ts';
+import { event as eventCauses } from './events.ts';
+import { newest, withId, type Asked } from './search.ts';
+import { suspectsIn } from './suspects.ts';
+import type { Topic } from './topics.ts';
+
+export function messageTopic(asked: Asked, id: RecordId, answer: Root): Topic {
+  const { world } = asked;
+  const sent = withId(asked, 'network/sent', world.at, id);
+  const lost = newest(asked, 'network/lost', ({ event }) => sameId(event.sent, id));
+  if (lost !== null) return { ...lossTopic(asked, lost), answer };
+  if (sent === null) return { question: t('Why was this message sent?'), answer };
+  const values = {
+    from: nameIn(world, sent.event.from),
+    message: rpcName(sent.event.message),
+    to: nameIn(world, sent.event.to),
+  };
+  const { from, message, to } = values;
+  return {
+    question: t('Why did {from} send {message} to {to}?', { from, message, to }),
+    answer,
+    orElse: t('{from} sent this message for it', { from }),
+    ...routine(answer),
+  };
+}
+
+const lossTopic = (asked: Asked, lost: JournalRecord): Omit<Topic, 'answer'> => ({
+  question: t('Why was this message lost?'),
+  causes: eventCauses(asked, lost),
+  effect: t('this message never arrived'),
+});
+
+/** Routine work has its reason in itself, whatever once made its store the leader. */
+function routine(answer: Root): Pick<Topic, 'causes' | 'plain'> {
+  const found = suspectsIn(answer.because()).find(
+    ({ cause, path }) => cause.kind === 'routine' && path.every(({ kind }) => kind === 'sent'),
+  );
+  return found === undefined ? {} : { causes: [], plain: withoutStop(found.cause.sentence) };
+}
+
+export function eventTopic(asked: Asked, n: number, answer: Root): Topic {
+  const record = asked.records.numbered(n);
+  const question = t('Why did this happen?');
+  if (record === null) return { question, answer };
+  const { event, id } = record;
+  if (event.type === 'network/sent') return messageTopic(asked, id, answer);
+  return {
+    question,
+    answer,
+    region: 'region' in event && typeof event.region === 'number' ? event.region : null,
+    concerns: (violation) =>
+      violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
+    ...routine(answer),
+    ...knownEvent(asked, record),
+  };
+}
+
+/** The events that have a question of their own. */
+function knownEvent(asked: Asked, record: JournalRecord): Partial<Topic> {
+  const { event } = record;
+  const node = nameIn(asked.world, record.id.node);
+  switch (event.type) {
+    case 'network/lost':
+      return lossTopic(asked, record);
+    case 'raft/became-leader':
+    case 'pd/became-leader':
+      return { question: t('Why did {node} become the leader?', { node }) };
+    case 'raft/became-candidate':
+    case 'raft/became-pre-candidate':
+      return { question: t('Why did {node} start an election?', { node }) };
+    case 'raft/became-follower':
+      return { question: t('Why did {node} become a follower?', { node }) };
+    case 'raft/committed':
+      return {
+        question: t('Why did {node} commit entry {index}?', { node, index: event.index }),
+        effect: t('{node} committed entry {index}', { node, index: event.index }),
+        ends: ofKind(eventCauses(asked, record), 'committed'),
+      };
+    case 'raft/truncated':
+      return {
+        question: t('Why did {node} delete entries?', { node }),
+        effect: t('{node} had entries that the new leader’s log does not', { node }),
+      };
+    case 'raftstore/request-refused':
+      return { question: t('Why did {node} reject this request?', { node }) };
+    case 'raftstore/region-split':
+      return {
+        question: t('Why did Region {region} split?', { region: event.region }),
+        orElse: t('{node} carried that out', { node }),
+      };
+    case 'raftstore/region-merged':
+      return {
+        question: t('Why was Region {region} merged?', { region: event.source.id }),
+        orElse: t('{node} carried that out', { node }),
+      };
+    case 'raftstore/merge-rolled-back':
+      return {
+        question: t('Why was this merge rolled back?'),
+        effect: t('the merge’s target was no longer the Region that it had expected'),
+      };
+    case 'pd/operator-created':
+      return { question: t('Why did PD plan this?') };
+    case 'pd/store-changed':
+      return ['Disconnected', 'Down'].includes(event.store.state)
+        ? { orElse: t('PD stopped hearing from the store') }
+        : {};
+    default:
+      return {};
+  }
+}

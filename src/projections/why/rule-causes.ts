@@ -1,0 +1,132 @@
+// A rule that was switched off or rewritten, as the root of a harm. It is blamed only on evidence: a verdict that it
+// overturned, an answer that differed from TiKV's, a judge's finding, or a confirmed write that is gone.
+
+import type { Violation } from '../../sim/judges/judge.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { brokenClause } from '../rules/broken-words.ts';
+import type { AnyVerdict } from '../rules/rule-words.ts';
+import { capital } from '../state/format.ts';
+import { asSentence } from '../wording/line.ts';
+import { stepAt, stepOf } from './brief-steps.ts';
+import type { BriefRoot, BriefStep } from './brief.ts';
+import type { Cause } from './cause.ts';
+import { commandBehind, commandCause } from './obstacles.ts';
+import { during, last, lastCommand, type Asked, type RecordOf, type Span } from './search.ts';
+import { commandRoot } from './suspects.ts';
+import { writtenAnswer } from './written-rules.ts';
+
+/** Something that must not happen, and did. */
+export interface Harm {
+  readonly effect: string;
+  readonly record: JournalRecord;
+}
+
+export interface Culprit {
+  readonly root: BriefRoot;
+  /** The command, and for a written rule its wrong answer. */
+  readonly steps: readonly BriefStep[];
+  readonly more: number;
+}
+
+export const harmStep = ({ record, effect }: Harm): BriefStep =>
+  stepAt(record, asSentence(capital(effect)));
+
+/** The first finding of a judge up to the moment in question that passes this test. */
+export function judgedHarm(asked: Asked, test: (violation: Violation) => boolean): Harm | null {
+  const found = asked.violations?.find((each) => each.record < asked.world.records && test(each));
+  const record = found === undefined ? null : asked.records.numbered(found.record);
+  const effect = found === undefined ? null : brokenClause(found.name);
+  return record === null || effect === null ? null : { effect, record };
+}
+
+/** Whether one of a finding's facts, or one item of such a fact, has this value. */
+export const mentions = ({ facts }: Violation, names: readonly string[], value: unknown): boolean =>
+  names.some((name) => [facts[name]].flat().includes(value as never));
+
+/** Whether a record has a verdict that came out otherwise than TiKV's rule would have it. */
+export function isOverturned({ event }: JournalRecord): boolean {
+  const verdicts = ('verdicts' in event ? event.verdicts : []) as readonly AnyVerdict[];
+  const own = ('verdict' in event ? [event.verdict] : []) as readonly (AnyVerdict | null)[];
+  return [...verdicts, ...own].some((verdict) => verdict?.facts['broken'] === true);
+}
+
+/** The rules that were switched off at that moment, the newest first. */
+export function rulesOff(asked: Asked, at: Micros): { rule: string; causes: Cause[] }[] {
+  const off = new Map((asked.world.cluster.broken ?? []).map((rule) => [rule, [] as Cause[]]));
+  for (const given of during(asked, 'command/given', { from: 0, to: at }, () => true)) {
+    const { command } = given.event;
+    if (command.type !== 'mutate') continue;
+    off.delete(command.rule);
+    if (command.on) off.set(command.rule, commandCause(given));
+  }
+  return [...off].map(([rule, causes]) => ({ rule, causes })).toReversed();
+}
+
+/** `only` narrows the search to one rule. */
+export function switchedOff(asked: Asked, at: Micros, only?: string): Culprit | null {
+  const rules = rulesOff(asked, at).filter(({ rule }) => (only ?? rule) === rule);
+  const [newest] = rules;
+  if (newest === undefined) return null;
+  const [command] = newest.causes;
+  const more = rules.length - 1;
+  return command === undefined
+    ? { root: { kind: 'rule', rule: newest.rule }, steps: [], more }
+    : { root: commandRoot(asked, command, null), steps: [stepOf(asked, command)], more };
+}
+
+/** The first answer of a written rule in this time that differed from TiKV's. */
+export function strayIn(
+  asked: Asked,
+  span: Span,
+  test: (record: RecordOf<'node/rule-asked'>) => boolean = () => true,
+): Culprit | null {
+  const [stray] = during(
+    asked,
+    'node/rule-asked',
+    span,
+    (record) => record.event.said !== record.event.tikvSays && test(record),
+  );
+  if (stray === undefined) return null;
+  const { rule, said } = stray.event;
+  const [written] = commandCause(
+    lastCommand(asked, stray, (command) => command.type === 'write-rule' && command.rule === rule),
+  );
+  if (written?.act?.type !== 'command') return null;
+  const { at, n } = written.record;
+  return {
+    root: { kind: 'written', rule, said, given: written.act.given, at, n },
+    steps: [stepOf(asked, written), stepAt(stray, writtenAnswer(stray).sentence)],
+    more: 0,
+  };
+}
+
+/** What made a harm possible. Only a changed rule, a disk that lies or a wrong clock can. */
+export function culpritFor(asked: Asked, { record: { at } }: Harm): Culprit | null {
+  const rule = strayIn(asked, { from: 0, to: at }) ?? switchedOff(asked, at);
+  if (rule !== null) return rule;
+  const fault =
+    last(asked, 'disk/fault-set', at, ({ event }) => event.fault.type === 'lying') ??
+    last(asked, 'node/clock-set', at, ({ event }) => event.ppm !== 0);
+  const [cause] = fault === null ? [] : commandBehind(asked, fault);
+  return cause === undefined
+    ? null
+    : { root: commandRoot(asked, cause, null), steps: [stepOf(asked, cause)], more: 0 };
+}
+
+/** The append with which a later leader took the place of an entry. */
+export function overwriteOf(
+  asked: Asked,
+  { at, event: { region, index, term } }: RecordOf<'raftstore/proposed'>,
+): JournalRecord | null {
+  const later = { from: at, to: asked.world.at };
+  const [append] = during(
+    asked,
+    'raft/appended',
+    later,
+    ({ event }) =>
+      event.region === region &&
+      event.entries.some((entry) => entry.index <= index && entry.term > term),
+  );
+  return append ?? null;
+}

@@ -1,0 +1,65 @@
+// Settings as reasons: what one was at a moment, whether it is unusual, and who set it.
+
+import { t } from '../../language/translate.ts';
+import { SETTINGS, settingsFrom, type SettingName, type Settings } from '../../tikv/config.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { duration } from '../state/format.ts';
+import type { BriefRoot } from './brief.ts';
+import type { Cause } from './cause.ts';
+import { settingValue } from './deed-words.ts';
+import { commandCause } from './obstacles.ts';
+import { lastCommand, type Asked, type RecordOf } from './search.ts';
+import { commandRoot } from './suspects.ts';
+
+type NumberName = {
+  [Name in SettingName]: Settings[Name] extends number ? Name : never;
+}[SettingName];
+
+const changeOf = (asked: Asked, name: SettingName, at: Micros): RecordOf<'command/given'> | null =>
+  lastCommand(asked, at, (command) => command.type === 'config-set' && command.name === name);
+
+export function settingAt<Name extends SettingName>(
+  asked: Asked,
+  name: Name,
+  at: Micros,
+): Settings[Name] {
+  const { world } = asked;
+  if (changeOf(asked, name, world.at) === null) return world.settings[name];
+  const command = changeOf(asked, name, at)?.event.command;
+  return command?.type === 'config-set'
+    ? (command.value as Settings[Name])
+    : settingsFrom(world.cluster.settings)[name];
+}
+
+/** A setting explains a wait if it is at least twice what Loom starts with. */
+export const isRaised = (asked: Asked, name: NumberName, at: Micros): boolean =>
+  settingAt(asked, name, at) >= 2 * SETTINGS[name].teach;
+
+/** `network.latency is 200 ms` */
+export const settingClause = (asked: Asked, name: SettingName, at: Micros): string =>
+  t('{name} is {value}', { name, value: settingValue(name, settingAt(asked, name, at)) });
+
+/** The command that set it, if one did. */
+export const settingCauses = (asked: Asked, name: SettingName, at: Micros): Cause[] =>
+  commandCause(changeOf(asked, name, at));
+
+export function settingRoot(asked: Asked, name: SettingName, at: Micros): BriefRoot {
+  const [change] = settingCauses(asked, name, at);
+  if (change !== undefined) return commandRoot(asked, change, null);
+  const value = settingValue(name, settingAt(asked, name, at));
+  return { kind: 'setting', clause: t('The setting {name} is {value}', { name, value }) };
+}
+
+const TIMEOUT_SETTINGS = [
+  'raftstore.raft-election-timeout-ticks',
+  'raftstore.raft-base-tick-interval',
+] as const;
+
+/** The setting that makes elections late, if one does. */
+export const longTimeout = (asked: Asked, at: Micros): SettingName | null =>
+  TIMEOUT_SETTINGS.find((name) => isRaised(asked, name, at)) ?? null;
+
+export function timeoutClause(asked: Asked, at: Micros): string {
+  const [ticks = 0, tick = 0] = TIMEOUT_SETTINGS.map((name) => settingAt(asked, name, at));
+  return t('the election timeout is set to {time}', { time: duration(ticks * tick * 1000) });
+}

@@ -1,0 +1,98 @@
+// The places where a tree of causes ends, each with the way that leads there. A brief names one of them as its root.
+
+import type { Command } from '../../sim/command.ts';
+import { isPdNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { commandMark } from '../commands/all.ts';
+import type { Standing } from '../state/acts.ts';
+import type { BriefRoot } from './brief.ts';
+import type { Cause } from './cause.ts';
+import { treeOf, type Branch } from './chain.ts';
+import { lastElection, leaderLost } from './elections.ts';
+import { last, type Asked } from './search.ts';
+
+export interface Suspect {
+  readonly cause: Cause;
+  /** The causes above it, from the question down. */
+  readonly path: readonly Cause[];
+}
+
+/** The search looks further than a chain shows, because a root that a chain cuts off is still the root. */
+const CAUSES_MAX = 120;
+
+const flattened = (branches: readonly Branch[], path: readonly Cause[]): Suspect[] =>
+  branches.flatMap(({ cause, branches: inner }) => [
+    { cause, path },
+    ...flattened(inner, [...path, cause]),
+  ]);
+
+/** Every cause of the tree, in reading order. */
+export const suspectsIn = (causes: readonly Cause[]): Suspect[] =>
+  flattened(treeOf(causes, CAUSES_MAX), []);
+
+export const commandOf = ({ act }: Cause): Command | null =>
+  act?.type === 'command' ? act.given.command : null;
+
+/** Work that a client was asked to do. It disturbs nothing by itself. */
+export const isWork = (command: Command | null): boolean =>
+  command?.type === 'request' || command?.type === 'load' || command?.type === 'outside';
+
+export const isFault = (command: Command | null): boolean =>
+  command !== null && (command.type === 'kill-at' || commandMark(command).kind === 'fault');
+
+function rankOf({ cause }: Suspect): number {
+  const command = commandOf(cause);
+  if (isFault(command)) return 0;
+  // A timer that was set decides only who wins an election, not that there is one.
+  return command?.type === 'set-timer' ? 2 : 1;
+}
+
+/** The commands that disturbed the cluster, each once. Faults come first, and among equals the last straw. */
+export function disturbances(suspects: readonly Suspect[]): Suspect[] {
+  return suspects
+    .filter(({ cause }) => cause.kind === 'action' && !isWork(commandOf(cause)))
+    .filter(
+      ({ cause }, i, all) => all.findIndex((each) => each.cause.record === cause.record) === i,
+    )
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || b.cause.record.n - a.cause.record.n);
+}
+
+/** The other disturbances that count as causes beside this one. */
+export const besides = (root: Suspect, all: readonly Suspect[]): Suspect[] =>
+  all.filter((each) => each.cause.record !== root.cause.record && rankOf(each) <= rankOf(root));
+
+/** The nodes that a command names. */
+export function nodesNamed(command: Command | null): NodeId[] {
+  if (command === null) return [];
+  if (command.type === 'partition')
+    return [...(command.groups.toSorted((a, b) => a.length - b.length)[0] ?? [])];
+  if (command.type === 'latency' || command.type === 'loss') return [command.a, command.b];
+  if (command.type === 'request' || command.type === 'load') return [command.client];
+  if ('from' in command) return [command.from, command.to].filter((end) => end !== null);
+  return 'node' in command && command.node !== null ? [command.node] : [];
+}
+
+/** A command as the root. It says that a node was the leader only of the Region in question. */
+export function commandRoot(asked: Asked, cause: Cause, region: RegionId | null): BriefRoot {
+  const { act, record } = cause;
+  if (act?.type !== 'command') return { kind: 'none', clause: cause.sentence };
+  const given = { ...act.given, standing: standingAt(asked, cause, region) };
+  return { kind: 'command', given, at: record.at, n: record.n };
+}
+
+function standingAt(asked: Asked, cause: Cause, region: RegionId | null): Standing | null {
+  const command = commandOf(cause);
+  const [node] = nodesNamed(command);
+  if (node === undefined || !['kill', 'pause', 'destroy', 'isolate'].includes(command?.type ?? ''))
+    return null;
+  const { record } = cause;
+  if (isPdNode(node)) {
+    const elected = last(asked, 'pd/became-leader', record, () => true);
+    return elected?.id.node === node ? { type: 'pd-leader' } : null;
+  }
+  const won = region === null ? null : lastElection(asked, region, record);
+  if (won?.id.node !== node) return null;
+  const before = { from: record.at - 1, to: record.at - 1 };
+  return leaderLost(asked, won, before).length > 0
+    ? null
+    : { type: 'leader', term: won.event.term };
+}

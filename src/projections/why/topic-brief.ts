@@ -1,0 +1,130 @@
+// The brief about anything but an operation.
+
+import { t } from '../../language/translate.ts';
+import { withoutStop } from '../wording/line.ts';
+import { blameAmong, withEffect, type Blame } from './blame.ts';
+import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
+import { reasonOf, type Brief, type BriefStep, type Reason } from './brief.ts';
+import type { CauseKind } from './cause.ts';
+import { effectAlong } from './effects.ts';
+import {
+  culpritFor,
+  harmStep,
+  isOverturned,
+  judgedHarm,
+  strayIn,
+  switchedOff,
+  type Culprit,
+} from './rule-causes.ts';
+import type { Asked } from './search.ts';
+import type { Topic } from './topics.ts';
+
+/** These causes sum up a time, and borrow the record of another one. */
+const TIMELESS: readonly CauseKind[] = [
+  'vacancy',
+  'no-majority',
+  'behind',
+  'away',
+  'held-up',
+  'waited',
+];
+
+export function topicBrief(asked: Asked, topic: Topic): Brief {
+  const { question, answer, region = null } = topic;
+  const causes = topic.causes ?? answer.because();
+  const blame = blameAmong(asked, causes, region);
+  const history = historyOf(asked, topic, blame);
+  const effect = topic.effect ?? blame?.reason.effect ?? topic.orElse ?? null;
+  const ruled = ruleBehind(asked, topic, effect ?? effectAlong(asked, causes));
+  if (ruled !== null) {
+    const { culprit, end } = ruled;
+    const [root = null, ...turns] = culprit.steps;
+    const since = [...turns, ...history.toReversed()].filter(({ n }) => n > (root?.n ?? -1));
+    return {
+      question: ruled.question ?? question,
+      reason: { ...reasonOf(culprit.root, ruled.effect), more: culprit.more },
+      bar: null,
+      ...chosenSteps({ root, symptom: turns[0] ?? end, turns: since, end }),
+    };
+  }
+  const [root = null, ...later] = history;
+  const others = blame?.others.map((each) => stepOf(asked, each)) ?? [];
+  const steps = chosenSteps({
+    root,
+    symptom: later[0] ?? null,
+    turns: [...others.slice(0, 1), ...later.toReversed()],
+    end: null,
+  });
+  if (blame !== null && topic.isDecided !== true)
+    return {
+      question,
+      reason: blame.isWhole ? wholeReason(asked, blame) : withEffect(blame, effect),
+      bar: null,
+      ...steps,
+    };
+  const sentence = answer.sentence === '' ? causes[0]?.sentence : answer.sentence;
+  const clause =
+    topic.plain ?? (sentence === undefined ? t('No cause is on record') : withoutStop(sentence));
+  return { question, reason: reasonOf({ kind: 'none', clause }), bar: null, ...steps };
+}
+
+/** A split or a plan says enough, unless the question is about an election that followed. */
+function wholeReason(asked: Asked, blame: Blame): Reason {
+  const elections = blame.suspect.path.filter(
+    ({ kind }) => kind === 'elected' || kind === 'campaign',
+  );
+  return withEffect(blame, effectAlong(asked, elections));
+}
+
+/** The root and what followed from it, oldest first. */
+function historyOf(asked: Asked, topic: Topic, blame: Blame | null): BriefStep[] {
+  const { answer, ends = [], isDecided = false } = topic;
+  const root = blame?.step ?? null;
+  const path = blame?.suspect.path.filter(({ kind }) => !TIMELESS.includes(kind)) ?? [];
+  const isTold =
+    answer.record !== null && answer.sentence !== '' && (isDecided || answer.kind === 'sent');
+  const later = [
+    ...[...path, ...ends].map((cause) => stepOf(asked, cause)),
+    ...(isTold ? [stepAt(answer.record, answer.sentence)] : []),
+  ]
+    .filter(({ n }) => n > (root?.n ?? -1))
+    .toSorted((a, b) => a.n - b.n);
+  return root === null ? later : [root, ...later];
+}
+
+interface Ruled {
+  readonly culprit: Culprit;
+  readonly effect: string | null;
+  readonly end: BriefStep | null;
+  readonly question?: string;
+}
+
+/** Null unless a changed rule is behind the thing in question. */
+function ruleBehind(
+  asked: Asked,
+  { answer, concerns, since }: Topic,
+  effect: string | null,
+): Ruled | null {
+  const harm = concerns === undefined ? null : judgedHarm(asked, concerns);
+  const culprit = harm && culpritFor(asked, harm);
+  if (harm !== null && culprit !== null)
+    return {
+      culprit,
+      effect: harm.effect,
+      end: harmStep(harm),
+      question: t('What went wrong here?'),
+    };
+  const blocking =
+    since === undefined
+      ? null
+      : strayIn(asked, { from: since, to: asked.world.at }, ({ event }) => !event.said);
+  if (blocking !== null) return { culprit: blocking, effect, end: null };
+  const { record } = answer;
+  if (record === null) return null;
+  const instant = { from: record.at, to: record.at };
+  const own =
+    strayIn(asked, instant, ({ id }) => id.node === record.id.node) ??
+    (isOverturned(record) ? switchedOff(asked, record.at) : null);
+  const end = answer.sentence === '' ? null : stepAt(record, answer.sentence);
+  return own && { culprit: own, effect, end };
+}

@@ -1,0 +1,391 @@
+// The questions without a duration. Each says which of its causes answer it, and what to say if none can be blamed.
+
+import { byType, type ByType } from '../../base/by-type.ts';
+import { t } from '../../language/translate.ts';
+import type { Violation } from '../../sim/judges/judge.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { pdLeader } from '../cluster/pd-group.ts';
+import { leaderOf, replicasOf } from '../cluster/questions.ts';
+import { peerName } from '../cluster/region.ts';
+import { duration, nameIn, nodeName, shown } from '../state/format.ts';
+import { operatorOn } from '../state/pd.ts';
+import { linkKey } from '../state/world.ts';
+import { txnLabel } from '../transactions/txn-words.ts';
+import type { Cause, Root } from './cause.ts';
+import { gapEffect } from './delay-words.ts';
+import { ofKind } from './delays.ts';
+import { eventTopic, messageTopic } from './event-topics.ts';
+import { leaderGaps } from './leader-gaps.ts';
+import { noMajority } from './majority.ts';
+import { outages } from './obstacles.ts';
+import { mentions } from './rule-causes.ts';
+import { present, type Asked, type Member } from './search.ts';
+import type { WhySubject } from './subject.ts';
+import { commandOf, isWork, suspectsIn } from './suspects.ts';
+
+export interface Topic {
+  readonly question: string;
+  /** The root whose sentence is the answer if no cause can be blamed. */
+  readonly answer: Root;
+  /** The causes that answer this very question. By default they are all of the answer's. */
+  readonly causes?: readonly Cause[];
+  /** What the root led to. By default the causes say it. */
+  readonly effect?: string | undefined;
+  /** The same, for when the causes say nothing. */
+  readonly orElse?: string;
+  /** What to say in place of the answer's own sentence, without a period. */
+  readonly plain?: string | undefined;
+  /** A rule decided, so the answer is the reason, and the causes are only its history. */
+  readonly isDecided?: boolean;
+  /** Causes that came after the answer's, and end the steps. */
+  readonly ends?: readonly Cause[];
+  readonly region?: RegionId | null;
+  /** Since when something has been stuck. A written rule that has said no since then is the reason. */
+  readonly since?: Micros | undefined;
+  /** Whether a judge's finding is about this thing. */
+  readonly concerns?: (violation: Violation) => boolean;
+}
+
+type Roots = readonly [Root, ...Root[]];
+
+export const topicOf = (asked: Asked, subject: WhySubject, roots: Roots): Topic =>
+  byType(TOPICS, subject, asked, roots);
+
+const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
+  store: (member, asked, [answer]) => ({
+    ...storeTopic(asked, member, answer),
+    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
+  }),
+  vote: (member, asked, [answer]) => voteTopic(asked, member, answer),
+  entry: ({ region, index }, asked, [answer]) => ({
+    ...entryTopic(asked, region, index, answer),
+    region,
+    concerns: (violation) =>
+      mentions(violation, ['region'], region) && mentions(violation, ['index', 'from'], index),
+  }),
+  region: ({ region }, asked, [answer]) => ({
+    ...regionTopic(asked, region, answer),
+    region,
+    concerns: (violation) => mentions(violation, ['region', 'regions'], region),
+  }),
+  route: ({ region }, asked, roots) => routeTopic(asked, region, roots.at(-1) ?? roots[0]),
+  member: ({ member }, asked, [own, group = own]) => ({
+    ...(downTopic(asked, member, own) ?? groupTopic(asked, group)),
+    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
+  }),
+  client: ({ client }, asked, [answer]) =>
+    downTopic(asked, client, answer) ?? {
+      question: t('Why is {client} idle?', { client: nodeName(client) }),
+      answer,
+    },
+  operation: ({ op }, _, [answer]) => ({
+    question: t('What became of operation {op}?', { op }),
+    answer,
+  }),
+  key: ({ key }, asked, [answer]) => ({
+    ...keyTopic(asked, shown(key), answer),
+    concerns: (violation) => mentions(violation, ['key'], key),
+  }),
+  transaction: ({ name }, asked, [answer]) => transactionTopic(asked, name, answer),
+  link: (way, asked, [answer]) => linkTopic(asked, way, answer),
+  message: ({ sent }, asked, [answer]) => messageTopic(asked, sent, answer),
+  event: ({ n }, asked, [answer]) => eventTopic(asked, n, answer),
+};
+
+/** Null while the node runs. */
+function downTopic(asked: Asked, id: NodeId, answer: Root): Topic | null {
+  const { world } = asked;
+  const status = world.nodes[id]?.status ?? 'up';
+  if (status === 'up') return null;
+  const node = nameIn(world, id);
+  const causes = outages(asked, id, present(asked)).slice(-1);
+  const time = duration(world.at - (causes[0]?.record.at ?? 0));
+  if (status === 'paused') {
+    const effect = t('it has handled nothing for {time}', { time });
+    return { question: t('Why is {node} paused?', { node }), answer, causes, effect };
+  }
+  const effect =
+    status === 'destroyed'
+      ? t('its disk is gone for good')
+      : t('it has been down for {time}', { time });
+  return { question: t('Why is {node} down?', { node }), answer, causes, effect };
+}
+
+const HOLD_UPS = ['no-majority', 'disk-wait', 'frozen', 'recovery-wait', 'recovery-stage'] as const;
+
+/** A wait for a majority that goes on. Any other hold-up says its own effect. */
+function waitWords([first]: readonly Cause[]): string | undefined {
+  const [store, ...others] = first?.kind === 'no-majority' ? first.details : [];
+  return store === undefined || others.length === 0
+    ? undefined
+    : t('{store} is waiting for a majority', { store: nodeName(String(store)) });
+}
+
+function storeTopic(asked: Asked, member: Member, answer: Root): Topic {
+  const { world } = asked;
+  const { region } = member;
+  const store = nodeName(member.store);
+  const down = downTopic(asked, member.store, answer);
+  if (down !== null) return down;
+  const replica = world.replicas[member.store]?.[region];
+  if (replica === undefined) {
+    const question = t('Why does {store} have no replica of Region {region}?', { store, region });
+    return { question, answer, orElse: t('{store} lost its replica', { store }) };
+  }
+  const causes = answer.because();
+  const holdUps = ofKind(causes, ...HOLD_UPS);
+  const leader = leaderOf(world, region)?.store;
+  if (replica.role !== 'leader' && replica.role !== 'follower') {
+    const question = t('Why is {store} asking for votes?', { store });
+    const effect = holdUps.length > 0 ? t('{store} cannot get enough votes', { store }) : undefined;
+    const since = replica.campaign?.startedAt;
+    return {
+      question,
+      answer,
+      region,
+      effect,
+      since,
+      causes: holdUps.length > 0 ? holdUps : causes,
+    };
+  }
+  if (holdUps.length > 0 && leader !== undefined)
+    return {
+      question: t('Why is {store} held up?', { store }),
+      answer,
+      region,
+      causes: holdUps,
+      effect: waitWords(holdUps),
+    };
+  if (replica.role === 'leader')
+    return { question: t('Why is {store} the leader?', { store }), answer, region };
+  const isCut = leader !== undefined && world.links[linkKey(leader, member.store)]?.cut === true;
+  const elected = ofKind(causes, 'elected');
+  if (leader !== undefined && !isCut)
+    return {
+      question: t('Why is {store} a follower?', { store }),
+      answer,
+      region,
+      causes: elected,
+    };
+  const question = t('Why does {store} hear from no leader?', { store });
+  if (leader === undefined) return { ...regionTopic(asked, region, answer), question, region };
+  const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader) });
+  return { question, answer, effect, causes: ofKind(causes, 'action') };
+}
+
+function regionTopic(asked: Asked, region: RegionId, answer: Root): Topic {
+  const store = leaderOf(asked.world, region)?.store;
+  if (store === undefined) {
+    const [gap] = leaderGaps(asked, region, { from: asked.world.at, to: asked.world.at + 1 });
+    const question = t('Why does Region {region} have no leader?', { region });
+    if (gap === undefined) return { question, answer };
+    const plain =
+      gap.leader === null ? t('No store has won the Region’s first election yet') : undefined;
+    const causes = gap.leader === null ? [] : answer.because();
+    return { question, answer, causes, plain, since: gap.from, effect: gapEffect(asked, gap) };
+  }
+  const causes = answer.because();
+  const holdUps = [
+    ...ofKind(causes, ...HOLD_UPS),
+    ...outages(asked, store, present(asked)),
+    ...noMajority(asked, { store, region }, present(asked)),
+  ];
+  if (holdUps.length > 0) {
+    const orElse = t('no other store has taken over yet');
+    return {
+      question: t('Why is Region {region} held up?', { region }),
+      answer,
+      causes: holdUps,
+      effect: waitWords(holdUps),
+      orElse,
+    };
+  }
+  return {
+    question: t('Why does {store} lead Region {region}?', { store: nodeName(store), region }),
+    answer,
+  };
+}
+
+function voteTopic({ world }: Asked, member: Member, answer: Root): Topic {
+  const store = nodeName(member.store);
+  const event = answer.record?.event;
+  const topic = { answer, isDecided: true, region: member.region };
+  if (event?.type !== 'raft/voted' && event?.type !== 'raft/vote-ignored')
+    return { ...topic, question: t('Why has {store} not voted?', { store }) };
+  const candidate = peerName(world, member.region, event.candidate);
+  return event.type === 'raft/voted' && event.granted
+    ? {
+        ...topic,
+        question: t('Why did {store} vote for {candidate}?', { store, candidate }),
+        effect: t('{store} voted for {candidate}', { store, candidate }),
+      }
+    : {
+        ...topic,
+        question: t('Why did {store} not vote for {candidate}?', { store, candidate }),
+        effect: t('{store} did not vote for {candidate}', { store, candidate }),
+      };
+}
+
+function entryTopic({ world }: Asked, region: RegionId, index: number, answer: Root): Topic {
+  const causes = answer.because();
+  const lost = ofKind(causes, 'lost-entry');
+  if (lost.length > 0)
+    return { question: t('Why was entry {index} lost?', { index }), answer, causes: lost };
+  const appended = ofKind(causes, 'appended');
+  const ends = ofKind(causes, 'committed');
+  const replicas = replicasOf(world, region);
+  if (replicas.every(({ log }) => log.lastIndex < index))
+    return { question: t('Why is there no entry {index}?', { index }), answer, isDecided: true };
+  if (replicas.every(({ commit }) => commit < index))
+    return {
+      question: t('Why is entry {index} not committed?', { index }),
+      answer,
+      causes: causes.filter(({ kind }) => kind !== 'appended'),
+      effect: waitWords(ofKind(causes, 'no-majority')),
+      since: appended[0]?.record.at,
+      orElse: t('entry {index} cannot be committed', { index }),
+      plain:
+        answer.record === null && leaderOf(world, region) !== null
+          ? t(
+              'Nothing has gone wrong so far: entry {index} is not on a majority of the disks yet',
+              { index },
+            )
+          : undefined,
+    };
+  const [committed] = ends;
+  if (committed === undefined || appended[0]?.record.event.type !== 'raftstore/proposed')
+    return {
+      question: t('Why is entry {index} in the log?', { index }),
+      answer,
+      causes: appended,
+      ends,
+    };
+  const isForced =
+    committed.record.event.type === 'raft/committed' && committed.record.event.by === 'force';
+  const effect = t('{store} committed it once a majority had it on disk', {
+    store: nodeName(committed.record.id.node),
+  });
+  return {
+    question: t('Why is entry {index} committed?', { index }),
+    answer,
+    causes: appended,
+    ends,
+    effect,
+    isDecided: isForced,
+  };
+}
+
+function routeTopic({ world }: Asked, region: RegionId, answer: Root): Topic {
+  const isMoving = pdLeader(world) !== null && operatorOn(world.pd, region) !== null;
+  const question = isMoving
+    ? t('Why is PD changing Region {region}?', { region })
+    : t('Why is PD not moving Region {region}?', { region });
+  const plans = ofKind(answer.because(), 'operator');
+  const causes = plans.length > 0 ? plans : answer.because();
+  return {
+    question,
+    answer,
+    region,
+    causes,
+    effect: answer.gist?.effect,
+    plain: answer.gist?.plain,
+    orElse: t('PD is working on it'),
+  };
+}
+
+function groupTopic({ world }: Asked, answer: Root): Topic {
+  const leader = pdLeader(world);
+  return leader === null
+    ? {
+        question: t('Why does PD have no leader?'),
+        answer,
+        effect: t('no other member has taken over'),
+      }
+    : { question: t('Why does {member} lead PD?', { member: nameIn(world, leader) }), answer };
+}
+
+function keyTopic({ world }: Asked, key: string, answer: Root): Topic {
+  const causes = answer.because();
+  if (ofKind(causes, 'lost-entry').length > 0)
+    return { question: t('Why did the key {key} lose a write?', { key }), answer };
+  const event = answer.record?.event;
+  if (event?.type === 'mvcc/lock-written') {
+    const effect = t('transaction {txn} still holds its lock on {key}', {
+      txn: txnLabel(world, event.startTs),
+      key,
+    });
+    return { question: t('Why is the key {key} locked?', { key }), answer, effect };
+  }
+  const requests = suspectsIn(causes)
+    .map(({ cause }) => cause)
+    .filter((cause) => isWork(commandOf(cause)));
+  const effect = t('nothing has written that key since');
+  return {
+    question: t('Why does the key {key} have this value?', { key }),
+    answer,
+    causes: requests,
+    effect,
+  };
+}
+
+/** A transaction that has reached its commit, or has failed, is explained by its last operation instead. */
+function transactionTopic(asked: Asked, name: string, answer: Root): Topic {
+  const txn = asked.world.transactions.list.findLast((each) => each.name === name);
+  if (txn === undefined)
+    return { question: t('What became of transaction {txn}?', { txn: name }), answer };
+  const client = nodeName(txn.client);
+  const concerns = (violation: Violation): boolean =>
+    mentions(violation, ['startTs', 'readTs'], txn.startTs);
+  if (txn.phase === 'abandoned') {
+    const began = asked.records
+      .ofType('client/txn-begun')
+      .findLast(({ event }) => 'startTs' in event && event.startTs === txn.startTs);
+    const causes = outages(asked, txn.client, { from: began?.at ?? 0, to: asked.world.at }).slice(
+      0,
+      1,
+    );
+    const effect = t('no client is left to finish transaction {txn}', { txn: name });
+    return {
+      question: t('Why did transaction {txn} never end?', { txn: name }),
+      answer,
+      causes,
+      effect,
+      concerns,
+    };
+  }
+  const plain =
+    txn.phase === 'open'
+      ? t('Nothing went wrong: it stays open until {client} commits it or rolls it back', {
+          client,
+        })
+      : undefined;
+  const question =
+    txn.phase === 'open'
+      ? t('Why is transaction {txn} open?', { txn: name })
+      : t('What became of transaction {txn}?', { txn: name });
+  return { question, answer, causes: [], plain, concerns };
+}
+
+function linkTopic({ world }: Asked, way: { from: NodeId; to: NodeId }, answer: Root): Topic {
+  const from = nameIn(world, way.from);
+  const to = nameIn(world, way.to);
+  if (world.links[linkKey(way.from, way.to)]?.cut === true) {
+    const effect = t('no message gets from {from} to {to}', { from, to });
+    return {
+      question: t('Why is the link from {from} to {to} cut?', { from, to }),
+      answer,
+      effect,
+    };
+  }
+  return answer.because().length > 0
+    ? {
+        question: t('Why is the link from {from} to {to} impaired?', { from, to }),
+        answer,
+        orElse: t('that is still in force'),
+      }
+    : {
+        question: t('What is wrong with the link from {from} to {to}?', { from, to }),
+        answer,
+        plain: t('Nothing is wrong: the link is open'),
+      };
+}
