@@ -2,20 +2,18 @@
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
-import { ActionItems } from '../../controls/actions/action-menu.tsx';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { InvariantsChip } from '../../controls/raft/invariants-chip.tsx';
 import { ThemeButton } from '../../controls/theme-button.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Logo } from '../../kit/icon.tsx';
-import { Menu, MenuLine, SubMenu } from '../../kit/menu.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { CloseTools } from '../../lessons/learn/close-tools.tsx';
 import { openHelp, openList, setMode } from '../../navigation/navigate.ts';
 import { openPalette } from '../../viewer/palette-store.ts';
-import { useSessionState } from '../../world/live.ts';
 import { useInScene } from '../../world/scene-store.ts';
 import { ClusterMenu } from '../clusters/cluster-menu.tsx';
+import { PhoneMenu } from './phone-menu.tsx';
 import { ViewMenu, ViewTabs } from './view-tabs.tsx';
 
 export const BenchBar = () => (useScreenKind().phone ? <PhoneBar /> : <DeskBar />);
@@ -68,7 +66,6 @@ function DeskBar() {
 }
 
 function PhoneBar() {
-  const { cluster } = useSessionState();
   const isInScene = useInScene();
   return (
     <header className="top-bar bench-bar">
@@ -85,16 +82,7 @@ function PhoneBar() {
           aria-label={t('Search or type a command')}
           onClick={() => openPalette()}
         />
-        <Menu align="end" opener={<Button look="bare" icon="more" aria-label={t('Menu')} />}>
-          <SubMenu icon="disk" word={(isInScene ? null : cluster?.name) ?? t('Cluster')}>
-            <ActionItems menu="cluster" />
-          </SubMenu>
-          <SubMenu icon="panels" word={t('Panels')}>
-            <ActionItems menu="panels" />
-          </SubMenu>
-          <MenuLine />
-          <ActionItems menu="page" />
-        </Menu>
+        <PhoneMenu />
       </div>
     </header>
   );
