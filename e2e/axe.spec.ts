@@ -3,7 +3,15 @@
 import { expect, test, type Page } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
 import { openStand } from './support/action-table.ts';
-import { card, press } from './support/gestures.ts';
+import {
+  fromClusterMenu,
+  fromPanels,
+  menuEntry,
+  nodeOf,
+  sidePanel,
+  thingBar,
+} from './support/bench.ts';
+import { press, promptOf } from './support/gestures.ts';
 import { run } from './support/live-page.ts';
 import { axeFindings, showStaticPage } from './support/screen-page.ts';
 
@@ -19,18 +27,17 @@ interface State {
 const STATES: readonly State[] = [
   { name: 'at rest', open: async () => {}, part: 'html' },
   {
-    name: 'a store inspected',
-    part: '.right-panel, .card[data-node=s3]',
+    name: 'a store selected, with its details and a cost',
+    part: 'aside, main',
     open: async (page) => {
-      await page.getByRole('button', { name: /^S3, follower/ }).click();
+      await nodeOf(page, 's3').dblclick();
+      await thingBar(page).getByRole('button', { name: 'Kill' }).hover();
     },
   },
   {
-    name: 'an entry inspected',
-    part: '.right-panel, .logs',
-    open: async (page) => {
-      await page.locator('[data-log=s2] [data-state=disk]').click();
-    },
+    name: 'the speed menu',
+    part: '[role=menu]',
+    open: (page) => page.getByRole('button', { name: /speed/ }).click(),
   },
   {
     name: 'help',
@@ -59,39 +66,33 @@ const STATES: readonly State[] = [
   {
     name: 'new cluster',
     open: async (page) => {
-      await page.getByRole('button', { name: 'First steps' }).click();
-      await page.getByRole('menuitem', { name: 'New cluster' }).click();
+      await fromClusterMenu(page, 'New cluster');
       await page.getByRole('dialog', { name: 'New cluster' }).waitFor();
     },
   },
   {
     name: 'the whole log',
     open: async (page) => {
-      await page.getByRole('button', { name: /^Logs:/ }).click();
+      await fromPanels(page, 'Logs');
+      await page.getByRole('button', { name: 'Filter' }).click();
+      await menuEntry(page, /table/).click();
       await page.getByRole('table').waitFor();
     },
   },
   {
     name: 'the settings',
     open: async (page) => {
-      await page.getByRole('button', { name: 'First steps' }).click();
-      await page.getByRole('menuitem', { name: 'Settings' }).click();
+      await fromClusterMenu(page, 'Settings');
       await page.getByRole('dialog', { name: 'Settings of this cluster' }).waitFor();
     },
   },
+  { name: 'the rules', part: 'aside', open: (page) => page.locator('.invariants-chip').click() },
   {
-    name: 'the rules',
+    name: 'the palette',
     open: async (page) => {
-      await page.locator('.invariants-chip').click();
-      await page.getByRole('dialog', { name: 'Watched rules' }).waitFor();
-    },
-  },
-  {
-    name: 'the console',
-    part: '.console-place',
-    open: async (page) => {
-      await page.keyboard.press('/');
-      await page.getByRole('textbox', { name: 'Command' }).waitFor();
+      await press(page, '/');
+      await promptOf(page).fill('kill');
+      await page.getByRole('option', { name: /Stop 2/ }).waitFor();
     },
   },
 ];
@@ -111,11 +112,11 @@ test('axe: the phone, with a sheet', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await showStaticPage(page, still);
   expect(await axeFindings(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Faults' }).click();
+  await sidePanel(page).getByRole('button').click();
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('axe: menu, settings of a link, messages, strip', async ({ page }) => {
+test('axe: menu, settings of a link, messages, status line', async ({ page }) => {
   await openStand(page);
   for (const line of ['kill s2', 'cut s1 s3', 'hold MsgAppend', 'put a 1', 'wait 100ms'])
     await run(page, line);
@@ -123,13 +124,14 @@ test('axe: menu, settings of a link, messages, strip', async ({ page }) => {
   await expect(page.getByRole('list', { name: 'Choose a message' })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await press(page, 'Escape k');
-  expect(await axeFindings(page, page.locator('[data-testid=broken], .acting, .ring'))).toEqual([]);
+  expect(await axeFindings(page, page.locator('.status-line, .ring'))).toEqual([]);
   await press(page, 'Escape');
-  await card(page, 's1').click({ button: 'right' });
-  await expect(page.getByRole('menu', { name: 'Store 1' })).toBeVisible();
+  await nodeOf(page, 's1').click({ button: 'right' });
+  await expect(page.getByRole('menu')).toBeVisible();
   expect(await axeFindings(page, page.getByRole('menu'))).toEqual([]);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: /^Set S/ }).click();
+  await fromPanels(page, 'Links');
+  await page.getByRole('button', { name: /^Change/ }).click();
   await expect(page.getByRole('slider', { name: 'Latency' })).toBeVisible();
   expect(await axeFindings(page, page.getByRole('dialog'))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // Menus: a button that opens one, and its entries.
 
 import { DropdownMenu } from 'radix-ui';
-import type { ComponentProps, ReactElement, ReactNode } from 'react';
+import type { ComponentProps, ReactElement } from 'react';
 import { Icon, type IconName } from './icon.tsx';
 
 interface MenuProps extends ComponentProps<typeof DropdownMenu.Content> {
@@ -32,36 +32,12 @@ interface MenuItemProps extends ComponentProps<typeof DropdownMenu.Item> {
   readonly aside?: string | null | undefined;
 }
 
-interface SubMenuProps {
-  readonly icon: IconName;
-  readonly word: string;
-  readonly children: ReactNode;
-}
-
 export const MenuItem = ({ icon, aside, children, ...item }: MenuItemProps) => (
   <DropdownMenu.Item className="menu-item" {...item}>
     <Icon name={icon} />
     {children}
     {aside && <span className="menu-aside">{aside}</span>}
   </DropdownMenu.Item>
-);
-
-/** An entry that opens a menu beside it. */
-export const SubMenu = ({ icon, word, children }: SubMenuProps) => (
-  <DropdownMenu.Sub>
-    <DropdownMenu.SubTrigger className="menu-item">
-      <Icon name={icon} />
-      {word}
-      <span className="menu-aside">
-        <Icon name="right" />
-      </span>
-    </DropdownMenu.SubTrigger>
-    <DropdownMenu.Portal>
-      <DropdownMenu.SubContent className="menu floating" collisionPadding={8} aria-label={word}>
-        {children}
-      </DropdownMenu.SubContent>
-    </DropdownMenu.Portal>
-  </DropdownMenu.Sub>
 );
 
 export const MenuLine = () => <DropdownMenu.Separator className="menu-line" />;
