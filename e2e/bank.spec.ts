@@ -6,8 +6,10 @@ import { frames, openLoom, run } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 import { recorded } from '../src/testing/harness/lab-of.ts';
+import { fromClusterMenu, menuEntry, sidePanel } from './support/bench.ts';
+import { OPENING_SPEED } from '../src/browser/protocol/pace.ts';
 
-const headline = (page: Page) => page.locator('.bank-headline');
+const headline = (page: Page) => sidePanel(page).getByRole('heading', { level: 2 });
 const account = (page: Page, key: string) => page.locator(`[data-account="${key}"]`);
 const quiet = (page: Page) => page.evaluate(() => window.lab.until('quiet()', { within: '30s' }));
 
@@ -19,7 +21,7 @@ const balances = async (page: Page): Promise<string> =>
 async function openBank(page: Page): Promise<void> {
   await openLoom(page, '?host=one&storage=memory&seed=7');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
-  await page.getByRole('button', { name: 'Move money between two accounts' }).click();
+  await fromClusterMenu(page, 'Move money between accounts');
   await expect(move(page)).toBeVisible({ timeout: 60_000 });
 }
 
@@ -73,6 +75,13 @@ test('one click moves money between two Regions', async ({ page }) => {
   await quiet(page);
   await run(page, 'wait 1s');
   await expect.poll(() => balances(page)).toBe('10 190');
+
+  // The bank's pace ends with the bank.
+  const speed = () => page.evaluate(() => JSON.parse(sessionStorage['loom.clock']).speed as number);
+  expect(await speed()).toBe(60_000);
+  await page.getByRole('button', { name: /^Accounts/ }).click();
+  await menuEntry(page, 'Leave the bank').click();
+  await expect.poll(speed).toBe(OPENING_SPEED);
 });
 
 test('a client dies at each of five steps, and the outcome is the one that was foretold', async ({

@@ -1,4 +1,4 @@
-// What only a page can show of the Chronicle: the read line under hand and keys, and what a click opens. Then the comparison of
+// What only a page can show of Versions: the read line under hand and keys, and what a click opens. Then the comparison of
 // three protocols, played by the real engine in the page.
 
 import { expect, test } from './support/test.ts';
@@ -11,19 +11,21 @@ import { recorded } from '../src/testing/harness/lab-of.ts';
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
+import { fromMore, sidePanel, thingBar } from './support/bench.ts';
+import { type } from './support/gestures.ts';
 
 test('one line reads every key at one timestamp', async ({ page }) => {
   const records = await recorded(CHRONICLE_SEED, CHRONICLE_CLUSTER, CHRONICLE_FIXTURE);
   await showStaticPage(page, { records, at: records.at(-1)?.at ?? 0 });
   await page.keyboard.press('Alt+3');
   const line = page.getByRole('slider', { name: 'Read at timestamp' });
-  const plate = (key: string) => page.locator(`[data-key='${key}'] .chronicle-plate`);
+  const plate = (key: string) => page.locator(`[data-row='${key}'] .chronicle-plate`);
 
   // The line has the focus at once: arrows move the read, not time.
   await expect(line).toBeFocused();
   await expect(plate('pam')).toHaveText(/ask eve$/);
   for (let i = 0; i < 8; i++) await page.keyboard.press('ArrowLeft');
-  await expect(page.getByRole('heading', { name: 'Read at 25' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: /^A read at timestamp 25 sees/ })).toBeVisible();
   await expect(plate('pam')).toHaveText(/100$/);
   await expect(page.getByText('The 8 accounts add up to 800.')).toBeVisible();
   await shootThemes(page, 'chronicle');
@@ -37,7 +39,7 @@ test('one line reads every key at one timestamp', async ({ page }) => {
   const y = (box?.y ?? 0) + 10;
   await page.mouse.move(x, y);
   await page.mouse.down();
-  await page.mouse.move(x - 120, y, { steps: 4 });
+  await page.mouse.move(x - 118, y, { steps: 4 });
   await expect(line).toHaveAttribute('aria-valuenow', '21');
   await page.mouse.move(x - 700, y, { steps: 4 });
   await page.mouse.up();
@@ -46,28 +48,24 @@ test('one line reads every key at one timestamp', async ({ page }) => {
     page.getByText('Reads before 12 are refused: those versions are gone.'),
   ).toBeVisible();
 
-  // A bar leads to the commit that wrote it, a name to its menu, a finding to its place.
-  await page.locator(`[data-key='joe'] .chronicle-bar`, { hasText: '60' }).first().click();
-  const inspector = page.getByRole('region', { name: 'Inspector' });
-  await expect(inspector.getByRole('heading', { name: 'Transaction F' })).toBeVisible();
-  await inspector.getByRole('button', { name: 'Close inspector' }).click();
-  await page.getByRole('button', { name: 'duty/amy: on' }).click();
-  await page.getByRole('menuitem', { name: 'Hide this row' }).click();
+  // A bar leads to the commit that wrote it, a name to its actions, a finding to its place.
+  await page.locator(`[data-row='joe'] .chronicle-bar`, { hasText: '60' }).first().click();
+  await expect(thingBar(page)).toHaveAccessibleName(/transaction F/i);
+  await fromMore(page.getByRole('button', { name: /^joe: / }), /^Select .*, which wrote/);
+  await expect(page.locator(`[data-row='joe'] [data-picked][data-selected]`)).toHaveCount(1);
+  await fromMore(page.getByRole('button', { name: 'duty/amy: on' }), 'Hide this row');
   await expect(plate('duty/amy')).toHaveCount(0);
   await page.getByRole('button', { name: 'Show 1 hidden' }).click();
   await page.getByRole('button', { name: /^pam is still locked by L/ }).click();
-  await expect(page.locator(`[data-key='pam'] .chronicle-lock`)).toBeInViewport();
+  await expect(page.locator(`[data-row='pam'] .chronicle-lock`)).toBeInViewport();
 });
 
 test('one transfer, three protocols, and the client dies in all of them', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
-  await page.getByRole('button', { name: 'Type a command' }).click();
-  const input = page.getByRole('textbox', { name: 'Command' });
-  await input.fill('compare move 30 ann bob');
-  await input.press('Enter');
+  await type(page, 'compare move 30 ann bob');
   const picture = page.getByRole('region', { name: 'The same transfer, committed in three ways' });
   await expect(picture.locator('.compare-trips strong')).toHaveText(['3', '2', '2']);
-  await page.getByRole('button', { name: 'Close the console' }).click();
+  await expect(sidePanel(page)).toContainText('The same transfer takes 3 or 2 round trips.');
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Kill c1 in all three' }).click();
   await expect(picture.getByText(/^c2 read both in/)).toHaveCount(3);

@@ -3,8 +3,9 @@
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
+import { sidePanel, thingBar } from './support/bench.ts';
 
-test('the Map in free play, and the lessons about keys', async ({ page }) => {
+test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const found = page.locator('.keys-row[data-state="found"] code');
@@ -27,6 +28,13 @@ test('the Map in free play, and the lessons about keys', async ({ page }) => {
   await expect(button('No more keys')).toBeVisible();
   await seek.press('ArrowUp');
   await expect(seek).toHaveValue('k47');
+  await expect(sidePanel(page)).toContainText('Seek k47 lands on k47 = 37');
+  await page.locator('[data-key="k48"]').click();
+  await expect(thingBar(page)).toHaveAccessibleName(/k48/);
+  await page.keyboard.press('Escape');
+  await page.locator('.keys [data-region="1"]').click();
+  await expect(thingBar(page)).toHaveAccessibleName(/Region 1/);
+  await page.keyboard.press('Escape');
 
   // A leader that moves or is still being elected would add another rejection to the one that is expected below.
   await run(
@@ -36,7 +44,7 @@ test('the Map in free play, and the lessons about keys', async ({ page }) => {
     'get k10',
     'wait 1s',
   );
-  await button('Clients').click();
+  await button('A client’s cache').click();
   const stale = page.locator('[data-state="out of date"]');
   const calls = page.getByRole('list', { name: 'The newest request' });
   await page.getByRole('textbox', { name: 'Key to find' }).fill('k12');
@@ -53,7 +61,7 @@ test('the Map in free play, and the lessons about keys', async ({ page }) => {
   await expect(calls).toContainText(/Read k10.*rejects it: wrong epoch.*Read k10.*Answer: 0/);
   expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
 
-  await button('Versions').click();
+  await button('Rows on disk').click();
   await run('begin', 'put ann 1', 'commit', 'begin', 'put ann 2', 'commit');
   await expect(read).toHaveAttribute('aria-valuetext', /returns 2\.$/);
   await button(/^Collect garbage up to/).click();

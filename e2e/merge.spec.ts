@@ -1,8 +1,10 @@
-// Merges on the page: by mouse, store by store on the Weave, and hundreds of them by PD's own decision.
+// Merges on the page: by mouse, store by store in All Regions, and hundreds of them by PD's own decision.
 
 import { devices, expect, test, type Page } from './support/test.ts';
 import { complete, openStopped, reload, run } from './support/live-page.ts';
 import { shoot, shootThemes, takesShots } from './support/shots.ts';
+import { fromBar, menuEntry } from './support/bench.ts';
+import { commands, linesSince } from './support/gestures.ts';
 
 async function until(page: Page, condition: string, within = '20s'): Promise<void> {
   const answer = await page.evaluate(([text, time]) => window.lab.until(text, { within: time }), [
@@ -17,9 +19,10 @@ test('a click merges a Region, and the seam closes store by store', async ({ pag
   await until(page, 'leader() != null');
   await complete(page, 'put ann 1');
   for (const line of ['split f', 'wait 1s', 'split p', 'wait 3s']) await run(page, line);
-  await page.getByRole('button', { name: 'Region 1005', exact: true }).click();
-  await page.getByRole('button', { name: 'Merge into R1009' }).click();
-  await expect(page.getByTestId('console-line')).toContainText('merge r1005 r1009');
+  const before = (await commands(page)).length;
+  await fromBar(page.getByRole('button', { name: 'Region 1005', exact: true }), 'Merge into…');
+  await menuEntry(page, /Region 1009/).click();
+  expect((await linesSince(page, before))[0]).toContain('r1005 r1009');
   await until(page, "count('raftstore/merge-prepared') == 3");
   await until(page, "count('raftstore/region-merged') == 1");
   await expect(page.locator('[data-mark="seam-closed"]')).toHaveCount(1);

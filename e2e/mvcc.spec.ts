@@ -6,17 +6,8 @@ import { mvccFixture } from '../src/testing/fixtures/mvcc-fixture.ts';
 import { openLoom } from './support/live-page.ts';
 import { scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
-
-async function type(page: Page, ...lines: string[]): Promise<void> {
-  if (!(await page.getByRole('textbox', { name: 'Command' }).isVisible()))
-    await page.getByRole('button', { name: 'Type a command' }).click();
-  for (const line of lines) {
-    const input = page.getByRole('textbox', { name: 'Command' });
-    await input.fill(line);
-    await input.press('Enter');
-    await expect(page.locator('.console-editor .cm-placeholder')).toBeVisible();
-  }
-}
+import { fromMore, showView } from './support/bench.ts';
+import { type } from './support/gestures.ts';
 
 async function bothThemes(page: Page, take: (theme: string) => Promise<void>): Promise<void> {
   for (const theme of ['light', 'dark']) {
@@ -28,13 +19,14 @@ async function bothThemes(page: Page, take: (theme: string) => Promise<void>): P
 test('begin, put, put, commit: the inspector shows both keys', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
-  await type(page, 'begin', 'put ann 43', 'put bob 57', 'commit');
+  for (const line of ['begin', 'put ann 43', 'put bob 57', 'commit']) await type(page, line);
   await page.evaluate(() => window.lab.until("count('mvcc/lock-removed') == 6"));
+  await showView(page, 'Versions');
   const list = page.getByRole('region', { name: 'Transactions' });
   await expect(list).toContainText('committed at');
-  await expect(list).toContainText('bob=57');
 
   await type(page, 'mvcc ann');
+  await page.getByRole('button', { name: /^Close the palette/ }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Key ann' })).toBeVisible();
   await expect(inspector.getByText(/^in Region 1, on its leader S\d/)).toBeVisible();
@@ -52,14 +44,14 @@ test('begin, put, put, commit: the inspector shows both keys', async ({ page }) 
     await shoot(page, `mvcc-first-transaction-${theme}`);
   });
 
-  await inspector.getByRole('button', { name: 'Close inspector' }).click();
-  await list.getByRole('button', { name: 'Versions of bob' }).click();
+  await page.getByRole('button', { name: 'bob: 57' }).click();
   await expect(inspector.getByRole('heading', { name: 'Key bob' })).toBeVisible();
 });
 
 test('ten versions, a lock and a rollback', async ({ page }) => {
   await showStaticPage(page, { records: mvccFixture().records, at: 13_500_000 });
-  await page.getByRole('button', { name: 'Versions of ann, locked' }).click();
+  await showView(page, 'Keys');
+  await fromMore(page.locator('.keys-row[data-key="ann"]'), 'Details');
   const inspector = page.getByRole('region', { name: 'Inspector' });
   const says = inspector.locator('.mvcc-sentence');
   await expect(says).toHaveText(/^A read at 411 finds 50\./);

@@ -10,6 +10,8 @@ import { drawFewerFrames } from './support/fewer-frames.ts';
 import { chooseWith, dropOn } from './support/files.ts';
 import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { fromBar, fromClusterMenu, showView, sidePanel } from './support/bench.ts';
+import { press } from './support/gestures.ts';
 
 // The build defines this, and the playground runs here from its sources.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
@@ -61,11 +63,12 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await put('before');
     await expect(page.getByText('Your program is connected')).toBeVisible();
 
-    await page.locator('.learn-leader').click();
-    await page.getByRole('button', { name: /^Kill/ }).click();
+    await fromBar(page.locator('.learn-leader'), 'Kill');
     await expect(page.getByRole('row', { name: /was killed/ })).toBeVisible();
     expect(Object.values(playground.lab.world.nodes).map(({ status }) => status)).toContain('down');
-    await page.getByRole('button', { name: 'Events' }).click();
+    await showView(page, 'Keys');
+    await expect(page.locator('.keys-row[data-key="before"]')).toBeVisible();
+    await showView(page, 'Calls');
     await put('after');
 
     await setHidden(page, true);
@@ -84,26 +87,27 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     // A lookup belongs to the call only if the put follows within 200 ms, which a busy machine can miss.
     const firstRequest = page.getByRole('row', { selected: true, level: 2 });
     await expect(firstRequest).toContainText(/GetRegion|RawPut/);
-    await expect(page.getByText('The cluster keeps running.')).toBeVisible();
+    await expect(page.getByText('The cluster keeps running.').first()).toBeVisible();
     await put('meanwhile');
     expect(await axeFindings(page)).toEqual([]);
     await page.getByRole('button', { name: 'Back to live' }).click();
 
-    await page.getByRole('button', { name: 'Pause' }).click();
+    await press(page, 'Space');
     await expect(
       page.getByText('Your program may time out while time is paused.').first(),
     ).toBeVisible();
     const hash = playground.lab.hash();
     await expect.poll(() => hashOf(page)).toBe(hash);
     const saving = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save', exact: true }).click();
+    await fromClusterMenu(page, 'Export');
+    await page.getByRole('button', { name: /^Save the recording/ }).click();
     const file = readFileSync(await (await saving).path(), 'utf8');
     expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
 
     const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true });
     await phone.goto(server.address);
     await phone.getByRole('row', { name: /put meanwhile/ }).tap();
-    await expect(phone.getByRole('dialog').getByText(/^One put/)).toBeInViewport({ ratio: 1 });
+    await expect(sidePanel(phone).getByText(/^One put/)).toBeInViewport({ ratio: 1 });
     await expect.poll(() => hashOf(phone)).toBe(hash);
     await phone.close();
 
@@ -135,13 +139,13 @@ test('a short run opens from its link, and a long one from its file, with no pla
   /** Pauses the playground once the page lists the read of this key, and gives what the page shows then. */
   const pauseAfter = async (key: string) => {
     await expect(callRow(page, `get ${key}`)).toHaveAttribute('data-fate', 'ok');
-    await page.getByRole('button', { name: 'Pause' }).click();
+    await press(page, 'Space');
     await expect(page.getByText('The playground is paused.')).toBeVisible();
     const hash = playground.lab.hash();
     await expect.poll(() => hashOf(page)).toBe(hash);
     return { hash, calls: await callsOn(page) };
   };
-  const share = page.getByRole('button', { name: 'Copy a link to this moment' });
+  const share = () => fromClusterMenu(page, 'Share this moment');
   let link = '';
   let short = { hash: '', calls: [''] };
   let long = { hash: '', calls: [''] };
@@ -152,15 +156,14 @@ test('a short run opens from its link, and a long one from its file, with no pla
     for (const key of ['ann', 'bob']) await put(key);
     short = await pauseAfter('bob');
     expect(short.calls).toHaveLength(4);
-    await share.click();
+    await share();
     await expect(page.getByText(/^Copied\..*ends with the playground\./)).toBeVisible();
     link = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
-    await page.getByRole('button', { name: 'Dismiss' }).click();
 
-    await page.getByRole('button', { name: 'Run the cluster' }).click();
+    await press(page, 'Space');
     await put('large', noise(40_000));
     long = await pauseAfter('large');
-    await share.click();
+    await share();
     const dialog = page.getByRole('dialog', { name: 'Too long for a link' });
     await expect(dialog).toContainText('Save the recording as a file and send that.');
     const saving = page.waitForEvent('download');
@@ -173,7 +176,6 @@ test('a short run opens from its link, and a long one from its file, with no pla
   await page.close();
 
   const other = await browser.newPage();
-  const allTools = other.getByRole('button', { name: 'All tools' });
   const shows = async ({ hash, calls }: typeof short): Promise<void> => {
     await expect.poll(() => callsOn(other)).toEqual(calls);
     expect(await hashOf(other)).toBe(hash);
@@ -183,21 +185,19 @@ test('a short run opens from its link, and a long one from its file, with no pla
   const ending = other.getByText('The recording ends here.');
   await expect(ending).toBeVisible();
   // A file stops time, too.
-  await other.getByRole('button', { name: 'Run', exact: true }).click();
+  await press(other, 'Space');
   await expect(ending).toBeHidden();
-  await chooseWith(other, other.getByRole('button', { name: 'Open a recording' }), file);
+  await fromClusterMenu(other, 'All clusters and recordings');
+  await chooseWith(other, other.getByRole('button', { name: /^Open a recording/ }), file);
   await expect(ending).toBeVisible();
   await shows(long);
-  await allTools.click();
+  // A run opens with its calls, whichever view or screen was open.
+  await showView(other, 'Keys');
   await other.goto(`/${link}`);
   await shows(short);
-  await allTools.click();
-  await dropOn(other, other.getByRole('button', { name: 'Fewer tools' }), [file]);
+  await other.getByRole('button', { name: 'Loom' }).click();
+  await dropOn(other, other.getByRole('button', { name: 'Workbench' }), [file]);
   await shows(long);
-  // All tools is still the stored choice.
-  await other.goto('about:blank');
-  await openLoom(other, link);
-  await shows(short);
   await other.close();
 });
 
@@ -218,8 +218,9 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
     await put('before');
     await expect(rowOf(page, 'before')).toBeVisible();
     await rowOf(past, 'before').click();
-    await expect(past.getByText('You’re viewing')).toBeVisible();
-    const moment = await past.getByTestId('shown-at').textContent();
+    await expect(past.getByRole('heading', { name: /^You’re viewing/ })).toBeVisible();
+    const shownAt = past.locator('.program-time');
+    const moment = await shownAt.textContent();
 
     await put('filler', 'x'.repeat(20_000));
     await expect.poll(() => segments.length).toBe(1);
@@ -232,17 +233,16 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
     await expect(rolledOver(late)).toHaveCount(0);
 
     await expect(rowOf(past, 'before')).toHaveAttribute('aria-selected', 'true');
-    await expect(past.getByTestId('shown-at')).toHaveText(moment ?? '');
+    await expect(shownAt).toHaveText(moment ?? '');
     await past.getByRole('button', { name: 'Back to live' }).click();
     await expect(rolledOver(past)).toBeVisible();
     await rowOf(past, 'after').click();
-    await expect(past.getByText('You’re viewing')).toBeVisible();
+    await expect(past.getByRole('heading', { name: /^You’re viewing/ })).toBeVisible();
     await past.getByRole('button', { name: 'Back to live' }).click();
 
-    await page.locator('.learn-leader').click();
-    await page.getByRole('button', { name: /^Kill/ }).click();
+    await fromBar(page.locator('.learn-leader'), 'Kill');
     await expect(late.getByRole('row', { name: /was killed/ })).toBeVisible();
-    await late.getByRole('button', { name: 'Pause' }).click();
+    await press(late, 'Space');
     await expect(late.getByText('The playground is paused.')).toBeVisible();
     for (const tab of [page, past, late])
       await expect.poll(() => hashOf(tab)).toBe(playground.lab.hash());

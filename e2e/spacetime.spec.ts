@@ -1,12 +1,13 @@
-// The space-time view and the exports, on one page.
+// Messages and the exports, on one page.
 
 import { readFile } from 'node:fs/promises';
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
+import { fromClusterMenu, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
 
-test('the space-time view shows what had to happen first', async ({ page }) => {
+test('Messages shows what had to happen first', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const run = (...lines: string[]) =>
@@ -25,15 +26,15 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
     await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   };
 
-  const save = async (opener: string, entry: RegExp) => {
-    await button(opener).click();
+  const save = async (entry: RegExp) => {
+    await fromClusterMenu(page, 'Export');
     const download = page.waitForEvent('download');
-    await page.getByRole('menuitem', { name: entry }).click();
+    await page.getByRole('dialog').getByRole('button', { name: entry }).click();
     return readFile(await (await download).path(), 'utf8');
   };
   /** An image sees nothing of the page, so it shows what the file looks like anywhere else. */
   const savedSvg = async (name: string) => {
-    const svg = await save('More ways to share', /SVG/);
+    const svg = await save(/SVG/);
     expect(svg).not.toMatch(/var\(--|foreignObject|class=/);
     const image = await page.evaluateHandle(async (text) => {
       const shown = new Image();
@@ -55,7 +56,7 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
   await expect(item(/heartbeat/)).toHaveCount(0);
   await shoot(page, 'spacetime-plain');
   await press(/leads term 7/);
-  await expect(panel).toContainText('You killed S3.');
+  await expect(sidePanel(page).getByRole('heading', { name: /leads term 7/ })).toBeVisible();
   await expect(item(/S3 to S1: entry 7$/)).not.toHaveAttribute('data-faint');
   await expect(item(/S3: killed/)).not.toHaveAttribute('data-faint');
   await expect(item(/S1 to S3: has 7, lost/)).toHaveAttribute('data-faint');
@@ -67,17 +68,19 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
     /font\/woff2;base64.*opacity="0.28".*>leads term 7</s,
   );
 
-  // A step of the answer moves the playhead, and the picture holds still until the selection ends.
-  await panel
+  // Why moves the playhead to its steps, and the picture holds still for them.
+  await panel.getByRole('button', { name: 'Why?' }).click();
+  await sidePanel(page)
     .getByRole('button', { name: /You killed S3/ })
     .first()
     .click();
   await expect(page.locator('.st-playhead')).toHaveCount(1);
   await expect(selected).toHaveCount(1);
-  await button('Clear the selection').click();
-  await expect(item(/leads term 7/)).toHaveCount(0);
-  await expect(item(/entry 7/).first()).toBeAttached();
-  await page.keyboard.press('End');
+  await page.keyboard.press('Escape');
+
+  await nodeOf(page, 's3').click();
+  await expect(thingBar(page).getByRole('button', { name: 'Restart' })).toBeVisible();
+  await page.keyboard.press('Escape');
 
   await expect(item(/leads term 7/)).toHaveCount(1);
   await picture.press('Home');
@@ -109,12 +112,12 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
   await expect(item(/prewrite (ann|zoe)/).first()).toBeAttached();
   await expect(item(/put b/)).toHaveCount(0);
   await shoot(page, 'spacetime-transaction');
-  const mermaid = await save('Export', /Mermaid/);
+  const mermaid = await save(/Mermaid/);
   expect([/c1->>s\d: R\d+ prewrite zoe/.test(mermaid), mermaid.includes('put b')]).toEqual([
     true,
     false,
   ]);
-  expect(await save('Export', /Perfetto/)).toMatch(/"name":"receive KvPrewrite.*\]\}\n$/s);
+  expect(await save(/Perfetto/)).toMatch(/"name":"receive KvPrewrite.*\]\}\n$/s);
   for (const [key, text] of Object.entries({ 1: 'S1', 2: 'S1', 3: 'ann', 4: 'zoe' })) {
     await page.keyboard.press(`Alt+${key}`);
     expect(await savedSvg(key)).toContain(`>${text}<`);
@@ -124,11 +127,14 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
   await shoot(page, 'spacetime-1280');
 
   await page.setViewportSize({ width: 390, height: 844 });
-  await button('Stage').click();
-  await button('Space-time').click();
+  await showView(page, 'Keys');
+  await showView(page, 'Messages');
   await button('Zoom in').click();
   await shoot(page, 'spacetime-phone');
   await picture.press('End');
+  await sidePanel(page)
+    .getByRole('button', { name: /had to happen first is solid/ })
+    .click();
   await expect(panel).toBeVisible();
   await shootThemes(page, 'spacetime-phone-why');
   expect(await scrolls(page)).toBeFalsy();

@@ -1,4 +1,4 @@
-// The pictures of the Weave, drawn from their journals: complete, readable, reachable without a mouse, at every size.
+// The pictures of All Regions, drawn from their journals: complete, readable, reachable without a mouse, at every size.
 
 import { expect, test, type Page } from './support/test.ts';
 import {
@@ -11,6 +11,8 @@ import {
 } from '../src/testing/fixtures/weave-fixtures.ts';
 import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
 import { axeFindings, fitsEverySize, showStaticPage } from './support/screen-page.ts';
+import { fromMore, fromPanels, menuEntry, sidePanel, thingBar } from './support/bench.ts';
+import { press } from './support/gestures.ts';
 
 async function show(page: Page, fixture: HandJournal | Promise<HandJournal>): Promise<void> {
   const { records, at } = await fixture;
@@ -38,8 +40,10 @@ for (const title of ['weave', '300 Regions'] as const)
     await show(page, FIXTURES[title]());
     expect(await axeFindings(page)).toEqual([]);
     await page.locator('[data-cell]').first().dispatchEvent('click');
+    await expect(thingBar(page)).toBeVisible();
+    await fromPanels(page, 'Details');
     await page.getByRole('region', { name: 'Inspector' }).waitFor();
-    expect(await axeFindings(page, page.locator('.right-panel'))).toEqual([]);
+    expect(await axeFindings(page, sidePanel(page))).toEqual([]);
   });
 
 test('every replica has its name, and the arrows lead from one to the next', async ({ page }) => {
@@ -60,22 +64,25 @@ test('every replica has its name, and the arrows lead from one to the next', asy
     grid.getByRole('gridcell', { name: /^Store 2, follower of Region 1021/ }),
   ).toBeFocused();
   await page.keyboard.press('Enter');
+  await expect(thingBar(page)).toHaveAccessibleName(/S2/);
+  await fromPanels(page, 'Details');
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Store 2, Region 1021' })).toBeVisible();
 });
 
-test('a Region is looked at, opened as its ring, and the way leads back', async ({ page }) => {
+test('a Region is looked at, opened in One Region, and the way leads back', async ({ page }) => {
   await show(page, weaveFixture());
-  await page.getByRole('button', { name: 'Region 1009', exact: true }).click();
-  const card = page.getByRole('region', { name: 'Region 1009' });
-  await expect(card).toContainText('d to h');
-  await expect(card).toContainText('S2 (leader, term 7)');
-  await card.getByRole('button', { name: 'Open as Ring' }).click();
+  const name = page.getByRole('button', { name: 'Region 1009', exact: true });
+  await fromMore(name, 'Details');
+  await expect(sidePanel(page)).toContainText('d to h');
+  await expect(sidePanel(page)).toContainText('S2 (leader, term 7)');
+  await fromMore(name, 'Show its replicas');
   await expect(page.getByRole('group', { name: /^Region 1009/ })).toBeVisible();
   await page.keyboard.press('Alt+2');
   await expect(page.getByRole('grid', { name: /^Replicas/ })).toBeVisible();
   await page.keyboard.press(']');
-  await expect(page.getByRole('region', { name: 'Region 1013' })).toBeVisible();
+  await page.getByRole('button', { name: 'R1013 in focus' }).click();
+  await expect(page.locator('.weave-chosen')).toHaveCount(0);
 });
 
 test('of 300 Regions those that need attention are named, and one can be chosen', async ({
@@ -87,9 +94,7 @@ test('of 300 Regions those that need attention are named, and one can be chosen'
   await expect(list.getByRole('listitem')).toHaveCount(3);
   await expect(list.getByRole('button', { name: /R271: S2 is 40 entries behind/ })).toBeVisible();
   await list.getByRole('button', { name: /R117 is electing a leader/ }).click();
-  await expect(page.getByRole('region', { name: 'Region 117' })).toContainText(
-    'S4 (leader, term 8)',
-  );
+  await expect(page.getByRole('button', { name: 'R117 in focus' })).toBeVisible();
   await expect(page.getByText('those of the chosen Region drawn one by one')).toBeVisible();
   expect(await page.evaluate(() => document.querySelectorAll('*').length)).toBeLessThan(1500);
 });
@@ -107,7 +112,8 @@ test('a torn network says which side can write', async ({ page }) => {
     'below',
     'below',
   ]);
-  await expect(page.getByRole('button', { name: /^S1 to S2.* cut/ })).toBeVisible();
+  await page.getByRole('button', { name: /^S1 to S2.* cut/ }).click();
+  await expect(thingBar(page)).toHaveAccessibleName(/S1.*S2/);
 });
 
 test('a split says who has applied it', async ({ page }) => {
@@ -115,22 +121,21 @@ test('a split says who has applied it', async ({ page }) => {
   await expect(page.getByText(/S1 and S2 have applied the split/)).toBeVisible();
 });
 
-test('clients and PD stand below the cloth, and the timeline counts what all Regions do', async ({
-  page,
-}) => {
+test('clients and PD stand below the Regions, and can be selected', async ({ page }) => {
   await show(page, weaveFixture());
   const sides = page.getByRole('group', { name: 'Clients and the placement driver' });
   await expect(sides.getByRole('button')).toHaveCount(2);
-  const timeline = page.getByRole('img', { name: /^Timeline:/ });
-  await expect(timeline).toHaveAccessibleName(/all Regions: [1-9]\d* candidacies.*kill S4/);
-  await expect(timeline).toContainText('Elections');
-  await sides.getByRole('button', { name: /^Placement driver/ }).click();
+  await fromMore(sides.getByRole('button', { name: /^Placement driver/ }), 'Details');
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('Placement driver');
-  await page.keyboard.press(']');
-  await expect(timeline).toContainText(/Terms, R\d/);
+  await sides.getByRole('button', { name: /^Client/ }).click();
+  await expect(page.getByRole('button', { name: 'Send' })).toBeInViewport({ ratio: 1 });
+  // The timeline is of all Regions until one is in focus.
+  await expect(page.locator('.deck')).toContainText('Elections');
+  await press(page, 'Escape ]');
+  await expect(page.locator('.deck')).not.toContainText('Elections');
 });
 
-test('transactions run across the Weave: by pointer, by keyboard, and by time', async ({
+test('transactions run across All Regions: by pointer, by keyboard, and by time', async ({
   page,
 }) => {
   await show(page, txnFixture());
@@ -142,6 +147,7 @@ test('transactions run across the Weave: by pointer, by keyboard, and by time', 
   expect(await axeFindings(page)).toEqual([]);
 
   // Who is waited for is one click away, and the timeline shows the phases of the chosen transaction.
+  await fromPanels(page, 'Details');
   await threads.getByRole('button', { name: 'B, which C waits for' }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Transaction B' })).toBeVisible();
@@ -152,17 +158,12 @@ test('transactions run across the Weave: by pointer, by keyboard, and by time', 
   await expect(page.getByText('A’s commit point')).toBeVisible();
 
   await threads.getByRole('button', { name: /^Transaction C/ }).click({ button: 'right' });
-  const menu = page.getByRole('menu', { name: 'Transaction C of c3' });
-  await expect(menu.getByRole('menuitem')).toHaveText([
-    /Kill its client, c3/,
-    'Roll back',
-    'Show in Chronicle',
-    'Inspect',
-  ]);
+  for (const entry of ['Kill c3', 'Roll back', 'Show its snapshot in Versions', 'Details'])
+    await expect(menuEntry(page, entry)).toBeVisible();
   await page.keyboard.press('Escape');
-  await inspector.getByRole('button', { name: 'Close inspector' }).click();
+  await fromPanels(page, 'Now');
 
-  const panel = page.getByRole('region', { name: 'Transactions' });
+  const panel = page.getByRole('region', { name: 'Transactions', exact: true });
   await expect(panel.getByRole('row', { name: /^max B 2.* C$/ })).toBeVisible();
   await page.keyboard.press('Shift+T');
   const times = page.getByRole('list', { name: 'Transactions by time' });

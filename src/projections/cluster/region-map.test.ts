@@ -181,7 +181,7 @@ test('too few stores for a majority is said first', () => {
   expect(weaveSentence(world, alarmsOf(world, weave.at))).toMatch(/^S1, S3 and S4 are down\./);
 });
 
-test('in a joint configuration the Weave asks both sets of voters, as the ring does', async () => {
+test('in a joint configuration All Regions asks both sets of voters, as the ring does', async () => {
   const lab = await labOf(7, { stores: 5, settings: { 'replication.max-replicas': 5 } });
   await runAll(lab, ["wait until {region('r1').stores.length == 5 && quiet()}", 'wait 1s']);
   await runAll(lab, ['joint r1 -s3,-s4']);

@@ -135,6 +135,6 @@ function paceWords(pace: Pace): string {
   return asSentence(secondWords(pace.speed));
 }
 
-/** Versions have an inspector, and a snapshot has the Chronicle; the rest is said as it is. */
+/** A key's versions open in Details, and a snapshot opens in Versions. The rest is said as it is. */
 const lookWords = ({ text, look }: Extract<RunAnswer, { kind: 'text' }>): string =>
   look?.type === 'help' ? text : (text.split('\n')[0] ?? '').replace(/:$/, '.');

@@ -15,7 +15,7 @@ import { useViewBody } from './view-now.tsx';
 export function Now() {
   const { what, then, aside } = useNarration();
   const [isHeld, setHeld] = useState(false);
-  const { body, isWhole } = useViewBody();
+  const { body, isWhole } = useViewBody(then);
   return (
     <section className="job now" aria-label={t('Now')} data-whole={isWhole || undefined}>
       <WholeLines className="job-body">

@@ -22,7 +22,8 @@ const whole = (body: ReactNode): ViewBody => ({
   isWhole: true,
 });
 
-export function useViewBody(): ViewBody {
+/** `then` is the line below the headline, which a view need not repeat. */
+export function useViewBody(then: string | null): ViewBody {
   const view = useView();
   const isBank = usePinned().length > 0;
   const dying = useViewer(({ selection }) =>
@@ -31,17 +32,23 @@ export function useViewBody(): ViewBody {
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
   if (isBank)
     return whole(dying === null ? <TransferPanel startTs={null} /> : <DyingPanel client={dying} />);
-  if (view === 'chronicle') return whole(<ChroniclePanel />);
+  if (view === 'chronicle')
+    return whole(
+      <>
+        <ChroniclePanel />
+        <TxnList withEnded />
+      </>,
+    );
   if (view === 'compare') return whole(<ComparePanel />);
   if (view === 'spacetime' && hasEvent) return whole(<SpacetimeDetails />);
-  return { body: <Remarks hasTransactions={view !== 'spacetime'} />, isWhole: false };
+  return { body: <Remarks then={then} hasTransactions={view !== 'spacetime'} />, isWhole: false };
 }
 
-function Remarks({ hasTransactions }: { readonly hasTransactions: boolean }) {
+function Remarks({ then, hasTransactions }: { then: string | null; hasTransactions: boolean }) {
   const note = useViewWords((words) => words.note);
   return (
     <div className="view-now">
-      {note !== undefined && <p className="job-note view-note">{note}</p>}
+      {note !== undefined && note !== then && <p className="job-note view-note">{note}</p>}
       {hasTransactions && <TxnList />}
     </div>
   );

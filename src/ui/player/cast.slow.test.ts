@@ -17,7 +17,7 @@ import { regionModel } from '../views/cards/region-model.ts';
 import { ringModel } from '../views/ring/ring-model.ts';
 import { sidesOf } from '../views/weave/sides.ts';
 
-/** The nodes in the picture that a scene gets. The bank and the Weave have a row for every store. */
+/** The nodes in the picture that a scene gets. The bank and All Regions have a row for every store. */
 function drawnIn(world: World, { id, picture, cluster }: Scene): string[] {
   const nodes = (cards: readonly { node: string }[]) => cards.map(({ node }) => node);
   const stores = nodesOf(world, 'store').map((store) => store.id);
@@ -68,7 +68,7 @@ test.each(
     );
 });
 
-test('the ring and the Weave have room for the clients of every scene', async () => {
+test('One Region and All Regions have room for the clients of every scene', async () => {
   const clients = Math.max(
     ...scenes.filter(({ picture }) => picture === null).map(({ cluster }) => cluster.clients),
   );

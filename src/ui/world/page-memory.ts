@@ -1,4 +1,4 @@
-// What survives a reload of this tab: its clock, the selected Region, and which of the Map's pictures it shows.
+// What survives a reload of this tab: its clock, the selected Region, and which picture of Keys it shows.
 
 import type { Session, Speed } from '../../browser/protocol/session-types.ts';
 import { whenRunning } from './live.ts';

@@ -125,10 +125,19 @@ export function StageTerms() {
       if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
       timer = window.setTimeout(() => setRested(restedOn(clientX, clientY)), REST_MS);
     };
-    addEventListener('pointermove', onMove, { passive: true });
+    // A press changes the picture under a pointer that has not moved, and may bring a bar that must stay readable.
+    const onPress = () => {
+      clearTimeout(timer);
+      setRested(null);
+    };
+    const stop = new AbortController();
+    const options = { passive: true, capture: true, signal: stop.signal };
+    addEventListener('pointermove', onMove, options);
+    addEventListener('pointerdown', onPress, options);
+    addEventListener('keydown', onPress, options);
     return () => {
       clearTimeout(timer);
-      removeEventListener('pointermove', onMove);
+      stop.abort();
     };
   }, []);
   if (rested === null) return null;

@@ -6,7 +6,7 @@ import { SettingsDialog } from '../../controls/raft/settings-dialog.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { closeDialog, openDialog, useDialog } from '../../viewer/dialogs.ts';
-import { exportFormats } from '../../views/spacetime/export-menu.tsx';
+import { exportFormats } from '../../views/spacetime/export-formats.ts';
 import { useLive } from '../../world/live.ts';
 import { ClusterList } from './cluster-list.tsx';
 import { NewCluster } from './new-cluster.tsx';

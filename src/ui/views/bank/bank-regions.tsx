@@ -14,7 +14,7 @@ import { useStageModel } from '../../world/live.ts';
 import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { bankRegions, type RegionModel, type ReplicaCell } from './bank-cells.ts';
 import type { BankLayout } from './bank-layout.ts';
-import { NodeName, RegionName } from '../../controls/thing-name.tsx';
+import { NodeName, RegionName } from '../../controls/named-thing.tsx';
 
 interface ColumnsProps {
   readonly keys: readonly Bytes[];

@@ -1,4 +1,4 @@
-// The axis of the Chronicle: the timestamps as PD has issued them, and which transaction committed at which. Pulling across it
+// The axis of Versions: the timestamps as PD has issued them, and which transaction committed at which. Pulling across it
 // zooms in; a click on a timestamp reads there.
 
 import { useState, type PointerEvent } from 'react';

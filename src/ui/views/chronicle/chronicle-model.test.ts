@@ -1,4 +1,4 @@
-// The Chronicle over the fixture of its picture, as the real engine plays it.
+// Versions over the fixture of its picture, as the real engine plays it.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { totalAt, transferOf } from '../../../projections/bank/accounts.ts';
@@ -112,7 +112,7 @@ describe('one read', () => {
     expect(moved('A')).toBeNull();
   });
 
-  test('`read at 25` answers in the console, and leads the page to the Chronicle', async () => {
+  test('`read at 25` answers in the console, and leads the page to Versions', async () => {
     const answer = await lab.run('read at 25');
     expect(answer).toMatchObject({ ok: true, kind: 'text', look: { type: 'snapshot' } });
     const text = answer.ok && answer.kind === 'text' ? answer.text : '';

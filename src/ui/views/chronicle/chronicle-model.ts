@@ -1,4 +1,4 @@
-// What the Chronicle shows: the versions of each key in the order of timestamps, and what one read finds. Plain data, made from a
+// What Versions shows: the versions of each key in the order of timestamps, and what one read finds. Plain data, made from a
 // world; the engine's own rules read.
 
 import type { Bytes } from '../../../base/bytes.ts';

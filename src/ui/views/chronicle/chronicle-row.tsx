@@ -1,4 +1,4 @@
-// One key of the Chronicle: a bar for each version, from its commit to the next one, and what the read finds.
+// One key of Versions: a bar for each version, from its commit to the next one, and what the read finds.
 
 import { memo } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';

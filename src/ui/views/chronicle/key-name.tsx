@@ -15,7 +15,7 @@ export function KeyName({ name, read }: { readonly name: Bytes; readonly read: n
   return (
     <button
       type="button"
-      className="thing-name chronicle-key-name ellipsis"
+      className="named-thing chronicle-key-name ellipsis"
       data-key={name}
       title={textOf(name)}
       aria-label={t('{key}: {found}', { key: shown(name), found })}

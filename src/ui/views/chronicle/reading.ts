@@ -1,4 +1,4 @@
-// Changes the timestamp at which the Chronicle reads.
+// Changes the timestamp at which Versions reads.
 
 import { showing, type Reading } from './chronicle-layout.ts';
 import type { Range } from '../../viewer/chronicle-store.ts';

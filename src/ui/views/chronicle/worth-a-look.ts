@@ -1,4 +1,4 @@
-// What a reader of the Chronicle may overlook: write conflicts, write skews, locks that nobody holds any more, collected
+// What a reader of Versions may overlook: write conflicts, write skews, locks that nobody holds any more, collected
 // versions. Each with its place, and with what the picture draws of it.
 
 import type { Bytes } from '../../../base/bytes.ts';

@@ -100,7 +100,7 @@ function layOut(model: ClientMap, { width, height, tools }: PictureProps) {
   );
   const count = model.regions.length;
   const [line, full, most] = wide
-    ? [40, 88, Math.max(170, 340 / count)]
+    ? [40, height < 500 ? 82 : 88, Math.max(170, 340 / count)]
     : [34, 68, Math.max(110, 240 / count)];
   const many = matters.filter(Boolean).length;
   const plain = count * full <= room ? (many === 0 ? Math.min(most, room / count) : full) : line;
@@ -121,7 +121,9 @@ function layOut(model: ClientMap, { width, height, tools }: PictureProps) {
   const newest = model.calls.findLastIndex(({ kind }) => kind === 'request');
   const [from = 0, to = 0] = tops.slice(home);
   const leaves = model.calls[newest]?.row === home + 1 ? to - 34 : (from + to) / 2;
-  const callsTop = Math.max(0, leaves - ARROW_AT - stacked(model.calls.slice(0, newest)));
+  const wanted = leaves - ARROW_AT - stacked(model.calls.slice(0, newest));
+  // Calls that hang below the last row would make a list scroll that has room for all its rows.
+  const callsTop = Math.max(0, Math.min(wanted, Math.max(rows, room) - calls));
   const column = wide ? Math.min(310, (width - 64) * 0.32) : (width - 24) / 2;
   const box = (from: number, to = from) => {
     const top = tops[from] ?? 0;
@@ -156,7 +158,7 @@ export function ClientMapView(props: PictureProps) {
     props.height,
     home && [
       Math.min(home.top, at.wide ? at.callsTop : home.top),
-      Math.max(home.top + home.height, at.callsTop + at.calls) + 12,
+      Math.max(home.top + home.height, at.callsTop + at.calls),
     ],
     `${client} ${sought?.op} ${model.calls.length} ${props.height}`,
   );

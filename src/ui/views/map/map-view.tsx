@@ -198,7 +198,7 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
       )}
       <p className="keys-row keys-columns" aria-hidden="true">
         <span>key</span>
-        <span className="keys-hex">its bytes, in hex</span>
+        <span className="keys-hex">{at.rowWidth < 260 ? t('in hex') : t('its bytes, in hex')}</span>
         <span>value</span>
       </p>
     </div>

@@ -7,7 +7,7 @@ import type { MapRegion } from '../../../projections/pd/ordered-map.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
-import { RegionName } from '../../controls/thing-name.tsx';
+import { RegionName } from '../../controls/named-thing.tsx';
 import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import { useModel } from '../../world/live.ts';
 
@@ -38,7 +38,7 @@ function Replica({ store, region, leads }: { store: NodeId; region: RegionId; le
   return (
     <button
       type="button"
-      className="thing-name"
+      className="named-thing"
       data-cell={`${store} ${region}`}
       data-chosen={isChosen}
       data-leads={leads}

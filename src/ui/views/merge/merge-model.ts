@@ -1,4 +1,4 @@
-// What the Weave draws of a merge: the seam on each store, and the lanes of its phases. Pure.
+// What All Regions draws of a merge: the seam on each store, and the lanes of its phases. Pure.
 
 import { inKeyOrder, mergedOn, mergesInSight } from '../../../projections/pd/merge.ts';
 import { rangeWords } from '../../../projections/cluster/region.ts';

@@ -1,46 +1,47 @@
 // The transactions under way, or the newest ones: how far each is, what comes next, and why. Below them the locks, with who
-// waits for them, and the keys that transactions have written. Each leads to its own inspector.
+// waits for them.
 
+import { t } from '../../../language/translate.ts';
 import {
   transactionsInSight,
   heldLocks,
+  lockedKeys,
   txnState,
 } from '../../../projections/transactions/transaction.ts';
 import { storeOfKey } from '../../../projections/transactions/key-home.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
-import { nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { nodeName, shown } from '../../../projections/state/format.ts';
 import { txnNextWords } from '../../../projections/transactions/txn-next-words.ts';
 import { tsWord, txnName, txnStateWords } from '../../../projections/transactions/txn-words.ts';
 import { lifeLeft } from '../../../projections/clients/versions-text.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useModel } from '../../world/live.ts';
 import { useView } from '../../world/use-view.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
-import { txnKeys } from './mvcc-model.ts';
 import { toneOf } from './txn-tone.ts';
 
-const KEYS_SHOWN = 12;
 const LOCKS_SHOWN = 8;
 const TRANSACTIONS_SHOWN = 4;
 
-function modelOf(world: World, now: Micros, region: RegionId | null) {
-  const keys = txnKeys(world, region);
-  const under = transactionsInSight(world, now);
-  const newest = world.transactions.list.slice(-TRANSACTIONS_SHOWN).toReversed();
+function modelOf(world: World, now: Micros, withEnded: boolean) {
+  const under = transactionsInSight(world, now).filter(
+    (txn) => txn.endedAt === null || lockedKeys(txn).length > 0,
+  );
+  const newest = withEnded ? world.transactions.list.slice(-TRANSACTIONS_SHOWN).toReversed() : [];
   const listed = under.length > 0 ? under.slice(0, TRANSACTIONS_SHOWN) : newest;
   return {
     title:
       under.length > 0
-        ? `${plural(under.length, 'transaction')} under way`
-        : 'Transactions, newest first',
+        ? t('{count, plural, one {# transaction} other {# transactions}} under way', {
+            count: under.length,
+          })
+        : t('Transactions, newest first'),
     transactions: listed
       .toSorted((a, b) => (under.length > 0 ? a.startTs - b.startTs : b.startTs - a.startTs))
       .map((txn) => rowOf(world, txn, under.length > 0)),
     moreTransactions: Math.max(0, under.length - TRANSACTIONS_SHOWN),
-    keys: keys.slice(0, KEYS_SHOWN),
-    moreKeys: Math.max(0, keys.length - KEYS_SHOWN),
   };
 }
 
@@ -53,20 +54,19 @@ const rowOf = (world: World, txn: Transaction, explains: boolean) => ({
   next: explains ? txnNextWords(world, txn) : null,
 });
 
-/** Nothing at all before the first transaction. */
-export function TxnList() {
-  const region = useViewer((viewer) => viewer.region);
+/** With `withEnded`, it lists the newest transactions while none is under way. */
+export function TxnList({ withEnded = false }: { readonly withEnded?: boolean }) {
   const isWeave = useView() === 'weave';
-  const { title, transactions, moreTransactions, keys, moreKeys } = useModel(
-    (world, now) => modelOf(world, now, region),
-    [region],
+  const { title, transactions, moreTransactions } = useModel(
+    (world, now) => modelOf(world, now, withEnded),
+    [withEnded],
   );
   // The picture of transactions by time has the locks below it.
   const besideTimes = useViewer(({ weaveShows }) => weaveShows === 'transactions') && isWeave;
-  if (transactions.length === 0 && keys.length === 0) return null;
+  if (transactions.length === 0) return null;
   return (
-    <section className="data-held" aria-label="Transactions">
-      {transactions.length > 0 && <h2 className="txn-title">{title}</h2>}
+    <section aria-label={t('Transactions')}>
+      <h3 className="job-label">{title}</h3>
       <ul className="txn-rows">
         {transactions.map(({ startTs, name, words, tone, state, next }) => (
           <li key={startTs} className="txn-row">
@@ -86,27 +86,11 @@ export function TxnList() {
             {next !== null && <p className="txn-next">{next}</p>}
           </li>
         ))}
-        {moreTransactions > 0 && <li className="data-more">and {moreTransactions} more</li>}
+        {moreTransactions > 0 && (
+          <li className="job-note">{t('and {count} more', { count: moreTransactions })}</li>
+        )}
       </ul>
       {!besideTimes && <LockedKeys />}
-      {keys.length > 0 && <h2 className="panel-heading">Transactional keys, on the leader</h2>}
-      <ul className="data-pairs">
-        {keys.map(({ key, locked, value }) => (
-          <li key={key}>
-            <Button
-              look="text"
-              className="txn-key"
-              data-key={key}
-              aria-label={`Versions of ${shown(key)}${locked ? ', locked' : ''}`}
-              onClick={() => select({ type: 'key', key })}
-            >
-              {locked && <span className="txn-lock" aria-hidden="true" />}
-              <code>{value === null ? shown(key) : `${shown(key)}=${value}`}</code>
-            </Button>
-          </li>
-        ))}
-        {moreKeys > 0 && <li className="data-more">and {moreKeys} more</li>}
-      </ul>
     </section>
   );
 }

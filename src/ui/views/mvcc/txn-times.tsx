@@ -41,7 +41,7 @@ export const TxnTimes = memo(function TxnTimes({ width, height }: TimesProps) {
   const most = Math.max(2, Math.floor(room / 48));
   const model = useModel((world, now) => txnTimes(world, now, most), [most]);
   const { rows, stretch, more } = model;
-  const pitch = Math.min(67, Math.max(40, Math.floor(room / Math.max(1, rows.length))));
+  const pitch = Math.min(96, Math.max(40, Math.floor(room / Math.max(1, rows.length))));
   const { left, head } = axisOf(width);
   const yOf = new Map(rows.map(({ startTs }, i) => [startTs, TOP + i * pitch + pitch / 2]));
   const bottom = TOP + Math.max(1, rows.length) * pitch;

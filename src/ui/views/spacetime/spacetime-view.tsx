@@ -17,7 +17,7 @@ import { answerAbout } from '../../actions/why-answer.ts';
 import { useWhy } from '../../viewer/why-store.ts';
 import { heartbeatsAction } from '../../actions/table/picture-actions.ts';
 import { ActionButton } from '../../controls/action-button.tsx';
-import { NodeName } from '../../controls/thing-name.tsx';
+import { NodeName } from '../../controls/named-thing.tsx';
 import { PictureHead } from '../../kit/picture-head.tsx';
 import { useSaying, type ViewWords } from '../../viewer/view-words.ts';
 import { useSize } from '../../kit/use-size.ts';

@@ -1,4 +1,4 @@
-// The cells of the Weave as a grid for keyboard and screen reader: which are there, what each says, where the arrows
+// The cells of All Regions as a grid for keyboard and screen reader: which are there, what each says, where the arrows
 // lead. Of very many columns only those around the one in focus are there, and each says its number. Pure.
 
 import { regionInSight } from '../../../projections/pd/merge.ts';

@@ -11,7 +11,7 @@ import { useLive, useModel } from '../../world/live.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import type { Column } from './columns.ts';
-import { NodeName, RegionName } from '../../controls/thing-name.tsx';
+import { NodeName, RegionName } from '../../controls/named-thing.tsx';
 import { focusByArrows } from '../../kit/arrow-focus.ts';
 import {
   isArrow,

@@ -1,4 +1,4 @@
-// What drags and snips on the Weave ask PD for. A leader dropped on a follower transfers its leadership; a replica dropped
+// What drags and snips on All Regions ask PD for. A leader dropped on a follower transfers its leadership; a replica dropped
 // on a store without one moves there; a snip between two keys splits their Region. Pure.
 
 import { nodeName } from '../../../projections/state/format.ts';

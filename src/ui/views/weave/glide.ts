@@ -1,4 +1,4 @@
-// Between two layouts of the Weave: every column and row that both know is on its way from its old place to its new one.
+// Between two layouts of All Regions: every column and row that both know is on its way from its old place to its new one.
 // Pure.
 
 import type { Column } from './columns.ts';

@@ -1,4 +1,4 @@
-// The Weave on a phone, turned: stores are columns, because they are few, and Regions are rows that scroll; Raft runs
+// All Regions on a phone, turned: stores are columns, because they are few, and Regions are rows that scroll; Raft runs
 // sideways, in a lane under the cells. Pure: numbers in, numbers out.
 
 import type { Box } from '../../kit/geometry.ts';

@@ -1,4 +1,4 @@
-// Clients and the placement driver, which have no row in the Weave: what each does, in a few words.
+// Clients and the placement driver, which have no row in All Regions: what each does, in a few words.
 
 import { isPdGroup, pdLeader, pdNode } from '../../../projections/cluster/pd-group.ts';
 import { flightCount } from '../../../projections/state/flights.ts';

@@ -1,4 +1,4 @@
-// Over the Weave while a tool that takes a store away is in hand: what each store would cost, and for the store that is
+// Over All Regions while a tool that takes a store away is in hand: what each store would cost, and for the store that is
 // pointed at, which Regions would stop.
 
 import { useMemo } from 'react';

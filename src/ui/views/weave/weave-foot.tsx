@@ -5,7 +5,7 @@ import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { NO_MESSAGES, useTempo } from '../ring/tempo.ts';
-import { NodeName } from '../../controls/thing-name.tsx';
+import { NodeName } from '../../controls/named-thing.tsx';
 import { px } from '../../kit/place.ts';
 import { useModel } from '../../world/live.ts';
 import { sidesOf } from './sides.ts';

@@ -1,4 +1,4 @@
-// Where everything of the Weave stands: stores as rows, Regions as columns, the lane beside the cells, the links at the
+// Where everything of All Regions stands: stores as rows, Regions as columns, the lane beside the cells, the links at the
 // end of each row, the band where the network is torn. Pure: numbers in, numbers out.
 
 import type { Box, Point } from '../../kit/geometry.ts';

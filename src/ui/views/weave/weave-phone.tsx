@@ -34,7 +34,7 @@ import { useTouch } from '../../controls/faults/use-touch.ts';
 import { PhoneLanes, PhoneStates } from './phone-threads.tsx';
 import { laneModel, trafficOf } from './traffic.ts';
 import { lockShape, weaveShape, type LockedKey } from './weave-shape.ts';
-import { NodeName, RegionName } from '../../controls/thing-name.tsx';
+import { NodeName, RegionName } from '../../controls/named-thing.tsx';
 import { Sides } from './weave-foot.tsx';
 import { WeaveHead } from './weave-head.tsx';
 

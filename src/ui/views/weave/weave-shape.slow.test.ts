@@ -1,4 +1,4 @@
-// What the Weave keeps between changes is what it would make again.
+// What All Regions keeps between changes is what it would make again.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';

@@ -1,4 +1,4 @@
-// What changes seldom in the Weave: which rows and columns there are, which Regions ask for attention, and what stands in
+// What changes seldom in All Regions: which rows and columns there are, which Regions ask for attention, and what stands in
 // heads, flags and links. Plain data, made from a world.
 
 import { t } from '../../../language/translate.ts';

@@ -15,7 +15,7 @@ export function NodeName({ node, className = '', ...rest }: NameProps & { node: 
   return (
     <button
       type="button"
-      className={`thing-name ${className}`}
+      className={`named-thing ${className}`}
       data-node={node}
       aria-pressed={isSelected}
       onClick={({ shiftKey }) => chooseNode(node, shiftKey)}
@@ -32,7 +32,7 @@ export function RegionName({ region, className = '', ...rest }: NameProps & { re
   return (
     <button
       type="button"
-      className={`thing-name ${className}`}
+      className={`named-thing ${className}`}
       data-region={region}
       aria-pressed={isSelected}
       onClick={({ shiftKey }) => chooseRegion(region, shiftKey)}
