@@ -42,6 +42,8 @@ function viewPlace(view: StageView | null): string {
       return 'views.md#versions';
     case 'spacetime':
       return 'views.md#messages';
+    case 'calls':
+      return 'playground.md#the-page';
     case 'compare':
       return 'console.md#compare';
   }
