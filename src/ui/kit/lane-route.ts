@@ -40,6 +40,8 @@ export interface RoutePlaces {
   readonly words: Box | null;
   /** Where the lanes of a pair should run if that way is free. Without it, they run from middle to middle. */
   readonly wish?: (a: Place, b: Place) => Segment | null;
+  /** Only the lanes between stores are wanted. They still go around all the other cards. */
+  readonly isStoresOnly?: boolean;
 }
 
 /** Both lanes of every pair of nodes. */
@@ -50,6 +52,7 @@ export function routeLanes(places: RoutePlaces): Lanes {
     for (const b of places.all.slice(i + 1)) {
       const cards = places.all.filter((place) => place !== a && place !== b).map((p) => p.box);
       const bothStores = isStore.has(a.node) && isStore.has(b.node);
+      if (places.isStoresOnly && !bothStores) continue;
       const others = places.words === null || bothStores ? cards : [...cards, places.words];
       const half = bothStores ? HALF_STORE_LANES : HALF_OTHER_LANES;
       const axis = axisBetween(a.box, b.box, others, places.wish?.(a, b) ?? null);

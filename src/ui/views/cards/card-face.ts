@@ -117,10 +117,11 @@ function fitLine(parts: readonly Part[], room: number): { forms: number[]; cost:
 
 function countWordings(count: number, hasTiles: boolean): string[] {
   if (count === 0) return [];
-  const shortest = t('+{count, number}', { count });
+  // An ellipsis fits where no number does.
+  const shortest = [t('+{count}', { count }), '…'];
   return hasTiles
-    ? [moreKeysWords(count), t('{count, number} more', { count }), shortest]
-    : [t('{count, plural, one {# key} other {# keys}}', { count }), shortest];
+    ? [moreKeysWords(count), t('{count, number} more', { count }), ...shortest]
+    : [t('{count, plural, one {# key} other {# keys}}', { count }), ...shortest];
 }
 
 /** What stands at the end of the first line: a fault, else the votes or the dial's time, else a quiet remark. */

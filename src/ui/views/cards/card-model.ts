@@ -9,7 +9,7 @@ import { standingWord } from '../../../projections/raft/replica-words.ts';
 import type { Vote } from '../../../projections/raft/vote.ts';
 import type { HasWrite } from '../../../projections/raft/writes.ts';
 import { series, shown } from '../../../projections/state/format.ts';
-import type { World } from '../../../projections/state/world.ts';
+import { linkKey, type World } from '../../../projections/state/world.ts';
 import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { isCut } from '../../world/readings.ts';
@@ -80,6 +80,8 @@ export interface CardsModel {
   readonly links: readonly LinkModel[];
   readonly title: string;
   readonly sentences: readonly string[];
+  /** If there is room for only one sentence, it is the last one and not the first. */
+  readonly keepsLast?: boolean;
   /** The first screen and the wall of a talk show stores alone. */
   readonly clients?: readonly ClientCardModel[];
   readonly pd?: PdCardModel | null;
@@ -188,6 +190,12 @@ export function clientLinks(world: World, { region, clients, stores }: RingModel
       from === a ? to : to === a ? from : [],
     );
     const needed = new Set([leaderOf(world, region)?.store, ...asked, ...flying]);
+    const isInUse = (b: NodeId) =>
+      asked.includes(b) ||
+      flying.includes(b) ||
+      isCut(world, a, b) ||
+      isCut(world, b, a) ||
+      world.links[linkKey(a, b)]?.changed === true;
     return stores
       .filter(({ node }) => needed.has(node))
       .map(({ node: b, look }) => ({
@@ -195,6 +203,7 @@ export function clientLinks(world: World, { region, clients, stores }: RingModel
         b,
         talking: true,
         isRequest: true,
+        isIdle: !isInUse(b),
         isDown: isOut(look),
         cutThere: isCut(world, a, b),
         cutBack: isCut(world, b, a),

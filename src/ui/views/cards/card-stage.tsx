@@ -51,16 +51,14 @@ const Cards = memo(function Cards({ width, height, refusal = null, ...question }
   }, [nodes, width, height, phone, inChallenge]);
   // The first screen has no clock, and a lesson says so in its column.
   const isStopped = !useSessionState().playing && !isScene;
+  const sentences = [...model.sentences, t('Time is stopped.')];
   return (
     <CardsPicture
       {...question}
       width={width}
       height={height}
       label={t('{count, plural, one {# store} other {# stores}}', { count: model.cards.length })}
-      model={
-        isStopped ? { ...model, sentences: [...model.sentences, t('Time is stopped.')] } : model
-      }
-      keepsLastSentence={isStopped}
+      model={isStopped ? { ...model, sentences, keepsLast: true } : model}
       layout={layout}
       messages={refusal === null ? 'plain' : null}
     >

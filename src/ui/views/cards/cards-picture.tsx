@@ -35,7 +35,6 @@ interface Props extends Size, QuestionProps {
   readonly layout: ClusterLayout;
   /** How much is written beside messages. With null, they are not drawn. */
   readonly messages: MessageLayerProps['words'] | null;
-  readonly keepsLastSentence?: boolean;
   readonly takesRequests?: boolean;
   readonly busy?: readonly string[];
   readonly leastType?: number;
@@ -89,7 +88,7 @@ export function CardsPicture(props: Props) {
         layout={layout}
         title={model.title}
         sentences={model.sentences}
-        keepsLast={props.keepsLastSentence ?? false}
+        keepsLast={model.keepsLast ?? false}
       />
       {placed(model.clients).map((side) => (
         <ClientCard key={side.card.node} {...side} takesRequests={props.takesRequests ?? false} />

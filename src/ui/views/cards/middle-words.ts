@@ -3,6 +3,7 @@
 
 import { textWidth, wrapped } from '../../kit/text-width.ts';
 import type { Size } from '../../kit/use-size.ts';
+import { unbroken } from '../../kit/words.ts';
 
 export interface Said {
   readonly title: string;
@@ -24,7 +25,7 @@ const SMALLEST_LINE = 13;
 
 /** Lines of about equal length, in which a number stays with the word before it. */
 function balanced(text: string, size: number, room: number): string[] {
-  const glued = text.replaceAll(/ (?=\d)/g, '\u00a0');
+  const glued = unbroken(text);
   const lines = wrapped(glued, size, room);
   let best = lines;
   for (let narrower = room - 8; lines.length > 1 && narrower > room / 2; narrower -= 8) {

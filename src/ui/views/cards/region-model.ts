@@ -144,8 +144,9 @@ function cardOf(
 
 function wordsOf(world: World, now: Micros, region: RegionId, isDense: boolean) {
   if (isDense) {
-    const { title, lines } = momentOf(world, region, now);
-    return { title, sentences: lines };
+    const { title, lines, tone } = momentOf(world, region, now);
+    // While all is well, the first sentence only names the leader, which the cards show too.
+    return { title, sentences: lines, keepsLast: tone === 'calm' || tone === 'replication' };
   }
   const { title, sentences } = plainMoment(world, region);
   const fresh = freshWriteSentences(world, region);

@@ -54,7 +54,6 @@ export const RegionPicture = memo(function RegionPicture(props: Props) {
       model={{ ...model, links }}
       layout={layout}
       messages={exchange === null ? (isDense ? denseWords : 'plain') : null}
-      keepsLastSentence={isDense}
       takesRequests={hasActions}
       busy={exchange === null ? model.busy : []}
       under={<JointSets sets={model.sets} stores={layout.stores} />}

@@ -116,7 +116,7 @@ function cardIn(room: Size, rows: readonly number[], wished: Size, isPhone: bool
   const roomy = room.width / (columns + 0.67 * (columns - 1));
   const width = Math.min(wished.width, Math.max(roomy, Math.min(220, across)));
   const down = (gap: number) => (room.height - gap * (rows.length - 1)) / rows.length;
-  const tallest = Math.min(wished.height, Math.max(isPhone ? 98 : 128, 0.436 * width));
+  const tallest = Math.min(wished.height, Math.max(isPhone ? 98 : 128, 0.44 * width));
   const height = Math.max(
     room.height / (rows.length + 1.35 * (rows.length - 1)),
     Math.min(112, down(52)),

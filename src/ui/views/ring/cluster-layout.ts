@@ -2,7 +2,15 @@
 // layout depends only on the area and on who is there, so nothing moves when the cluster's state or the selection changes.
 
 import { must } from '../../../base/assert.ts';
-import { centreOf, crosses, grown, overlaps, type Box, type Segment } from '../../kit/geometry.ts';
+import {
+  centreOf,
+  crosses,
+  grown,
+  overlaps,
+  within,
+  type Box,
+  type Segment,
+} from '../../kit/geometry.ts';
 import { routeLanes, type Lanes, type Place } from '../../kit/lane-route.ts';
 import {
   arrangements,
@@ -112,13 +120,15 @@ function plumbEnds(upper: Box, lower: Box): readonly [number, number] | false {
 function roomForWords(arrangement: Arrangement, area: Box): Box | null {
   const { stores, clients, pd, members } = arrangement;
   const places = everyPlace(arrangement);
-  const lanes = routeLanes({ stores, all: stores, words: null, wish: wishAmong(stores) });
+  const wish = wishAmong(stores);
+  const lanes = routeLanes({ stores, all: places, words: null, wish, isStoresOnly: true });
   const segments = [...lanes.values()].flatMap((lane) =>
     lane.slice(1).map((to, i) => ({ from: lane[i] ?? to, to })),
   );
   const isFree = (box: Box) => {
     const padded = grown(box, 6);
     return (
+      within(box, area) &&
       places.every((place) => !overlaps(padded, place.box)) &&
       segments.every((segment) => !crosses(segment, padded))
     );
@@ -133,7 +143,6 @@ function roomForWords(arrangement: Arrangement, area: Box): Box | null {
   // The room below the cards belongs to the bar of actions.
   const from = Math.max(area.y, top - (stores.length <= 2 ? 200 : 80));
   for (const [width, height] of WORD_BOXES) {
-    if (width > area.width) continue;
     const count = Math.max(0, Math.floor((bottom - height - from) / 4) + 1);
     const ys = Array.from({ length: count }, (_, i) => from + 4 * i).toSorted(
       (a, b) => Math.abs(a + height / 2 - wished) - Math.abs(b + height / 2 - wished),

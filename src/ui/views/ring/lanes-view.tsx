@@ -3,6 +3,7 @@
 
 import { memo } from 'react';
 import type { AtPoint } from '../../controls/faults/use-touch.ts';
+import { along, headingOf, lengthOf, type Point, type Segment } from '../../kit/geometry.ts';
 import type { Lane, Lanes } from '../../kit/lane-route.ts';
 import type { LinkModel } from './ring-model.ts';
 import { laneLength, spotOn } from '../../kit/message-path.ts';
@@ -22,13 +23,15 @@ export const LanesView = memo(function LanesView(props: LanesViewProps) {
   return (
     <g aria-hidden="true">
       {busy.map((key) => (
-        <path key={key} className="lane lane-side" d={pathOf(lanes.get(key))} />
+        <path key={key} className="lane lane-side" d={curveOf(lanes.get(key))} />
       ))}
       {links.map((link) => {
         const { a, b } = link;
         const there = lanes.get(`${a}>${b}`);
         const back = lanes.get(`${b}>${a}`);
         if (there === undefined || back === undefined) return null;
+        // A way around other cards is worth its lines only while something happens on it.
+        if (link.isIdle && there.length > 2) return null;
         return (
           <g
             key={`${a}-${b}`}
@@ -38,7 +41,7 @@ export const LanesView = memo(function LanesView(props: LanesViewProps) {
             <Lines link={link} there={there} back={back} />
             <path
               className="lane-hit"
-              d={pathOf(middle(there, back))}
+              d={curveOf(middle(there, back))}
               onClick={({ shiftKey, clientX: x, clientY: y }) => onChoose(a, b, { shiftKey, x, y })}
             />
           </g>
@@ -52,7 +55,7 @@ function Lines({ link, there, back }: { link: LinkModel; there: Lane; back: Lane
   const { talking, isDown, isRequest, cutThere, cutBack } = link;
   const isCut = cutThere || cutBack;
   if (!talking && !isCut)
-    return <path className="lane lane-quiet" d={pathOf(middle(there, back))} />;
+    return <path className="lane lane-quiet" d={curveOf(middle(there, back))} />;
   const mark = isDown ? 'link-down' : 'link';
   if (isRequest && !isCut) return <OneWay lane={middle(there, back)} mark={mark} />;
   return (
@@ -69,7 +72,7 @@ function OneWay({ lane, mark }: { lane: Lane; mark: keyof typeof LANE_CLASSES })
   const spot = spotOn(lane, 0.5);
   return (
     <>
-      <path className={LANE_CLASSES[mark]} d={pathOf(lane)} data-mark={mark} />
+      <path className={LANE_CLASSES[mark]} d={curveOf(lane)} data-mark={mark} />
       {mark === 'cut' && <Cross x={spot.x} y={spot.y} arm={5} />}
     </>
   );
@@ -86,7 +89,7 @@ export function LaneArrow({ lane, tone }: ArrowProps) {
   const tip = spotOn(lane, 1 - clear);
   return (
     <g className="lane-arrow" data-says={tone}>
-      <path d={pathOf([spotOn(lane, clear), ...lane.slice(1, -1), tip])} />
+      <path d={curveOf([spotOn(lane, clear), ...lane.slice(1, -1), tip])} />
       <path
         d="M-7 -4.5L0 0L-7 4.5"
         transform={`translate(${tip.x} ${tip.y}) rotate(${tip.heading})`}
@@ -110,6 +113,27 @@ export const pathOf = (lane: Lane | undefined): string =>
   lane === undefined
     ? ''
     : `M${lane.map((point) => `${point.x.toFixed(1)} ${point.y.toFixed(1)}`).join('L')}`;
+
+/** A rounded bend passes no further than this from its corner, so that it stays clear of the card that it goes around. */
+const MOST_CUT = 3;
+
+/** The lane with its bends rounded. */
+function curveOf(lane: Lane = []): string {
+  const at = ({ x, y }: Point) => `${x.toFixed(1)} ${y.toFixed(1)}`;
+  const parts = lane.map((corner, i) => {
+    const before = lane[i - 1];
+    const after = lane[i + 1];
+    if (before === undefined) return `M${at(corner)}`;
+    if (after === undefined) return `L${at(corner)}`;
+    const back = { from: corner, to: before };
+    const on = { from: corner, to: after };
+    const sharpness = Math.abs(Math.cos(((headingOf(on) - headingOf(back)) * Math.PI) / 360));
+    const reach = (2 * MOST_CUT) / (sharpness || 1);
+    const toward = (side: Segment) => at(along(side, Math.min(0.5, reach / (lengthOf(side) || 1))));
+    return `L${toward(back)}Q${at(corner)} ${toward(on)}`;
+  });
+  return parts.join('');
+}
 
 /** Between the two lanes of a pair. */
 function middle(there: Lane, back: Lane): Lane {

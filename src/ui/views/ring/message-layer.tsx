@@ -1,7 +1,7 @@
 // The messages in flight, and those lost a moment ago. With reduced motion a message is an arrow along its lane, with a
 // stroke across it that shows how far it has come.
 
-import { memo, useCallback, useState } from 'react';
+import { memo, useCallback, useState, type KeyboardEvent } from 'react';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
 import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -81,6 +81,7 @@ export const MessageLayer = memo(function MessageLayer(props: MessageLayerProps)
       drawWords(props, drawn.flights, spots, { now, labels, sides });
     },
   );
+  const tabStop = drawn.flights.some(({ id }) => id === chosen) ? chosen : drawn.flights[0]?.id;
 
   return (
     <g>
@@ -96,19 +97,22 @@ export const MessageLayer = memo(function MessageLayer(props: MessageLayerProps)
           <WayMark key={flight.id} flight={flight} lanes={lanes} calm={calm} />
         ))}
       </g>
-      {drawn.flights.map((flight) => (
-        <FlyingMark
-          key={flight.id}
-          flight={flight}
-          lane={lanes.get(`${flight.from}>${flight.to}`)}
-          radius={sizeOf(flight, radius)}
-          chosen={flight.id === chosen}
-          still={still}
-          calm={calm}
-          onChoose={onChoose}
-          keep={marks}
-        />
-      ))}
+      <g onKeyDown={moveFocus}>
+        {drawn.flights.map((flight) => (
+          <FlyingMark
+            isTabStop={flight.id === tabStop}
+            key={flight.id}
+            flight={flight}
+            lane={lanes.get(`${flight.from}>${flight.to}`)}
+            radius={sizeOf(flight, radius)}
+            chosen={flight.id === chosen}
+            still={still}
+            calm={calm}
+            onChoose={onChoose}
+            keep={marks}
+          />
+        ))}
+      </g>
       <g aria-hidden="true">
         {drawn.flights.map((flight) => (
           <Words key={flight.id} flight={flight} words={props.words} still={still} keep={labels} />
@@ -117,6 +121,16 @@ export const MessageLayer = memo(function MessageLayer(props: MessageLayerProps)
     </g>
   );
 });
+
+/** All messages share one tab stop, and the Up and Down keys go from one to the next. */
+function moveFocus(event: KeyboardEvent): void {
+  const { key, target } = event;
+  if ((key !== 'ArrowDown' && key !== 'ArrowUp') || !(target instanceof SVGElement)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const next = key === 'ArrowDown' ? target.nextElementSibling : target.previousElementSibling;
+  if (next instanceof SVGElement) next.focus();
+}
 
 const isShown = ({ lanes, region, words }: MessageLayerProps, flight: Flight): boolean =>
   lanes.has(`${flight.from}>${flight.to}`) &&
@@ -286,6 +300,7 @@ interface FlyingMarkProps {
   readonly lane: Lane | undefined;
   readonly radius: number;
   readonly chosen: boolean;
+  readonly isTabStop: boolean;
   readonly still: boolean;
   readonly calm: boolean;
   readonly onChoose: (id: string, keep: boolean) => void;
@@ -305,6 +320,7 @@ function FlyingMark(props: FlyingMarkProps) {
       data-kind={flight.kind}
       data-mark={markOf(flight)}
       {...button(({ shiftKey }) => onChoose(flight.id, shiftKey))}
+      tabIndex={props.isTabStop ? 0 : -1}
       {...(still
         ? { 'aria-label': `${messageLabel(flight.message)}, ${flight.from} to ${flight.to}${held}` }
         : { 'aria-hidden': true, role: undefined, tabIndex: undefined })}

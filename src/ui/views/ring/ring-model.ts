@@ -85,6 +85,8 @@ export interface LinkModel {
   readonly isDown?: boolean;
   /** It joins a client to a store, and is drawn as one line. */
   readonly isRequest?: boolean;
+  /** The client asks nothing on it, and nothing is wrong with it. */
+  readonly isIdle?: boolean;
   readonly cutThere: boolean;
   readonly cutBack: boolean;
 }
