@@ -3,15 +3,10 @@ import { ENGLISH, setLanguage } from '../language/translate.ts';
 import { STEPS_MAX } from '../projections/why/chain.ts';
 import { why } from '../projections/why/why.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
+import { detailsOf as ask } from '../testing/harness/why-of.ts';
 import type { Lab } from './lab.ts';
 
 const DONE = 'wait until {ops().every(o => o.ended)}';
-
-async function ask(lab: Lab, line: string): Promise<string> {
-  const answer = await lab.run(line);
-  if (!answer.ok || answer.kind !== 'text') throw new Error(JSON.stringify(answer));
-  return answer.text.replaceAll('\u00a0', ' ');
-}
 
 async function started(stores = 3): Promise<Lab> {
   const lab = await labOf(7, { stores });

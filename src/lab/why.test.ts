@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
+import { detailsOf as ask } from '../testing/harness/why-of.ts';
 import type { Lab } from './lab.ts';
-
-async function ask(lab: Lab, line: string): Promise<string> {
-  const answer = await lab.run(line);
-  if (!answer.ok || answer.kind !== 'text') throw new Error(JSON.stringify(answer));
-  return answer.text;
-}
 
 async function led(seed = 7): Promise<{ lab: Lab; leader: string; others: string[] }> {
   const lab = await labOf(seed);

@@ -15,7 +15,7 @@ export const WHY_VERBS: readonly Verb[] = [
       'why STORE [REGION] | vote STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
     what: () =>
       t(
-        'Explains why something is the way it is: the rule that decided it, and the chain of reasons back to an action or to chance.',
+        'Explains why something is the way it is: the reason in one sentence, the rule that decided it, and the chain of reasons back to an action or to chance.',
       ),
     example: 'why s1 r1',
     read: (args) => ({ type: 'why', subject: subjectOf(args) }),

@@ -230,7 +230,7 @@ function delayed(asked: Asked, measured: Measured): Answer | null {
   return {
     reason,
     bar: { ...bar, cause: causeSpan(asked, delay, fault) },
-    ...chosenSteps({ root: first, symptom, turns, end: endOf(asked, measured) }),
+    ...chosenSteps({ root: first, symptom, turns, end: endOf(asked, measured, true) }),
   };
 }
 

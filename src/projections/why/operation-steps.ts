@@ -125,7 +125,8 @@ function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): Br
   return [stepAt(settled, sentence)];
 }
 
-export function endOf(asked: Asked, { ended, client: node, span, routes }: Journey): BriefStep {
+/** `isAboutTime` tells a success by its number of attempts, and not by its result. */
+export function endOf(asked: Asked, { ended, client: node, span, routes }: Journey, isAboutTime = false): BriefStep {
   const client = nodeName(node);
   if (ended === null)
     return span.to < asked.world.at
@@ -141,7 +142,7 @@ export function endOf(asked: Asked, { ended, client: node, span, routes }: Journ
     );
   if (outcome.status === 'failed' && outcome.why.type === 'gave-up')
     return stepAt(ended, t('{client} gave up.', { client }));
-  if (outcome.status !== 'ok' || attempt === 1 || !isSingle)
+  if (outcome.status !== 'ok' || attempt === 1 || !isSingle || !isAboutTime)
     return stepAt(ended, asSentence(endedHeadline(client, { request, outcome, unseen: [] })));
   const sentence = t(
     '{client}’s {attempt, selectordinal, =2 {second} =3 {third} =4 {fourth} =5 {fifth} =6 {sixth} =7 {seventh} =8 {eighth} =9 {ninth} =10 {tenth} one {#st} two {#nd} few {#rd} other {#th}} attempt worked.',

@@ -125,6 +125,7 @@ function ruleBehind(
   const own =
     strayIn(asked, instant, ({ id }) => id.node === record.id.node) ??
     (isOverturned(record) ? switchedOff(asked, record.at) : null);
-  const end = answer.sentence === '' ? null : stepAt(record, answer.sentence);
+  // The answer's own sentence would quote the rule that did not decide.
+  const end = effect === null ? null : harmStep({ record, effect });
   return own && { culprit: own, effect, end };
 }

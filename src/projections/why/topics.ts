@@ -52,8 +52,8 @@ export const topicOf = (asked: Asked, subject: WhySubject, roots: Roots): Topic 
   byType(TOPICS, subject, asked, roots);
 
 const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
-  store: (member, asked, [answer]) => ({
-    ...storeTopic(asked, member, answer),
+  store: (member, asked, [answer]) => downTopic(asked, member.store, answer) ?? ({
+ ...storeTopic(asked, member, answer),
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
   }),
   vote: (member, asked, [answer]) => voteTopic(asked, member, answer),
@@ -69,8 +69,8 @@ const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
     concerns: (violation) => mentions(violation, ['region', 'regions'], region),
   }),
   route: ({ region }, asked, roots) => routeTopic(asked, region, roots.at(-1) ?? roots[0]),
-  member: ({ member }, asked, [own, group = own]) => ({
-    ...(downTopic(asked, member, own) ?? groupTopic(asked, group)),
+  member: ({ member }, asked, [own, group = own]) => downTopic(asked, member, own) ?? ({
+ ...groupTopic(asked, group),
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
   }),
   client: ({ client }, asked, [answer]) =>
@@ -125,8 +125,7 @@ function storeTopic(asked: Asked, member: Member, answer: Root): Topic {
   const { world } = asked;
   const { region } = member;
   const store = nodeName(member.store);
-  const down = downTopic(asked, member.store, answer);
-  if (down !== null) return down;
+  
   const replica = world.replicas[member.store]?.[region];
   if (replica === undefined) {
     const question = t('Why does {store} have no replica of Region {region}?', { store, region });

@@ -74,22 +74,30 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
 function Steps({ steps }: Pick<Brief, 'steps'>) {
   const scene = useScene();
   const current = useWhyMarks(({ marks }) => marks?.current ?? null);
+  const sentences = steps.map((step) => unbroken(stepSentence(step, voiceAt(scene, step.at))));
   return (
-    <ol className="why-steps" aria-label={t('Steps')}>
-      {steps.map((step, i) => (
-        <li key={step.n}>
-          <button
-            type="button"
-            aria-current={i === current ? 'step' : undefined}
-            onClick={() => showWhyStep(i)}
-          >
-            <span className="why-number">{i + 1}</span>
-            <span>{unbroken(stepSentence(step, voiceAt(scene, step.at)))}</span>
-            <time>{seconds(step.at)}</time>
-          </button>
-        </li>
-      ))}
-    </ol>
+    <>
+      <ol className="why-steps" aria-label={t('Steps')}>
+        {steps.map(({ n, at }, i) => (
+          <li key={n}>
+            <button
+              type="button"
+              aria-current={i === current ? 'step' : undefined}
+              onClick={() => showWhyStep(i)}
+            >
+              <span className="why-number">{i + 1}</span>
+              <span>{sentences[i]}</span>
+              <time>{seconds(at)}</time>
+            </button>
+          </li>
+        ))}
+      </ol>
+      {current !== null && (
+        <p className="why-shown" aria-hidden>
+          {sentences[current]}
+        </p>
+      )}
+    </>
   );
 }
 
