@@ -39,10 +39,10 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   await page.getByRole('button', { name: /^S\d, leader/ }).click();
   await page.getByRole('button', { name: 'Why is it the leader?' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText(
-    /it got 2 votes.*You killed/,
+    /You killed S\d, the leader.*it got 2 votes/,
   );
   expect(await axeFindings(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Close', exact: true }).click();
+  await page.getByRole('button', { name: 'Close Why' }).click();
 
   await page.getByRole('button', { name: /^Bring S\d back$/ }).click();
   await expect(page.getByRole('heading', { name: 'All computers are back.' })).toBeVisible();

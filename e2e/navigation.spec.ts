@@ -1,5 +1,6 @@
 // Addresses, Back, Forward and reloads between the screens.
 
+import { statusLine } from './support/bench.ts';
 import { BLANK, complete, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { itemRow, openCourse, openItem } from './support/road.ts';
@@ -104,8 +105,8 @@ test('the bench has addresses for its views, Why, What if and the bank', async (
   const rest = '&host=one&seed=7';
   const entries = () => page.evaluate(() => history.length);
   const before = await entries();
-  await expect(button(page, 'Map')).toHaveAttribute('aria-current', /./);
-  await button(page, 'Ring').click();
+  await expect(button(page, 'Keys')).toHaveAttribute('aria-current', /./);
+  await button(page, 'One Region').click();
   await expectAddress(page, `?bench=region${rest}`);
   expect(await entries()).toBe(before);
 
@@ -118,13 +119,13 @@ test('the bench has addresses for its views, Why, What if and the bank', async (
   await expect(page.locator('.what-if')).toBeHidden();
 
   await page.goto(`/?bench&why=op-1${rest}`);
-  await expect(page.getByRole('region', { name: 'Why' })).toContainText('Operation 1');
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('Why did this write take');
   for (const [layer, said] of [
     ['why=op-99', 'no operation 99'],
     ['what-if=99', 'no command 99'],
   ] as const) {
     await page.goto(`/?bench&${layer}${rest}`);
-    await expect(page.getByTestId('console-line')).toContainText(said);
+    await expect(statusLine(page)).toContainText(said);
     await expectAddress(page, `?bench${rest}`);
   }
 

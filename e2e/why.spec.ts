@@ -43,7 +43,9 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   await expect(statusLine(page)).toContainText('step 2, in the past');
   await expect(page.locator('main')).toContainText('“I am not the leader.”');
   await steps(page).nth(3).click();
-  await expect(page.getByTestId('clock')).toHaveText(await steps(page).nth(3).locator('time').innerText());
+  await expect(page.getByTestId('clock')).toHaveText(
+    await steps(page).nth(3).locator('time').innerText(),
+  );
   await expect(page).toHaveURL(/why=op-2&step=4&host/);
   expect(await entries()).toBe(before + 1);
 
@@ -71,7 +73,10 @@ test('Why pauses time and clears the selection, and every way of closing it lets
   page,
 }) => {
   await slowWrite(page);
-  await page.getByRole('button', { name: /^(Run|Play)/ }).first().click();
+  await page
+    .getByRole('button', { name: /^(Run|Play)/ })
+    .first()
+    .click();
   const closings = [
     () => why(page).getByRole('button', { name: 'Close Why' }).click(),
     () => page.keyboard.press('Escape'),
@@ -104,7 +109,9 @@ test('a lesson’s kill is the lesson’s, in its one panel, and chance has no W
   await page.locator('main .learn-leader').first().click();
   await page.getByRole('button', { name: 'Why is it the leader?' }).click();
   await expect(why(page)).toContainText(/The lesson killed S\d, the leader, and S\d won/);
-  await expect(why(page).getByRole('button', { name: /^What if the lesson had not/ })).toBeVisible();
+  await expect(
+    why(page).getByRole('button', { name: /^What if the lesson had not/ }),
+  ).toBeVisible();
   await expect(why(page)).not.toContainText(/\bYou\b/);
   await page.keyboard.press('Escape');
   await expect(page.locator('.learn-events')).toBeHidden();

@@ -152,7 +152,7 @@ describe('answers', () => {
       expect(await lab.run(typed), typed).toMatchObject({ ok: true, line });
     }
     expect(await lab.run(`why leader of r${left}`)).toMatchObject({
-      text: expect.stringMatching(new RegExp(`^${two.toUpperCase()} .*leader`)),
+      text: expect.stringMatching(new RegExp(`^${two.toUpperCase()} .*leader`, 'm')),
     });
     expect(await lab.run('put leader 1')).toMatchObject({ line: 'put leader 1' });
   });

@@ -64,13 +64,19 @@ export function delayEffect(asked: Asked, journey: Journey, delay: Delay, spent:
     case 'merge':
       return waited(t('the merge to end'));
     case 'region':
-      return t('{client} {isOver, select, true {spent} other {has spent}} {time} finding the key’s Region', { client, isOver, time });
+      return t(
+        '{client} {isOver, select, true {spent} other {has spent}} {time} finding the key’s Region',
+        { client, isOver, time },
+      );
     case 'conflict':
       return t('{client} had to start over after a conflict', { client });
     case 'network':
       return t('{client} spent {time} on round trips', { client, time });
     case 'retry':
-      return t('{client} {isOver, select, true {spent} other {has spent}} {time} finding the leader', { client, isOver, time });
+      return t(
+        '{client} {isOver, select, true {spent} other {has spent}} {time} finding the leader',
+        { client, isOver, time },
+      );
   }
 }
 

@@ -126,7 +126,11 @@ function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): Br
 }
 
 /** `isAboutTime` tells a success by its number of attempts, and not by its result. */
-export function endOf(asked: Asked, { ended, client: node, span, routes }: Journey, isAboutTime = false): BriefStep {
+export function endOf(
+  asked: Asked,
+  { ended, client: node, span, routes }: Journey,
+  isAboutTime = false,
+): BriefStep {
   const client = nodeName(node);
   if (ended === null)
     return span.to < asked.world.at

@@ -52,10 +52,11 @@ export const topicOf = (asked: Asked, subject: WhySubject, roots: Roots): Topic 
   byType(TOPICS, subject, asked, roots);
 
 const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
-  store: (member, asked, [answer]) => downTopic(asked, member.store, answer) ?? ({
- ...storeTopic(asked, member, answer),
-    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
-  }),
+  store: (member, asked, [answer]) =>
+    downTopic(asked, member.store, answer) ?? {
+      ...storeTopic(asked, member, answer),
+      concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
+    },
   vote: (member, asked, [answer]) => voteTopic(asked, member, answer),
   entry: ({ region, index }, asked, [answer]) => ({
     ...entryTopic(asked, region, index, answer),
@@ -69,10 +70,11 @@ const TOPICS: ByType<WhySubject, Topic, [asked: Asked, roots: Roots]> = {
     concerns: (violation) => mentions(violation, ['region', 'regions'], region),
   }),
   route: ({ region }, asked, roots) => routeTopic(asked, region, roots.at(-1) ?? roots[0]),
-  member: ({ member }, asked, [own, group = own]) => downTopic(asked, member, own) ?? ({
- ...groupTopic(asked, group),
-    concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
-  }),
+  member: ({ member }, asked, [own, group = own]) =>
+    downTopic(asked, member, own) ?? {
+      ...groupTopic(asked, group),
+      concerns: (violation) => mentions(violation, ['node', 'nodes', 'leader'], member),
+    },
   client: ({ client }, asked, [answer]) =>
     downTopic(asked, client, answer) ?? {
       question: t('Why is {client} idle?', { client: nodeName(client) }),
@@ -125,7 +127,7 @@ function storeTopic(asked: Asked, member: Member, answer: Root): Topic {
   const { world } = asked;
   const { region } = member;
   const store = nodeName(member.store);
-  
+
   const replica = world.replicas[member.store]?.[region];
   if (replica === undefined) {
     const question = t('Why does {store} have no replica of Region {region}?', { store, region });

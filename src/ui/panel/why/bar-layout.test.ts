@@ -23,7 +23,11 @@ const barOf = (lost: number, led: number): TimeBar => ({
 });
 
 test('the cause and the write share one scale, and the largest part is solid', () => {
-  const { cause, after, stretches, isLabeled } = barLayout(barOf(-780_000, 760_000), 'Your write', WIDTH);
+  const { cause, after, stretches, isLabeled } = barLayout(
+    barOf(-780_000, 760_000),
+    'Your write',
+    WIDTH,
+  );
   expect(cause).toMatchObject({ isCut: false, fits: true });
   expect(cause?.left).toBeCloseTo(0);
   expect((cause?.width ?? 0) / (stretches[0]?.width ?? 1)).toBeCloseTo(1540 / 760);
