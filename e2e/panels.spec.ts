@@ -32,7 +32,7 @@ test('each job of the side panel answers its own question', async ({ page }) => 
   await expect(suggestions).toHaveText([/^Restart S\d$/, 'Add a store']);
   expect(await topOf(suggestions.first())).toBe(before);
   await suggestions.last().click();
-  const activity = part(page, 'What happened').getByRole('button');
+  const activity = part(page, 'What happened').getByRole('listitem');
   await expect(activity).toHaveCount(3);
   await expect(activity.first()).toHaveText(/^\d+\.\d\dYou added S4\.$/);
 
@@ -90,13 +90,13 @@ test('each job of the side panel answers its own question', async ({ page }) => 
 });
 
 test('the drawer shows logs and links, and is remembered for each view', async ({ page }) => {
-  const writes = Array.from({ length: 12 }, (_, i) => `put k ${i}`);
+  const writes = Array.from({ length: 6 }, (_, i) => `put k ${i}`);
   await openBench(page, 'put ann 100', ...writes, 'wait 3s');
   await fromPanels(page, 'Logs');
   await fromPanels(page, 'Links');
   const logs = part(page, 'Logs');
   const row = logs.locator('[data-log=s1]');
-  await expect(row).toContainText('k=11');
+  await expect(row).toContainText('k=5');
   await expect(row).not.toContainText('ann=100');
   await logs.getByRole('group').hover();
   await page.mouse.wheel(-2000, 0);
@@ -104,8 +104,8 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   await expect(row.getByText('ann=100', { exact: true })).toBeVisible();
   await expect(sidePanel(page)).toContainText('Entry 7 is committed.');
   await page.keyboard.press('End');
-  await expect(row).toContainText('k=11');
-  await expect(sidePanel(page)).toContainText('A majority (2 of 3) has entry 19.');
+  await expect(row).toContainText('k=5');
+  await expect(sidePanel(page)).toContainText('A majority (2 of 3) has entry 13.');
   await logs.getByRole('button', { name: 'Filter' }).click();
   await page.getByRole('menuitemcheckbox', { name: 'S1' }).click();
   await page.keyboard.press('Escape');

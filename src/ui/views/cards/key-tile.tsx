@@ -19,10 +19,19 @@ interface Props extends Tile {
   readonly least: number;
 }
 
+/** The legend explains a tile by this name. */
+function markOf({ has, lack, isFresh }: Props['write']): string | undefined {
+  if (lack === 'missed') return 'missed';
+  if (has === 'open') return 'on-disk';
+  if (has === 'memory') return 'memory';
+  if (has === 'no') return undefined;
+  return isFresh ? 'fresh' : 'key';
+}
+
 export function KeyTile(props: Props) {
   const { write, place } = props;
-  const { has, lack, isFresh } = write;
-  const mark = lack === 'missed' ? 'missed' : has === 'no' ? undefined : isFresh ? 'fresh' : 'key';
+  const { has } = write;
+  const mark = markOf(write);
   const Words = has === 'no' ? Lack : place.height < TWO_LINE_TILE ? OneLine : TwoLines;
   return (
     <CardBox place={place} has={has} mark={mark}>

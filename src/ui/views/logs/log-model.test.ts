@@ -40,9 +40,11 @@ describe('the logs of the first picture', () => {
 
 test('a cell has its entry’s words, and a store without a disk has no entries', async () => {
   const lab = await labOf(7, { clients: 1 });
-  await runAll(lab, ['wait 3s', 'put ann 100', 'wait 1s', 'destroy s3']);
+  await runAll(lab, ['wait 3s', 'put ann 100', 'wait 1s']);
+  expect(logModel(lab.world, 1, 5, 7).written).toBe(7);
+  await lab.run('destroy s3');
   const { rows, written } = logModel(lab.world, 1, 5, 7);
-  expect(written).toBe(7);
+  expect(written).toBeNull();
   expect(rows[0]?.cells.map(({ word }) => word)).toEqual([null, 'no-op', 'ann=100']);
   const destroyed = rows.find(({ store }) => store === 's3');
   expect(destroyed).toMatchObject({ under: 'no disk', facts: 'no disk' });

@@ -7,9 +7,10 @@ import {
   newestEntry,
   type EntryState,
 } from '../../../projections/raft/entry.ts';
+import { regionKeys } from '../../../projections/raft/region-keys.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import type { LogEntry, PeerProgress, Replica } from '../../../projections/state/raft.ts';
+import type { PeerProgress, Replica } from '../../../projections/state/raft.ts';
 import { majoritiesOf } from '../../../projections/state/membership.ts';
 import { isAlive, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -56,13 +57,16 @@ export function logModel(world: World, region: RegionId, from: number, to: numbe
     }),
     /** The entry that the moment is about: the oldest that is not known to be committed. */
     question: lastIndex > commit ? commit + 1 : null,
-    /** The newest entry, if it is a client's write. */
-    written: isWrite(newestEntry(world, region, lastIndex)) ? lastIndex : null,
+    /** The entry of the write that the cards show in green. */
+    written: freshEntry(world, region, lastIndex),
   };
 }
 
-const isWrite = (entry: LogEntry | null): boolean =>
-  entry !== null && entry.content.type !== 'empty' && entry.content.type !== 'admin';
+function freshEntry(world: World, region: RegionId, last: number): number | null {
+  const type = newestEntry(world, region, last)?.content.type;
+  if (type === undefined || type === 'empty' || type === 'admin') return null;
+  return regionKeys(world, region).followed.some(({ isFresh }) => isFresh) ? last : null;
+}
 
 /** Which stores have a log, and which entries there are. A replica that waits for its first snapshot has none. */
 export function logBounds(world: World, _now: Micros, region: RegionId) {

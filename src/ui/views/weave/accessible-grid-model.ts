@@ -2,6 +2,7 @@
 // lead. Of very many columns only those around the one in focus are there, and each says its number. Pure.
 
 import { regionInSight } from '../../../projections/pd/merge.ts';
+import { replicaStatus } from '../../../projections/raft/replica-status.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
 import { mapped } from '../../../projections/cluster/region-map.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
@@ -17,6 +18,8 @@ export interface Place {
 export interface TwinCell extends Place {
   readonly ariaLabel: string;
   readonly leads: boolean;
+  /** Its name in the legend. */
+  readonly mark: string | undefined;
   /** From 1, in the order of the keyspace. */
   readonly column: number;
 }
@@ -46,11 +49,13 @@ export function twinModel(
       store,
       cells: sights.flatMap((sight, i) => {
         const ariaLabel = cellSays(world, sight, store);
-        const leads = isAlive(world, store) && sight.replicas.get(store)?.role === 'leader';
+        const replica = sight.replicas.get(store);
+        const leads = isAlive(world, store) && replica?.role === 'leader';
+        const mark = replica && replicaStatus(replica, isAlive(world, store));
         const column = from + i + 1;
         return ariaLabel === null
           ? []
-          : [{ store, region: sight.mapped.id, ariaLabel, leads, column }];
+          : [{ store, region: sight.mapped.id, ariaLabel, leads, mark, column }];
       }),
     })),
   };

@@ -201,6 +201,7 @@ const Cell = memo(function Cell({ cell, style, stop, onFocus }: CellProps) {
       className="weave-cell"
       data-cell={`${store} ${region}`}
       data-leads={cell.leads}
+      data-mark={cell.mark}
       data-chosen={chosen}
       aria-selected={chosen}
       aria-colindex={column + 1}

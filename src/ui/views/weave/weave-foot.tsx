@@ -33,7 +33,6 @@ export function Sides() {
           key={node}
           node={node}
           className="weave-side"
-          data-mark={kind}
           data-tone={tone}
           aria-label={`${kind === 'pd' ? 'Placement driver' : `Client ${name}`}: ${does}`}
           title={does}
