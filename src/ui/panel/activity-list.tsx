@@ -3,6 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { shortClock } from '../../projections/state/format.ts';
 import { activityLines } from '../../projections/events/activity-words.ts';
+import { unbroken } from '../kit/words.ts';
 import { useLive, useLiveModel, useLooking } from '../world/live.ts';
 import { leadTo } from '../actions/lead-to.ts';
 import { useScene } from '../world/scene-store.ts';
@@ -43,7 +44,7 @@ export function ActivityLines({ most }: { readonly most?: number }) {
           >
             <time>{shortClock(line.at)}</time>
             <span className={isBrief ? 'ellipsis' : undefined}>
-              {line.text}
+              {unbroken(line.text)}
               {!isBrief && line.why !== null && <small> {line.why}</small>}
             </span>
           </button>

@@ -12,6 +12,7 @@ import { regionBefore } from '../kit/log-rows.ts';
 import { useRowWindow } from '../kit/row-window.ts';
 import { useScreenKind } from '../kit/use-size.ts';
 import { WholeLines } from '../kit/whole-lines.tsx';
+import { unbroken } from '../kit/words.ts';
 import { showSide, toggleEventColumns, usePanels } from '../viewer/panels.ts';
 import { select, useViewer, type Selection } from '../viewer/viewer-store.ts';
 import { useTempo } from '../views/ring/tempo.ts';
@@ -214,7 +215,7 @@ const EventRow = memo(function EventRow({ line, many, witness, chosen, onChoose 
           {region !== null && <span className="part-muted">{`R${region}: `}</span>}
           {line.parts.map((part, i) => (
             <span key={i} className={`part-${part.tone}`}>
-              {part.text}
+              {unbroken(part.text)}
             </span>
           ))}
         </span>

@@ -3,6 +3,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../language/translate.ts';
 import { WholeLines } from '../kit/whole-lines.tsx';
+import { unbroken } from '../kit/words.ts';
 import { useViewer } from '../viewer/viewer-store.ts';
 import { useView } from '../world/use-view.ts';
 import { ActivityLines } from './activity-list.tsx';
@@ -30,7 +31,7 @@ export function Now() {
             <Suggestions />
           </div>
         )}
-        {aside !== null && <p className="job-note now-aside">{aside}</p>}
+        {aside !== null && <p className="job-note now-aside">{unbroken(aside)}</p>}
         {useView() === 'weave' && !isWhole && <RegionNews />}
         {body}
       </WholeLines>
@@ -72,8 +73,8 @@ function Words({ what, then, isHeld }: WordsProps) {
   }, [isHeld, what, then]);
   return (
     <div className="now-words" ref={ref}>
-      <h2 className="job-headline">{what}</h2>
-      {then !== null && <p className="job-text">{then}</p>}
+      <h2 className="job-headline">{unbroken(what)}</h2>
+      {then !== null && <p className="job-text">{unbroken(then)}</p>}
     </div>
   );
 }
