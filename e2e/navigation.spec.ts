@@ -30,7 +30,10 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
     { address: '?host=one', shows: page.locator('.first-visit') },
     { address: '?course&host=one', shows: page.locator('.road') },
     { address: '?scene=one-map&step=1&host=one', shows: page.locator('.scene-next') },
-    { address: '?scene=one-map&step=1&help=views&host=one', shows: page.locator('.help-manual') },
+    {
+      address: '?scene=one-map&step=1&help=course%23lessons&host=one',
+      shows: page.locator('.help-manual'),
+    },
   ];
   const expectScreen = async (index: number): Promise<void> => {
     for (const [each, { address, shows }] of screens.entries()) {

@@ -64,9 +64,13 @@ function useConsequences(entry: LogEntry): void {
   }, [session, source, id, history, record]);
 }
 
+const NO_LINES: readonly Line[] = [];
+
 /** The answer in one line. */
 export function useBrief(entry: LogEntry): string {
   const outcome = useOutcome(entry);
+  useConsequences(entry);
+  const [own] = useInSceneVoice(entry.caused?.own ? [entry.caused.own] : NO_LINES);
   const { cluster } = useLive().session.state();
   const isRuleSecret = useScene(isCaseOpen);
   const { answer, words } = entry;
@@ -74,6 +78,7 @@ export function useBrief(entry: LogEntry): string {
   if (answer === null) return '…';
   if (outcome !== null) return outcome;
   if (given === null || (given.op !== null && words !== '')) return words.split('\n')[0] ?? '';
+  if (own !== undefined && given.op === null) return asSentence(lineText(own));
   const text = commandText(givenAlone(given.command, cluster ?? undefined), {
     actor: 'you',
     isRuleSecret,
@@ -124,11 +129,8 @@ function Told({ entry, onFill }: Props): ReactNode {
   return <pre className="palette-told">{text}</pre>;
 }
 
-const NO_LINES: readonly Line[] = [];
-
 function Caused({ entry, answer }: { entry: LogEntry; answer: CommandAnswer }): ReactNode {
   const brief = useBrief(entry);
-  useConsequences(entry);
   const { own = null, lines = NO_LINES } = entry.caused ?? {};
   const hasOwn = answer.op === null && own !== null;
   const told = useInSceneVoice(hasOwn ? [own, ...lines] : lines);

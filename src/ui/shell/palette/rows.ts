@@ -50,7 +50,7 @@ const QUERY_MAX = 200;
 
 const ICONS: Readonly<Record<ItemKind, IconName>> = {
   lesson: 'book',
-  experiment: 'play',
+  experiment: 'flask',
   rule: 'console',
   challenge: 'target',
   story: 'search',
@@ -181,7 +181,7 @@ function leadOf({ text, isSearch, library }: Asked, finds: Finds): Row | null {
 
 function folded(section: Section, most: number, unfolded: readonly string[]): Section {
   const { id, rows } = section;
-  if (unfolded.includes(id) || rows.length <= most + 1) return section;
+  if (unfolded.includes(id) || rows.length <= most) return section;
   const more: Row = {
     id: `more:${id}`,
     icon: 'down',
