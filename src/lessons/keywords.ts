@@ -50,7 +50,7 @@ const SCENES: ById = {
   removed: 'tombstone, stale peer, membership change',
   'keep-the-promise': 'availability, SLA, rolling failure',
   'story-voter': 'tombstone, membership change, conf change',
-  'story-survivors': 'unsafe recovery, membership, divergence',
+  'story-survivors': 'membership, divergence, unsafe recovery',
   'txn-two-keys': 'two-phase commit, 2PC, Percolator, prewrite, atomicity, ACID',
   'versions-seek': 'MVCC, multi-version concurrency control, snapshot read, garbage collection, GC',
   'txn-timestamps': 'snapshot isolation, MVCC, TSO, timestamp oracle, start_ts, commit_ts',

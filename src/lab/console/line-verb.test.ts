@@ -8,6 +8,8 @@ test.each([
   ['c2: set "first name"', 'VALUE'],
   ['pd-ctl tso', '[TIMESTAMP]'],
   ['histories name', 'NUMBER NAME'],
+  ['wait until', '{EXPRESSION} [within DURATION]'],
+  ['wait 2s', ''],
   ['transfer-leader s1', ''],
   ['kil s1', null],
   ['', null],

@@ -24,9 +24,13 @@ export function verbIn(line: string): LineVerb | null {
 export function usageLeft({ verb, words }: LineVerb): string {
   const typed = words.map((word) => word.toLowerCase());
   const usage = usageFor(verb.usage, typed);
-  const [, ...parts] = usage.split(' ');
-  if (words.length === 0) return parts.join(' ').replace(/^\| /, '');
+  const partsOf = (way: string): string[] => way.split(' ').slice(1);
+  if (words.length === 0) return partsOf(usage).join(' ').replace(/^\| /, '');
+  const ways = usage.split(' | ').map(partsOf);
+  // Among several forms, only a keyword tells which one is meant.
+  const meant = ways.length === 1 ? ways : ways.filter(([first]) => first === typed[0]);
+  const [parts = []] = meant;
   // An optional or repeated part may stand for any number of the words.
-  const isClear = !parts.includes('|') && !/[[…]/.test(parts.slice(0, words.length).join());
+  const isClear = meant.length === 1 && !/[[…]/.test(parts.slice(0, words.length).join());
   return isClear ? parts.slice(words.length).join(' ') : '';
 }

@@ -60,9 +60,16 @@ const RuleTask = later(() => import('../lessons/homework/rule-task.tsx'), 'RuleT
 const WhyLayer = later(() => import('../panel/why/why-layer.tsx'), 'WhyLayer');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
+/** Tells the style sheets whether this is a phone. */
+function useLayoutMark(): void {
+  const { phone } = useScreenKind();
+  useEffect(() => {
+    document.documentElement.dataset['layout'] = phone ? 'phone' : 'desk';
+  }, [phone]);
+}
+
 export function Screen() {
   const live = useLive();
-  const { phone } = useScreenKind();
   const recovery = useViewer((viewer) => viewer.recovery);
   const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
   const { why, whatIf } = useRoute((route) => route);
@@ -75,9 +82,7 @@ export function Screen() {
   useEffect(() => followCommands(live), [live]);
   useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
-  useEffect(() => {
-    document.documentElement.dataset['layout'] = phone ? 'phone' : 'desk';
-  }, [phone]);
+  useLayoutMark();
   return (
     <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
       <StageTerms />
@@ -169,6 +174,7 @@ function BesideEditor({ children }: { children: ReactNode }) {
 /** The screen while the visitor's cluster cannot run, as in a second tab. `children` says why. */
 export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   const isPage = useRoute(kindOf) === 'page';
+  useLayoutMark();
   return (
     <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
       <Suspense>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</Suspense>

@@ -43,7 +43,7 @@ function viewPlace(view: StageView | null): string {
     case 'spacetime':
       return 'views.md#messages';
     case 'calls':
-      return 'playground.md#the-page';
+      return 'views.md#calls';
     case 'compare':
       return 'console.md#compare';
   }

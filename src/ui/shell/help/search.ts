@@ -1,6 +1,6 @@
 // Finds the sections of the manual that contain every word of a query.
 
-import { TextIndex, type Fit, type Found, type Searchable } from '../search/text-index.ts';
+import { TextIndex, type Found, type Searchable } from '../search/text-index.ts';
 import { answers, formsIn, formsOf, soughtWords, WORD } from '../search/words.ts';
 import { allPages, isAboutSource } from './pages.ts';
 
@@ -18,7 +18,6 @@ const WEIGHTS: Readonly<Record<string, number>> = {
   'glossary.md': 3,
   'console.md': 2,
   'workbench.md': 2,
-  'events.md': 0.5,
 };
 
 let index: TextIndex<ManualSection> | null = null;
@@ -40,16 +39,13 @@ export function manualIndex(): TextIndex<ManualSection> {
   return index;
 }
 
-/** A page about the source code comes after the users' pages, unless the query is its heading and they only mention it. */
-const RANKS: Readonly<Record<Fit, { readonly user: number; readonly source: number }>> = {
-  name: { user: 0, source: 1 },
-  title: { user: 0, source: 3 },
-  keywords: { user: 0, source: 3 },
-  text: { user: 2, source: 3 },
-};
-
-const rankOf = ({ item, fit }: Found<ManualSection>): number =>
-  RANKS[fit][isAboutSource(item.page) ? 'source' : 'user'];
+/** Pages about the source code and the names of events come last, unless the query is such a heading and others only mention it. */
+function rankOf({ item: { page }, fit }: Found<ManualSection>): number {
+  const isSource = isAboutSource(page);
+  if (!isSource && page !== 'events.md') return fit === 'text' ? 2 : 0;
+  if (fit === 'name') return 1;
+  return isSource ? 4 : 3;
+}
 
 /** The best comes first. */
 export const searchManual = (query: string): Found<ManualSection>[] =>

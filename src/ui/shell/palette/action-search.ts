@@ -8,9 +8,12 @@ import { actionRow, linesOfAction, type Section } from './row.ts';
 
 export interface FoundAction {
   readonly action: Action;
-  /** The query spells its name, and only the last word is unfinished. Enter runs no other action unasked. */
+  /** The query spells its name with its verb, and only the last word is unfinished. Enter runs no other action unasked. */
   readonly isNamed: boolean;
 }
+
+/** The actions of these menus only change what is shown. */
+const LOOKS: ReadonlySet<Action['place']> = new Set(['views', 'panels', 'page']);
 
 /** Those that can be done come first, then those whose title fits best. Equals keep the order of the table. */
 export function searchActions(actions: readonly Action[], query: string): FoundAction[] {
@@ -28,8 +31,13 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       const names = [title, label, ...keywords].join();
       const all = formsIn([names, heading, ...linesOfAction(action)].join());
       if (!hasLast(all) || !words.slice(0, -1).every((word) => answers(all, word))) return [];
-      const isNamed = spells(formsIn(names));
       const own = formsIn(title ?? label);
+      const verbs = formsIn(
+        [(title ?? label).split(' ')[0], label.split(' ')[0], ...keywords].join(),
+      );
+      // “leader” asks about the leader, and must not kill it.
+      const hasVerb = LOOKS.has(action.place) || words.some((word) => answers(verbs, word));
+      const isNamed = hasVerb && spells(formsIn(names));
       const misses = [
         action.unavailable !== undefined,
         !isNamed,

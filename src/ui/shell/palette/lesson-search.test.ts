@@ -81,7 +81,10 @@ test('one’s own lesson is found by a word of an answer', () => {
     title: 'Mine',
     seed: 1,
     cluster: { stores: 3 },
-    script: [{ id: 'one', ask, until: '1s', say: 'It is not.' }],
+    script: [
+      { id: 'first', until: '1s', say: 'Look.' },
+      { id: 'one', ask, until: '1s', say: 'It is not.' },
+    ],
   });
   if (!read.ok) throw new Error(JSON.stringify(read.problem));
   const own = new TextIndex(ownLessons([read.scene], []));

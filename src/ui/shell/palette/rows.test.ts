@@ -46,7 +46,8 @@ const actions = [
   kill('s2', 'Kill S2', { unavailable: 'S2 is down.' }),
   kill('s3', 'Kill S3, the leader'),
   kill('s1', 'Kill S1'),
-  action('Cut S1 off', { line: 'isolate s1' }),
+  action('Cut S1 off', { line: 'isolate s1', keywords: ['partition'] }),
+  action('Put the tool down'),
   action('Move money between two accounts'),
   action('All Regions', { place: 'views', keywords: ['Weave'] }),
 ];
@@ -72,6 +73,8 @@ test.each([
   ['kill the leader', 'action:Kill S3, the leader'],
   ['weave', 'action:All Regions'],
   ['move money', 'action:Move money between two accounts'],
+  ['leader', expect.stringMatching(/^lesson:/)],
+  ['s1', expect.not.stringMatching(/^action:/)],
   ['deadlock', 'lesson:txn-deadlock'],
   ['stop 2', 'lesson:lose-the-leader'],
   ['scorm package', 'SCORM packages'],
@@ -83,6 +86,7 @@ test.each([
 test.each([
   ...['kill s1', 'KILL 1', 'put a 1', 'store', 'commit', 'c1: get a &', 'kill {leader("r1")}'],
   ...['kil s1', 'kill s9', 'kill s1 at', 'cut s1', 'put', 'put a', 'wait soon', 'xylophone'],
+  ...['store del', 'partition'],
 ])('`%s` is the first row and runs as typed, whether it is right or wrong', (line) => {
   const { sections, lead } = listing(line);
   expect(sections[0]?.rows[0]).toMatchObject({ id: lead, deed: { type: 'line', line } });
@@ -110,7 +114,7 @@ test('a word lists what can be done, learned and looked up, and the unavailable 
 test('empty, it lists the selection’s actions and then every other one, once', () => {
   expect(titles('', { selected: actions.slice(2, 3) })).toEqual([
     ['For the selection', 'Kill S1'],
-    ['Cluster', 'Cut S1 off', 'Move money between two accounts'],
+    ['Cluster', 'Cut S1 off', 'Put the tool down', 'Move money between two accounts'],
     ['Views', 'All Regions'],
     ['S2', 'Kill S2'],
     ['S3', 'Kill S3, the leader'],

@@ -4,7 +4,7 @@ import { printCommand } from '../../../lab/commands/print-command.ts';
 import { verbOf } from '../../../lab/console/all.ts';
 import { completions, namesOf } from '../../../lab/console/completions.ts';
 import { readLine, type LineRead } from '../../../lab/console/console.ts';
-import { verbIn } from '../../../lab/console/line-verb.ts';
+import { verbIn, type LineVerb } from '../../../lab/console/line-verb.ts';
 import { t } from '../../../language/translate.ts';
 import type { ItemKind } from '../../../lessons/road.ts';
 import { leaderOf } from '../../../projections/cluster/questions.ts';
@@ -125,6 +125,8 @@ interface Finds {
   readonly line: Row | null;
   readonly read: LineRead | null;
   readonly actions: ReturnType<typeof searchActions>;
+  /** What may follow the verb. */
+  readonly words: readonly Row[];
   readonly lessons: readonly Found<Lesson>[];
   readonly sections: readonly Found<ManualSection>[];
 }
@@ -139,7 +141,8 @@ function likeliestFirst({ actions, selected, world }: Asked): Action[] {
 }
 
 function findsFor(asked: Asked): Finds {
-  const { text, world, library } = asked;
+  const { text, cursor, isSearch, world, library } = asked;
+  const hasVerb = world !== null && verbIn(text.slice(0, cursor).replace(/\S*$/, '')) !== null;
   const actions = likeliestFirst(asked);
   const read = world && readLine(text, namesOf(world));
   const line = read && lineRow(text, read, actions);
@@ -150,14 +153,21 @@ function findsFor(asked: Asked): Finds {
     actions: searchActions(actions, text.slice(0, QUERY_MAX)).filter(
       ({ action }) => action.id !== line?.action?.id,
     ),
+    words: hasVerb && !isSearch ? completionRows(text, cursor, world) : [],
     lessons: reference?.searchLessons(text) ?? [],
     sections: reference?.searchManual?.(text) ?? [],
   };
 }
 
+/** Whether the action is one way to finish a verb, as “Kill S3” is for `kill`. */
+function finishes({ title, action }: Row, { verb }: LineVerb): boolean {
+  const [line] = action === undefined ? [] : linesOfAction(action);
+  return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);
+}
+
 /** Enter must do what was meant. A line that is unfinished or wrong therefore gives its error, and runs nothing like it. */
 function leadOf({ text, isSearch, library }: Asked, finds: Finds): Row | null {
-  const { line, read, actions, lessons, sections } = finds;
+  const { line, read, actions, words, lessons, sections } = finds;
   const [lesson] = lessons.slice(0, 1).map(({ item }) => lessonRow(item));
   const [section] = sections.slice(0, 1).map(({ item }) => manualRow(item));
   const [action] = actions.filter(({ isNamed }) => isNamed).map((each) => actionRow(each.action));
@@ -166,17 +176,17 @@ function leadOf({ text, isSearch, library }: Asked, finds: Finds): Row | null {
     return lesson ?? null;
   if (read?.ok === true && read.action.type !== 'nothing') return line;
   const verb = verbIn(text);
-  if (read?.ok === false && verb !== null && verb.words.length > 0) {
-    const isUnfinished = read.from === read.to;
-    if (isUnfinished || looksLikeLine(text))
-      return lessons[0]?.fit === 'name' && !isUnfinished ? (lesson ?? line) : line;
+  if (read?.ok === false && verb !== null) {
+    if (verb.words.length === 0) return action && finishes(action, verb) ? action : line;
+    if (read.from === read.to || (words.length > 0 && !text.endsWith(' '))) return line;
+    if (looksLikeLine(text)) return lessons[0]?.fit === 'name' ? (lesson ?? line) : line;
     return action ?? titled ?? line;
   }
-  if (verb !== null && line !== null) return action ?? line;
   if (action !== undefined) return action;
   if (library === null) return null;
   if (looksLikeLine(text)) return titled ?? line ?? lesson ?? section ?? null;
-  return lesson ?? section ?? (isSearch || library.searchManual === null ? null : line);
+  if (lesson !== undefined || section !== undefined) return lesson ?? section ?? null;
+  return isSearch || library.searchManual === null ? null : line;
 }
 
 function folded(section: Section, most: number, unfolded: readonly string[]): Section {
@@ -195,7 +205,7 @@ const filled = (sections: readonly Section[]): Section[] =>
   sections.filter(({ rows }) => rows.length > 0);
 
 export function listingFor(asked: Asked): Listing {
-  const { text, cursor, isSearch, world, library, unfolded } = asked;
+  const { text, isSearch, library, unfolded } = asked;
   if (text.trim() === '') {
     const all = { id: 'learn', title: t('Learn'), rows: library?.lessons.map(lessonRow) ?? [] };
     const sections = isSearch ? [all] : actionGroups(asked.actions, asked.selected);
@@ -203,14 +213,12 @@ export function listingFor(asked: Asked): Listing {
   }
   const finds = findsFor(asked);
   const lead = leadOf(asked, finds);
-  const { line, read } = finds;
+  const { line, read, words } = finds;
   const hasLine = line !== null && (line === lead || (read?.ok === true && verbIn(text) !== null));
-  const hasVerb = world !== null && verbIn(text.slice(0, cursor).replace(/\S*$/, '')) !== null;
   const section = (id: string, title: string, rows: readonly Row[], most: number): Section =>
     folded({ id, title, rows }, most, unfolded);
   const deeds = finds.actions.map(({ action }) => actionRow(action));
   const doing = section('do', t('Do'), hasLine ? [line, ...deeds] : deeds, isSearch ? 2 : 5);
-  const words = hasVerb && !isSearch ? completionRows(text, cursor, world) : [];
   const lessons = finds.lessons.map(({ item }) => lessonRow(item));
   const learn = section('learn', t('Learn'), lessons, isSearch ? 6 : 2);
   const manual = finds.sections.map(({ item }) => manualRow(item));
