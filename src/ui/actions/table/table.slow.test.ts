@@ -1,0 +1,304 @@
+// Walks the table of actions on several clusters: every action can be reached, says the truth, and has its key in the manual.
+
+import { readFileSync } from 'node:fs';
+import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { readLine } from '../../../lab/console/console.ts';
+import { nextTransaction, storesOf } from '../../../projections/cluster/questions.ts';
+import { mapRegions } from '../../../projections/cluster/region-map.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { ClusterConfig } from '../../../sim/cluster-config.ts';
+import type { Command } from '../../../sim/command.ts';
+import { recorded } from '../../../testing/harness/lab-of.ts';
+import { useNavigation } from '../../navigation/navigate.ts';
+import type { Route } from '../../navigation/route.ts';
+import { staticSession } from '../../static-page/static-page.ts';
+import { noteBar } from '../../viewer/things.ts';
+import { setViewer, useViewer, type Target } from '../../viewer/viewer-store.ts';
+import type { Live } from '../../world/live.ts';
+import { WorldSource } from '../../world/world-source.ts';
+import { choose, takeTool } from '../touch.ts';
+import { perform, type Action } from './action.ts';
+import { actionByShortcut, actionsOn, allActions, generalActions, menuActions } from './table.ts';
+
+const LED = ["wait until {leader('r1')}", 'wait 1s'];
+const WRITTEN = [...LED, 'put ann 1', 'put bob 2', 'wait 1s'];
+const IN_FLIGHT = "wait until {messages().some(m => m.kind == 'heartbeat')}";
+const SPLITS = ['k', 'm', 'p'].flatMap((letter) => [
+  `split ${Array.from({ length: 9 }, (_, i) => letter + i).join(' ')}`,
+  'wait 4s',
+]);
+const ACCOUNTS = ['begin', 'put ann 100', 'put bob 100', 'commit', 'wait 1s'];
+
+const CLUSTERS = {
+  'three stores and a message in flight': [{}, [...WRITTEN, IN_FLIGHT]],
+  'seven stores and many Regions': [{ stores: 7 }, [...WRITTEN, ...SPLITS]],
+  'every kind of fault': [
+    { stores: 5 },
+    [...WRITTEN, 'kill s1', 'pause s2', 'destroy s4', 'isolate s5', 'kill c2', 'wait 3s'],
+  ],
+  'a PD group': [{ settings: { 'pd.members': 3 } }, WRITTEN],
+  'the bank': [{}, [...LED, ...ACCOUNTS, 'split bob --txn', 'wait 2s', 'c2: begin', 'wait 1s']],
+} as const satisfies Record<string, readonly [Partial<ClusterConfig>, readonly string[]]>;
+
+type Name = keyof typeof CLUSTERS;
+
+interface Walked extends Live {
+  /** The commands that actions have given. */
+  readonly given: Command[];
+}
+
+const lives = new Map<Name, Walked>();
+const show = (route: Route): void => useNavigation.setState({ route });
+
+beforeAll(async () => {
+  for (const [name, [config, lines]] of Object.entries(CLUSTERS)) {
+    const records = await recorded(7, config, lines);
+    const given: Command[] = [];
+    const session = Object.assign(staticSession({ records, at: records.at(-1)?.at ?? 0 }), {
+      give: async (command: Command) => {
+        given.push(command);
+        return { ok: true, op: null } as const;
+      },
+    });
+    lives.set(name as Name, { session, source: new WorldSource(session), given });
+  }
+});
+
+afterEach(() => {
+  useViewer.setState(useViewer.getInitialState());
+  useNavigation.setState(useNavigation.getInitialState());
+});
+
+function open(name: Name): Walked {
+  const live = lives.get(name);
+  if (live === undefined) throw new Error(`There is no cluster “${name}”.`);
+  live.given.length = 0;
+  show({ screen: 'bench' });
+  setViewer({ selection: null, pinned: name === 'the bank' ? ['ann', 'bob'] : [] });
+  return live;
+}
+
+/** Everything that can be selected. */
+function thingsIn(world: World): Target[] {
+  const nodes = Object.keys(world.nodes);
+  const [from = 's1'] = storesOf(world);
+  return [
+    ...nodes.map((node) => ({ type: 'node', node }) as const),
+    ...nodes
+      .filter((to) => to !== from)
+      .flatMap((to) => [true, false].map((both) => ({ type: 'link', from, to, both }) as const)),
+    ...mapRegions(world).map(({ id }) => ({ type: 'region', region: id }) as const),
+    ...world.flights.map(({ id }) => ({ type: 'message', id }) as const),
+    ...world.transactions.list.map(({ startTs }) => ({ type: 'transaction', startTs }) as const),
+    { type: 'key', key: 'ann' },
+  ];
+}
+
+const everyAction = (live: Live): Action[] => [
+  ...thingsIn(live.source.world).flatMap((thing) => actionsOn(live, thing)),
+  ...generalActions(live),
+];
+
+const repeated = (words: readonly (string | undefined)[]) =>
+  words.filter((word, i) => word !== undefined && words.indexOf(word) !== i);
+
+describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
+  test('ids are unique, and no two shortcuts clash', () => {
+    const live = open(name);
+    expect(repeated(everyAction(live).map(({ id }) => id))).toEqual([]);
+    expect(repeated(allActions(live).map(({ id }) => id))).toEqual([]);
+    const general = generalActions(live);
+    expect(repeated(general.map(({ shortcut }) => shortcut))).toEqual([]);
+    for (const thing of thingsIn(live.source.world)) {
+      const actions = actionsOn(live, thing);
+      expect(repeated(actions.map(({ shortcut }) => shortcut))).toEqual([]);
+      // A thing may take a general key only to do the same to itself.
+      const taken = actions.flatMap(({ shortcut }) =>
+        general.filter((each) => shortcut !== undefined && each.shortcut === shortcut),
+      );
+      for (const { id } of taken) expect(id).toMatch(/^(tool-.*|stop-start|why|move-money)$/);
+    }
+  });
+
+  test('the palette lists every action of the selection first, and every general one', () => {
+    const live = open(name);
+    const ids = (actions: readonly Action[]) => actions.map(({ id }) => id);
+    for (const thing of thingsIn(live.source.world)) {
+      setViewer({ selection: thing });
+      const own = ids(actionsOn(live, thing));
+      expect(own.length).toBeGreaterThan(2);
+      expect(ids(allActions(live)).slice(0, own.length)).toEqual(own);
+    }
+    expect(ids(allActions(live))).toEqual(expect.arrayContaining(ids(generalActions(live))));
+  });
+
+  test('an action is on its thing’s bar or directly under More, or in one menu', () => {
+    const live = open(name);
+    for (const thing of thingsIn(live.source.world)) {
+      const actions = actionsOn(live, thing);
+      const onBar = actions.filter(({ place }) => place === 'bar');
+      const inMore = actions.filter(({ place }) => place === 'more');
+      expect([...onBar, ...inMore]).toEqual(actions);
+      expect(inMore.filter(({ choiceOf }) => choiceOf !== undefined)).toEqual([]);
+      expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(4);
+      expect([onBar.at(-1)?.label, inMore[0]?.label]).toEqual(['Why?', 'Details']);
+      expect(repeated(actions.map(({ label }) => label))).toEqual([]);
+    }
+    const inMenus = (['cluster', 'panels', 'speed', 'views', 'page'] as const).flatMap((menu) =>
+      menuActions(live, menu),
+    );
+    const own = generalActions(live).filter(({ place }) => place === 'own');
+    expect(inMenus.length + own.length).toBe(generalActions(live).length);
+  });
+
+  test('the console line of each command reads back as that command', () => {
+    const live = open(name);
+    const { world } = live.source;
+    const names = {
+      nodes: Object.keys(world.nodes),
+      regions: mapRegions(world).map(({ id }) => id),
+      nextTransaction: () => nextTransaction(world),
+    };
+    const commands = everyAction(live).flatMap((action) => action.commands ?? []);
+    expect(commands.length).toBeGreaterThan(80);
+    for (const command of commands) {
+      const line = printCommand(command);
+      expect(readLine(line, names), line).toMatchObject({ ok: true, action: { command } });
+    }
+  });
+
+  test('an action on a thing gives the commands that it shows, unless it is unavailable', async () => {
+    const live = open(name);
+    for (const action of everyAction(live).filter(({ thing, commands }) => thing && commands)) {
+      live.given.length = 0;
+      perform(live, action);
+      const wanted = action.unavailable === undefined ? action.commands : [];
+      await expect.poll(() => live.given, { interval: 1, message: action.id }).toEqual(wanted);
+    }
+  });
+});
+
+test('with many Regions, the palette gets the one in focus and those that are named', () => {
+  const live = open('seven stores and many Regions');
+  const ids = mapRegions(live.source.world).map(({ id }) => id);
+  const listed = (text: string) =>
+    new Set(
+      allActions(live, text).flatMap(({ thing }) => (thing?.type === 'region' ? thing.region : [])),
+    );
+  expect(ids.length).toBeGreaterThan(25);
+  expect(listed('')).toEqual(new Set([1]));
+  expect(listed(`merge Region ${ids[3]}`)).toEqual(new Set([1, ids[3]]));
+  expect(allActions(live).length).toBeLessThan(550);
+});
+
+test('a shortcut acts on the selection only while its bar is visible, and never without a cluster', () => {
+  const live = open('three stores and a message in flight');
+  const idOf = (shortcut: string) => actionByShortcut(live, shortcut)?.id;
+  const thing = { type: 'node', node: 'c1' } as const;
+  setViewer({ selection: thing });
+  expect(idOf('K')).toBe('tool-kill');
+  const hide = noteBar(thing);
+  expect([idOf('K'), idOf('D'), idOf('A')]).toEqual(['kill:c1', 'tool-drop', 'align-timers:r1']);
+  show({ screen: 'course' });
+  expect(['K', 'R', 'A', 'Space', 'Shift H', '1'].flatMap((key) => idOf(key) ?? [])).toEqual([]);
+  expect(idOf('Shift D')).toBe('theme');
+  show({ screen: 'bench' });
+  hide();
+  expect(idOf('K')).toBe('tool-kill');
+});
+
+test('a link’s tool asks for the other end', () => {
+  const live = open('three stores and a message in flight');
+  takeTool('cut', 's1');
+  choose(live, { type: 'node', node: 's1' });
+  expect(live.given).toEqual([]);
+  choose(live, { type: 'node', node: 'c1' });
+  expect(live.given.map(printCommand)).toEqual(['partition s1|c1']);
+  expect(useViewer.getState().tool).toBeNull();
+});
+
+test('a cost says what would happen, also to PD', () => {
+  const costOf = (name: Name, id: string) =>
+    everyAction(open(name))
+      .find((action) => action.id === id)
+      ?.cost?.();
+  const plain = 'three stores and a message in flight';
+  expect(['kill:s3', 'pause:s1', 'kill:pd1'].map((id) => costOf(plain, id)?.sentence)).toEqual([
+    'If you kill S3, Region 1 elects a new leader.',
+    'If you pause S1, Region 1 keeps working: 2 of 3 is a majority.',
+    'If you kill PD, no Region stops, but there are no timestamps or moves.',
+  ]);
+  expect(costOf(plain, 'kill:c1')).toBeNull();
+  expect(costOf('a PD group', 'kill:pd1')?.brief).toBe('PD would elect a new leader');
+  expect(costOf('a PD group', 'cut:pd2')?.brief).toBe('PD would keep working');
+});
+
+/** The palette listens for its keys by itself. */
+const PALETTE_KEYS = ['/', 'Ctrl K'];
+
+test('the manual lists exactly the shortcuts of the table', () => {
+  const manual = readFileSync(new URL('../../../manual/workbench.md', import.meta.url), 'utf8');
+  const section = manual.split(/^## /m).find((each) => each.startsWith('Keyboard')) ?? '';
+  const documented = [...section.matchAll(/^\| (.+?) \| /gm)]
+    .flatMap(([, keys = '']) => keys.split(', '))
+    .map((key) => key.replaceAll('`', ''))
+    .filter((key) => !['Key', '---', ...PALETTE_KEYS].includes(key));
+  const inTable = (Object.keys(CLUSTERS) as Name[])
+    .flatMap((name) => everyAction(open(name)))
+    .flatMap(({ shortcut }) => shortcut?.replace(/^\d$/, '1 … 9') ?? [])
+    .filter((key) => !PALETTE_KEYS.includes(key));
+  expect([...new Set(inTable)].toSorted()).toEqual(documented.toSorted());
+});
+
+/** Each control of the earlier layout, with the actions that do its work. A thing's action is named by its verb. */
+const FORMER_CONTROLS: Readonly<Record<string, string>> = {
+  'All tools and Fewer tools': 'workbench first-screen',
+  'Lessons and Operations': 'course',
+  'The five views': 'view-ring view-weave view-map view-chronicle view-spacetime',
+  'The three parts of the map': 'KEYS',
+  'Sharing, presenting and saving': 'share present export save-recording',
+  'Making and changing a cluster': 'new-cluster start-over undo-start-over settings',
+  'Opening a cluster': 'clusters open-recording',
+  'The history menu': 'HIST',
+  'The rules badge': 'panel-rules break-a-rule find-the-harm',
+  'Theme and Help': 'theme help keys',
+  'The guide': 'panel-now hide-side',
+  'What happened': 'panel-activity',
+  'The buttons that change the cluster': 'add-store load gc bank',
+  'Splitting and merging': 'split split-at merge-left merge-right open',
+  'The toolbar’s faults': 'kill restart pause cut tool-kill tool-pause tool-cut tool-drop',
+  'A store’s menu':
+    'disk-slow disk-full disk-almost-full disk-stuck disk-lying skew clock-behind clock-drifts campaign retire destroy what-if lead',
+  'A store’s menu for its Region':
+    'transfer-leader snapshot compact check voter learner remove-peer recover',
+  'A link’s menu': 'cut slow lossy cut-there cut-back cut-both change cut-to slow-to lossy-to',
+  'A message’s menu': 'drop hold delay delay-by duplicate deliver hold-kind hold-from hold-to',
+  'The menus of keys and transactions': 'read versions pin rollback',
+  'The election timers': 'align-timers spread-timers',
+  'Keeping the tool': 'keep-tool cancel',
+  'The chips of faults': 'heal-all heal-network',
+  'The client’s form': 'form-c1 form-c2 add-client move kill-at',
+  'The inspector': 'details panel-details',
+  'Data, as applied': 'view-map',
+  'The logs': 'panel-logs',
+  'The matrix of links': 'panel-links change',
+  'The lists of events, messages and PD': 'panel-events panel-messages panel-pd evict-slow-stores',
+  'The status pill and the hidden heartbeats': 'panel-events',
+  'The legend': 'panel-legend',
+  Why: 'why',
+  'The toasts': 'TOAST',
+  'The buttons for time': 'TIME',
+  'Speed and running on': 'SPEED',
+};
+
+test('every control of the earlier layout has its actions', () => {
+  const actions = (Object.keys(CLUSTERS) as Name[]).flatMap((name) => everyAction(open(name)));
+  const live = open('the bank');
+  show({ screen: 'first' });
+  const verbs = new Set([...actions, ...generalActions(live)].map(({ id }) => id.split(':')[0]));
+  const missing = Object.entries(FORMER_CONTROLS).flatMap(([control, ids]) =>
+    ids.split(' ').flatMap((id) => (verbs.has(id) ? [] : `${control}: ${id}`)),
+  );
+  expect(missing).toEqual([]);
+});
