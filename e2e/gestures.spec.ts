@@ -1,8 +1,18 @@
-// Each thing that a hand can do to a store, a link, a message or the data, in every way that the page has for it.
+// Each action on a store, a link, a message or the data, in every way that the page has for it, and how the bar behaves.
 
-import { expect, test, type Page } from './support/test.ts';
+import { expect, test, type Locator, type Page } from './support/test.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
 import { doEach, openStand, type Act, type Action, type Ways } from './support/action-table.ts';
+import {
+  fromBar,
+  fromClusterMenu,
+  fromMore,
+  menuEntry,
+  showView,
+  sidePanel,
+  statusLine,
+  thingBar,
+} from './support/bench.ts';
 import {
   card,
   choose,
@@ -14,129 +24,111 @@ import {
   press,
   rowOf,
   square,
-  takeTool,
   type,
 } from './support/gestures.ts';
+import { run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
 
 test.describe.configure({ timeout: 480_000 });
 
-const strip = (page: Page, words: string) => page.getByTestId('broken').getByText(words).first();
+const said = (words: RegExp) => (page: Page) => statusLine(page).getByText(words).first();
 
-const tool =
-  (word: string, node: string): Act =>
-  async (page) => {
-    await takeTool(page, word);
-    await card(page, node).click();
-  };
-const entry =
-  (node: string, ...words: (string | RegExp)[]): Act =>
-  (page) =>
-    choose(page, card(page, node), ...words);
+const onBar = (page: Page, name: string) =>
+  thingBar(page).getByRole('button', { name, exact: true });
+
+/** A button of the node's bar, which is also an entry of its menu. */
+const ofBar = (node: string, label: string): Ways => ({
+  button: (page) => fromBar(card(page, node), label),
+  menu: (page) => choose(page, card(page, node), label),
+});
+
+/** The same for an entry under More. */
+const ofMore = (node: string, label: string | RegExp): Ways => ({
+  button: (page) => fromMore(card(page, node), label),
+  menu: (page) => choose(page, card(page, node), label),
+});
+
 const keys =
   (pressed: string): Act =>
   (page) =>
     press(page, pressed);
-const button =
-  (name: string | RegExp): Act =>
-  (page) =>
-    page.getByRole('button', { name }).click();
 
 const NODES: readonly Action[] = [
   {
     name: 'kill a store',
-    button: tool('Kill', 's2'),
-    menu: entry('s2', /^Kill/),
+    ...ofBar('s2', 'Kill'),
     key: keys('k 2'),
     event: { type: 'node/killed', node: 's2', why: 'command' },
     look: (page) => page.getByRole('button', { name: /^S2, down/ }),
   },
   {
     name: 'restart',
-    button: tool('Restart', 's2'),
-    menu: entry('s2', /^Restart/),
+    ...ofBar('s2', 'Restart'),
     key: keys('2 r'),
     event: { type: 'node/booted', node: 's2', incarnation: 2 },
     look: (page) => page.getByRole('button', { name: /^S2, follower/ }),
   },
   {
     name: 'pause',
-    button: tool('Pause', 's2'),
-    menu: entry('s2', /^Pause/),
+    ...ofBar('s2', 'Pause'),
     key: keys('f 2'),
     event: { type: 'node/paused', node: 's2' },
-    look: (page) => page.locator('.card[data-node=s2] [data-mark=paused]'),
+    look: (page) => page.getByRole('button', { name: /^S2, .*paused/ }),
   },
   {
     name: 'resume',
-    button: tool('Pause', 's2'),
-    menu: entry('s2', /^Resume/),
-    key: keys('f 2'),
+    ...ofBar('s2', 'Resume'),
+    key: keys('2 f'),
     event: { type: 'node/resumed', node: 's2' },
     look: (page) => page.getByRole('button', { name: /^S2, follower/ }),
   },
   {
     name: 'destroy',
-    menu: entry('s2', /^Destroy/),
+    ...ofMore('s2', 'Destroy'),
     event: { type: 'node/destroyed', node: 's2' },
-    look: (page) => strip(page, 'S2 lost its disk'),
+    look: said(/destroyed S2/),
   },
-  { name: 'campaign', menu: entry('s2', /^Start an election/), key: keys('2 e') },
+  { name: 'campaign', ...ofMore('s2', 'Start an election'), key: keys('2 e') },
   {
     name: 'slow disk',
-    button: tool('Slow disk', 's2'),
-    menu: entry('s2', 'Disk', /^Slow disk/),
+    ...ofMore('s2', /^Slow U/),
     key: keys('u 2'),
     event: { type: 'disk/fault-set', node: 's2' },
-    look: (page) => strip(page, 'disk of S2 is 200'),
+    look: said(/disk/),
   },
-  ...(['full', 'stuck', 'lying'] as const).map((fault): Action => {
-    const state = fault === 'lying' ? 'lies' : `is ${fault}`;
-    const words = `${fault[0]?.toUpperCase()}${fault.slice(1)} disk`;
-    return {
-      name: `${fault} disk`,
-      button: tool(words, 's2'),
-      menu: entry('s2', 'Disk', new RegExp(`^${words}`)),
-      event: { type: 'disk/fault-set', fault: { type: fault } },
-      look: (page) => strip(page, `disk of S2 ${state}`),
-    };
-  }),
-  {
-    name: 'mend a disk',
-    button: button(/^disk of S2 is stuck/),
-    menu: entry('s2', 'Disk', /^Repair the disk/),
-    key: keys('Shift+H'),
-    look: (page) => strip(page, 'Nothing is broken.'),
-  },
-  { name: 'clock that drifts', menu: entry('s3', 'Clock', /^Clock gains 10 ms/) },
+  ...(['Full', 'Stuck', 'Lying'] as const).map(
+    (label): Action => ({
+      name: `${label.toLowerCase()} disk`,
+      ...ofMore('s2', label),
+      event: { type: 'disk/fault-set', fault: { type: label.toLowerCase() } },
+    }),
+  ),
+  { name: 'mend a disk', ...ofMore('s2', 'Repair the disk'), key: keys('Shift+H') },
+  { name: 'clock that drifts', ...ofMore('s3', /^Clock gains 10\sms/) },
   {
     name: 'clock ahead',
-    button: tool('Skew clock', 's3'),
-    menu: entry('s3', 'Clock', /ahead/),
+    ...ofMore('s3', 'Skew its clock'),
     key: keys('j 3'),
     event: { type: 'node/clock-set', node: 's3', offset: 250_000 },
-    look: (page) => strip(page, 'clock of S3'),
+    look: said(/clock/),
   },
 ];
 
-/** On a square of the table of links. */
-const onSquare =
-  (key: string): Act =>
-  async (page) => {
-    await square(page, 's1>s2').focus();
-    await page.keyboard.press(key);
-  };
+/** Selects a square of the table of links, and presses X. */
+const cutSquare: Act = async (page) => {
+  await square(page, 's1>s2').press('Enter');
+  await page.keyboard.press('x');
+};
 
-/** A tool for links: at the line between two stores, on the link's menu, at their numbers. */
-function onLink(word: string, key: string, named: RegExp): Ways {
-  return {
-    button: async (page) => {
-      await takeTool(page, word);
-      await lane(page, 's1-s2').dispatchEvent('click');
-    },
-    menu: (page) => choose(page, lane(page, 's1-s2'), named),
-    key: keys(`${key} 1 2`),
-  };
-}
+/** On the bar of the line between two stores, in its menu, and by the stores' numbers. */
+const onLink = (label: string, key: string): Ways => ({
+  button: async (page) => {
+    await lane(page, 's1-s2').dispatchEvent('click');
+    await onBar(page, label).click();
+  },
+  menu: (page) => choose(page, lane(page, 's1-s2'), label),
+  key: keys(`${key} 1 2`),
+});
 
 /** In the settings of a link that are open. */
 async function setLink(page: Page): Promise<void> {
@@ -157,24 +149,29 @@ const isCut = (page: Page) => page.getByRole('gridcell', { name: 'S1 to S2, cut'
 const LINKS: readonly Action[] = [
   {
     name: 'cut a link, both ways',
-    ...onLink('Cut', '', /^Cut both ways/),
-    key: onSquare('Shift+Enter'),
+    needsLinks: true,
+    ...onLink('Cut', ''),
+    key: async (page) => {
+      await chooseByKey(page, card(page, 's1'), 'Cut a link to…');
+      await expect(statusLine(page)).toContainText('choose the other end of the link from S1');
+      await press(page, '2');
+    },
     event: { type: 'network/cut', from: 's2', to: 's1' },
     look: isCut,
   },
   {
     name: 'cut a link, one way',
-    button: (page) => square(page, 's1>s2').click(),
-    menu: (page) => choose(page, square(page, 's1>s2'), /^Cut S1 to S2/),
-    key: onSquare('Enter'),
+    button: (page) => fromBar(square(page, 's1>s2'), 'Cut'),
+    menu: (page) => choose(page, lane(page, 's1-s2'), 'Cut only S1 to S2'),
+    key: cutSquare,
     event: { type: 'network/cut', from: 's1', to: 's2' },
     look: isCut,
   },
   {
     name: 'open a link, one way',
-    button: button(/^S1 to S2 cut/),
-    menu: (page) => choose(page, square(page, 's1>s2'), /^Reconnect S1 to S2/),
-    key: onSquare('Enter'),
+    button: (page) => fromBar(square(page, 's1>s2'), 'Reconnect'),
+    menu: (page) => choose(page, lane(page, 's1-s2'), 'Reconnect S1 to S2'),
+    key: cutSquare,
     event: { type: 'network/healed', from: 's1', to: 's2' },
     look: (page) => page.getByRole('gridcell', { name: /^S1 to S2, .*a second/ }),
   },
@@ -192,39 +189,38 @@ const LINKS: readonly Action[] = [
   },
   {
     name: 'isolate',
-    button: tool('Cut', 's1'),
-    menu: entry('s1', /^Cut off/),
+    ...ofBar('s1', 'Cut off'),
     key: keys('x 1'),
     event: { type: 'network/cut', from: 's1', to: 's2' },
-    look: (page) => strip(page, 'S1 is cut off'),
+    look: said(/cut.*S1/),
   },
   {
     name: 'slow link',
-    ...onLink('Slow link', 's', /^Slow: 400 ms/),
+    ...onLink('Slow', 's'),
     event: { type: 'network/link-set', from: 's1', to: 's2', latency: 400_000 },
     look: (page) => page.locator('.link-square[data-way="s1>s2"][data-slow=true]'),
   },
-  { name: 'normal latency', ...onLink('Slow link', 's', /^Normal latency/) },
+  { name: 'normal latency', ...onLink('Normal speed', 's') },
   {
     name: 'lossy link',
-    ...onLink('Lossy link', 'o', /^Lossy: 20%/),
+    ...onLink('Lossy', 'o'),
     event: { type: 'network/link-set', from: 's2', to: 's1', lossPerMillion: 200_000 },
     look: (page) => page.locator('.link-square[data-way="s1>s2"][data-lossy=true]'),
   },
-  { name: 'lose nothing', ...onLink('Lossy link', 'o', /^Stop losing messages/) },
+  { name: 'lose nothing', ...onLink('No loss', 'o') },
   {
     name: 'everything about a link',
     button: async (page) => {
       await square(page, 's1>s2').focus();
-      await page.getByRole('button', { name: 'Set S1 to S2' }).click();
+      await page.getByRole('button', { name: 'Change…' }).click();
       await setLink(page);
     },
     menu: async (page) => {
-      await choose(page, square(page, 's1>s2'), 'Latency, jitter, loss …');
+      await choose(page, square(page, 's1>s2'), 'Latency, jitter and loss…');
       await setLink(page);
     },
     key: async (page) => {
-      await chooseByKey(page, square(page, 's1>s2'), 'Latency, jitter, loss …');
+      await chooseByKey(page, square(page, 's1>s2'), 'Latency, jitter and loss…');
       await setLink(page);
     },
   },
@@ -236,43 +232,40 @@ const LINKS: readonly Action[] = [
     ],
     button: async (page) => {
       await square(page, 's1>s2').focus();
-      await page.getByRole('button', { name: 'Set S1 to S2' }).click();
+      await page.getByRole('button', { name: 'Change…' }).click();
       await page.getByRole('button', { name: /^Lossy Wi-Fi/ }).click();
       await page.getByRole('spinbutton', { name: 'Latency, ms' }).fill('40');
       await page.getByRole('button', { name: 'both ways' }).click();
       await page.getByRole('button', { name: 'Set', exact: true }).click();
     },
     event: { type: 'network/link-set', from: 's2', to: 's1', duplicatePerMillion: 10_000 },
-    look: (page) => strip(page, 'S1–S2 40'),
   },
   {
     name: 'heal all',
-    button: button('Heal everything'),
+    menu: (page) => fromClusterMenu(page, 'Heal everything'),
     key: keys('h'),
     event: { type: 'network/healed', from: 's1', to: 's2' },
-    look: (page) => strip(page, 'Nothing is broken.'),
   },
   {
     name: 'heal one',
-    button: button(/^S1 is cut off/),
-    menu: entry('s1', /^Heal its links/),
+    ...ofBar('s1', 'Reconnect'),
     key: keys('x 1'),
   },
 ];
 
-/** Chooses the message in the list, and presses a button beside its fields. */
-const beside =
-  (word: string | RegExp): Act =>
-  async (page, message) => {
-    await rowOf(page, message).click();
-    await besideFields(page, word);
-  };
+/** Selects a row of the list, and uses the bar on it. */
+async function onRow(row: Locator, label: string): Promise<void> {
+  await row.click();
+  const bar = sidePanel(row.page()).getByRole('toolbar');
+  const isOnBar = ['Drop', 'Hold', 'Release', 'Delay'].includes(label);
+  await bar.getByRole('button', { name: isOnBar ? label : 'More', exact: true }).click();
+  if (!isOnBar) await menuEntry(row.page(), label).click();
+}
 
-const besideFields = (page: Page, word: string | RegExp) =>
-  page
-    .getByRole('group', { name: 'Actions for this message' })
-    .getByRole('button', { name: word, exact: typeof word === 'string' })
-    .click();
+const beside =
+  (label: string): Act =>
+  (page, message) =>
+    onRow(rowOf(page, message), label);
 
 /** The same on the menu of its row. */
 const ofRow =
@@ -290,24 +283,16 @@ function ofAKind(word: string): Required<Ways> {
       .first();
   };
   return {
-    button: async (page) => {
-      await (await row(page)).click();
-      await besideFields(page, word);
-    },
+    button: async (page) => onRow(await row(page), word),
     menu: async (page) => choose(page, await row(page), word),
     key: async (page) => chooseByKey(page, await row(page), word),
   };
 }
 
-const toS1 = ofAKind('Hold MsgHeartbeat to S1');
-
 const MESSAGES: readonly Action[] = [
   {
     name: 'drop',
-    button: async (page, message) => {
-      await takeTool(page, 'Drop');
-      await rowOf(page, message).click();
-    },
+    button: beside('Drop'),
     menu: ofRow(/^Drop/),
     key: async (page, message) => {
       await rowOf(page, message).click();
@@ -315,9 +300,7 @@ const MESSAGES: readonly Action[] = [
     },
     event: { type: 'network/lost', sent: 'MESSAGE', reason: 'dropped' },
     look: (page, message) =>
-      page
-        .locator(`[data-message="${message}"][data-state=lost]`)
-        .getByText('it was dropped on purpose'),
+      page.locator(`[data-message="${message}"][data-state=lost]`).getByText(/dropped/),
   },
   {
     name: 'duplicate',
@@ -328,7 +311,7 @@ const MESSAGES: readonly Action[] = [
   },
   {
     name: 'delay',
-    button: beside(/^Delay/),
+    button: beside('Delay'),
     menu: ofRow(/^Delay/),
     event: { type: 'network/rescheduled', sent: 'MESSAGE' },
     look: (page, message) => rowOf(page, message).getByText('delayed: arrives in'),
@@ -338,9 +321,8 @@ const MESSAGES: readonly Action[] = [
     button: beside('Deliver now'),
     wait: '1ms',
     event: { type: 'network/delivered', sent: 'MESSAGE' },
-    look: (page) => page.getByText('It is not in flight at this moment.'),
+    menu: ofRow('Deliver now'),
   },
-  { name: 'deliver now', menu: ofRow('Deliver now') },
   {
     name: 'hold',
     button: beside('Hold'),
@@ -361,15 +343,14 @@ const MESSAGES: readonly Action[] = [
     ...ofAKind('Hold every MsgHeartbeat'),
     wait: '1s',
     event: { type: 'network/held' },
-    look: (page) => strip(page, 'hold: MsgHeartbeat'),
+    look: said(/MsgHeartbeat/),
   },
-  { name: 'hold a kind of one store', ...ofAKind('Hold MsgHeartbeat from S3') },
-  { name: 'hold a kind to one store', menu: toS1.menu, key: toS1.key },
+  { name: 'hold a kind of one store', ...ofAKind('Hold every MsgHeartbeat from S3') },
+  { name: 'hold a kind to one store', ...ofAKind('Hold every MsgHeartbeat to S1') },
   {
     name: 'release a kind',
-    ...ofAKind('Release MsgHeartbeat from S3'),
+    ...ofAKind('Release every MsgHeartbeat from S3'),
     event: { type: 'network/rescheduled' },
-    look: (page) => strip(page, 'Nothing is broken.'),
   },
   {
     name: 'hold all',
@@ -383,20 +364,21 @@ const MESSAGES: readonly Action[] = [
       await page.keyboard.press('Enter');
     },
   },
-  { name: 'release all', button: button(/^hold: every message/), key: keys('Shift+H') },
+  { name: 'release all', button: (page) => sidePanel(page).getByRole('button', { name: 'Release all' }).click(), key: keys('Shift+H') },
 ];
 
 const DATA: readonly Action[] = [
   {
     name: 'put',
     button: async (page) => {
-      await page.getByRole('textbox', { name: 'Key', exact: true }).fill('ann');
-      await page.getByRole('textbox', { name: 'Value' }).fill('43');
+      await card(page, 'c1').click();
+      await page.getByRole('textbox', { name: 'key' }).fill('ann');
+      await page.getByRole('textbox', { name: 'value' }).fill('43');
       await page.getByRole('button', { name: 'Send', exact: true }).click();
     },
     key: async (page) => {
       await press(page, 'w');
-      await page.keyboard.press('Control+a');
+      await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
       await page.keyboard.type('ann');
       await page.keyboard.press('Tab');
       await page.keyboard.press('Control+a');
@@ -423,4 +405,88 @@ test('what is typed is recorded as the table has it', async ({ page }) => {
     await type(page, here(row?.line));
     expect(await linesSince(page, before)).toEqual([here(row?.recorded ?? row?.line)]);
   }
+});
+
+/** The nodes that the bar lies on. */
+const covered = (page: Page): Promise<string[]> =>
+  thingBar(page).evaluate((bar) => {
+    const a = bar.getBoundingClientRect();
+    return [...document.querySelectorAll('main :is([data-node], [data-cell], [data-key])')]
+      .filter((thing) => {
+        const b = thing.getBoundingClientRect();
+        return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+      })
+      .map((thing) => thing.outerHTML.slice(0, 80));
+  });
+
+test('the bar covers nothing, shows the cost, and holds the shortcuts only while it is visible', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openStand(page);
+  for (const line of ['put ann 1', 'put bob 2', 'wait 1s', 'kill s2']) await run(page, line);
+  for (const node of ['s1', 's2', 'pd1', 's3']) {
+    await card(page, node).click({ position: { x: 20, y: 20 } });
+    await expect(thingBar(page)).toHaveAccessibleName(RegExp(`for ${node.replace('pd1', 'pd')}`, 'i'));
+    expect(await covered(page), node).toEqual([]);
+  }
+  await onBar(page, 'Kill').hover();
+  await expect(page.locator('main')).toContainText(
+    'If you kill S3, Region 1 stops: 1 of 3 is not a majority.',
+  );
+  await onBar(page, 'More').click();
+  await menuEntry(page, 'Retire').hover({ force: true });
+  await expect(page.getByRole('tooltip')).toContainText('Add a store first.');
+  expect(await axeFindings(page, page.getByRole('menu'))).toEqual([]);
+  await page.keyboard.press('Escape');
+  expect(await axeFindings(page, page.locator('.thing-bar'))).toEqual([]);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await expect(thingBar(page)).toBeInViewport({ ratio: 1 });
+  await expect.poll(() => covered(page)).toEqual([]);
+
+  await page.locator('.stage').click({ position: { x: 4, y: 200 } });
+  await expect(thingBar(page)).toBeHidden();
+  await card(page, 's1').dblclick({ position: { x: 20, y: 20 } });
+  await expect(sidePanel(page)).toContainText('Store 1');
+
+  // After Why, K asks for its target.
+  const before = (await commands(page)).length;
+  await fromBar(card(page, 'c1'), 'Why?');
+  await expect(thingBar(page)).toBeHidden();
+  await press(page, 'k');
+  await expect(statusLine(page)).toContainText('Kill: choose a store, a client or PD.');
+  await card(page, 's1').hover();
+  await expect(page.locator('.aim-mark')).toContainText('If you kill S1, Region 1 stops');
+  await press(page, 'Escape');
+  await page.getByRole('button', { name: 'Course', exact: true }).click();
+  await press(page, 'r Shift+H');
+  await page.goBack();
+  expect(await commands(page)).toHaveLength(before);
+
+  const region = page.locator('main [data-region="1"]').first();
+  await fromBar(region, 'Split');
+  await run(page, 'wait 3s');
+  await showView(page, 'All Regions');
+  await fromBar(region, 'Merge into…');
+  expect(await covered(page)).toEqual([]);
+  await menuEntry(page, 'Merge into Region').click();
+  expect(await linesSince(page, before, 2)).toEqual([
+    expect.stringMatching(/split.* bob/),
+    expect.stringMatching(/merge/),
+  ]);
+});
+
+test('a cluster that is made after the bank has the usual form', async ({ page }) => {
+  await openStand(page);
+  const operation = page.getByRole('combobox', { name: 'Operation' });
+  await fromClusterMenu(page, 'Move money');
+  await expect(page.locator('main [data-key=ann]').first()).toBeVisible();
+  await press(page, 'w');
+  await expect(operation).toHaveText('move');
+  await fromClusterMenu(page, 'New cluster');
+  await page.getByRole('dialog').getByRole('button', { name: /^Create|^Start/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await expect(card(page, 's1')).toBeVisible();
+  await press(page, 'w');
+  await expect(operation).toHaveText('put');
 });

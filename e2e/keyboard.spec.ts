@@ -1,14 +1,24 @@
 // Everything without a mouse: time, a write, a kill, a restart, a cut, a heal, the console, help. The focus can always be seen.
 
 import { expect, test, type Page } from './support/test.ts';
+import { printCommand } from '../src/lab/commands/print-command.ts';
+import { fromPanels, statusLine, thingBar } from './support/bench.ts';
+import { card, commands, promptOf } from './support/gestures.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
 
 const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '20s' }), expression);
 
-const line = (page: Page) => page.getByTestId('console-line');
+/** Waits until these are the newest commands of the recording. */
+const recorded = (page: Page, ...lines: (string | RegExp)[]): Promise<void> =>
+  expect
+    .poll(async () => (await commands(page)).slice(-lines.length).map(printCommand))
+    .toEqual(lines.map((line) => (typeof line === 'string' ? line : expect.stringMatching(line))));
 
-const strip = (page: Page) => page.getByTestId('broken');
+async function tabTo(page: Page, selector: string): Promise<void> {
+  for (let i = 0; i < 80 && !(await focusIsIn(page, selector)); i++)
+    await page.keyboard.press('Tab');
+}
 
 test('a run by keyboard alone', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
@@ -18,74 +28,77 @@ test('a run by keyboard alone', async ({ page }) => {
   const before = await page.evaluate(() => window.lab.now());
   await page.keyboard.press('.');
   await expect.poll(() => page.evaluate(() => window.lab.now())).toBeGreaterThan(before);
-  const slider = page.getByRole('slider', { name: 'Speed' });
-  await expect(slider).toHaveAttribute('aria-valuetext', /250/);
+  const speed = () => page.evaluate(() => window.lab.status().speed);
+  expect(await speed()).toBe(250_000);
   await page.keyboard.press('-');
-  await expect(slider).toHaveAttribute('aria-valuetext', /100/);
+  await expect.poll(speed).toBe(100_000);
   await page.keyboard.press('+');
 
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
 
   // A write: W goes to the key, Enter sends.
   await page.keyboard.press('w');
-  await expect(page.getByRole('textbox', { name: 'Key', exact: true })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
   await page.keyboard.press('Control+a');
   await page.keyboard.type('bob');
   await page.keyboard.press('Enter');
-  await expect(line(page)).toContainText('put bob 1');
+  await recorded(page, 'put bob 1');
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
   await page.keyboard.press('Escape');
-  await page.locator('body').press('Tab');
+  await expect(card(page, 'c1')).toBeFocused();
 
   // A store is chosen by its number; K kills it, R brings it back.
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('2');
-  await expect(page.getByRole('heading', { name: 'Store 2, Region 1' })).toBeVisible();
+  await expect(thingBar(page)).toHaveAccessibleName('Actions for S2');
+  await page.keyboard.press('Tab');
+  await expect(thingBar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
+  await expect(page.locator('main')).toContainText('If you kill S2');
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await page.keyboard.press('r');
   await expect(page.getByRole('button', { name: /^S2, (follower|leader|starting)/ })).toBeVisible();
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('heading', { name: 'Store 2, Region 1' })).toBeHidden();
+  await expect(thingBar(page)).toBeHidden();
 
   // Without a chosen store R is the whole sequence: the leader dies, and comes back.
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await page.keyboard.press('r');
-  await expect(line(page)).toContainText(/kill s\d/);
+  await recorded(page, /kill s\d/);
   await expect(page.getByRole('button', { name: /^S\d, down/ })).toHaveCount(1);
   await page.keyboard.press('r');
-  await expect(line(page)).toContainText(/restart s\d/);
+  await recorded(page, /restart s\d/);
   await expect(page.getByRole('button', { name: /^S\d, down/ })).toHaveCount(0);
 
   // E: the time-out of the chosen store is over; L is the event log.
   await page.keyboard.press('1');
   await page.keyboard.press('e');
-  await expect(line(page)).toContainText('campaign s1 r1');
+  await recorded(page, 'campaign s1 r1');
   await page.keyboard.press('l');
   await expect(page.getByRole('region', { name: 'Event log' })).toBeVisible();
   await page.keyboard.press('l');
   await expect(page.getByRole('region', { name: 'Event log' })).toBeHidden();
   await page.keyboard.press('Escape');
+  await expect(thingBar(page)).toBeHidden();
 
   // A tool in hand is pointed at a number; Esc would put it down.
   await page.keyboard.press('x');
-  await expect(strip(page)).toContainText('Cut:');
+  await expect(statusLine(page)).toContainText('Cut:');
   await page.keyboard.press('3');
-  await expect(line(page)).toContainText('isolate s3');
-  await expect(strip(page)).toContainText('S3 is cut off');
+  await recorded(page, 'isolate s3');
   await page.keyboard.press('h');
-  await expect(line(page)).toContainText('heal');
+  await recorded(page, 'heal');
   await page.keyboard.press('f');
-  await expect(strip(page)).toContainText('Pause:');
+  await expect(statusLine(page)).toContainText('Pause:');
   await page.keyboard.press('Escape');
-  await expect(strip(page)).toContainText('Nothing is broken.');
+  await expect(statusLine(page)).not.toContainText('Pause:');
 
   // The console, then help.
   await page.keyboard.press('/');
-  await page.keyboard.type('pause s1');
+  await promptOf(page).fill('pause s1');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('button', { name: /^S1, .*paused/ })).toBeVisible();
-  await page.keyboard.press('Escape');
+  await expect(promptOf(page)).toBeHidden();
   await page.keyboard.press('?');
   const heading = (name: string) => page.getByRole('heading', { name, exact: true });
   await expect(heading('Keyboard')).toBeFocused();
@@ -118,10 +131,9 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   const leader = await page.evaluate(() => window.lab.run('get a'));
   expect(leader).toMatchObject({ ok: true });
   await page.keyboard.press('k');
-  await expect(strip(page)).toContainText('Kill:');
+  await expect(statusLine(page)).toContainText('Kill:');
   await page.keyboard.press('1');
-  await expect(line(page)).toContainText('kill s1');
-  await expect(strip(page)).toContainText('S1 is down');
+  await recorded(page, 'kill s1');
 
   // Drop: the list opens with the tool; Enter drops the row in focus.
   await page.keyboard.press('d');
@@ -129,63 +141,53 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   const rows = list.locator('.message-row:not([data-state=lost])');
   if ((await rows.count()) === 0) await until(page, 'messages().length > 0');
   await expect(rows.first()).toBeVisible();
-  for (let i = 0; i < 80 && !(await focusIsIn(page, '.message-row')); i++)
-    await page.keyboard.press('Tab');
+  await tabTo(page, '.message-row');
   const dropped = await page.evaluate(
     () => (document.activeElement as HTMLElement).dataset['message'],
   );
   await page.keyboard.press('Enter');
-  await expect(line(page)).toContainText(`drop ${dropped}`);
-  await expect(list.locator('[data-state=lost]').first()).toContainText(
-    'it was dropped on purpose',
-  );
+  await recorded(page, `drop ${dropped}`);
+  await expect(list.locator('[data-state=lost]').first()).toContainText('dropped');
   await page.keyboard.press('v');
   await expect(list).toBeHidden();
 
-  // The menu of a store, by its dots; the menu key is a key of the browser.
-  for (let i = 0; i < 80 && !(await focusIsIn(page, '[aria-label="Actions for S2"]')); i++)
-    await page.keyboard.press('Tab');
+  // Enter selects a store, Tab leads to its bar, and the arrows move along it.
+  await tabTo(page, 'main [data-node=s2]');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('menu', { name: 'Store 2' })).toBeVisible();
-  await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('menuitem', { name: /^Kill/ })).toBeFocused();
-  await page.keyboard.press('ArrowDown');
-  await expect(page.getByRole('menuitem', { name: /^Pause/ })).toBeFocused();
+  await expect(thingBar(page)).toBeVisible();
+  await page.keyboard.press('Tab');
+  await expect(thingBar(page).getByRole('button', { name: 'Kill' })).toBeFocused();
+  await page.keyboard.press('ArrowRight');
+  await expect(thingBar(page).getByRole('button', { name: 'Pause' })).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(line(page)).toContainText('pause s2');
-  await expect(page.getByRole('button', { name: 'Actions for S2' })).toBeFocused();
+  await recorded(page, 'pause s2');
+  await page.keyboard.press('Escape');
+  await expect(card(page, 's2')).toBeFocused();
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menuitem', { name: /^Resume/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // The squares: arrows move, Enter cuts one way, with Shift both ways.
-  for (let i = 0; i < 80 && !(await focusIsIn(page, '[role=gridcell]')); i++)
-    await page.keyboard.press('Tab');
+  // Among the squares of the links, the arrows move, Enter selects, and X cuts.
+  await fromPanels(page, 'Links');
+  await tabTo(page, '.link-square');
   const place = () => page.evaluate(() => (document.activeElement as HTMLElement).dataset['way']);
-  expect(await place()).toBe('s1>s2');
+  await page.locator('.link-square[data-way="s1>s2"]').focus();
   await page.keyboard.press('ArrowDown');
   expect(await place()).toBe('s3>s2');
   await page.keyboard.press('Enter');
-  await expect(line(page)).toContainText('cut s3 s2');
+  await page.keyboard.press('x');
+  await recorded(page, 'cut s3 s2');
   await expect(page.getByRole('gridcell', { name: 'S3 to S2, cut' })).toBeFocused();
 
   // Heal: everything that is broken, by one press.
-  await expect(strip(page)).toContainText('S3 to S2 cut');
   await page.keyboard.press('Shift+H');
-  await expect(line(page)).toContainText('heal · restart s1 · resume s2');
-  await expect(strip(page)).toContainText('Nothing is broken.');
+  await recorded(page, 'heal', 'restart s1', 'resume s2');
 
   // Look back, and come back to now.
-  const banner = page.getByRole('region', { name: 'Looking back' });
+  const back = statusLine(page).getByRole('button', { name: 'Back to now' });
   await page.keyboard.press(',');
-  await expect(banner).toContainText('the cluster is at');
-  const back = banner.getByRole('button', { name: 'Back to now' });
-  for (let i = 0; i < 200; i++) {
-    if (await back.evaluate((button) => button === document.activeElement)) break;
-    await page.keyboard.press('Tab');
-  }
-  await page.keyboard.press('Enter');
-  await expect(banner).toBeHidden();
+  await back.press('Enter');
+  await expect(back).toBeHidden();
 
   // Share: where the clipboard is closed, the link stands in a dialog.
   await page.evaluate(() =>
@@ -203,9 +205,11 @@ const focusIsIn = (page: Page, selector: string): Promise<boolean> =>
 
 test('keys are not taken from a field', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
-  await page.getByRole('textbox', { name: 'Value' }).fill('');
+  await page.keyboard.press('w');
+  await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
+  await page.getByRole('textbox', { name: 'value' }).fill('');
   await page.keyboard.type('k. h/');
-  await expect(page.getByRole('textbox', { name: 'Value' })).toHaveValue('k. h/');
+  await expect(page.getByRole('textbox', { name: 'value' })).toHaveValue('k. h/');
   await expect(page.getByRole('button', { name: 'Stop time' })).toBeVisible();
 });
 

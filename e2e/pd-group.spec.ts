@@ -2,6 +2,7 @@
 // journal is the one that Node computes, also after a reload.
 
 import type { Recording } from '../src/sim/recording.ts';
+import { showView, sidePanel, thingBar } from './support/bench.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { inNode } from './support/recordings.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -20,18 +21,13 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
 
   await page.keyboard.press('k');
   await member(page, 'pd1').click();
-  await expect(page.locator('.rail')).toContainText('PD has no leader.');
+  await expect(sidePanel(page)).toContainText('PD has no leader.');
   await run(page, "wait until {seen('pd/lease-awaited')}");
   await shootThemes(page, 'pd-ring-election');
   for (const line of ['wait until {pdLeader()}', 'restart pd1', 'wait 1s', 'split m', 'wait 2s'])
     await run(page, line);
 
-  await page
-    .getByRole('radio', { name: 'Weave' })
-    .or(page.getByRole('tab', { name: 'Weave' }))
-    .or(page.getByRole('button', { name: 'Weave', exact: true }))
-    .first()
-    .click();
+  await showView(page, 'All Regions');
   await expect(page.locator('.pd-row')).toContainText(/PD[23] leads PD/);
   await shootThemes(page, 'pd-weave');
   await member(page, 'pd1').focus();
@@ -39,7 +35,7 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
   await page.keyboard.press('f');
   await expect(member(page, 'pd1')).toHaveAccessibleName('Placement driver PD1, paused');
   await member(page, 'pd2').click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /Cut off from all/ }).click();
+  await page.getByRole('menuitem', { name: /^Cut off/ }).click();
   await run(page, 'wait 3s');
   await expect(page.locator('.pd-row')).toContainText('It needs 2 of its 3 members');
   expect(await axeFindings(page, page.locator('.pd-row'))).toEqual([]);
@@ -87,7 +83,7 @@ test('with a worker and a database for each member, the hash is Node’s, also a
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
-  test('a finger opens a member’s menu, and uses a tool on it', async ({ page }) => {
+  test('a finger opens a member’s menu, and kills it with a second tap', async ({ page }) => {
     await openStopped(page, '?seed=7&pds=3&host=one&storage=memory');
     await run(page, "wait until {leader('r1')}");
     const box = await member(page, 'pd2').boundingBox();
@@ -104,9 +100,12 @@ test.describe('on a phone', () => {
     await run(page, 'wait 2s');
     await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, leader');
 
-    await page.getByRole('button', { name: 'Faults' }).tap();
-    await page.getByRole('button', { name: 'Kill', exact: true }).tap();
     await member(page, 'pd2').tap();
+    const kill = thingBar(page).getByRole('button', { name: 'Kill' });
+    await kill.tap();
+    await expect(page.locator('main')).toContainText('If you kill PD2, PD elects a new leader.');
+    await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, leader');
+    await kill.tap();
     await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, down');
   });
 });

@@ -1,15 +1,16 @@
-// Things that hands do, each by button, menu and key. Whichever it is, the recording has the line of the common table
+// Actions, each done by its bar, by the right-click menu and by its key. Whichever way it is, the recording has the line of the common table
 // (src/testing/fixtures/same-line.ts), the journal has the event, and the page shows it.
 
 import { expect, test, type Locator, type Page } from './test.ts';
 import type { LoomEvent } from '../../src/sim/record.ts';
 import { must } from '../../src/base/assert.ts';
 import { SAME_LINES, STAND } from '../../src/testing/fixtures/same-line.ts';
+import { fromPanels } from './bench.ts';
 import { commands, linesSince, messageInList } from './gestures.ts';
 import { openStopped, run } from './live-page.ts';
 import { shootThemes } from './shots.ts';
 
-/** By hand. Gets the id of a heartbeat under way, where the deed is about messages. */
+/** By hand. It gets the id of a heartbeat in flight if the action is about messages. */
 export type Act = (page: Page, message: string) => Promise<void>;
 
 export interface Ways {
@@ -22,6 +23,8 @@ export interface Action extends Ways {
   /** Its row in the table; or any name, where `lines` says what it leaves. */
   readonly name: string;
   readonly lines?: readonly string[];
+  /** It uses the squares in the drawer. */
+  readonly needsLinks?: boolean;
   /** How long time goes on afterwards. */
   readonly wait?: string;
   /** A part of an event that the journal then holds; `MESSAGE` as `sent`. */
@@ -47,6 +50,7 @@ function waysOf(action: Action, turn: number, share: Share): (keyof Ways)[] {
 /** Performs every action in this share of its ways, each time from the same instant. */
 export async function doEach(page: Page, actions: readonly Action[], share: Share): Promise<void> {
   await openStand(page);
+  if (actions.some(({ needsLinks }) => needsLinks)) await fromPanels(page, 'Links');
   const start = await page.evaluate(() => window.lab.export());
   for (const [turn, action] of actions.entries())
     for (const way of waysOf(action, turn, share))
@@ -73,7 +77,6 @@ async function does(page: Page, action: Action, act: Act, way: string): Promise<
   await act(page, message);
   const what = `${action.name}: ${way}`;
   expect(await linesSince(page, before, lines.length), what).toEqual(lines.map(here));
-  await expect(page.getByTestId('console-line'), what).toContainText(here(lines[0] ?? ''));
   if (action.wait !== undefined) await run(page, `wait ${action.wait}`);
 
   if (action.event !== undefined) {

@@ -1,8 +1,9 @@
-// What a person does with the hands: picks up a tool, opens a menu, presses keys, types; and what the recording says of it.
+// What a person does by hand, such as opening a menu or pressing keys, and what the recording then holds.
 
 import { expect, type Page } from 'playwright/test';
 import { printCommand } from '../../src/lab/commands/print-command.ts';
 import type { Command } from '../../src/sim/command.ts';
+import { menuEntry } from './bench.ts';
 
 export async function commands(page: Page): Promise<readonly Command[]> {
   const text = await page.evaluate(() => window.lab.export());
@@ -44,28 +45,19 @@ export async function press(page: Page, keys: string): Promise<void> {
   for (const key of keys.split(' ')) await page.keyboard.press(key);
 }
 
-/** A tool from the bar or from its menu. */
-export async function takeTool(page: Page, word: string): Promise<void> {
-  const button = page.getByRole('group', { name: 'Faults' }).getByRole('button', { name: word });
-  if ((await button.count()) > 0) return button.first().click();
-  await page.getByRole('button', { name: 'More tools' }).click();
-  await page.getByRole('menuitem', { name: word }).click();
-}
-
 export const card = (page: Page, node: string) =>
-  page.locator(`:is(.card, .side-card, .partition-card)[data-node=${node}]`);
+  page.locator(`main [data-node=${node}]`).first();
 export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pair}"] .lane-hit`);
 export const square = (page: Page, way: string) => page.locator(`.link-square[data-way="${way}"]`);
 
-/** An entry of the menu of something on the page. */
+/** Chooses an entry of the menu that a right-click opens on a thing. */
 export async function choose(
   page: Page,
   target: ReturnType<Page['locator']>,
-  ...entries: (RegExp | string)[]
+  entry: RegExp | string,
 ): Promise<void> {
   await target.first().dispatchEvent('contextmenu', { clientX: 500, clientY: 300, bubbles: true });
-  for (const entry of entries)
-    await page.getByRole('menuitem', { name: entry, exact: typeof entry === 'string' }).click();
+  await menuEntry(page, entry).click();
 }
 
 /** The same by keyboard alone: the menu of what has the focus, arrows, Enter. */
@@ -76,7 +68,7 @@ export async function chooseByKey(
 ): Promise<void> {
   await target.first().focus();
   await page.keyboard.press('Shift+F10');
-  const wanted = page.getByRole('menuitem', { name: entry, exact: true });
+  const wanted = menuEntry(page, entry);
   await expect(wanted).toBeVisible();
   for (let i = 0; i < 40; i++) {
     if (await wanted.evaluate((item) => item === document.activeElement)) break;
