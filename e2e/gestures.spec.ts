@@ -96,13 +96,11 @@ const NODES: readonly Action[] = [
     event: { type: 'disk/fault-set', node: 's2' },
     look: said(/disk/),
   },
-  ...(['Full', 'Stuck', 'Lying'] as const).map(
-    (label): Action => ({
-      name: `${label.toLowerCase()} disk`,
-      ...ofMore('s2', label),
-      event: { type: 'disk/fault-set', fault: { type: label.toLowerCase() } },
-    }),
-  ),
+  ...(['Full', 'Stuck', 'Lying'] as const).map((label): Action => ({
+    name: `${label.toLowerCase()} disk`,
+    ...ofMore('s2', label),
+    event: { type: 'disk/fault-set', fault: { type: label.toLowerCase() } },
+  })),
   { name: 'mend a disk', ...ofMore('s2', 'Repair the disk'), key: keys('Shift+H') },
   { name: 'clock that drifts', ...ofMore('s3', /^Clock gains 10\sms/) },
   {
@@ -364,7 +362,11 @@ const MESSAGES: readonly Action[] = [
       await page.keyboard.press('Enter');
     },
   },
-  { name: 'release all', button: (page) => sidePanel(page).getByRole('button', { name: 'Release all' }).click(), key: keys('Shift+H') },
+  {
+    name: 'release all',
+    button: (page) => sidePanel(page).getByRole('button', { name: 'Release all' }).click(),
+    key: keys('Shift+H'),
+  },
 ];
 
 const DATA: readonly Action[] = [
@@ -427,7 +429,9 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
   for (const line of ['put ann 1', 'put bob 2', 'wait 1s', 'kill s2']) await run(page, line);
   for (const node of ['s1', 's2', 'pd1', 's3']) {
     await card(page, node).click({ position: { x: 20, y: 20 } });
-    await expect(thingBar(page)).toHaveAccessibleName(RegExp(`for ${node.replace('pd1', 'pd')}`, 'i'));
+    await expect(thingBar(page)).toHaveAccessibleName(
+      RegExp(`for ${node.replace('pd1', 'pd')}`, 'i'),
+    );
     expect(await covered(page), node).toEqual([]);
   }
   await onBar(page, 'Kill').hover();
@@ -484,7 +488,10 @@ test('a cluster that is made after the bank has the usual form', async ({ page }
   await press(page, 'w');
   await expect(operation).toHaveText('move');
   await fromClusterMenu(page, 'New cluster');
-  await page.getByRole('dialog').getByRole('button', { name: /^Create|^Start/ }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Create|^Start/ })
+    .click();
   await expect(page.getByRole('dialog')).toBeHidden();
   await expect(card(page, 's1')).toBeVisible();
   await press(page, 'w');

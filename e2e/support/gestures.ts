@@ -45,8 +45,7 @@ export async function press(page: Page, keys: string): Promise<void> {
   for (const key of keys.split(' ')) await page.keyboard.press(key);
 }
 
-export const card = (page: Page, node: string) =>
-  page.locator(`main [data-node=${node}]`).first();
+export const card = (page: Page, node: string) => page.locator(`main [data-node=${node}]`).first();
 export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pair}"] .lane-hit`);
 export const square = (page: Page, way: string) => page.locator(`.link-square[data-way="${way}"]`);
 

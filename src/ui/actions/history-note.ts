@@ -61,3 +61,6 @@ export function noteDone(session: Session, how: How, done: Read<Switched>): void
   if (done.ok) noteSwitch(session, how, done);
   else showNotice({ text: done.reason, ...REFUSED });
 }
+
+export const openHistory = async (session: Session, number: number): Promise<void> =>
+  noteDone(session, 'opened', await session.histories.open(number));

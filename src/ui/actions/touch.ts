@@ -9,7 +9,7 @@ import { closeSheet, closeSide, showSide, usePanels } from '../viewer/panels.ts'
 import { isSameThing } from '../viewer/things.ts';
 import { select, setViewer, useViewer, type Target, type Tool } from '../viewer/viewer-store.ts';
 import type { Live } from '../world/live.ts';
-import { commandsOf, costOf, cutCommands, toolTargets } from './tool-work.ts';
+import { commandsOf, costOf, toolTargets } from './tool-work.ts';
 import { actAll } from './tools.ts';
 
 export const EMPTY_HAND = { tool: null, toolKept: false, toolEnd: null } as const;
@@ -73,16 +73,6 @@ export const chooseMessage = (live: Live, id: string): void =>
 export function showDetails(live: Live, thing: Target): void {
   selectThing(live, thing);
   if (isOnBench(routeNow())) showSide('details');
-}
-
-/** Uses the tool in hand on one direction of a link, or else cuts or reconnects it. With Shift it is both directions. */
-export function touchLink(
-  live: Live,
-  { from, to }: { readonly from: NodeId; readonly to: NodeId },
-  both: boolean,
-): void {
-  const target = { type: 'link', from, to, both } as const;
-  if (!touch(live, target, both)) give(live, cutCommands(live.source.world, target));
 }
 
 /** What Esc does: it puts the tool down, or else clears the selection, or else returns the side panel to Now. */

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 
-export type DialogName = 'new-cluster' | 'clusters' | 'settings' | 'export';
+export type DialogName = 'new-cluster' | 'clusters' | 'settings' | 'export' | 'histories';
 
 export const useDialog = create<{ readonly open: DialogName | null }>()(() => ({ open: null }));
 

@@ -7,13 +7,14 @@ import { openDialog } from '../../viewer/dialogs.ts';
 import type { Live } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { chooseRecording, saveRecording, startOver } from '../cluster-files.ts';
+import { undoStartOver } from '../say-done.ts';
 import type { Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
 
 const SHOW = { place: 'cluster', section: 'show' } as const;
 const MANAGE = { place: 'cluster', section: 'manage' } as const;
 
-export function clusterActions({ source }: Live): Action[] {
+export function clusterActions({ session, source }: Live): Action[] {
   const { scene } = useScene.getState();
   const settings: Action = {
     ...MANAGE,
@@ -28,7 +29,7 @@ export function clusterActions({ source }: Live): Action[] {
     ...clusterChanges(source.world, scene !== null),
     settings,
     // A lesson's cluster is not one of the visitor's own.
-    ...(scene === null ? ownClusterActions() : []),
+    ...(scene === null ? ownClusterActions(session.state().cluster?.canUndo === true) : []),
   ];
 }
 
@@ -72,7 +73,7 @@ function showActions(isChallenge: boolean): Action[] {
   ];
 }
 
-const ownClusterActions = (): Action[] => [
+const ownClusterActions = (canUndo: boolean): Action[] => [
   {
     ...MANAGE,
     id: 'start-over',
@@ -80,6 +81,16 @@ const ownClusterActions = (): Action[] => [
     icon: 'restart',
     hint: t('Starts this cluster again with the same seed. You can undo it.'),
     run: ({ session }) => void startOver(session),
+  },
+  {
+    ...MANAGE,
+    // The status line offers it only until the next notice, so the menu keeps it for as long as it works.
+    place: canUndo ? 'cluster' : 'own',
+    id: 'undo-start-over',
+    label: t('Undo start over'),
+    icon: 'undo',
+    unavailable: canUndo ? undefined : t('This cluster has not started over.'),
+    run: ({ session }) => void undoStartOver(session),
   },
   {
     ...MANAGE,

@@ -1,8 +1,15 @@
 // The actions that lead to another screen, or change how the page looks.
 
 import { t } from '../../../language/translate.ts';
-import { openHelp, openList, routeNow, setMode } from '../../navigation/navigate.ts';
-import { isOnBench, kindOf } from '../../navigation/route.ts';
+import {
+  isPackaged,
+  navigate,
+  openHelp,
+  openList,
+  routeNow,
+  setMode,
+} from '../../navigation/navigate.ts';
+import { isOnBench, kindOf, type Route } from '../../navigation/route.ts';
 import { setTheme, useViewer } from '../../viewer/viewer-store.ts';
 import { chooseScreen, openWorkbench } from '../cluster-screen.ts';
 import type { Action } from './action.ts';
@@ -60,5 +67,35 @@ export function pageActions(): Action[] {
       run: () => openHelp('workbench.md#keyboard'),
     },
     other,
+    ...(isPackaged() ? [] : doorActions()),
+  ];
+}
+
+/** The two doors of the course, and the teachers' pages behind one of them. */
+function doorActions(): Action[] {
+  const door = (id: string, label: string, route: Route): Action => ({
+    ...OWN,
+    id,
+    label,
+    icon: 'book',
+    run: () => navigate(route),
+  });
+  return [
+    { ...door('operators', t('For operators'), { screen: 'operators' }), keywords: ['Operations'] },
+    {
+      ...door('teachers', t('For teachers'), { screen: 'teachers' }),
+      keywords: [
+        'Open a lesson from a file',
+        'Open a rule exercise',
+        'Save what I did',
+        'Your own lessons',
+      ],
+    },
+    door('handouts', t('Handouts'), { screen: 'teachers', page: 'handouts' }),
+    door('class-links', t('Class links'), { screen: 'teachers', page: 'links' }),
+    door('hand-ins', t('Hand-ins'), { screen: 'teachers', page: 'hand-ins' }),
+    door('assignments', t('Assignments'), { screen: 'teachers', page: 'assignments' }),
+    door('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
+    door('write-lesson', t('Write a lesson'), { screen: 'editor' }),
   ];
 }

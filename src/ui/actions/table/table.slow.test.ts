@@ -24,10 +24,7 @@ import { actionByShortcut, actionsOn, allActions, generalActions, menuActions } 
 const LED = ["wait until {leader('r1')}", 'wait 1s'];
 const WRITTEN = [...LED, 'put ann 1', 'put bob 2', 'wait 1s'];
 const IN_FLIGHT = "wait until {messages().some(m => m.kind == 'heartbeat')}";
-const SPLITS = ['k', 'm', 'p'].flatMap((letter) => [
-  `split ${Array.from({ length: 9 }, (_, i) => letter + i).join(' ')}`,
-  'wait 4s',
-]);
+const SPLITS = ['load append 20/s for 14s', 'wait 18s'];
 const ACCOUNTS = ['begin', 'put ann 100', 'put bob 100', 'commit', 'wait 1s'];
 
 const CLUSTERS = {
@@ -186,7 +183,7 @@ test('with many Regions, the palette gets the one in focus and those that are na
     new Set(
       allActions(live, text).flatMap(({ thing }) => (thing?.type === 'region' ? thing.region : [])),
     );
-  expect(ids.length).toBeGreaterThan(25);
+  expect(ids.length).toBeGreaterThan(12);
   expect(listed('')).toEqual(new Set([1]));
   expect(listed(`merge Region ${ids[3]}`)).toEqual(new Set([1, ids[3]]));
   expect(allActions(live).length).toBeLessThan(550);
@@ -254,13 +251,13 @@ test('the manual lists exactly the shortcuts of the table', () => {
 /** Each control of the earlier layout, with the actions that do its work. A thing's action is named by its verb. */
 const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'All tools and Fewer tools': 'workbench first-screen',
-  'Lessons and Operations': 'course',
+  'Lessons and Operations': 'course operators',
   'The five views': 'view-ring view-weave view-map view-chronicle view-spacetime',
-  'The three parts of the map': 'KEYS',
+  'The three parts of the map': 'keys-map keys-versions keys-client-map',
   'Sharing, presenting and saving': 'share present export save-recording',
   'Making and changing a cluster': 'new-cluster start-over undo-start-over settings',
   'Opening a cluster': 'clusters open-recording',
-  'The history menu': 'HIST',
+  'The history menu': 'histories',
   'The rules badge': 'panel-rules break-a-rule find-the-harm',
   'Theme and Help': 'theme help keys',
   'The guide': 'panel-now hide-side',
@@ -287,9 +284,13 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'The status pill and the hidden heartbeats': 'panel-events',
   'The legend': 'panel-legend',
   Why: 'why',
-  'The toasts': 'TOAST',
-  'The buttons for time': 'TIME',
-  'Speed and running on': 'SPEED',
+  'The toasts': 'undo what-if',
+  'The buttons for time': 'run-time step step-back',
+  'Speed and running on':
+    'faster slower hurry next-notable previous-notable run-until zoom-in zoom-out',
+  'The event counter': 'panel-events',
+  'The teachers’ pages': 'handouts class-links hand-ins assignments gradebook',
+  'One’s own lessons and exercises': 'write-lesson teachers',
 };
 
 test('every control of the earlier layout has its actions', () => {

@@ -22,6 +22,7 @@ import type { Action, MenuName } from './action.ts';
 import { keyActions, transactionActions } from './client-actions.ts';
 import { clusterActions } from './cluster-actions.ts';
 import { handActions } from './hand-actions.ts';
+import { historyActions } from './history-actions.ts';
 import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
 import { oneRegionActions } from './one-region-actions.ts';
@@ -52,6 +53,7 @@ function benchActions(live: Live): Action[] {
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
     evictionAction(live.source.world),
     ...timeActions(live),
+    ...historyActions(live),
     ...pageActions(),
     ...handActions(live),
   ];

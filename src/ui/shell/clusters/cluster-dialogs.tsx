@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { saveRecording } from '../../actions/cluster-files.ts';
+import { HistoriesDialog } from '../../controls/histories/histories-dialog.tsx';
 import { SettingsDialog } from '../../controls/raft/settings-dialog.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
@@ -22,6 +23,7 @@ export function ClusterDialogs() {
         onClose={closeDialog}
         onNew={() => openDialog('new-cluster')}
       />
+      {open === 'histories' && <HistoriesDialog onClose={closeDialog} />}
       <ExportDialog open={open === 'export'} />
     </>
   );

@@ -1,0 +1,35 @@
+// The actions on a cluster's histories. Their menu appears once there are two.
+
+import { historyName } from '../../../lab/histories/history.ts';
+import { t } from '../../../language/translate.ts';
+import { openDialog } from '../../viewer/dialogs.ts';
+import type { Live } from '../../world/live.ts';
+import { openHistory } from '../history-note.ts';
+import type { Action } from './action.ts';
+
+const OWN = { place: 'own', section: 'histories', icon: 'branch' } as const;
+
+export function historyActions({ session }: Live): Action[] {
+  const { histories } = session.state();
+  const others = histories.filter(
+    ({ kind, undone, live }) => kind === 'earlier' && undone === undefined && !live,
+  );
+  return [
+    ...others.map((history): Action => ({
+      ...OWN,
+      id: `history-${history.number}`,
+      label: t('Go to {history}', { history: historyName(history) }),
+      run: () => void openHistory(session, history.number),
+    })),
+    {
+      ...OWN,
+      id: 'histories',
+      label: t('Name, share or delete histories'),
+      unavailable:
+        histories.length < 2
+          ? t('There is only one history. Act in the past to start another.')
+          : undefined,
+      run: () => openDialog('histories'),
+    },
+  ];
+}
