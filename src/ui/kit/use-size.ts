@@ -49,12 +49,15 @@ export function enlargeType(scale: number): void {
 /** How large type is drawn: 1, or more for a projector. */
 export const typeScale = (): number => type;
 
+/** Whether the window is as narrow as a phone. It is false where there is no window. */
+export const isPhoneNow = (): boolean => globalThis.innerWidth / type < 900;
+
 /** The kinds of screen, by the room that there is for type of this size. */
 function kindNow() {
   const width = innerWidth / type;
   const height = innerHeight / type;
   return {
-    phone: width < 900,
+    phone: isPhoneNow(),
     /** The road runs down the page, because three chapters do not fit side by side. */
     verticalRoad: width < 1200,
     /** Bars use short labels, and columns give up their margins. */

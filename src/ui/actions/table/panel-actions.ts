@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { IconName } from '../../kit/icon.tsx';
+import { isPhoneNow } from '../../kit/use-size.ts';
 import {
   closeAllPanels,
   showSide,
@@ -37,6 +38,15 @@ export function panelActions(panels: Panels): Action[] {
     isOn: panels.drawer.includes(part),
     run: () => toggleDrawer(part),
   });
+  const hideSide: Action = {
+    id: 'hide-side',
+    label: panels.isSideHidden ? t('Show the side panel') : t('Hide the side panel'),
+    icon: 'panels',
+    place: 'panels',
+    section: 'close',
+    shortcut: '\\',
+    run: toggleSideHidden,
+  };
   return [
     side('now', t('Now'), 'clock'),
     side('details', t('Details of the selection'), 'list'),
@@ -71,14 +81,7 @@ export function panelActions(panels: Panels): Action[] {
       run: () => toggleSide('legend'),
     }),
     side('rules', t('The rules that Loom checks'), 'check', { place: 'own' }),
-    {
-      id: 'hide-side',
-      label: panels.isSideHidden ? t('Show the side panel') : t('Hide the side panel'),
-      icon: 'panels',
-      place: 'panels',
-      section: 'close',
-      shortcut: '\\',
-      run: toggleSideHidden,
-    },
+    // A phone's side panel is a sheet, which its headline opens and closes.
+    ...(isPhoneNow() ? [] : [hideSide]),
   ];
 }

@@ -26,6 +26,8 @@ export interface BarPlace {
 const GAP = 10;
 /** How far the bar may move along the thing's edge, or away from it, to find a free place. */
 const REACH = 96;
+/** Further away, a column would look like a part of the picture. */
+const COLUMN_REACH = 24;
 const STEP = 12;
 
 const overlap = (a: Box, b: Box): boolean =>
@@ -76,7 +78,7 @@ export function placeBar(around: Surroundings): BarPlace | null {
   for (let away = 0; away <= REACH; away += STEP) {
     const rows = [...edge(row, !isLow, away), ...edge(row, isLow, away), ...beside(row, away)];
     const columns =
-      column === null
+      column === null || away > COLUMN_REACH
         ? []
         : [...edge(column, isLow, away), ...edge(column, !isLow, away), ...beside(column, away)];
     const found = [...rows, ...columns].find(({ x, y, isColumn }) =>

@@ -22,7 +22,8 @@ export function thingBox(frame: Element, element: Element | null): Box | null {
 }
 
 /** Lines may pass under the bar, and messages move on. */
-const PASSING = '[data-link], [data-message], [data-passing], .thing-bar, .aim-mark, style, title';
+const PASSING =
+  '[data-link], [data-message], [data-passing], .thing-bar, .thing-note, .aim-mark, style, title';
 const SOLID = `${THINGS}, button, input, select, canvas, table, [role="slider"], [role="button"], .st-picture, .drawer`;
 
 /** The boxes of everything that the bar must not cover: things, controls and text. */

@@ -47,7 +47,8 @@ function placeOf(
   }
   const stage = boxIn(frame, frame.querySelector('.stage') ?? frame);
   const height = form.parentElement?.offsetHeight ?? 0;
-  const below = box === null ? stage.y + MARGIN : box.y + box.height + MARGIN;
+  // A phone has little room, so there the form takes the place of the card.
+  const below = box === null ? stage.y + MARGIN : box.y + (phone ? 0 : box.height + MARGIN);
   const top = box === null || below + height <= clientHeight ? below : box.y - MARGIN - height;
   return {
     left: Math.max(MARGIN, Math.min(box?.x ?? 0, clientWidth - form.offsetWidth - 2 * MARGIN)),

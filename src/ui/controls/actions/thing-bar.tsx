@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef, useState, type CSSProperties, type RefObjec
 import { equalPlain } from '../../../base/plain.ts';
 import { elementOf } from '../../actions/thing-element.ts';
 import type { Box } from '../../kit/geometry.ts';
-import { typeScale, useScreenKind } from '../../kit/use-size.ts';
+import { typeScale, useScreenKind, type Size } from '../../kit/use-size.ts';
 import { usePalette } from '../../viewer/palette-store.ts';
 import { thingId, thingOf, useFormWanted } from '../../viewer/things.ts';
 import { select, useViewer, type Target } from '../../viewer/viewer-store.ts';
@@ -71,9 +71,11 @@ interface BarProps {
   readonly touched: RefObject<Element | null>;
 }
 
-/** `head` is the row above the picture. On a phone, `docked` takes room from the picture instead. */
+/** `head` is the row above the picture. A phone uses the `foot` of the picture, or takes that room from it with `docked`. */
 interface Placed extends BarPlace {
-  readonly where: 'thing' | 'head' | 'docked';
+  readonly where: 'thing' | 'head' | 'foot' | 'docked';
+  /** The note about an action covers no data beside the bar. */
+  readonly hasNoteRoom: boolean;
   /** The middle of the thing, from the bar's start. */
   readonly tip: number;
   readonly isRight: boolean;
@@ -87,7 +89,7 @@ function Bar({ frame, thing, touched }: BarProps) {
   const { phone } = useScreenKind();
   const bar = useRef<HTMLDivElement>(null);
   const element = useRef<Element | null>(null);
-  const last = useRef<{ seen: unknown; at: number; row: Surroundings['row'] } | null>(null);
+  const last = useRef<{ seen: unknown; at: number; row: Size } | null>(null);
   const [placed, setPlaced] = useState<Placed | null>(null);
   useBarFocus(bar, element);
   useMeasuring(frame, () => {
@@ -118,6 +120,7 @@ function Bar({ frame, thing, touched }: BarProps) {
       ref={bar}
       className="thing-bar"
       data-where={placed?.where}
+      data-column={placed?.isColumn}
       data-above={placed?.isAbove}
       data-right={placed?.isRight}
       style={(style ?? undefined) as CSSProperties | undefined}
@@ -125,7 +128,8 @@ function Bar({ frame, thing, touched }: BarProps) {
       <ThingButtons
         thing={thing}
         isColumn={placed?.isColumn === true}
-        isNamed={placed?.where === 'head'}
+        isNamed={placed !== null && placed.where !== 'thing'}
+        noteBelow={phone || placed?.hasNoteRoom === false ? frame : undefined}
       />
     </div>
   );
@@ -136,7 +140,7 @@ function areaOf(frame: Element, phone: boolean): Box {
   return { x: margin, y: 2, width: frame.clientWidth - 2 * margin, height: frame.clientHeight - 4 };
 }
 
-function columnOf(tools: Element): Surroundings['row'] {
+function columnOf(tools: Element): Size {
   const scale = typeScale();
   const buttons = tools.querySelectorAll('button').length;
   return {
@@ -149,18 +153,40 @@ function columnOf(tools: Element): Surroundings['row'] {
 function placeOf(frame: Element, around: Surroundings, width: number): Placed {
   const { thing, area, row, column } = around;
   const near = placeBar(around);
-  const head = frame.querySelector('.stage-head');
-  const isDocked = column === null || head === null;
-  const named = { ...around, row: { ...row, width: Math.max(width, row.width) } };
-  const place =
-    near ??
-    (isDocked
-      ? { x: 0, y: 0, isColumn: false, isAbove: true }
-      : placeInHead(boxIn(frame, head), named));
+  if (near !== null) {
+    const isRight = near.x + row.width / 2 > area.width * 0.6;
+    const size = near.isColumn && column !== null ? column : row;
+    return {
+      ...near,
+      where: 'thing',
+      isRight,
+      hasNoteRoom: isFree(noteBox(near, size, isRight), around),
+      tip: thing === null ? 0 : Math.round(thing.x + thing.width / 2 - near.x),
+    };
+  }
+  const away = { tip: 0, isRight: false, hasNoteRoom: false };
+  const head = column === null ? null : frame.querySelector('.stage-head');
+  if (head !== null) {
+    const named = { ...around, row: { ...row, width: Math.max(width, row.width) } };
+    return { ...away, ...placeInHead(boxIn(frame, head), named), where: 'head' };
+  }
+  const foot = { x: area.x, y: area.y + area.height - row.height - FOOT_GAP };
+  const where = isFree({ ...foot, ...row }, around) ? 'foot' : 'docked';
+  const place = where === 'foot' ? foot : { x: 0, y: 0 };
+  return { ...away, ...place, isColumn: false, isAbove: false, where };
+}
+
+const FOOT_GAP = 6;
+
+/** The room that a usual note needs: one long line beside a row, or a few short ones beside a column. */
+function noteBox({ x, y, isAbove, isColumn }: BarPlace, bar: Size, isRight: boolean): Box {
+  const scale = typeScale();
+  const width = (isColumn ? 220 : 420) * scale;
+  const height = (isColumn ? 64 : 18) * scale;
   return {
-    ...place,
-    where: near === null ? (isDocked ? 'docked' : 'head') : 'thing',
-    tip: thing === null ? 0 : Math.round(thing.x + thing.width / 2 - place.x),
-    isRight: place.x > area.width / 2,
+    x: isRight ? x + bar.width - width : x,
+    y: isAbove ? y - height : y + bar.height,
+    width,
+    height,
   };
 }

@@ -2,6 +2,7 @@
 
 import { Toolbar } from 'radix-ui';
 import { Fragment, useEffect, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
 import { t } from '../../../language/translate.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { actionsOn } from '../../actions/table/table.ts';
@@ -23,12 +24,14 @@ interface Props {
   readonly isNamed?: boolean;
   /** It is false where a Why button with more words stands beside the bar. */
   readonly hasWhy?: boolean;
+  /** The note would cover data beside the bar, so it goes below this element, over the status line. */
+  readonly noteBelow?: Element | undefined;
   /** General actions that end More. */
   readonly more?: readonly Action[];
 }
 
 export function ThingButtons(props: Props) {
-  const { thing, isColumn = false, isNamed = false, hasWhy = true, more = [] } = props;
+  const { thing, isColumn = false, isNamed = false, hasWhy = true, noteBelow, more = [] } = props;
   const id = thingId(thing);
   const name = useModel((world) => thingName(world, thing), [id]);
   const actions = useActions((live) => actionsOn(live, thing));
@@ -41,6 +44,11 @@ export function ThingButtons(props: Props) {
   const firstOfChoice = (action: Action) =>
     onBar.find(({ choiceOf }) => choiceOf === action.choiceOf) === action;
   const buttons = onBar.filter((action) => action.choiceOf === undefined || firstOfChoice(action));
+  const note = (
+    <div className="thing-note" aria-live="polite">
+      {asking.pointed && <ActionNote action={asking.pointed} isAsked={asking.isAsked} />}
+    </div>
+  );
   return (
     <div className="thing-buttons">
       <Toolbar.Root
@@ -75,9 +83,7 @@ export function ThingButtons(props: Props) {
           <Icon name="down" />
         </BarMenu>
       </Toolbar.Root>
-      <div className="thing-note" aria-live="polite">
-        {asking.pointed && <ActionNote action={asking.pointed} isAsked={asking.isAsked} />}
-      </div>
+      {noteBelow === undefined ? note : createPortal(note, noteBelow)}
     </div>
   );
 }

@@ -9,8 +9,6 @@ import { useLive } from '../../world/live.ts';
 
 export interface AtPoint {
   readonly shiftKey: boolean;
-  readonly x?: number;
-  readonly y?: number;
 }
 
 /** For `data-tool-on`: what the tool in hand can be used on. */

@@ -42,7 +42,7 @@ export const LanesView = memo(function LanesView(props: LanesViewProps) {
             <path
               className="lane-hit"
               d={curveOf(middle(there, back))}
-              onClick={({ shiftKey, clientX: x, clientY: y }) => onChoose(a, b, { shiftKey, x, y })}
+              onClick={(event) => onChoose(a, b, event)}
             />
           </g>
         );
