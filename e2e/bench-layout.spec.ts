@@ -80,6 +80,8 @@ async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
   for (const { name, open, shows = '.bench .stage' } of states) {
     await page.setViewportSize(SIZES[0]);
     await open(page);
+    // A resting pointer would open an explanation over whatever comes to lie under it.
+    await page.mouse.move(-1, -1);
     for (const size of SIZES) {
       await page.setViewportSize(size);
       for (const { kind, what } of await faultsWith(inspector, { name, press: [], shows }))

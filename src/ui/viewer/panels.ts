@@ -70,6 +70,7 @@ export const closeSheet = (): void => usePanels.setState({ isSheetOpen: false })
 export const toggleDrawer = (part: DrawerPart): void =>
   usePanels.setState(({ drawer }) => ({
     drawer: drawer.includes(part) ? drawer.filter((each) => each !== part) : [...drawer, part],
+    isSheetOpen: false,
   }));
 
 export const closeAllPanels = (): void =>

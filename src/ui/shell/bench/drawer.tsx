@@ -4,6 +4,7 @@ import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { typeScale, useScreenKind } from '../../kit/use-size.ts';
 import { LinksPart, LogsPart } from '../../panel/drawer-parts.tsx';
+import { usePalette } from '../../viewer/palette-store.ts';
 import { usePanels } from '../../viewer/panels.ts';
 
 const USUAL_HEIGHT = 280;
@@ -15,9 +16,11 @@ export function Drawer() {
   const { phone } = useScreenKind();
   const parts = usePanels(({ drawer }) => drawer);
   const height = usePanels(({ drawerHeight }) => drawerHeight ?? USUAL_HEIGHT);
+  const isSheetOpen = usePanels((panels) => panels.isSheetOpen);
+  const isTyping = usePalette(({ opened }) => opened !== null);
   const ref = useRef<HTMLDivElement>(null);
-  if (parts.length === 0) return null;
-  // A phone has room for only the part that was opened last.
+  // A phone has room for only what was opened last: the sheet, the palette, or one part.
+  if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
   const shown = phone ? parts.slice(-1) : parts;
   // The style sheet keeps room for the picture, so the height on the screen may be less than the one that is stored.
   const box = () => ref.current?.getBoundingClientRect() ?? new DOMRect();
