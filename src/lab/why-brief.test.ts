@@ -109,3 +109,19 @@ test('a lossy link says so between two losses', async () => {
     /^You made the link between S1 and S2 lose 10%/,
   );
 });
+
+test('of two slow disks, the one that completed the majority is named', async () => {
+  const lab = await after(['disk s2 slow 400ms', 'disk s3 slow 800ms', 'put a 1', DONE]);
+  expect(await said(lab, 'why op 2')).toMatch(/^You slowed S2’s disk by 400 ms/);
+});
+
+test('a disk that is slower by a millisecond does not hold up a Region', async () => {
+  const lab = await after(['kill s2', 'disk s3 slow 1ms', 'wait 100ms']);
+  expect((await whyOf(lab, 'why r1')).brief.question).toBe('Why does S1 lead Region 1?');
+});
+
+test('a read behind its client’s transfer waits its turn', async () => {
+  const lab = await after(['begin', 'put x 5', 'put y 5', 'commit', DONE]);
+  await runAll(lab, ['move 1 x y &', 'get ann &', DONE]);
+  expect(await said(lab, 'why op 7')).toMatch(/^You asked c1 to move 1 .* its earlier request/);
+});

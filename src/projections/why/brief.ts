@@ -114,10 +114,13 @@ export function reasonSentence(
     because === null ? statement : t('{statement}, because {because}', { statement, because });
   return more === 0
     ? asSentence(whole)
-    : t('{whole} (and {more, plural, one {one more cause} other {# more causes}}).', {
-        whole,
-        more,
-      });
+    : t(
+        '{whole} (and {more, plural, one {one more cause} =2 {two more causes} other {# more causes}}).',
+        {
+          whole,
+          more,
+        },
+      );
 }
 
 /** A step that says who acted, as it reads in that voice. */

@@ -2,7 +2,14 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { Delay } from './delays.ts';
-import { besides, disturbances, suspectsIn, type Suspect } from './suspects.ts';
+import {
+  besides,
+  commandOf,
+  disturbances,
+  nodesNamed,
+  suspectsIn,
+  type Suspect,
+} from './suspects.ts';
 import type { Slice } from './time-bar.ts';
 
 export interface Dearest {
@@ -35,7 +42,9 @@ function longestOf(charges: readonly Charge[]): Charge | undefined {
 
 function suspectsOf(delay: Delay): Suspect[] {
   const all = disturbances(suspectsIn(delay.causes));
-  const [first] = all;
+  const first =
+    all.find(({ cause }) => nodesNamed(commandOf(cause)).some((node) => node === delay.slowest)) ??
+    all[0];
   return first === undefined ? [] : [first, ...besides(first, all)];
 }
 

@@ -3,10 +3,10 @@
 import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import type { DiskFault } from '../../sim/disk.ts';
-import { SETTINGS, type SettingName } from '../../tikv/config.ts';
+import { microsOf, SETTINGS, type SettingName } from '../../tikv/config.ts';
 import { brokenName } from '../rules/mutation-words.ts';
 import type { GivenCommand } from '../state/acts.ts';
-import { commas, duration, nameIn, namesIn } from '../state/format.ts';
+import { commas, counted, duration, nameIn, namesIn } from '../state/format.ts';
 import { actorSubject, type Voice } from '../wording/voice.ts';
 import { actWords } from './acts.ts';
 
@@ -89,13 +89,22 @@ function diskWords(fault: DiskFault, actor: string, node: string): string {
 /** Null where the event list's line is short enough. */
 function networkWords(given: GivenCommand, actor: string): string | null {
   const { command } = given;
+  if ('latency' in command && command.latency <= microsOf(SETTINGS['network.latency'].teach))
+    return null;
   switch (command.type) {
     case 'partition': {
       const [first = [], ...others] = command.oneWay
         ? command.groups
         : command.groups.toSorted((a, b) => a.length - b.length);
       const nodes = namesIn(given, first);
+      const count = others.flat().length;
       if (others.length > 1) return null;
+      if (count > 3)
+        return t('{actor} cut {nodes} off from {count} other nodes', {
+          actor,
+          nodes,
+          count: counted(count),
+        });
       return t('{actor} cut {nodes} off from {others}', {
         actor,
         nodes,
@@ -120,6 +129,13 @@ function networkWords(given: GivenCommand, actor: string): string | null {
         nodes: namesIn(given, [command.a, command.b]),
         latency: duration(command.latency),
       });
+    case 'hold-kind':
+      return command.kind === null && command.from !== null && command.to === null
+        ? t('{actor} held back every message from {node}', {
+            actor,
+            node: nameIn(given, command.from),
+          })
+        : null;
     case 'drop':
       return t('{actor} dropped a message from {node}', {
         actor,

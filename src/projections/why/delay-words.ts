@@ -70,6 +70,8 @@ export function delayEffect(asked: Asked, journey: Journey, delay: Delay, spent:
       );
     case 'conflict':
       return t('{client} had to start over after a conflict', { client });
+    case 'queue':
+      return waited(t('its earlier request to end'));
     case 'network':
       return t('{client} spent {time} on round trips', { client, time });
     case 'retry':

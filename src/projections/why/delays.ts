@@ -1,14 +1,16 @@
 // What an operation waited for at each moment, and the causes behind each wait.
 
 import type { JournalRecord } from '../../sim/record.ts';
+import { isRaw } from '../../tikv/client/request.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { pdNode } from '../cluster/pd-group.ts';
+import { storeOfPeer } from '../cluster/region.ts';
 import { hasFailed, type Call } from './calls.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';
 import { leaderGaps, type LeaderGap } from './leader-gaps.ts';
-import { noMajority } from './majority.ts';
+import { noMajority, regionAt } from './majority.ts';
 import {
   diskTroubles,
   linkTroubles,
@@ -17,9 +19,9 @@ import {
   stopsOf,
   whyStopped,
 } from './obstacles.ts';
-import type { Course } from './operations.ts';
+import { operation, type Course } from './operations.ts';
 import { pdOutages } from './pd-leadership.ts';
-import { during, type Asked, type RecordOf, type Span } from './search.ts';
+import { during, isOf, last, type Asked, type Member, type RecordOf, type Span } from './search.ts';
 import { isRaised } from './settings.ts';
 import { commandOf, disturbances, suspectsIn } from './suspects.ts';
 
@@ -38,6 +40,7 @@ export const DELAY_KINDS = [
   'merge',
   'region',
   'conflict',
+  'queue',
   'network',
   'retry',
 ] as const;
@@ -50,6 +53,8 @@ export interface Delay extends Span {
   /** The node that did not answer. */
   readonly node?: NodeId;
   readonly gap?: LeaderGap;
+  /** Of several slow stores, the one whose answer completed the majority. */
+  readonly slowest?: NodeId | null;
 }
 
 /** An operation's records, with the top of its tree of causes. */
@@ -68,6 +73,7 @@ export function delaysOf(asked: Asked, journey: Journey): Delay[] {
   const others = [
     ...pauses(asked, journey),
     ...recoveries(asked, journey),
+    ...queueing(asked, journey),
     ...lockWaits(asked, journey),
     ...journey.calls.flatMap((call) => callDelays(asked, journey, call)),
     ...journey.waits.map((wait) => backoff(asked, journey, wait)),
@@ -90,6 +96,21 @@ function pauses(asked: Asked, { client, span }: Journey): Delay[] {
       const causes = whyStopped(asked, stop, client);
       return { kind: 'paused', from: stop.at, to: resumed?.at ?? span.to, causes };
     });
+}
+
+/** A request waits until its client has finished an earlier step of a transaction. */
+function queueing(asked: Asked, { client, op, span, routes }: Journey): Delay[] {
+  const begun = routes[0]?.at ?? span.to;
+  const earlier = last(
+    asked,
+    'client/op-ended',
+    begun,
+    ({ id, event }) => id.node === client && event.op < op,
+  );
+  if (earlier === null || earlier.at <= span.from || isRaw(earlier.event.request)) return [];
+  return [
+    { kind: 'queue', from: span.from, to: earlier.at, causes: operation(asked, earlier.event.op) },
+  ];
 }
 
 function recoveries(asked: Asked, { causes, span }: Journey): Delay[] {
@@ -228,8 +249,20 @@ function storeDelay(asked: Asked, { node, region }: Call, span: Span): Delay | n
       : [...regionWaits(asked, region, span), ...diskTroubles(asked, node, span, SLOW_DISK)];
   const type = disturbances(suspectsIn(causes)).map(({ cause }) => commandOf(cause)?.type)[0];
   if (type === undefined) return null;
-  if (type === 'disk') return { kind: 'disk', ...span, causes };
-  return { kind: others.length > 0 ? 'majority' : 'merge', ...span, node, causes };
+  const delay = { ...span, causes, slowest: lastAwaited(asked, { store: node, region }, span) };
+  if (type === 'disk') return { kind: 'disk', ...delay };
+  return { kind: others.length > 0 ? 'majority' : 'merge', ...delay, node };
+}
+
+/** The store whose disk write let a leader commit during this time. */
+function lastAwaited(asked: Asked, leader: Member, span: Span): NodeId | null {
+  const committed = during(asked, 'raft/committed', span, isOf(leader)).at(-1);
+  if (committed === undefined) return null;
+  const instant = { from: committed.at, to: committed.at };
+  const [ack] = during(asked, 'raft/progress-changed', instant, isOf(leader));
+  return ack === undefined
+    ? leader.store
+    : storeOfPeer(regionAt(asked, leader, ack.at), ack.event.peer);
 }
 
 const BY_ERROR: Readonly<Record<string, DelayKind>> = {

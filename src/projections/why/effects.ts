@@ -7,6 +7,7 @@ import { nameIn, nodeName, shown } from '../state/format.ts';
 import type { Cause, CauseKind } from './cause.ts';
 import { lastElection } from './elections.ts';
 import type { Asked } from './search.ts';
+import { commandOf } from './suspects.ts';
 
 /** The effect that is nearest to the question. Null if no cause on the way says more than the question does. */
 export function effectAlong(asked: Asked, path: readonly Cause[]): string | null {
@@ -42,7 +43,10 @@ const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
   sent: none,
   routine: none,
   'last-heard': none,
-  campaign: (_, store) => t('{store} started an election', { store }),
+  campaign: ({ because }, store) =>
+    because().some((each) => commandOf(each)?.type === 'campaign')
+      ? null
+      : t('{store} started an election', { store }),
   elected: electedEffect,
   'stepped-down': ({ record }, node) =>
     isPdNode(record.id.node)

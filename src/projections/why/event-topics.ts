@@ -10,7 +10,7 @@ import type { Root } from './cause.ts';
 import { ofKind } from './delays.ts';
 import { event as eventCauses } from './events.ts';
 import { newest, withId, type Asked } from './search.ts';
-import { suspectsIn } from './suspects.ts';
+import { suspectsIn, workAmong } from './suspects.ts';
 import type { Topic } from './topics.ts';
 
 export function messageTopic(asked: Asked, id: RecordId, answer: Root): Topic {
@@ -19,18 +19,41 @@ export function messageTopic(asked: Asked, id: RecordId, answer: Root): Topic {
   const lost = newest(asked, 'network/lost', ({ event }) => sameId(event.sent, id));
   if (lost !== null) return { ...lossTopic(asked, lost), answer };
   if (sent === null) return { question: t('Why was this message sent?'), answer };
-  const values = {
-    from: nameIn(world, sent.event.from),
-    message: rpcName(sent.event.message),
-    to: nameIn(world, sent.event.to),
-  };
-  const { from, message, to } = values;
-  return {
+  const from = nameIn(world, sent.event.from);
+  const to = nameIn(world, sent.event.to);
+  const message = rpcName(sent.event.message);
+  const topic = {
     question: t('Why did {from} send {message} to {to}?', { from, message, to }),
     answer,
-    orElse: t('{from} sent this message for it', { from }),
-    ...routine(answer),
   };
+  if (sent.event.from.startsWith('c'))
+    return { ...topic, effect: t('{from} needed this call for that', { from }) };
+  // Whatever else held an operation up is not why one of its calls was answered.
+  if (sent.event.to.startsWith('c'))
+    return {
+      ...topic,
+      causes: workAmong(answer.because()).slice(-1),
+      effect: t('{from} answered one of its calls', { from }),
+    };
+  return { ...topic, ...reaction(asked, sent, answer), ...routine(answer) };
+}
+
+/** A node that acts on a message has its reason in that message. What led to the message is only history. */
+function reaction({ world }: Asked, record: JournalRecord, answer: Root): Partial<Topic> {
+  const [first] = answer.because();
+  const trigger = first?.kind === 'sent' ? first.record.event : null;
+  if (trigger?.type !== 'network/sent') return {};
+  const from = nameIn(world, trigger.from);
+  const message = rpcName(trigger.message);
+  const plain =
+    record.event.type === 'network/delivered'
+      ? t('{from} had sent {message}', { from, message })
+      : t('{node} was acting on {message} from {from}', {
+          node: nameIn(world, trigger.to),
+          message,
+          from,
+        });
+  return { plain, isDecided: true };
 }
 
 const lossTopic = (asked: Asked, lost: JournalRecord): Omit<Topic, 'answer'> => ({
@@ -59,6 +82,7 @@ export function eventTopic(asked: Asked, n: number, answer: Root): Topic {
     region: 'region' in event && typeof event.region === 'number' ? event.region : null,
     concerns: (violation) =>
       violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
+    ...reaction(asked, record, answer),
     ...routine(answer),
     ...knownEvent(asked, record),
   };

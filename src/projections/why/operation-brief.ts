@@ -5,7 +5,7 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 
 import { whyWords } from '../clients/failure-words.ts';
 import { endedWords } from '../clients/outcome-words.ts';
-import { nodeName, seconds } from '../state/format.ts';
+import { nameIn, nodeName, seconds } from '../state/format.ts';
 import { blameAmong, blameOn, withEffect, withLongTimeout, type Blame } from './blame.ts';
 import { chosenSteps, stepAt, stepOf } from './brief-steps.ts';
 import { reasonOf, type Brief, type BriefStep, type Reason } from './brief.ts';
@@ -21,7 +21,7 @@ import { endOf, symptomOf, turnsOf } from './operation-steps.ts';
 import { courseOf, operationCauses } from './operations.ts';
 import { requestOf } from './requests.ts';
 import { culpritFor, harmStep, strayIn } from './rule-causes.ts';
-import { last, type Asked, type RecordOf } from './search.ts';
+import { during, last, type Asked, type RecordOf } from './search.ts';
 import { isRaised, settingClause, settingRoot } from './settings.ts';
 import { commandOf } from './suspects.ts';
 import {
@@ -116,6 +116,23 @@ const requestStep = (asked: Asked, { op, started, bar }: Measured): BriefStep | 
   return started && stepAt(started, t('{client} began it.', { client: nodeName(started.id.node) }));
 };
 
+const readOf = (
+  asked: Asked,
+  { client, span }: Journey,
+): RecordOf<'raftstore/read-served'> | null =>
+  during(asked, 'raftstore/read-served', span, ({ event }) => event.client === client).at(-1) ??
+  null;
+
+function servedStep(asked: Asked, journey: Journey): BriefStep | null {
+  const read = readOf(asked, journey);
+  if (read === null) return null;
+  const sentence = t(
+    '{path, select, local {{store} answered from its lease.} replica {{store} answered as a follower.} other {{store} answered as the leader.}}',
+    { path: read.event.path, store: nodeName(read.id.node) },
+  );
+  return stepAt(read, sentence);
+}
+
 /** Something happened to it that the rules forbid. */
 function harmed(asked: Asked, measured: Measured): Answer | null {
   if (ofKind(measured.causes, 'lost-entry').length > 0) return null;
@@ -138,7 +155,13 @@ function harmed(asked: Asked, measured: Measured): Answer | null {
     ...chosenSteps({
       root,
       symptom: harm.record.n === end.n ? end : harmStep(harm),
-      turns: [...stray, ...(isLater ? [end] : []), ...election, request],
+      turns: [
+        ...stray,
+        ...(isLater ? [end] : []),
+        ...election,
+        servedStep(asked, measured),
+        request,
+      ],
       end: isLater ? null : end,
     }),
   };
@@ -311,12 +334,19 @@ function calm(asked: Asked, measured: Measured): Answer {
   return { reason, bar, ...chosenSteps({ root: request, symptom: null, turns, end }) };
 }
 
-function calmWords(asked: Asked, { ended, calls, client: node, bar, span }: Measured): string {
+function calmWords(asked: Asked, measured: Measured): string {
+  const { ended, calls, client: node, bar } = measured;
   const client = nodeName(node);
   if (ended === null)
     return t('Nothing has gone wrong so far: {client} is waiting for an answer', { client });
   if (ended.event.outcome.status !== 'ok')
     return endedWords(client, { ...ended.event, unseen: [] });
+  const slow = calls.find(({ isSlow }) => isSlow);
+  if (slow !== undefined)
+    return t('No fault explains this, but {node} took {time} to answer', {
+      node: nameIn(asked.world, slow.node),
+      time: seconds(lengthOf(slow)),
+    });
   const stores = calls.filter(({ region }) => region !== null);
   const [only, ...more] = stores;
   if (only === undefined)
@@ -329,12 +359,7 @@ function calmWords(asked: Asked, { ended, calls, client: node, bar, span }: Meas
       count: calls.length,
     });
   const store = nodeName(only.node);
-  const read = last(
-    asked,
-    'raftstore/read-served',
-    span.to,
-    ({ at, event }) => at >= span.from && event.client === node,
-  );
+  const read = readOf(asked, measured);
   if (read === null || bar.operation === 'write')
     return t('Nothing went wrong: {store} had to get it onto a majority of the disks', { store });
   if (read.event.path === 'local')

@@ -33,9 +33,9 @@ function exchangeOf({ sent, node, refusal, repliedAt }: Call): Exchange {
     const words = REPLIES[refusal.event.error.type]?.() ?? t('“Not now.”');
     return { ...ends, isAnswered: true, isRefused: true, words };
   }
-  return repliedAt === null
-    ? { ...ends, isAnswered: false, isRefused: true, words: t('No answer') }
-    : { ...ends, isAnswered: true, isRefused: false, words: t('A late answer') };
+  // The step shows the moment of the call, when even a late answer had not left.
+  const words = repliedAt === null ? t('No answer') : t('No answer yet');
+  return { ...ends, isAnswered: false, isRefused: repliedAt === null, words };
 }
 
 /** The first sign that the operation was held up by this wait. */
@@ -48,7 +48,11 @@ export function symptomOf(
   const [met] = delay.kind === 'lock' || delay.kind === 'conflict' ? delay.causes : [];
   if (met !== undefined) return stepOf(asked, met);
   const hindered = journey.calls.filter(
-    (call) => call.to >= delay.from && (hasFailed(call) || call.isSlow || call.repliedAt === null),
+    (call) =>
+      call.to >= delay.from &&
+      (delay.kind === 'pd') === (call.region === null) &&
+      (delay.node ?? call.node) === call.node &&
+      (hasFailed(call) || call.isSlow || call.repliedAt === null),
   );
   // A store that says no shows more than one that is down, unless the silence itself took long.
   const call = hindered.find(({ refusal, isSlow }) => refusal !== null || isSlow) ?? hindered[0];

@@ -159,6 +159,7 @@ const LABELS: Readonly<Record<DelayKind, (nodes: readonly NodeId[]) => string>> 
   merge: () => t('waiting for a merge'),
   region: () => t('finding the Region'),
   conflict: () => t('starting over'),
+  queue: () => t('waiting its turn'),
   network: () => t('crossing the network'),
   retry: () => t('backing off'),
 };

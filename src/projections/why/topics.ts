@@ -14,6 +14,7 @@ import { txnLabel } from '../transactions/txn-words.ts';
 import type { Cause, Root } from './cause.ts';
 import { gapEffect } from './delay-words.ts';
 import { ofKind } from './delays.ts';
+import { electionTimeout } from './elections.ts';
 import { eventTopic, messageTopic } from './event-topics.ts';
 import { leaderGaps } from './leader-gaps.ts';
 import { noMajority } from './majority.ts';
@@ -21,7 +22,7 @@ import { outages } from './obstacles.ts';
 import { mentions } from './rule-causes.ts';
 import { present, type Asked, type Member } from './search.ts';
 import type { WhySubject } from './subject.ts';
-import { commandOf, isWork, suspectsIn } from './suspects.ts';
+import { workAmong } from './suspects.ts';
 
 export interface Topic {
   readonly question: string;
@@ -113,7 +114,15 @@ function downTopic(asked: Asked, id: NodeId, answer: Root): Topic | null {
   return { question: t('Why is {node} down?', { node }), answer, causes, effect };
 }
 
-const HOLD_UPS = ['no-majority', 'disk-wait', 'frozen', 'recovery-wait', 'recovery-stage'] as const;
+const HOLD_UPS = ['disk-wait', 'frozen', 'recovery-wait', 'recovery-stage'] as const;
+
+/** At one instant every delay counts, so a leader's majority is also judged over an election timeout. */
+function holdUpsOf(asked: Asked, leader: Member, causes: readonly Cause[]): Cause[] {
+  const now = present(asked);
+  const lately = { ...now, from: now.to - electionTimeout(asked) };
+  const isShort = noMajority(asked, leader, now).length > 0;
+  return [...ofKind(causes, ...HOLD_UPS), ...(isShort ? noMajority(asked, leader, lately) : [])];
+}
 
 /** A wait for a majority that goes on. Any other hold-up says its own effect. */
 function waitWords([first]: readonly Cause[]): string | undefined {
@@ -134,7 +143,10 @@ function storeTopic(asked: Asked, member: Member, answer: Root): Topic {
     return { question, answer, orElse: t('{store} lost its replica', { store }) };
   }
   const causes = answer.because();
-  const holdUps = ofKind(causes, ...HOLD_UPS);
+  const isLeader = replica.role === 'leader';
+  const holdUps = isLeader
+    ? holdUpsOf(asked, member, causes)
+    : ofKind(causes, 'no-majority', ...HOLD_UPS);
   const leader = leaderOf(world, region)?.store;
   if (replica.role !== 'leader' && replica.role !== 'follower') {
     const question = t('Why is {store} asking for votes?', { store });
@@ -157,8 +169,13 @@ function storeTopic(asked: Asked, member: Member, answer: Root): Topic {
       causes: holdUps,
       effect: waitWords(holdUps),
     };
-  if (replica.role === 'leader')
-    return { question: t('Why is {store} the leader?', { store }), answer, region };
+  if (isLeader)
+    return {
+      question: t('Why is {store} the leader?', { store }),
+      answer,
+      region,
+      causes: ofKind(causes, 'elected'),
+    };
   const isCut = leader !== undefined && world.links[linkKey(leader, member.store)]?.cut === true;
   const elected = ofKind(causes, 'elected');
   if (leader !== undefined && !isCut)
@@ -187,9 +204,8 @@ function regionTopic(asked: Asked, region: RegionId, answer: Root): Topic {
   }
   const causes = answer.because();
   const holdUps = [
-    ...ofKind(causes, ...HOLD_UPS),
+    ...holdUpsOf(asked, { store, region }, causes),
     ...outages(asked, store, present(asked)),
-    ...noMajority(asked, { store, region }, present(asked)),
   ];
   if (holdUps.length > 0) {
     const orElse = t('no other store has taken over yet');
@@ -317,9 +333,7 @@ function keyTopic({ world }: Asked, key: string, answer: Root): Topic {
     });
     return { question: t('Why is the key {key} locked?', { key }), answer, effect };
   }
-  const requests = suspectsIn(causes)
-    .map(({ cause }) => cause)
-    .filter((cause) => isWork(commandOf(cause)));
+  const requests = workAmong(causes);
   const effect = t('nothing has written that key since');
   return {
     question: t('Why does the key {key} have this value?', { key }),

@@ -1,6 +1,6 @@
 // Why, with the reason first: the question, one sentence, where the time went, a few steps, and the whole chain folded away.
 
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import { reasonSentence, stepSentence, type Brief } from '../../../projections/why/brief.ts';
@@ -22,6 +22,11 @@ import { TimeBarView } from './time-bar-view.tsx';
 
 /** A longer sentence is set smaller, so that the steps stay in sight. */
 const LARGE_LETTERS = 84;
+
+/** The chain unfolds below the panel's edge, so it has to be brought into view. */
+function showUnfolded({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement>): void {
+  if (fold.open) fold.scrollIntoView({ block: 'nearest' });
+}
 
 export function WhyPanel() {
   const open = useWhy((state) => state.open);
@@ -56,7 +61,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         </p>
         {brief.bar !== null && <TimeBarView bar={brief.bar} />}
         {brief.steps.length > 0 && <Steps steps={brief.steps} />}
-        <details className="why-fold">
+        <details className="why-fold" onToggle={showUnfolded}>
           <summary>
             <Icon name="right" />
             {brief.bar === null
