@@ -106,7 +106,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await page.getByRole('button', { name: 'Freeze' }).click();
   await page.getByRole('button', { name: /^S1, leader/ }).click();
-  await page.getByRole('button', { name: 'Start election' }).click();
+  await page.getByRole('button', { name: 'Start an election' }).click();
   await page.getByRole('button', { name: /^S2, follower/ }).click();
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
@@ -140,7 +140,7 @@ test('the bank challenge coaches, from the first click to the reason for the win
   await button('Show a hint').click();
   await tools.getByRole('button', { name: 'Cut' }).click();
   await expect(tools).toContainText('Click a store or a client to cut it off');
-  await button('Inspect client c1').click();
+  await button('Select client c1').click();
   await expect(page.locator('[data-teller=c1]')).toContainText('cut off');
   await button('Start again').click();
   await expect(page.getByText('0 of 6 actions')).toBeVisible();
@@ -176,7 +176,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await openLoom(page, fast);
   await tabTo(page, /^Course/);
   await page.keyboard.press('Enter');
-  await tabTo(page, /^What survives a power cut/);
+  await tabTo(page, /What survives a power cut/);
   await tabTo(page, /^Go deeper/);
   await page.keyboard.press('Enter');
   await tabTo(page, /^Who can be elected/);
@@ -199,7 +199,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
 
   await tabTo(page, /^Course/);
   await page.keyboard.press('Enter');
-  await tabTo(page, /^What if the network splits/);
+  await tabTo(page, /What if the network splits/);
   await tabTo(page, /^Go deeper/);
   await page.keyboard.press('Enter');
   await tabTo(page, /^Two leaders at once/);
@@ -208,7 +208,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await tabTo(page, /^Freeze/);
   await page.keyboard.press('Enter');
   await page.keyboard.press('1');
-  await tabTo(page, /^Start election/);
+  await tabTo(page, /^Start an election/);
   await page.keyboard.press('Enter');
   await page.keyboard.press('2');
   await page.evaluate(() => window.lab.play('max'));
@@ -243,7 +243,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Freeze' }).tap();
     await fits();
     await page.getByRole('button', { name: /^S1, leader/ }).tap();
-    await page.getByRole('button', { name: 'Start election' }).tap();
+    await page.getByRole('button', { name: 'Start an election' }).tap();
     await page.getByRole('button', { name: /^S2, follower/ }).tap();
     await page.evaluate(() => window.lab.play('max'));
     await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
