@@ -109,11 +109,11 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   // The console says the same, while acting there is refused.
   await page.keyboard.press('Escape');
   await page.keyboard.press('/');
-  const line = page.locator('.console-editor').getByRole('textbox', { name: 'Command' });
+  const line = page.getByRole('combobox', { name: 'Command' });
   await line.fill('share');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('log')).toContainText(`opens the cluster at ${shown}`);
-  await expect(page.locator('.console-address')).toHaveText(address);
+  await expect(page.locator('.palette-link code')).toHaveText(address);
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(`/${new URL(address).hash}`);

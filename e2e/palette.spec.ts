@@ -88,7 +88,7 @@ test('no key is lost on the first screen; answers come when they come; lines out
   await page.keyboard.press('Shift+Enter');
   await expect(answers(page)).toContainText('c2 read ann = 43');
   await enter(page, 'speed 500ms');
-  await expect(answers(page)).toContainText('Time runs at');
+  await expect(answers(page)).toContainText('One real second is 500');
   await enter(page, 'stop');
   await expect(answers(page)).toContainText('Time is stopped.');
   expect(await page.evaluate(() => window.lab.status().playing)).toBe(false);
@@ -150,6 +150,8 @@ test('Show all has what each command caused first, and keeps it in another histo
   await run(page, 'get bob');
   await page.evaluate(() => window.lab.until('op(1).ended'));
   await expect(page.getByRole('button', { name: /^S1, (follower|leader)/ })).toBeVisible();
+  await page.keyboard.press('/');
+  await button(page, 'Show all').click();
   expect(await answers(page).innerText()).toBe(before);
   await button(page, 'Clear').click();
   await expect(answers(page)).toBeHidden();

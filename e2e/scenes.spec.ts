@@ -146,7 +146,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   // Neither a lookup nor letting time pass counts as the visitor’s own action.
   await page.keyboard.press('/');
   await page.keyboard.type('locks');
-  await expect(page.getByRole('textbox', { name: 'Command' })).toHaveText('locks');
+  await expect(page.getByRole('combobox', { name: 'Command' })).toHaveValue('locks');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('log', { name: 'Answers' })).toContainText('locks');
   await page.keyboard.press('Escape');
