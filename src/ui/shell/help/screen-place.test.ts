@@ -13,7 +13,7 @@ const SCENE: Route = { screen: 'scene', source: 'elect' };
 test('each screen has a place of its own, and the manual has that place', () => {
   const own = [
     on({ screen: 'first' }),
-    on({ screen: 'first' }, { isPlayground: true }),
+    on({ screen: 'bench' }, { isPlayground: true }),
     on({ screen: 'first', present: true }),
     on({ screen: 'course' }),
     on({ screen: 'teachers' }),

@@ -55,9 +55,9 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
   if (route.present === true && scene !== 'challenge') return 'teaching.md#presenting';
   switch (route.screen) {
     case 'first':
-      return isPlayground ? 'playground.md#the-page' : 'getting-started.md#break-a-cluster';
+      return 'getting-started.md#break-a-cluster';
     case 'bench':
-      return viewPlace(view);
+      return viewPlace(isPlayground ? (view ?? 'calls') : view);
     case 'bank':
       return 'views.md#bank';
     case 'course':

@@ -156,6 +156,8 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
     [chosen],
   );
   const tool = useViewer((viewer) => viewer.tool);
+  const selection = useViewer((viewer) => viewer.selection);
+  const selected = selection?.type === 'node' ? selection.node : null;
   const { chooseNode, chooseLink } = useTouch(tool);
   const { playing, playground } = useSessionState();
   const isPast = useIsPast();
@@ -179,7 +181,13 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
       aria-label={`Your program and ${model.cards.length} stores`}
     >
       <Patterns prefix="ring" />
-      <LanesView lanes={layout.lanes} links={model.links} busy={NOTHING} onChoose={chooseLink} />
+      <LanesView
+        lanes={layout.lanes}
+        links={model.links}
+        busy={NOTHING}
+        selected={selection?.type === 'link' ? selection : null}
+        onChoose={chooseLink}
+      />
       {layout.center && !isCrossed && (
         <g
           className="program-center"
@@ -190,9 +198,19 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
         </g>
       )}
       {model.arrow && !flies && <Arrow {...model.arrow} from={client} lanes={layout.lanes} />}
-      <ProgramCard {...model} box={layout.own} onChoose={chooseNode} />
+      <ProgramCard
+        {...model}
+        box={layout.own}
+        isSelected={selected === client}
+        onChoose={chooseNode}
+      />
       {model.pd && (
-        <PdCard card={model.pd} box={layout.pdBox} selected={false} onChoose={chooseNode} />
+        <PdCard
+          card={model.pd}
+          box={layout.pdBox}
+          selected={selected === pd}
+          onChoose={chooseNode}
+        />
       )}
       {layout.stores.map(({ node, box }) => {
         const card = model.cards.find((each) => each.node === node);
@@ -202,6 +220,7 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
               key={node}
               card={card}
               box={box}
+              isSelected={selected === node}
               part={null}
               tag={null}
               onChoose={chooseNode}
@@ -226,7 +245,9 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
 
 type Model = ReturnType<typeof pictureModel>;
 
-function ProgramCard(props: Model & { box: Box; onChoose: (node: NodeId) => void }) {
+function ProgramCard(
+  props: Model & { box: Box; isSelected: boolean; onChoose: (node: NodeId) => void },
+) {
   const { client, asks, state, box, onChoose } = props;
   const line = box.height / 3.7;
   const letters = Math.floor((box.width - 28) / 7.6);
@@ -237,6 +258,7 @@ function ProgramCard(props: Model & { box: Box; onChoose: (node: NodeId) => void
       aria-label={`Your program, ${asks} ${state}`}
       data-node={client ?? undefined}
       {...(client === null ? { role: 'img' } : button(() => onChoose(client)))}
+      aria-pressed={client === null ? undefined : props.isSelected}
     >
       <rect
         className="card-focus"
