@@ -23,6 +23,9 @@ import {
   showStatus,
   type SaidLine,
 } from '../viewer/viewer-store.ts';
+import { routeNow } from '../navigation/navigate.ts';
+import { isOnBench } from '../navigation/route.ts';
+import { showSide } from '../viewer/panels.ts';
 
 /** The visitor's own voice, which must still keep a true story's secret. */
 const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
@@ -87,7 +90,10 @@ async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer
 
 /** What the page can show better than as text. */
 function showLook(look: Look): void {
-  if (look.type === 'versions') select({ type: 'key', key: look.key });
+  if (look.type === 'versions') {
+    select({ type: 'key', key: look.key });
+    if (isOnBench(routeNow())) showSide('details');
+  }
   if (look.type === 'snapshot') showSnapshot(look.timestamp);
   if (look.type === 'comparison') showComparison(look.comparison);
 }

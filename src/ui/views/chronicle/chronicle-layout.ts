@@ -15,7 +15,7 @@ const NAMES = { desk: 136, phone: 84 };
 const BEFORE = 22;
 const NOW = { desk: 92, phone: 40 };
 /** So close can timestamps be and have room for a value; so far apart are a few of them. */
-const PITCH_LEAST = 30;
+const PITCH_LEAST = 29;
 const PITCH_MOST = 200;
 const PHONE_COLUMNS = 10;
 

@@ -44,7 +44,8 @@ export class Cloth {
       this.#keys = [];
       this.#signs = [];
       pen.ctx.clearRect(0, 0, layout.links.x + 400, layout.cloth.y + layout.cloth.height + 40);
-      paintLines(pen, layout, { x: layout.headX, width: layout.links.x + 118 - layout.headX });
+      const end = layout.links.x + layout.rows.length * layout.links.pitch;
+      paintLines(pen, layout, { x: layout.headX, width: end - layout.headX });
     }
     if (layout.level <= 1) this.#paintWide(pen, world, layout, whole);
     else this.#paintNarrow(pen, world, layout, whole);

@@ -18,9 +18,9 @@ describe('between two layouts', () => {
     const old = before.columns[1];
     const start = between(before, after, 0);
     expect(start.columns.map(({ x, width }) => [x, width])).toEqual([
-      [116, 384],
-      [old?.x, 192],
-      [(old?.x ?? 0) + 192, 192],
+      [124, 380],
+      [old?.x, 190],
+      [(old?.x ?? 0) + 190, 190],
     ]);
     const end = between(before, after, 1);
     expect(end.columns.map(({ x, width }) => [x, width])).toEqual(

@@ -116,7 +116,7 @@ function paintWords(pen: Pen, box: Box, cell: CellModel): void {
 const LAG_WORTH_A_WORD = 4;
 
 /** From this size on, a cell reads like a card of One Region. */
-const CARD = { width: 132, height: 96, pad: 14, widestEntry: 56 };
+const CARD = { width: 132, height: 96, pad: 14, widestEntry: 72 };
 
 function paintCard(pen: Pen, box: Box, cell: CellModel): void {
   const { ink } = pen;

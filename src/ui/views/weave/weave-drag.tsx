@@ -57,7 +57,8 @@ export function useDrag(layout: WeaveLayout<RegionId>, grid: { current: HTMLDivE
     },
     onPointerMove(event: PointerEvent) {
       const { current } = press;
-      if (current === null) return;
+      if (event.buttons === 0) press.current = null;
+      if (current === null || event.buttons === 0) return;
       const { place, x, y } = current;
       current.drags ||= Math.hypot(event.clientX - x, event.clientY - y) >= DRAG_FROM;
       if (!current.drags) return;
@@ -74,7 +75,8 @@ export function useDrag(layout: WeaveLayout<RegionId>, grid: { current: HTMLDivE
     // Where something is selected, the browser would take the drag for its own.
     onDragStart: (event: DragEvent) => event.preventDefault(),
     onPointerCancel: end,
-    onPointerLeave: end,
+    // Until a press becomes a drag, the gap between two rows is outside the grid.
+    onPointerLeave: () => void (press.current?.drags === true && end()),
   };
   return { drag, cancel: end, handlers };
 }
