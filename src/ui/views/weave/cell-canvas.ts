@@ -43,7 +43,10 @@ export class Cloth {
       this.#ink = pen.ink;
       this.#keys = [];
       this.#signs = [];
-      pen.ctx.clearRect(0, 0, layout.links.x + 400, layout.cloth.y + layout.cloth.height + 40);
+      // Rows that glide to a lower picture are painted outside its layout, so the whole canvas is cleared.
+      const { width, height } = pen.ctx.canvas;
+      const { a: scale } = pen.ctx.getTransform();
+      pen.ctx.clearRect(0, 0, width / scale, height / scale);
       const end = layout.links.x + layout.rows.length * layout.links.pitch;
       paintLines(pen, layout, { x: layout.headX, width: end - layout.headX });
     }
