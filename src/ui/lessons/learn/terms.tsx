@@ -5,26 +5,29 @@ import { Popover } from 'radix-ui';
 import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
 import { TERMS, termsIn, termsOf } from '../../../projections/wording/terms.ts';
 import { capital } from '../../../projections/state/format.ts';
+import { unbroken } from '../../kit/words.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 
 /** So long the mouse rests on a word that is asked. */
 const REST_MS = 450;
 
-/** A line must not break inside `joe = 30` or `--dry-run`. */
-const UNBROKEN = /(\S{1,16} = \S{1,16}|--[a-z][\w-]*)/;
+/** A line must not break at a hyphen of `--dry-run`. */
+const FLAG = /(--[a-z][\w-]*)/;
 /** A browser may break a line after any button, so a term holds on to its number and its punctuation. */
 const CLINGING = /^(?: \d+\b)?[.,:;?!’)]*/;
 
-const unbroken = (text: string): ReactNode[] =>
-  text.split(UNBROKEN).map((part, i) =>
-    i % 2 === 0 ? (
-      part
-    ) : (
-      <span key={i} className="term-whole">
-        {part}
-      </span>
-    ),
-  );
+const withWholeFlags = (text: string): ReactNode[] =>
+  unbroken(text)
+    .split(FLAG)
+    .map((part, i) =>
+      i % 2 === 0 ? (
+        part
+      ) : (
+        <span key={i} className="term-whole">
+          {part}
+        </span>
+      ),
+    );
 
 /** A sentence, with its terms to be asked. */
 export function Terms({ children }: { children: string }) {
@@ -33,7 +36,7 @@ export function Terms({ children }: { children: string }) {
     (parts[i]?.term ?? null) === null ? '' : (CLINGING.exec(parts[i + 1]?.text ?? '')?.[0] ?? '');
   return parts.map(({ text, term }, i) =>
     term === null ? (
-      <Fragment key={i}>{unbroken(text.slice(clingingTo(i - 1).length))}</Fragment>
+      <Fragment key={i}>{withWholeFlags(text.slice(clingingTo(i - 1).length))}</Fragment>
     ) : (
       <span key={i} className="term-whole">
         <Asked text={text} term={term} />
