@@ -46,7 +46,7 @@ test('each job of the side panel answers its own question', async ({ page }) => 
   await fromPanels(page, 'Details');
   await expect(side).toContainText('Nothing is selected.');
   await nodeOf(page, 's1').click();
-  await expect(headline).toContainText('S1');
+  await expect(headline).toHaveText('Store 1, Region 1');
   await expect(side.getByRole('button', { name: /^(Kill|Restart|Why)/ })).toHaveCount(0);
   await page.keyboard.press('Escape');
 
@@ -85,7 +85,7 @@ test('each job of the side panel answers its own question', async ({ page }) => 
     .first()
     .click();
   await expect(side.getByRole('button', { name: /^Drop/ })).toBeVisible();
-  await side.getByRole('button', { name: 'Now' }).click();
+  await side.getByRole('button', { name: 'Now', exact: true }).click();
   await expect(part(page, 'Now')).toBeVisible();
 });
 
@@ -97,9 +97,10 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   const logs = part(page, 'Logs');
   const row = logs.locator('[data-log=s1]');
   await expect(row).toContainText('k=5');
-  await expect(row).not.toContainText('ann=100');
+  await expect(row).not.toContainText('no-op');
   await logs.getByRole('group').hover();
   await page.mouse.wheel(-2000, 0);
+  await expect(row).toContainText('no-op');
   await row.locator('.log-cell[data-index="7"]').click();
   await expect(row.getByText('ann=100', { exact: true })).toBeVisible();
   await expect(sidePanel(page)).toContainText('Entry 7 is committed.');

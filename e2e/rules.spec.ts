@@ -25,7 +25,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   await run(page, 'kill leader');
   const off = rules.getByRole('region', { name: 'Switched off' });
   await expect(off).toContainText('A leader commits entries that only it has.');
-  await sidePanel(page).getByRole('button', { name: 'Now' }).click();
+  await sidePanel(page).getByRole('button', { name: 'Now', exact: true }).click();
   await expect(chip).toHaveAttribute('data-broken', '0');
   await page.evaluate(() => window.lab.play('max'));
   await page.waitForFunction(() => window.lab.status().violations.length > 0);

@@ -70,7 +70,9 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
           <span className="log-words ellipsis">what happens</span>
         </div>
       )}
-      {phone ? <List lines={shown} /> : <Rows lines={shown} columns={columns} />}
+      <div className="log-window">
+        {phone ? <List lines={shown} /> : <Rows lines={shown} columns={columns} />}
+      </div>
     </section>
   );
 }

@@ -74,7 +74,7 @@ const stores = (): Mark[] => [
   mark('follower', t('Follower'), box('var(--raised)', 'var(--ink2)')),
   mark('candidate pre-candidate', t('Candidate'), box('var(--raised)', 'var(--el)', '4 2.4')),
   mark('learner', t('Learner, which has no vote'), box('var(--raised)', 'var(--ink2)', '1.5 3')),
-  mark('down', t('Down'), box(HATCH, 'var(--muted)', '2 2')),
+  mark('down destroyed', t('Down'), box(HATCH, 'var(--muted)', '2 2')),
   mark(
     'paused',
     t('Paused'),
