@@ -4,7 +4,6 @@ import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../language/translate.ts';
 import { Icon } from '../kit/icon.tsx';
 import { Patterns } from '../kit/patterns.tsx';
-import { useView } from '../world/use-view.ts';
 import { JobFrame } from './job-frame.tsx';
 import { markGroups, type Mark } from './legend-marks.tsx';
 
@@ -15,7 +14,6 @@ const LOOKS_KEPT = 16;
 
 /** The names of the marks that are drawn. It asks the document, so it is right for every view and density. */
 function useMarksDrawn(): readonly string[] {
-  const view = useView();
   const [names, setNames] = useState<readonly string[]>([]);
   useEffect(() => {
     const lastSeen = new Map<string, number>();
@@ -33,7 +31,7 @@ function useMarksDrawn(): readonly string[] {
     look();
     const timer = setInterval(look, LOOK_EVERY_MS);
     return () => clearInterval(timer);
-  }, [view]);
+  }, []);
   return names;
 }
 

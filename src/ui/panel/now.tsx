@@ -70,7 +70,7 @@ function Words({ what, then, isHeld }: WordsProps) {
       box.style.setProperty('--fit', String(size));
       if (box.scrollHeight <= box.clientHeight) return;
     }
-  }, [isHeld, what, then]);
+  });
   return (
     <div className="now-words" ref={ref}>
       <h2 className="job-headline">{unbroken(what)}</h2>

@@ -109,17 +109,14 @@ export const LogView = memo(function LogView(props: LogViewProps) {
 });
 
 /** Keeps the scrollbar and the window in step. */
-function useScrollByEntries(
-  { pitch, older, hidden }: LogLayout,
-  scrollTo: (older: number) => void,
-) {
+function useScrollByEntries({ pitch, older }: LogLayout, scrollTo: (older: number) => void) {
   const ref = useRef<HTMLDivElement>(null);
   const step = pitch * typeScale();
   const scrolled = (): number => Math.round((ref.current?.scrollLeft ?? 0) / step);
   useLayoutEffect(() => {
     const box = ref.current;
     if (box !== null && Math.round(box.scrollLeft / step) !== older) box.scrollLeft = older * step;
-  }, [older, hidden, step]);
+  }, [older, step]);
   return { ref, onScroll: () => scrolled() !== older && scrollTo(scrolled()) };
 }
 
