@@ -20,6 +20,7 @@ import { closeNotice, passingNotice, showNotice, type Notice } from '../platform
 import type { Live } from '../world/live.ts';
 import { useScene } from '../world/scene-store.ts';
 import { voiceAt } from '../world/scene-voice.ts';
+import { joinAction } from './one-action.ts';
 import { openWhatIf } from './open-what-if.ts';
 import { canUndo, undoCommands } from './undo.ts';
 
@@ -52,20 +53,9 @@ const ICONS: Partial<Record<Command['type'], IconName>> = {
 };
 const ICONS_BY_KIND = { fault: 'alert', mend: 'heal', asked: 'check' } as const;
 
-/** The commands of one action, which share a notice and an Undo. */
-let together: GivenAt[] | null = null;
 /** The records of the newest commands that the status line has said. */
 let saidRecords: readonly number[] = [];
 const SAID_KEPT = 32;
-
-export async function asOneAction(give: () => Promise<void>): Promise<void> {
-  together = [];
-  try {
-    await give();
-  } finally {
-    together = null;
-  }
-}
 
 /** A screen reader has heard this line of the event list from the status line. */
 export function isInStatusLine(line: Line): boolean {
@@ -128,9 +118,8 @@ export function followCommands(live: Live): () => void {
     if (event.type !== 'command/given' || NOT_THE_VISITORS.includes(event.command.type)) return;
     if (voiceAt(useScene.getState(), at).actor !== 'you') return;
     const { command } = event;
-    const commands = together ?? [];
-    commands.push({ at, command });
-    const notice = noticeOf(live, [...commands], commands[0] ?? { at, command });
+    const commands = joinAction({ at, command });
+    const notice = noticeOf(live, commands, commands[0] ?? { at, command });
     const isRequest = command.type === 'request' && commands.length === 1;
     request = isRequest ? { client: command.client, text: notice.text } : null;
     saidRecords = [...saidRecords, n].slice(-SAID_KEPT);

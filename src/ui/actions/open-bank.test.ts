@@ -31,6 +31,7 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
         source.live = lab.world;
         return lab.run(line);
       },
+      exportRecording: async () => JSON.stringify(lab.conductor.recording()),
       setSpeed: () => undefined,
       play: () => undefined,
     };

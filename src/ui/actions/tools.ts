@@ -15,7 +15,7 @@ import { showSnapshot } from '../viewer/chronicle-store.ts';
 import { showComparison } from '../viewer/compare-store.ts';
 import { logGiven, logLine } from './command-log.ts';
 import { addressOf } from './page-link.ts';
-import { asOneAction } from './follow-commands.ts';
+import { asOneAction } from './one-action.ts';
 import {
   select,
   setViewer,

@@ -8,10 +8,10 @@ import type { Live } from '../world/live.ts';
 import { noteDone, noteSwitch } from './history-note.ts';
 import { isFollowing } from './playground.ts';
 import { undoStartOver } from './say-done.ts';
+import { runLine } from './tools.ts';
 
 /** A program has seen what happened in a playground, so a fault is repaired there, and not erased. */
 async function repair(session: Session): Promise<void> {
-  const { runLine } = await import('./tools.ts');
   await runLine(session, 'undo');
 }
 

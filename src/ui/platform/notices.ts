@@ -53,6 +53,8 @@ export const useNotices = create<{ readonly notices: readonly Notice[] }>()(() =
   notices: [],
 }));
 
+export const noticesNow = (): readonly Notice[] => useNotices.getState().notices;
+
 const without = (topic: string | undefined): Notice[] =>
   useNotices.getState().notices.filter((notice) => notice.topic !== topic);
 

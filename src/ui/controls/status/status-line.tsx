@@ -51,14 +51,15 @@ function newsOf(world: World, op: number): Pick<Notice, 'text' | 'icon' | 'tone'
     const text = endedSentence(client, { ...found, outcome: status.outcome });
     return { text, ...ENDINGS[status.kind] };
   }
-  const values = { client, operation: requestWords(found.request) };
-  if (status.kind !== 'abandoned')
-    return {
-      text: t('{client} is waiting to {operation}.', values),
-      icon: 'slow',
-      tone: 'waiting',
-    };
-  const text = t('Outcome unknown: {client} lost power while it tried to {operation}.', values);
+  const asked = requestWords(found.request);
+  if (status.kind !== 'abandoned') {
+    const text = t('{client} is waiting to {operation}.', { client, operation: asked });
+    return { text, icon: 'slow', tone: 'waiting' };
+  }
+  const text = t('Outcome unknown: {client} lost power while it tried to {operation}.', {
+    client,
+    operation: asked,
+  });
   return { text, ...ENDINGS.unknown };
 }
 

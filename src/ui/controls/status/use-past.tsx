@@ -4,7 +4,7 @@ import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { isFollowing } from '../../actions/playground.ts';
 import { Button } from '../../kit/button.tsx';
-import { useNotices, type Notice, type NoticeButton } from '../../platform/notices.ts';
+import { noticesNow, type Notice, type NoticeButton } from '../../platform/notices.ts';
 import { useWhyMarks } from '../../viewer/why-marks.ts';
 import { useLive } from '../../world/live.ts';
 
@@ -20,10 +20,7 @@ export function usePastOr(newest: Notice | undefined): Shown {
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);
-  const older = useMemo(
-    () => ({ isPast, step, notices: useNotices.getState().notices }),
-    [isPast, step],
-  );
+  const older = useMemo(() => ({ isPast, step, notices: noticesNow() }), [isPast, step]);
   if (!isPast) return { notice: newest, more: null };
   const label = t('Back to now');
   const run = (): void => source.lookBack.backToNow();

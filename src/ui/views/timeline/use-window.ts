@@ -6,7 +6,7 @@ import {
   slowWrites,
   storyStart,
   writeInQuestion,
-} from '../../../projections/clients/writes.ts';
+} from '../../../projections/why/slow-writes.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { setStretch, useStretch } from '../../viewer/timeline-stretch.ts';
@@ -28,6 +28,12 @@ function writeEpisode(world: World): Episode | null {
   if (write === null || hasCommandSince(world, write)) return null;
   return { from: storyStart(world, write), to: write.endedAt };
 }
+
+/** The steps of a new question must come into view, wherever the timeline was held. */
+const letGoForQuestions = (): (() => void) =>
+  useWhyMarks.subscribe(({ marks }, before) => {
+    if (marks?.steps.join() !== before.marks?.steps.join()) setStretch({ held: null });
+  });
 
 /** `showsWrites` is false while the rows are those of accounts or transactions. */
 export function useTimelineWindow(
@@ -55,7 +61,6 @@ export function useTimelineWindow(
   const shown = spanOf(window);
   useEffect(() => setStretch({ shown }), [shown]);
   useEffect(() => setStretch({ held: isPast ? around : null }), [isPast, around]);
-  // The steps of a new question must come into view, wherever the timeline was held.
-  useEffect(() => setStretch({ held: null }), [firstStep, lastStep]);
+  useEffect(letGoForQuestions, []);
   return window;
 }

@@ -36,15 +36,20 @@ test('a write without a leader waits, and is done only after the election', asyn
 
 test('only bars that overlap share the row, and a crowd is counted', () => {
   const { bars, crowds } = modelOf([
-    [1000, 1400],
+    [1000, 1500],
     [1100, 1300],
     [3000, 3100],
-    ...Array.from({ length: 5 }, (_, i) => [6000 + i, 6400] as const),
+    ...Array.from({ length: 5 }, (_, i) => [6000 + i, 6600] as const),
+    [9000, 9100],
+    [9010, 9150],
   ]);
   expect(bars.map(({ lane, lanes }) => `${lane}/${lanes}`).join(' ')).toBe(
-    '0/2 1/2 0/1 0/3 1/3 2/3',
+    '0/2 1/2 0/1 0/3 1/3 2/3 0/1',
   );
-  expect(crowds).toEqual([{ at: 6e6, count: 5 }]);
+  expect(crowds).toEqual([
+    { at: 6e6, count: 5 },
+    { at: 9e6, count: 2 },
+  ]);
 });
 
 test('under load, writes are counted where they were done, and a slow one keeps its bar', () => {

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
-import { SLOW_FROM, slowWrites, writeInQuestion } from '../../../projections/clients/writes.ts';
+import { SLOW_FROM, slowWrites, writeInQuestion } from '../../../projections/why/slow-writes.ts';
 import { operation } from '../../../projections/cluster/questions.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { WriteMark } from '../../../projections/state/timeline.ts';
@@ -39,6 +39,8 @@ export interface WritesModel {
 /** More writes in view than this are a load. */
 const MOST_BARS = 16;
 const MOST_LANES = 3;
+/** In a narrower crowd the bars would be specks, so one stands for all. */
+const LANES_FROM = 36;
 /** The mark at a bar's end reaches this far beyond it. */
 export const END_RADIUS = 7;
 
@@ -77,6 +79,8 @@ function groupsOf(placed: readonly Placed[]): Placed[][] {
 function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): Placed[][] {
   const rank = ({ write }: Placed): number =>
     first.includes(write.op) ? 2 : Number(write.outcome !== 'ok' && write.outcome !== null);
+  const width = Math.max(...group.map(({ to }) => to)) - (group[0]?.from ?? 0);
+  const most = width < LANES_FROM ? 1 : MOST_LANES;
   const lanes: Placed[][] = [];
   const inTurn = group.toSorted((a, b) => rank(b) - rank(a) || b.to - b.from - (a.to - a.from));
   for (const each of inTurn) {
@@ -84,7 +88,7 @@ function lanesOf(group: readonly Placed[], first: readonly (number | null)[]): P
       lane.every((other) => each.to <= other.from || each.from >= other.to),
     );
     if (free !== undefined) free.push(each);
-    else if (lanes.length < MOST_LANES) lanes.push([each]);
+    else if (lanes.length < most) lanes.push([each]);
   }
   const start = (lane: readonly Placed[]): number => Math.min(...lane.map(({ from }) => from));
   return lanes.toSorted((a, b) => start(a) - start(b));

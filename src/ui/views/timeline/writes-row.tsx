@@ -217,7 +217,7 @@ function Question({ bar, model, layout, rows, phone }: RowProps & { readonly bar
     <button
       type="button"
       className="write-question"
-      aria-label={phone ? t('Why? {question}', { question: questionOf(bar) }) : undefined}
+      aria-label={phone ? questionOf(bar) : undefined}
       data-ending={bar.ending}
       style={style}
       onClick={() => ask(live, bar.op)}

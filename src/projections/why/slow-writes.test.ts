@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import type { WriteMark } from '../state/timeline.ts';
-import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './writes.ts';
+import { hasCommandSince, slowWrites, storyStart, writeInQuestion } from './slow-writes.ts';
 
 const write = (op: number, fromMs: number, ms: number, outcome = 'ok'): WriteMark => ({
   op,
