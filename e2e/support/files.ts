@@ -1,5 +1,6 @@
 // Gives files to the page as a user does: through a file chooser, or by dropping them.
 
+import { fromClusterMenu } from './bench.ts';
 import { expect, type Locator, type Page } from './test.ts';
 
 type Files = Parameters<Locator['setInputFiles']>[0];
@@ -29,9 +30,6 @@ export async function savedTable(page: Page): Promise<string> {
 }
 
 export async function openRecordingFile(page: Page, files: Files): Promise<void> {
-  await page
-    .getByRole('button', { name: /^Cluster|^Imported|^Opened/ })
-    .first()
-    .click();
-  await chooseWith(page, page.getByRole('menuitem', { name: 'Open a recording' }), files);
+  await fromClusterMenu(page, 'All clusters');
+  await chooseWith(page, page.getByRole('button', { name: 'Open a recording' }), files);
 }
