@@ -12,7 +12,7 @@ import { asSentence } from '../wording/line.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../wording/voice.ts';
 import { actWords } from './acts.ts';
 import { deedWords, ruleOffWords, withStanding } from './deed-words.ts';
-import type { TimeBar } from './time-bar.ts';
+import type { TimeBar } from './time-parts.ts';
 
 export interface Deed {
   readonly given: GivenCommand;

@@ -12,7 +12,7 @@ import {
 } from './suspects.ts';
 import type { Slice } from './time-bar.ts';
 
-export interface Dearest {
+interface Dearest {
   readonly delay: Delay;
   /** Null if no disturbance is behind it. */
   readonly suspect: Suspect | null;

@@ -85,6 +85,6 @@ export function delayEffect(asked: Asked, journey: Journey, delay: Delay, spent:
 function lockWords({ causes: [locked] }: Delay): string {
   const event = locked?.record.event;
   return event !== undefined && 'key' in event
-    ? t('the lock on {key}', { key: shown(String(event.key)) })
+    ? t('the lock on {key}', { key: shown(event.key) })
     : t('a lock');
 }

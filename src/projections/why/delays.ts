@@ -24,28 +24,7 @@ import { pdOutages } from './pd-leadership.ts';
 import { during, isOf, last, type Asked, type Member, type RecordOf, type Span } from './search.ts';
 import { isRaised } from './settings.ts';
 import { commandOf, disturbances, suspectsIn } from './suspects.ts';
-
-/** Where two waits overlap, the time counts for the kind that comes first here. */
-export const DELAY_KINDS = [
-  'paused',
-  'recovery',
-  'pd',
-  'leader',
-  'majority',
-  'lock',
-  'disk',
-  'link',
-  'store',
-  'full',
-  'merge',
-  'region',
-  'conflict',
-  'queue',
-  'network',
-  'retry',
-] as const;
-
-export type DelayKind = (typeof DELAY_KINDS)[number];
+import type { DelayKind } from './time-parts.ts';
 
 export interface Delay extends Span {
   readonly kind: DelayKind;

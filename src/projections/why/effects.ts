@@ -70,7 +70,7 @@ const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
   'no-route': () => t('PD could not say where the key was'),
   'earlier-failure': () => t('the transaction had already failed'),
   locked: ({ record: { event } }) =>
-    'key' in event ? t('{key} was still locked', { key: shown(String(event.key)) }) : null,
+    'key' in event ? t('{key} was still locked', { key: shown(event.key) }) : null,
   'held-up': (_, client) => t('{client} could not finish its transaction', { client }),
   conflict: ({ details: [key] }) =>
     typeof key === 'string'

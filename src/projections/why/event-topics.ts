@@ -11,7 +11,7 @@ import { ofKind } from './delays.ts';
 import { event as eventCauses } from './events.ts';
 import { newest, withId, type Asked } from './search.ts';
 import { suspectsIn, workAmong } from './suspects.ts';
-import type { Topic } from './topics.ts';
+import type { Topic } from './topic.ts';
 
 export function messageTopic(asked: Asked, id: RecordId, answer: Root): Topic {
   const { world } = asked;

@@ -11,7 +11,8 @@ import type { Delay } from './delays.ts';
 import type { LeaderGap } from './leader-gaps.ts';
 import { during, last, withId, type Asked, type RecordOf } from './search.ts';
 import { commandOf, isFault, nodesNamed } from './suspects.ts';
-import { lengthOf, type CauseSpan } from './time-bar.ts';
+import { lengthOf } from './time-bar.ts';
+import type { CauseSpan } from './time-parts.ts';
 
 export function gapSpan(gap: LeaderGap, root: Cause | null): CauseSpan {
   const { from, to, kind, next } = gap;

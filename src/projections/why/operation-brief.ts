@@ -30,10 +30,9 @@ import {
   slicesOf,
   stretchesOf,
   withRetriesMerged,
-  type OperationKind,
   type Slice,
-  type TimeBar,
 } from './time-bar.ts';
+import type { OperationKind, TimeBar } from './time-parts.ts';
 import { whyFailed } from './transactions.ts';
 
 const KINDS: readonly (readonly [RegExp, OperationKind])[] = [

@@ -12,7 +12,7 @@ import { during, last, type Asked, type RecordOf } from './search.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 
-export interface OperationHarm extends Harm {
+interface OperationHarm extends Harm {
   readonly question: string | null;
 }
 

@@ -12,7 +12,7 @@ import type { CauseKind } from './cause.ts';
 import type { Delay, Journey } from './delays.ts';
 import { during, last, type Asked } from './search.ts';
 import { suspectsIn } from './suspects.ts';
-import type { OperationKind } from './time-bar.ts';
+import type { OperationKind } from './time-parts.ts';
 
 const REPLIES: Readonly<Partial<Record<RegionError['type'], () => string>>> = {
   NotLeader: () => t('“I am not the leader.”'),

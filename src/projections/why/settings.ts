@@ -40,7 +40,7 @@ export const settingClause = (asked: Asked, name: SettingName, at: Micros): stri
   t('{name} is {value}', { name, value: settingValue(name, settingAt(asked, name, at)) });
 
 /** The command that set it, if one did. */
-export const settingCauses = (asked: Asked, name: SettingName, at: Micros): Cause[] =>
+const settingCauses = (asked: Asked, name: SettingName, at: Micros): Cause[] =>
   commandCause(changeOf(asked, name, at));
 
 export function settingRoot(asked: Asked, name: SettingName, at: Micros): BriefRoot {

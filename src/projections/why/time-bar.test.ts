@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Delay, DelayKind } from './delays.ts';
+import type { Delay } from './delays.ts';
 import { roundedShares, slicesOf, stretchesOf, withRetriesMerged } from './time-bar.ts';
+import type { DelayKind } from './time-parts.ts';
 
 const wait = (kind: DelayKind, from: number, to: number): Delay => ({ kind, from, to, causes: [] });
 

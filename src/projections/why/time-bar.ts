@@ -1,41 +1,18 @@
-// Where an operation's time went, and how long its cause lasted.
+// Divides an operation's time among its waits, and names the parts.
 
 import { t } from '../../language/translate.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { HUNDREDTH, nodeName } from '../state/format.ts';
-import { DELAY_KINDS, type Delay, type DelayKind } from './delays.ts';
+import type { Delay } from './delays.ts';
 import type { Span } from './search.ts';
-
-export type OperationKind = 'write' | 'read' | 'commit' | 'transfer' | 'request';
-
-export type PartKind = DelayKind | 'work';
-
-export interface TimePart {
-  readonly kind: PartKind;
-  readonly label: string;
-  /** In whole hundredths of a second, so that the parts add up to the rounded total. */
-  readonly time: Micros;
-}
-
-export interface CauseSpan extends Span {
-  readonly label: string;
-  /** What followed it, such as the next leader's name. */
-  readonly after: string | null;
-  /** It began with a fault. */
-  readonly isFault: boolean;
-}
-
-export interface TimeBar extends Span {
-  readonly op: number;
-  readonly operation: OperationKind;
-  /** A command asked for it, and not a load. */
-  readonly isAsked: boolean;
-  /** Each kind once, in the order in which they began. */
-  readonly parts: readonly TimePart[];
-  /** The same in the order of time. They cover the operation without a gap. */
-  readonly stretches: readonly (Span & { readonly kind: PartKind })[];
-  readonly cause: CauseSpan | null;
-}
+import {
+  DELAY_KINDS,
+  type DelayKind,
+  type OperationKind,
+  type PartKind,
+  type TimeBar,
+  type TimePart,
+} from './time-parts.ts';
 
 /** A stretch of time with the wait that it counts for. `delay` is null for work. */
 export interface Slice extends Span {

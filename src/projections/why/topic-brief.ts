@@ -17,7 +17,7 @@ import {
   type Culprit,
 } from './rule-causes.ts';
 import type { Asked } from './search.ts';
-import type { Topic } from './topics.ts';
+import type { Topic } from './topic.ts';
 
 /** These causes sum up a time, and borrow the record of another one. */
 const TIMELESS: readonly CauseKind[] = [

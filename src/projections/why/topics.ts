@@ -3,7 +3,7 @@
 import { byType, type ByType } from '../../base/by-type.ts';
 import { t } from '../../language/translate.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
-import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { pdLeader } from '../cluster/pd-group.ts';
 import { leaderOf, replicasOf } from '../cluster/questions.ts';
 import { peerName } from '../cluster/region.ts';
@@ -23,29 +23,7 @@ import { mentions } from './rule-causes.ts';
 import { present, type Asked, type Member } from './search.ts';
 import type { WhySubject } from './subject.ts';
 import { workAmong } from './suspects.ts';
-
-export interface Topic {
-  readonly question: string;
-  /** The root whose sentence is the answer if no cause can be blamed. */
-  readonly answer: Root;
-  /** The causes that answer this very question. By default they are all of the answer's. */
-  readonly causes?: readonly Cause[];
-  /** What the root led to. By default the causes say it. */
-  readonly effect?: string | undefined;
-  /** The same, for when the causes say nothing. */
-  readonly orElse?: string;
-  /** What to say in place of the answer's own sentence, without a period. */
-  readonly plain?: string | undefined;
-  /** A rule decided, so the answer is the reason, and the causes are only its history. */
-  readonly isDecided?: boolean;
-  /** Causes that came after the answer's, and end the steps. */
-  readonly ends?: readonly Cause[];
-  readonly region?: RegionId | null;
-  /** Since when something has been stuck. A written rule that has said no since then is the reason. */
-  readonly since?: Micros | undefined;
-  /** Whether a judge's finding is about this thing. */
-  readonly concerns?: (violation: Violation) => boolean;
-}
+import type { Topic } from './topic.ts';
 
 type Roots = readonly [Root, ...Root[]];
 

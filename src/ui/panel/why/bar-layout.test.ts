@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { TimeBar } from '../../../projections/why/time-bar.ts';
+import type { TimeBar } from '../../../projections/why/time-parts.ts';
 import { barLayout } from './bar-layout.ts';
 
 const WIDTH = 343;

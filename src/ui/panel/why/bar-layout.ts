@@ -1,7 +1,7 @@
 // Places an operation's time bar and its cause on one scale.
 
 import { seconds } from '../../../projections/state/format.ts';
-import type { TimeBar, TimePart } from '../../../projections/why/time-bar.ts';
+import type { TimeBar, TimePart } from '../../../projections/why/time-parts.ts';
 import { textWidth } from '../../kit/text-width.ts';
 
 export interface Box {
@@ -9,7 +9,7 @@ export interface Box {
   readonly width: number;
 }
 
-export interface PlacedStretch extends Box {
+interface PlacedStretch extends Box {
   /** The largest part has tone 0, which is solid. */
   readonly tone: number;
   /** Null if it has no room, or shares its part with other stretches. */

@@ -3,7 +3,8 @@
 import type { CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds, series } from '../../../projections/state/format.ts';
-import { barName, type CauseSpan, type TimeBar } from '../../../projections/why/time-bar.ts';
+import { barName } from '../../../projections/why/time-bar.ts';
+import type { CauseSpan, TimeBar } from '../../../projections/why/time-parts.ts';
 import { typeScale, useSize } from '../../kit/use-size.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { voiceAt } from '../../world/scene-voice.ts';

@@ -39,7 +39,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
   const scene = useScene();
   const sentence = reasonSentence(brief.reason, (at) => voiceAt(scene, at));
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus({ preventScroll: true }), [answer]);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
     <section className="job why-panel" aria-label={t('Why')}>
       <header className="why-top">
