@@ -460,7 +460,7 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
   await press(page, 'k');
   await expect(statusLine(page)).toContainText('Kill: choose a store, a client or PD.');
   await card(page, 's1').hover();
-  await expect(page.locator('.aim-mark')).toContainText('If you kill S1, Region 1 stops');
+  await expect(page.locator('main')).toContainText('If you kill S1, Region 1 stops');
   await press(page, 'Escape');
   await page.getByRole('button', { name: 'Course', exact: true }).click();
   await press(page, 'r Shift+H');

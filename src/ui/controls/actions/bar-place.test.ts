@@ -35,4 +35,6 @@ test('without a free place near the thing, the bar goes between the title and th
   const dense = { ...around, thing: LEFT, taken: [TITLE, TOOLS, box(0, 52, 1040, 624)] };
   expect(placeBar(dense)).toBeNull();
   expect(placeInHead(box(0, 0, 1040, 52), dense)).toMatchObject({ x: 332, y: 4 });
+  const crowded = { ...dense, taken: [...dense.taken, box(500, 8, 100, 36)] };
+  expect(placeInHead(box(0, 0, 1040, 52), crowded)).toBeNull();
 });

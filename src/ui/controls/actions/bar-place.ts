@@ -89,8 +89,8 @@ export function placeBar(around: Surroundings): BarPlace | null {
   return null;
 }
 
-/** A free place in the row above the picture, as near its middle as possible. Without one, the bar covers the title. */
-export function placeInHead(head: Box, around: Surroundings): BarPlace {
+/** A free place in the row above the picture, as near its middle as possible. It is null if there is none. */
+export function placeInHead(head: Box, around: Surroundings): BarPlace | null {
   const { row } = around;
   const y = head.y + (head.height - row.height) / 2;
   const middle = head.x + (head.width - row.width) / 2;
@@ -98,5 +98,5 @@ export function placeInHead(head: Box, around: Surroundings): BarPlace {
   for (let away = 0; away < head.width / 2; away += STEP)
     for (const x of [middle + away, middle - away])
       if (isFree({ x, y, ...row }, around)) return { ...place, x };
-  return { ...place, x: head.x + STEP };
+  return null;
 }

@@ -27,7 +27,7 @@ const PASSING =
 const SOLID = `${THINGS}, button, input, select, canvas, table, [role="slider"], [role="button"], .st-picture, .drawer`;
 
 /** The boxes of everything that the bar must not cover: things, controls and text. */
-export function takenIn(frame: Element): Box[] {
+export function takenIn(frame: Element, except = PASSING): Box[] {
   const outer = frame.getBoundingClientRect();
   const boxes: Box[] = [];
   const take = (of: Element | Range): void => {
@@ -39,7 +39,7 @@ export function takenIn(frame: Element): Box[] {
   const visit = (parent: Element): void => {
     for (const node of parent.childNodes) {
       if (node instanceof Element) {
-        if (node.matches(PASSING)) continue;
+        if (node.matches(PASSING) || node.matches(except)) continue;
         if (node.matches(SOLID)) take(node);
         else visit(node);
       } else if (node.textContent?.trim()) {

@@ -71,9 +71,12 @@ interface BarProps {
   readonly touched: RefObject<Element | null>;
 }
 
-/** `head` is the row above the picture. A phone uses the `foot` of the picture, or takes that room from it with `docked`. */
+/**
+ * The places, from best to worst: at the thing, in the row above the picture, in the place of that row's title, at the foot of
+ * the picture, and docked below the picture, which then gets smaller.
+ */
 interface Placed extends BarPlace {
-  readonly where: 'thing' | 'head' | 'foot' | 'docked';
+  readonly where: 'thing' | 'head' | 'title' | 'foot' | 'docked';
   /** The note about an action covers no data beside the bar. */
   readonly hasNoteRoom: boolean;
   /** The middle of the thing, from the bar's start. */
@@ -94,7 +97,7 @@ function Bar({ frame, thing, touched }: BarProps) {
   useBarFocus(bar, element);
   useMeasuring(frame, () => {
     const tools = bar.current?.querySelector<HTMLElement>('.thing-tools');
-    if (!tools || (phone && placed?.where === 'docked')) return;
+    if (!tools || placed?.where === 'docked') return;
     element.current = elementOf(thing, frame, touched.current);
     const box = thingBox(frame, element.current);
     const area = areaOf(frame, phone);
@@ -168,15 +171,20 @@ function placeOf(frame: Element, around: Surroundings, width: number): Placed {
   const head = column === null ? null : frame.querySelector('.stage-head');
   if (head !== null) {
     const named = { ...around, row: { ...row, width: Math.max(width, row.width) } };
-    return { ...away, ...placeInHead(boxIn(frame, head), named), where: 'head' };
+    const strip = boxIn(frame, head);
+    const beside = placeInHead(strip, named);
+    if (beside !== null) return { ...away, ...beside, where: 'head' };
+    const instead = placeInHead(strip, { ...named, taken: takenIn(frame, TITLE) });
+    if (instead !== null) return { ...away, ...instead, where: 'title' };
   }
   const foot = { x: area.x, y: area.y + area.height - row.height - FOOT_GAP };
-  const where = isFree({ ...foot, ...row }, around) ? 'foot' : 'docked';
+  const where = isFree({ ...foot, ...row, width: Math.max(width, row.width) }, around) ? 'foot' : 'docked';
   const place = where === 'foot' ? foot : { x: 0, y: 0 };
   return { ...away, ...place, isColumn: false, isAbove: false, where };
 }
 
 const FOOT_GAP = 6;
+const TITLE = '.picture-title, .picture-about';
 
 /** The room that a usual note needs: one long line beside a row, or a few short ones beside a column. */
 function noteBox({ x, y, isAbove, isColumn }: BarPlace, bar: Size, isRight: boolean): Box {
