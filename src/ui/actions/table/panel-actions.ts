@@ -63,7 +63,14 @@ export function panelActions(panels: Panels): Action[] {
       keywords: ['Event log'],
       run: toggleEventColumns,
     },
-    side('messages', t('Messages in flight'), 'messages', { shortcut: 'V' }),
+    side('messages', t('Messages in flight'), 'messages', {
+      shortcut: 'V',
+      run: ({ session }) => {
+        // A list that keeps changing cannot be chosen from, so time stops when it opens.
+        if (panels.side !== 'messages') session.stop();
+        toggleSide('messages');
+      },
+    }),
     side('pd', t('PD’s stores and moves'), 'map'),
     below('logs', t('Logs and Raft numbers'), 'versions'),
     below('links', t('Links'), 'link'),

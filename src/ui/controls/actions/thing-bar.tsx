@@ -178,7 +178,9 @@ function placeOf(frame: Element, around: Surroundings, width: number): Placed {
     if (instead !== null) return { ...away, ...instead, where: 'title' };
   }
   const foot = { x: area.x, y: area.y + area.height - row.height - FOOT_GAP };
-  const where = isFree({ ...foot, ...row, width: Math.max(width, row.width) }, around) ? 'foot' : 'docked';
+  const where = isFree({ ...foot, ...row, width: Math.max(width, row.width) }, around)
+    ? 'foot'
+    : 'docked';
   const place = where === 'foot' ? foot : { x: 0, y: 0 };
   return { ...away, ...place, isColumn: false, isAbove: false, where };
 }
