@@ -70,9 +70,9 @@ export function toolActions(): Action[] {
       label: t('Keep the tool'),
       icon: 'lock',
       shortcut: 'Q',
-      hint: t('The tool stays in hand for several targets. Shift-click does the same.'),
+      hint: t('Uses the tool on several targets. Shift-click does the same.'),
       isOn: toolKept,
-      unavailable: inHand === null ? t('No tool is in hand.') : undefined,
+      unavailable: inHand === null ? t('Choose a tool first, such as Kill with K.') : undefined,
       run: () => setViewer({ toolKept: !toolKept }),
     },
     {
