@@ -140,7 +140,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
   const pauseAfter = async (key: string) => {
     await expect(callRow(page, `get ${key}`)).toHaveAttribute('data-fate', 'ok');
     await press(page, 'Space');
-    await expect(page.getByText('The playground is paused.')).toBeVisible();
+    await expect(page.getByRole('heading', { name: /^Paused at/ })).toBeVisible();
     const hash = playground.lab.hash();
     await expect.poll(() => hashOf(page)).toBe(hash);
     return { hash, calls: await callsOn(page) };
@@ -243,7 +243,7 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
     await fromBar(page.locator('.learn-leader'), 'Kill');
     await expect(late.getByRole('row', { name: /was killed/ })).toBeVisible();
     await press(late, 'Space');
-    await expect(late.getByText('The playground is paused.')).toBeVisible();
+    await expect(late.getByRole('heading', { name: /^Paused at/ })).toBeVisible();
     for (const tab of [page, past, late])
       await expect.poll(() => hashOf(tab)).toBe(playground.lab.hash());
   } finally {

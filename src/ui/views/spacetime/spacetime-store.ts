@@ -8,6 +8,7 @@ import type { Span } from '../../../projections/why/search.ts';
 import { useLive, type Live } from '../../world/live.ts';
 import { useViewer, type Selection } from '../../viewer/viewer-store.ts';
 import { useMessagesView } from '../../viewer/messages-store.ts';
+import { useWhy } from '../../viewer/why-store.ts';
 
 export const MOST_DRAWN = 240;
 
@@ -29,10 +30,15 @@ const FRESH = { focus: ALL, range: null, isHeld: false } as const;
 
 const useStore = create<Wish>(() => ({ ...FRESH, history: 0, room: 36 }));
 
-useViewer.subscribe(({ selection }) => {
-  if (selection === null && useStore.getState().isHeld)
+/** Why takes the selection over, so the picture also holds still while Why is open. */
+function release(): void {
+  const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
+  if (about === null && useStore.getState().isHeld)
     useStore.setState({ range: null, isHeld: false });
-});
+}
+
+useViewer.subscribe(release);
+useWhy.subscribe(release);
 
 const wishIn = ({ source }: Live, wish: Wish): Wish =>
   wish.history === source.history ? wish : { ...wish, ...FRESH, history: source.history };

@@ -22,6 +22,9 @@ import { cellBox, type Row, type WeaveLayout } from './weave-layout.ts';
 
 type Layout = WeaveLayout<RegionId>;
 
+/** No canvas is wider or higher than this. */
+const ANY_CANVAS = 16_384;
+
 export class Cloth {
   #keys: string[] = [];
   /** Of narrow columns: what each cell shows, as a number. */
@@ -44,9 +47,7 @@ export class Cloth {
       this.#keys = [];
       this.#signs = [];
       // Rows that glide to a lower picture are painted outside its layout, so the whole canvas is cleared.
-      const { width, height } = pen.ctx.canvas;
-      const { a: scale } = pen.ctx.getTransform();
-      pen.ctx.clearRect(0, 0, width / scale, height / scale);
+      pen.ctx.clearRect(0, 0, ANY_CANVAS, ANY_CANVAS);
       const end = layout.links.x + layout.rows.length * layout.links.pitch;
       paintLines(pen, layout, { x: layout.headX, width: end - layout.headX });
     }
