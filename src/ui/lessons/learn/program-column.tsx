@@ -144,7 +144,7 @@ function AboutCall({ log, words: { call, stamp } }: { log: CallLog; words: Progr
       )}
       {call.name === 'begin' && stamp !== null && (
         <p className="program-note">
-          {t('Your program sees this start timestamp as {stamp}.', { stamp: `${stamp}` })}
+          {t('Your program sees this start timestamp as {stamp}.', { stamp })}
         </p>
       )}
       {log.calls > FEW_CALLS && (
