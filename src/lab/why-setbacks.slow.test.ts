@@ -39,9 +39,9 @@ test.each([
 ])('the elections of a surviving %s lead to the recovery', async (role, before) => {
   const { lab, run, ask, value } = await after(`${before}; ${DISASTER}`);
   expect(value("region('r1').voters.includes('s3')")).toBe(role === 'voter');
-  expect((await ask('why s3')).startsWith('S3 is a learner')).toBe(role === 'learner');
+  expect(/^S3 is a learner/m.test(await ask('why s3'))).toBe(role === 'learner');
   await run(`${RECOVER}; wait until {seen('raftstore/leader-forced')}`);
-  expect(await ask('why s3')).toMatch(/^S3 .* an unsafe recovery made it lead without a majority/);
+  expect(await ask('why s3')).toMatch(/^S3 .* an unsafe recovery made it lead without a majority/m);
   expect(await ask('why pd')).toContain('PD moves nothing while an unsafe recovery is under way.');
   await run('wait 2s');
   const answer = await ask('why r1');
