@@ -15,7 +15,9 @@ test('an old script opens, a dropped folder and a zip get their rows, and the ed
   const buffer = Buffer.from('# Old\rwait 3 s\rput caf\xE9 1\rwait 1s', 'latin1');
   await openRecordingFile(page, { name: 'old.txt', mimeType: 'text/plain', buffer });
   await expect(page.getByText(/old\.txt: .* read as Windows-1252/)).toBeVisible();
-  await expect(page.getByText('It runs in its own cluster.').first()).toBeVisible();
+  // The warning stays in front of the news that the file is open.
+  await expect.poll(() => page.evaluate(() => window.lab.export())).toContain('caf');
+  await expect(page.getByText(/read as Windows-1252/)).toBeVisible();
   expect(await page.evaluate(() => window.lab.export())).toContain('"caf\u00C3\u00A9"');
 
   await openDoor(page, 'teachers');

@@ -112,7 +112,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   const line = page.getByRole('combobox', { name: 'Command' });
   await line.fill('share');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('log')).toContainText(`opens the cluster at ${shown}`);
+  await expect(page.getByRole('log')).toContainText(`opens the cluster at ${said?.[1]}`);
   await expect(page.locator('.palette-link code')).toHaveText(address);
 
   const other = await (await browser.newContext()).newPage();

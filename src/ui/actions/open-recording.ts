@@ -3,17 +3,22 @@
 import type { Done } from '../../browser/protocol/session-types.ts';
 import { readChosen } from '../platform/file-text.ts';
 import type { Live } from '../world/live.ts';
-import { showNotice } from '../platform/notices.ts';
+import { noticesNow, showNotice, type Notice } from '../platform/notices.ts';
 import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
 import { say } from './say-done.ts';
 import { setViewer, showStatus } from '../viewer/viewer-store.ts';
 
 export async function openRecording(live: Live, file: File): Promise<void> {
   const { name } = file;
+  const before = noticesNow();
   const done = await opened(live, file);
   setViewer({ refusedFile: done.ok ? null : { name, reason: done.reason } });
   if (!done.ok) return;
   say(`open ${name}`, done, 'It runs in its own cluster.');
+  // A warning about the file matters more than that it is open.
+  const isNew = ({ topic, text }: Notice): boolean =>
+    topic !== undefined && !before.some((old) => old.topic === topic && old.text === text);
+  noticesNow().filter(isNew).forEach(showNotice);
   showCallsIfAny(live.source);
 }
 
