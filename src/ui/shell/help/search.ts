@@ -1,6 +1,6 @@
 // Finds the sections of the manual that contain every word of a query.
 
-import { TextIndex, type Found, type Searchable } from '../search/text-index.ts';
+import { TextIndex, type Found, type Searchable } from '../search/text-search.ts';
 import { answers, formsIn, formsOf, soughtWords, WORD } from '../search/words.ts';
 import { allPages, isAboutSource } from './pages.ts';
 

@@ -19,7 +19,8 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
   const newest = entries.at(-1);
   // An answer from before the palette opened has been read.
   const [read] = useState(newest?.answer === null ? undefined : newest?.id);
-  const isUnread = newest?.answer != null && newest.id !== read && needsReading(newest.answer);
+  const answer = newest?.id === read ? null : (newest?.answer ?? null);
+  const isUnread = answer !== null && needsReading(answer);
   const log = useRef<HTMLDivElement>(null);
   const reached = [newest?.id, isUnread, showsAll, newest?.caused?.lines.length].join();
   useEffect(() => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ITEMS } from '../../../lessons/road.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
-import { TextIndex } from '../search/text-index.ts';
+import { TextIndex } from '../search/text-search.ts';
 import { builtInLessons, ownLessons } from './lesson-search.ts';
 
 const lessons = builtInLessons();

@@ -18,7 +18,7 @@ import {
   type Text,
 } from '../../../scenes/scene-format.ts';
 import { sceneOf, titleOf } from '../../lessons/road/items.ts';
-import type { Searchable } from '../search/text-index.ts';
+import type { Searchable } from '../search/text-search.ts';
 
 export interface Lesson extends Searchable {
   readonly id: string;

@@ -3,7 +3,7 @@
 import { storedExercises } from '../../player/own-exercises.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
 import { manualIndex, searchManual } from '../help/search.ts';
-import { TextIndex } from '../search/text-index.ts';
+import { TextIndex } from '../search/text-search.ts';
 import { builtInLessons, ownLessons } from './lesson-search.ts';
 import type { Library } from './rows.ts';
 

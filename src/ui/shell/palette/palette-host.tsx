@@ -22,7 +22,7 @@ export function PaletteHost({ hasCluster }: { readonly hasCluster: boolean }): R
 }
 
 const isInPalette = (): boolean =>
-  document.activeElement?.closest('.palette, .palette-early') != null;
+  document.activeElement?.matches('.palette *, .palette-early') ?? false;
 
 function hostPalette(hasCluster: boolean): () => void {
   const home = (): Home => {

@@ -49,6 +49,7 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
           {verb !== null && <span className="palette-usage">{usageLeft(verb)}</span>}
         </div>
         <input
+          // oxlint-disable-next-line react/refs -- Downshift only joins the ref and the handlers with its own.
           {...combobox.getInputProps({
             ref: line.input,
             'aria-label': isSearch ? t('Search') : t('Command'),
@@ -61,7 +62,7 @@ export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNod
             enterKeyHint: 'go',
             onKeyDown,
             onPaste,
-            onChange: ({ currentTarget }) => read(currentTarget as HTMLInputElement),
+            onChange: ({ currentTarget }) => read(currentTarget),
             onSelect({ currentTarget: { selectionStart, selectionEnd, value } }) {
               const at = selectionStart === selectionEnd ? selectionEnd : null;
               if (at !== null && at !== cursor && value === text) line.moveCursor(at);

@@ -33,18 +33,18 @@ export function RowList({
   const { highlightedIndex, getMenuProps, getItemProps } = combobox;
   const list = useRef<HTMLDivElement>(null);
   const [reached, setReached] = useState({ text, count: AHEAD });
-  const count = Math.max(
-    reached.text === text ? reached.count : AHEAD,
-    highlightedIndex + AHEAD / 2,
-  );
+  const count = Math.max(reached.count, highlightedIndex + AHEAD / 2);
   const isTouch = useRef(false);
   const [armed, setArmed] = useState<string | null>(null);
-  useLayoutEffect(() => {
-    if (reached.text === text) return;
+  if (reached.text !== text) {
     setReached({ text, count: AHEAD });
     setArmed(null);
-    list.current?.scrollTo(0, 0);
-  }, [text, reached]);
+  }
+  const shownText = useRef(text);
+  useLayoutEffect(() => {
+    if (shownText.current !== text) list.current?.scrollTo(0, 0);
+    shownText.current = text;
+  }, [text]);
   const onScroll = ({ currentTarget: box }: UIEvent): void => {
     if (box.scrollTop + 2 * box.clientHeight > box.scrollHeight)
       setReached({ text, count: count + AHEAD });
@@ -62,6 +62,7 @@ export function RowList({
   return (
     <div className="palette-results">
       <div
+        // oxlint-disable-next-line react/refs -- Downshift only joins the ref with its own.
         {...getMenuProps({ ref: list, 'aria-label': t('Results'), onScroll })}
         className="palette-list"
         hidden={sections.length === 0}

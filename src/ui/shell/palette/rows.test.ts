@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import type { Action } from '../../actions/table/action.ts';
-import { TextIndex } from '../search/text-index.ts';
+import { TextIndex } from '../search/text-search.ts';
 import { homeOf } from './home.ts';
 import { builtInLessons } from './lesson-search.ts';
 import { completionRows, listingFor, type Asked, type Library } from './rows.ts';
@@ -84,9 +84,23 @@ test.each([
 });
 
 test.each([
-  ...['kill s1', 'KILL 1', 'put a 1', 'store', 'commit', 'c1: get a &', 'kill {leader("r1")}'],
-  ...['kil s1', 'kill s9', 'kill s1 at', 'cut s1', 'put', 'put a', 'wait soon', 'xylophone'],
-  ...['store del', 'partition'],
+  'kill s1',
+  'KILL 1',
+  'put a 1',
+  'store',
+  'commit',
+  'c1: get a &',
+  'kill {leader("r1")}',
+  'kil s1',
+  'kill s9',
+  'kill s1 at',
+  'cut s1',
+  'put',
+  'put a',
+  'wait soon',
+  'xylophone',
+  'store del',
+  'partition',
 ])('`%s` is the first row and runs as typed, whether it is right or wrong', (line) => {
   const { sections, lead } = listing(line);
   expect(sections[0]?.rows[0]).toMatchObject({ id: lead, deed: { type: 'line', line } });

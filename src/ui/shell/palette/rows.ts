@@ -12,7 +12,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Action } from '../../actions/table/action.ts';
 import type { IconName } from '../../kit/icon.tsx';
 import type { ManualSection } from '../help/search.ts';
-import type { Found } from '../search/text-index.ts';
+import type { Found } from '../search/text-search.ts';
 import { actionGroups, searchActions } from './action-search.ts';
 import type { Lesson } from './lesson-search.ts';
 import { actionRow, linesOfAction, type Row, type Section } from './row.ts';

@@ -70,6 +70,7 @@ function takeAction({ live, isSearch }: Place, action: Action, stays: boolean): 
 export function useLine(place: Place): Line {
   const input = useRef<HTMLInputElement>(null);
   const [state, setState] = useState(written(''));
+  // oxlint-disable-next-line react/refs -- Only the line's verbs read the field, and none of them runs while rendering.
   const [line] = useState(() => lineOf(place, input, setState));
   const opened = usePalette((palette) => palette.opened);
   useLayoutEffect(() => {
