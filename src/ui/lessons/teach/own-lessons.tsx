@@ -59,7 +59,7 @@ export function OwnLessons({ said, say, forget }: Props) {
 }
 
 /** On a phone, the row that caused the answer may be a screen away. */
-const reveal = (row: HTMLElement | null): void => void row?.scrollIntoView({ block: 'nearest' });
+const reveal = (row: HTMLElement | null): void => row?.scrollIntoView({ block: 'nearest' });
 
 function SaidRow({ said: { words, undo }, forget }: { said: Said; forget: () => void }) {
   const takeBack = (): void => {
