@@ -125,7 +125,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await openElect(page, '&step=3');
   await standing(page, 3);
   await page.getByRole('button', { name: 'Workbench' }).click();
-  await expect(page.locator('.tools-bar')).toBeVisible();
+  await expect(page.locator('.bench')).toBeVisible();
   // A hovered link must not be red like a link that is cut.
   const lane = page.locator('[data-link=s2-s3] .lane-hit');
   const red = await page.evaluate(() => {
@@ -138,11 +138,10 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await expect(lane).not.toHaveCSS('stroke', red);
   await expect(lane).not.toHaveCSS('stroke', 'rgba(0, 0, 0, 0)');
   // With the Cut tool it is, because a click would cut it.
-  const cut = page.locator('.tools-bar').getByRole('button', { name: /^Cut/ });
-  await cut.click();
+  await page.keyboard.press('x');
   await lane.hover({ force: true });
   await expect(lane).toHaveCSS('stroke', red);
-  await cut.click();
+  await page.keyboard.press('Escape');
   // Neither a lookup nor letting time pass counts as the visitor’s own action.
   await page.keyboard.press('/');
   await page.keyboard.type('locks');

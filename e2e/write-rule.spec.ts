@@ -94,7 +94,7 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   expect(await axeFindings(page)).toEqual([]);
   await button(page, /ask why/).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('your rule said no');
-  await expect(page.locator('.page-note')).toBeHidden();
+  await page.locator('.invariants-chip').click();
   await button(page, 'Open the exercise').click();
   await expect(headline(page)).toHaveText('Your rule is safe, but nobody can win.');
   await button(page, 'Fix the rule').click();
@@ -114,9 +114,9 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   await editor(page).press('Control+z');
   await expect(editor(page)).toHaveText('votedFor == null');
   await button(page, 'Run it in a cluster').click();
-  await expect(page.locator('.notice-written')).toContainText('votedFor == null');
+  await expect(page.getByRole('region', { name: 'Written rules' })).toContainText('votedFor == null');
   await button(page, 'Restore Raft’s rule').click();
-  await expect(page.locator('.notice-written')).toBeHidden();
+  await expect(page.getByRole('region', { name: 'Written rules' })).toBeHidden();
 });
 
 const OWN_EXERCISE = `format: loom-rule/1
@@ -238,7 +238,9 @@ test('neither the event log nor restoring the rule names the guard of an open tr
   await expect(log).toContainText('One rule is switched off.');
   const name = /vote right after|vote-after-start/;
   await expect(page.locator('body')).not.toContainText(name);
-  await button(page, 'Restore the rule').click();
+  await page.getByRole('button', { name: /^\d faults?/ }).click();
+  await expect(page.getByRole('menu')).not.toContainText(name);
+  await page.getByRole('menuitem', { name: /Restore the rule/ }).click();
   await expect(log).toContainText('restored a rule');
   await expect(page.locator('body')).not.toContainText(name);
 });

@@ -9,7 +9,7 @@ import { chooseScreen } from '../../actions/cluster-screen.ts';
 import type { Live } from '../../world/live.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
-import { closeSheet } from '../../viewer/panels.ts';
+import { closeSheet, showSide } from '../../viewer/panels.ts';
 import { asActor } from '../../world/staged.ts';
 
 const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
@@ -30,8 +30,9 @@ function enter(done: Done): boolean {
 
 export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
   const made = await session.clusters.create(PLAN);
-  if (enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made))
-    session.play();
+  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made)) return;
+  showSide('rules');
+  session.play();
 }
 
 /** Opens the reproduction at its end, with the reasons for the rule's wrong answer. */
