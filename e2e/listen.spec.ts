@@ -2,6 +2,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped } from './support/live-page.ts';
+import { statusLine } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 
 /** Everything that is announced from now on. */
@@ -88,7 +89,7 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   expect(await active()).toContain('S3 became the leader of term 6');
   await page.keyboard.press('Home');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('region', { name: 'Looking back' })).toBeVisible();
+  await expect(statusLine(page)).toContainText('You are looking at the past.');
   expect(await axeFindings(page, page.getByRole('region', { name: 'Event log' }))).toEqual([]);
 
   // Filters: a node by the head of its column, words.

@@ -2,6 +2,7 @@
 
 import { expect, test } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
+import { fromPanels, sidePanel } from './support/bench.ts';
 import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
@@ -11,22 +12,36 @@ test('the picture fits every size', async ({ page }) => {
   await fitsEverySize(page, 'ring');
 });
 
-test('the picture shows what the journal says', async ({ page }) => {
+test('the picture shows what the journal says, and Logs add Raft’s numbers', async ({ page }) => {
   await showStaticPage(page, still);
-  await expect(page.getByRole('button', { name: /^S1, down/ })).toBeVisible();
-  await expect(
-    page.getByRole('button', { name: /^S2, candidate, term 7.*1 of 3 votes/ }),
-  ).toBeVisible();
+  const candidate = page.getByRole('button', { name: /^S2, candidate, term 7.*1 of 3 votes/ });
+  await expect(page.getByRole('button', { name: /^S1, down/ })).toContainText('disk intact');
+  await expect(page.locator('.learn-centre')).toContainText('S2 asks for votes');
+  await expect(candidate.locator('[data-mark=votes]')).toBeVisible();
+  await expect(candidate).not.toContainText('term');
+
+  await fromPanels(page, 'Logs');
+  await expect(candidate).toContainText('term 7');
+  await expect(page.locator('.learn-centre')).toContainText('Term 7');
   await expect(page.getByText('vote request, term 7').first()).toBeVisible();
   await expect(page.getByText('will be lost: S1 is down').first()).toBeVisible();
   await expect(page.getByText('arrives in 30', { exact: false }).first()).toBeVisible();
-  await expect(page.locator('li.event-row').filter({ hasText: 'You killed S1' })).toBeVisible();
+  await expect(sidePanel(page)).toContainText('You killed S1');
   await expect(page.locator('[data-log=s2] [data-state=disk]')).toHaveCount(1);
 });
 
-test('a chosen store is inspected, and the inspector closes', async ({ page }) => {
+test('selecting a store moves nothing, and a double-click inspects it', async ({ page }) => {
   await showStaticPage(page, still);
-  await page.getByRole('button', { name: /^S3, follower/ }).click();
+  const store = page.getByRole('button', { name: /^S3, follower/ });
+  const places = () =>
+    page
+      .locator('.learn-ground, .side-ground')
+      .evaluateAll((cards) => cards.map((card) => JSON.stringify(card.getBoundingClientRect())));
+  const before = await places();
+  await store.click();
+  await expect(store).toHaveAttribute('aria-pressed', 'true');
+  expect(await places()).toEqual(before);
+  await store.dblclick();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Store 3, Region 1' })).toBeVisible();
   await expect(inspector.getByText('persisted')).toBeVisible();

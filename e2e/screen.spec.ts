@@ -2,8 +2,10 @@
 // the read again. And a message that is seen under way can still be lost.
 
 import { expect, test, type Page } from './support/test.ts';
+import { fromBar, fromClusterMenu, fromPanels, nodeOf, statusLine } from './support/bench.ts';
+import { answers, press, promptOf, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
-import { scrolls, smallTexts } from './support/screen-page.ts';
+import { scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
 
 const until = (page: Page, expression: string, within = '20s') =>
   page.evaluate(
@@ -11,21 +13,20 @@ const until = (page: Page, expression: string, within = '20s') =>
     [expression, within],
   );
 
-/** What a client asks for, through the form. One that is not there yet joins. */
+/** What c1 asks for, through the form on its card. */
 async function ask(
   page: Page,
   verb: string,
   words: Readonly<Record<string, string>>,
-  client = 'c1',
 ): Promise<void> {
-  const form = page.getByRole('form', { name: /^Client c\d/ });
-  await form.getByRole('combobox', { name: 'Client', exact: true }).click();
-  await page.getByRole('option', { name: client }).click();
+  await nodeOf(page, 'c1').click();
+  const form = page.getByRole('form', { name: 'Client c1' });
   await form.getByRole('combobox', { name: 'Operation' }).click();
   await page.getByRole('option', { name: verb, exact: true }).click();
   for (const [label, text] of Object.entries(words))
-    await form.getByLabel(label, { exact: true }).fill(text);
+    await form.getByRole('textbox', { name: RegExp(`^${label}$`, 'i') }).fill(text);
   await form.getByRole('button', { name: 'Send', exact: true }).click();
+  await press(page, 'Escape');
 }
 
 const leader = (page: Page) => page.getByRole('button', { name: /^S\d, leader/ });
@@ -41,17 +42,14 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
   await ask(page, 'put', { Key: 'ann', Value: '43' });
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
   await expect(page.getByRole('button', { name: /^Client c1, put ann 43, ok/ })).toBeVisible();
-  await expect(page.getByTestId('console-line')).toContainText('put ann 43');
+  await expect(statusLine(page)).toContainText(/c1 wrote ann\s=\s43/);
+  await expect(leader(page).locator('[data-mark=fresh]')).toHaveText('ann43');
 
-  await leader(page).click();
-  const name =
-    (await page.getByRole('heading', { name: /^Store \d, Region 1$/ }).textContent()) ?? '';
-  const dead = `s${name.replace(/\D*(\d).*/, '$1')}`;
-  await page.keyboard.press('k');
-  await expect(
-    page.getByRole('button', { name: new RegExp(`^${dead.toUpperCase()}, down`) }),
-  ).toBeVisible();
-  await expect(page.getByTestId('console-line')).toContainText(`kill ${dead}`);
+  const dead = (await leader(page).getAttribute('data-node')) ?? '';
+  await fromBar(leader(page), 'Kill');
+  await expect(nodeOf(page, dead)).toHaveAccessibleName(/^S\d, down.*: ann 43$/);
+  await expect(statusLine(page)).toContainText(`You killed ${dead.toUpperCase()}`);
+  await expect(page.locator('.ring [data-mark=fresh]')).toHaveCount(0);
 
   expect(await until(page, `count('raft/became-leader') > 1`)).toMatchObject({ met: true });
   await expect(leader(page)).not.toHaveAccessibleName(new RegExp(dead.toUpperCase()));
@@ -61,9 +59,9 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
 
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
-  await ask(page, 'get', { Key: 'ann' }, 'c2');
+  await ask(page, 'get', { Key: 'ann' });
   expect(await until(page, 'op(3).ended')).toMatchObject({ met: true });
-  await expect(page.getByRole('button', { name: /^Client c2, get ann, ok: 43/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client c1, get ann, ok: 43/ })).toBeVisible();
 });
 
 test('a message that is under way can still be lost: its link is cut, and it never arrives', async ({
@@ -90,7 +88,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   const pair = [flight.from, flight.to].toSorted().join('-');
   await page.keyboard.press('x');
   await page.locator(`[data-link="${pair}"] .lane-hit`).dispatchEvent('click');
-  await expect(page.getByTestId('console-line')).toContainText('You partitioned the network');
+  await expect(statusLine(page)).toContainText('You partitioned the network');
   await expect(page.locator(`[data-link="${pair}"] .lane-cut`).first()).toBeVisible();
 
   await page.evaluate(() => window.lab.run('wait 2s'));
@@ -107,12 +105,11 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   await expect(mark).toBeHidden();
 });
 
-test('a new cluster of five stores stands beside its logs, and the old one can be opened again', async ({
+test('a new cluster of five stores fits with its logs, and the old one can be opened again', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7');
-  await page.getByRole('button', { name: /Cluster 1/ }).click();
-  await page.getByRole('menuitem', { name: 'New cluster' }).click();
+  await fromClusterMenu(page, 'New cluster');
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
   await dialog.getByRole('radio', { name: '5', exact: true }).check({ force: true });
   await dialog.getByLabel(/^Seed/).fill('11');
@@ -120,11 +117,12 @@ test('a new cluster of five stores stands beside its logs, and the old one can b
   await expect(dialog).toBeHidden();
   await expect(page.getByRole('button', { name: /^S5/ })).toBeVisible();
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
-  await expect(page.getByText('Newest entry on each disk', { exact: false })).toBeVisible();
+  await fromPanels(page, 'Logs');
+  await expect(page.locator('[data-log]')).toHaveCount(5);
   expect(await scrolls(page)).toBe(false);
+  expect(await textsInTheWay(page)).toEqual([]);
 
-  await page.getByRole('button', { name: /Cluster 2/ }).click();
-  await page.getByRole('menuitem', { name: 'All clusters' }).click();
+  await fromClusterMenu(page, 'All clusters');
   const list = page.getByRole('dialog', { name: 'Clusters in this browser' });
   await expect(list.getByText(/5 stores, seed 11/)).toBeVisible();
   await list
@@ -141,25 +139,19 @@ test('starting over can be undone', async ({ page }) => {
   await openStopped(page, '?seed=7');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   const before = await page.evaluate(() => window.lab.now());
-  await page.getByRole('button', { name: /Cluster 1/ }).click();
-  await page.getByRole('menuitem', { name: 'Start over', exact: true }).click();
-  await expect(page.getByTestId('console-line')).toContainText('start over');
-  await page.getByRole('button', { name: /Cluster 1/ }).click();
-  await page.getByRole('menuitem', { name: 'Undo start over' }).click();
-  await expect(page.getByTestId('console-line')).toContainText('is back');
+  await fromClusterMenu(page, 'Start over');
+  await expect(statusLine(page)).toContainText('started over');
+  await statusLine(page).getByRole('button', { name: 'Undo start over' }).click();
+  await expect(statusLine(page)).toContainText('is back');
   expect(await page.evaluate(() => window.lab.now())).toBeGreaterThanOrEqual(before);
 });
 
 test('a bad line teaches, and changes nothing', async ({ page }) => {
   await openStopped(page, '?seed=7');
   const hash = await page.evaluate(() => window.lab.hash());
-  await page.keyboard.press('/');
-  await page.getByRole('textbox', { name: 'Command' }).fill('kil s1');
-  await page.keyboard.press('Enter');
-  await expect(page.getByTestId('console-line')).toContainText('Did you mean `kill`');
-  await page.getByRole('textbox', { name: 'Command' }).fill('kill s9');
-  await page.keyboard.press('Enter');
-  await expect(page.getByTestId('console-line')).toContainText('s9');
+  await type(page, 'kill s9');
+  await expect(answers(page)).toContainText('s9');
+  await expect(promptOf(page)).toBeVisible();
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
@@ -212,8 +204,6 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   page,
 }) => {
   const run = (line: string) => page.evaluate((text) => window.lab.run(text), line);
-  const command = page.getByRole('textbox', { name: 'Command' });
-  const answers = page.getByRole('log', { name: 'Answers' });
   await openLoom(page, '?seed=7');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
 
@@ -223,34 +213,27 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // After the answers are cleared, typing still goes to the console.
-  await page.keyboard.press('/');
-  await command.fill('help');
-  await page.keyboard.press('Enter');
-  // A group’s name is next to its words.
+  // In the list of commands, a group’s name is next to its words.
+  await type(page, 'help');
   const middle = async (of: ReturnType<Page['locator']>) => {
     const box = await of.boundingBox();
     return (box?.y ?? 0) + (box?.height ?? 0) / 2;
   };
-  const name = await middle(answers.getByRole('heading', { name: 'Data' }));
-  const word = await middle(answers.getByRole('button', { name: 'put', exact: true }));
+  const name = await middle(answers(page).getByRole('heading', { name: 'Data' }));
+  const word = await middle(answers(page).getByRole('button', { name: 'put', exact: true }));
   expect(Math.abs(name - word)).toBeLessThan(3);
-  await page.getByRole('button', { name: 'Clear' }).click();
-  await page.keyboard.type('help txn');
-  await expect(command).toHaveText('help txn');
-  await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
 
   // Keys that transactions wrote count as keys too.
   for (const line of ['begin', 'put ann 1', 'put zoe 1', 'commit', 'wait 1s']) await run(line);
-  await expect(page.getByRole('region', { name: 'Transactions' })).toContainText('ann=1');
-  await expect(page.getByText('No key has been written yet.')).toBeHidden();
+  await expect(leader(page)).toHaveAccessibleName(/: ann 1, zoe 1$/);
 
   // No field of a message overflows the panel.
   await run('put bob 1');
   await run("wait until {messages().some(m => m.kind == 'append')}");
   await page.keyboard.press('v');
   await page.locator('.message-row', { hasText: 'entry' }).first().click();
+  await fromPanels(page, 'Details');
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector).toContainText('region_epoch.conf_ver');
   expect(await inspector.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
@@ -262,23 +245,24 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   for (const error of await playheadErrors(page)) expect(error).toBeLessThan(1);
   await run('stop');
 
-  // Right-click a replica in the Weave, and a store.
+  // Right-click a replica in All Regions, and a store.
   await run('split joe');
   await run('wait 4s');
   const replica = page.getByRole('gridcell', { name: /^Store 2, \w+ of Region 1,/ });
   await replica.click({ button: 'right' });
-  await expect(page.getByRole('menu', { name: 'Store 2, Region 1' })).toContainText(
-    'Start an election now',
-  );
+  await expect(page.getByRole('menu', { name: /S2|Store 2/ })).toContainText('Start an election');
   await page.keyboard.press('Escape');
   await page.locator('.weave-row-head').first().click({ button: 'right' });
-  await expect(page.getByRole('menu', { name: 'Store 1' })).toBeVisible();
+  await expect(page.getByRole('menu', { name: /S1|Store 1/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
   // The view is the same after a reload.
   const ring = page.getByRole('group', { name: /^Region \d+:/ });
   await page.keyboard.press('Alt+1');
   await expect(ring).toBeVisible();
+  await page.getByRole('button', { name: 'Go to another Region' }).click();
+  await page.getByRole('menuitem', { name: /keys before joe/ }).click();
+  await expect(leader(page)).toHaveAccessibleName(/: bob 1$/);
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await expect(ring).toBeVisible();

@@ -70,7 +70,7 @@ function TwoLines({ write: { key, value, lack }, place: { width, height }, least
   const sizeFor = (most: number, widthAtOne: number) =>
     Math.max(least, Math.floor(Math.min(most, room / widthAtOne)));
   const keySize = sizeFor(keyMost, codeWidth(key, 1));
-  const valueSize = sizeFor(valueMost, textWidth(value, 1, true));
+  const valueSize = sizeFor(valueMost, textWidth(value, width < 44 ? 1 : 1.1, true));
   const [keyY, valueY] = hasThird ? [0.27, 0.59] : height >= 56 ? [0.37, 0.79] : [0.38, 0.8];
   return (
     <>

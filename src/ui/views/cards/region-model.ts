@@ -117,6 +117,8 @@ function cardOf(
   const { node, name, look, word, shortWord, paused, isLearner, votes, writing } = store;
   const { isDense, isScene } = options;
   const keys = keysOf(world, ring.region, store);
+  // The first lessons come before the word “key”.
+  const saysEmpty = keys.writes.length === 0 && ring.isCreated && !isScene;
   const remark = remarkOf(world, store, options);
   const who = remark?.isFault
     ? t('{store}, {fault}', { store: store.ariaLabel, fault: remark.text })
@@ -134,7 +136,7 @@ function cardOf(
     writes: isScene ? keys.writes.map(({ isFresh: _, ...box }) => box) : keys.writes,
     dial: isDense ? denseDial(store) : askingDial(ring, store),
     details: isDense ? numbersOf(store) : store.installing === null ? [] : [store.installing],
-    ...(keys.writes.length === 0 && ring.isCreated && { empty: emptyWords(store) }),
+    ...(saysEmpty && { empty: emptyWords(store) }),
     ...(votes !== null && { votes }),
     ...(remark !== undefined && { remark }),
     ...(isDense && writing !== null && !isOut(look) && { writing }),

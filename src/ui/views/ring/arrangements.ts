@@ -187,13 +187,15 @@ function sidesOf(nodes: ClusterNodes, frame: Box, sizes: SideSizes, isBand: bool
   };
 }
 
-function bandHeight(nodes: ClusterNodes, { client, pd, member }: SideSizes): number {
+/** A tall area leaves more room for the clients' lanes below the band. */
+function bandHeight(nodes: ClusterNodes, { client, pd, member }: SideSizes, area: Box): number {
   const tallest = Math.max(
     nodes.clients.length > 0 ? client.height : 0,
     nodes.pd === null ? 0 : pd.height,
     (nodes.members?.length ?? 0) > 0 ? member.height : 0,
   );
-  return tallest === 0 ? 0 : tallest + (tallest > 50 ? 26 : 20);
+  const gap = Math.round(Math.max(20, Math.min(64, (area.height - 260) * 0.14)));
+  return tallest === 0 ? 0 : tallest + gap;
 }
 
 function isApart(arrangement: Arrangement, area: Box): boolean {
@@ -224,7 +226,8 @@ function arranged(nodes: ClusterNodes, area: Box, wishes: LayoutWishes, choice: 
     ? sized(Math.min(wishes.card.width, 260), Math.min(wishes.card.height, 128))
     : wishes.card;
   const band =
-    (above === 'nothing' ? 0 : bandHeight(nodes, sizes)) + (above === 'words' ? WORDS_BAND : 0);
+    (above === 'nothing' ? 0 : bandHeight(nodes, sizes, area)) +
+    (above === 'words' ? WORDS_BAND : 0);
   const room = sized(area.width, area.height - band);
   const fitting = cardIn(room, rows, wished, wishes.isPhone === true);
   const card = sized(

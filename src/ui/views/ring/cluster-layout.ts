@@ -88,6 +88,8 @@ const wishAmong =
   (a: Place, b: Place): Segment | null => {
     const [upper, lower] = a.box.y < b.box.y ? [a, b] : [b, a];
     if (!stores.includes(lower) || upper.box.y + upper.box.height > lower.box.y) return null;
+    const rows = new Set(stores.map(({ box }) => box.y)).size;
+    if (stores.includes(upper) && stores.length > 4 && rows === 2) return across(a.box, b.box);
     const xs = stores.includes(upper)
       ? stores.length === 3 && slopeEnds(upper.box, lower.box)
       : plumbEnds(upper.box, lower.box);
@@ -97,12 +99,23 @@ const wishAmong =
     return upper === a ? { from: top, to: bottom } : { from: bottom, to: top };
   };
 
+/** Between two long rows, lanes stay in the gap, so that they graze no neighbor. */
+function across(from: Box, to: Box): Segment {
+  const portOf = (own: Box, other: Box) => {
+    const middle = centreOf(own).x;
+    const lean = Math.max(-0.35, Math.min(0.35, (centreOf(other).x - middle) / own.width / 6));
+    const y = own.y < other.y ? own.y + own.height + INSET : own.y - INSET;
+    return { x: middle + lean * own.width, y };
+  };
+  return { from: portOf(from, to), to: portOf(to, from) };
+}
+
 function slopeEnds(upper: Box, lower: Box): readonly [number, number] {
   const middle = centreOf(upper).x;
   const offset = centreOf(lower).x - middle;
-  const start = upper.width * 0.23;
+  const start = upper.width * (upper.width < 260 ? 0.32 : 0.23);
   const far = Math.abs(offset);
-  const end = Math.min(far + lower.width * 0.25, Math.max(far - lower.width * 0.07, start + 100));
+  const end = Math.min(far + lower.width * 0.25, Math.max(far - lower.width * 0.07, start + 110));
   return [middle + Math.sign(offset) * start, middle + Math.sign(offset) * end];
 }
 

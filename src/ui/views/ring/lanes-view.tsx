@@ -31,7 +31,7 @@ export const LanesView = memo(function LanesView(props: LanesViewProps) {
         const back = lanes.get(`${b}>${a}`);
         if (there === undefined || back === undefined) return null;
         // A way around other cards is worth its lines only while something happens on it.
-        if (link.isIdle && there.length > 2) return null;
+        if (isQuiet(link) && there.length > 2) return null;
         return (
           <g
             key={`${a}-${b}`}
@@ -50,6 +50,9 @@ export const LanesView = memo(function LanesView(props: LanesViewProps) {
     </g>
   );
 });
+
+const isQuiet = ({ isIdle, talking, cutThere, cutBack }: LinkModel): boolean =>
+  isIdle ?? !(talking || cutThere || cutBack);
 
 function Lines({ link, there, back }: { link: LinkModel; there: Lane; back: Lane }) {
   const { talking, isDown, isRequest, cutThere, cutBack } = link;

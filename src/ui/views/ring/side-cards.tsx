@@ -82,7 +82,7 @@ function ChipWords(props: ClientProps & { readonly x: number; readonly y: number
         <path className="client-arrow" d={arrowAt(box.width - 26, y - 5)} />
       </g>
     );
-  const words = [card.answer, card.state].find(
+  const words = [card.answer, card.state ?? card.asks ?? t('client')].find(
     (each) => each !== null && textWidth(each, 12, true) <= room,
   );
   return (
