@@ -19,7 +19,7 @@ import { plainVisit } from '../learn/first-visit-words.ts';
 import { useLearnTime } from '../learn/learn-time.ts';
 import { SceneMarks } from '../../player/scene-marks.tsx';
 import { useScene, type SceneState } from '../../world/scene-store.ts';
-import { useLive, useModel, useStageModel } from '../../world/live.ts';
+import { useLive, useModel, useSessionState, useStageModel } from '../../world/live.ts';
 import { BankWall } from './bank-wall.tsx';
 import {
   arrangeKeys,
@@ -156,9 +156,13 @@ function Foot() {
     (world, now, region) => footOf(world, make(world, now, region)),
     [make],
   );
+  // A lesson stops at every step, so only a free cluster says that time stands still.
+  const isFree = useScene(({ scene }) => scene === null);
+  const isStopped = !useSessionState().playing && isFree;
   return (
     <p className="present-foot">
       <span>{clients}</span>
+      {isStopped && <span>{t('Time is stopped.')}</span>}
       {dashes && <small>not committed</small>}
     </p>
   );

@@ -42,13 +42,14 @@ const PLAIN_FRAMES = [
   { height: 124, width: 200, pad: 14, type: [21, 15], line: 32, tile: 52, hasSecond: true },
   { height: 84, width: 200, pad: 12, type: [19, 14], line: 29, tile: 52, hasSecond: false },
   { height: 84, width: 130, pad: 10, type: [17, 13], line: 27, tile: 46, hasSecond: false },
-  { height: 0, width: 0, pad: 7, type: [15, 12], line: 20, tile: 42, hasSecond: false },
+  { height: 56, width: 0, pad: 7, type: [15, 12], line: 20, tile: 42, hasSecond: false },
+  { height: 0, width: 0, pad: 5, type: [15, 12], line: 17, tile: 42, hasSecond: false },
 ] as const;
 
 function plainFrame({ width, height }: Size): Frame {
   const frame = PLAIN_FRAMES.find((each) => height >= each.height && width >= each.width);
-  const { pad, type, line, tile, hasSecond } = frame ?? PLAIN_FRAMES[4];
-  const tileHeight = Math.min(tile, height - pad - line - (hasSecond ? 30 : 8));
+  const { pad, type, line, tile, hasSecond } = frame ?? PLAIN_FRAMES[5];
+  const tileHeight = Math.min(tile, height - pad - line - (hasSecond ? 30 : Math.min(8, pad + 1)));
   return {
     pad,
     nameSize: type[0],

@@ -121,6 +121,7 @@ export function keysOf(
   world: World,
   region: RegionId,
   { node, look, hasReplica }: StoreCardModel,
+  marksFresh: boolean,
 ): Pick<LearnCard, 'writes' | 'otherKeys'> {
   if (look === 'destroyed' || !hasReplica) return { writes: [], otherKeys: 0 };
   const { followed, others } = regionKeys(world, region);
@@ -131,7 +132,7 @@ export function keysOf(
     .map((each) => ({
       key: isTwin(each) ? t('txn {key}', { key: shown(each.key) }) : shown(each.key),
       age: followed.indexOf(each),
-      ...boxOf(world, region, node, each),
+      ...boxOf(world, region, node, marksFresh ? each : { ...each, isFresh: false }),
     }));
   return { writes, otherKeys: others[node] ?? 0 };
 }
@@ -171,8 +172,7 @@ function plainCards(world: World, ring: RingModel): CardsModel {
   const cards = ring.stores.map((store): LearnCard => {
     const { node, name, look, paused } = store;
     const word = plainWord(store);
-    const { writes, otherKeys } = keysOf(world, ring.region, store);
-    const keys = { writes: writes.map(({ isFresh: _, ...box }) => box), otherKeys };
+    const keys = keysOf(world, ring.region, store, false);
     const ariaLabel = labelOf(series([name, word]), keys);
     return { node, name, look, word, paused, ...keys, dial: askingDial(ring, store), ariaLabel };
   });

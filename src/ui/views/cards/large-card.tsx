@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { HasWrite } from '../../../projections/raft/writes.ts';
-import type { Box } from '../../kit/geometry.ts';
+import { grown, type Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 
 /** How the card stands to a lesson's question: it can be clicked, was chosen, or is the right answer. */
@@ -32,6 +32,8 @@ interface Props {
 export function LargeCard(props: Props) {
   const { node, box, looks = [], isInPartition = false, hatch = 0, onChoose } = props;
   const { x, y, width, height } = box;
+  // The cards of a partition stand closer together.
+  const ring = grown({ x: 0, y: 0, width, height }, isInPartition ? 3.5 : 5);
   const classes = ['card', ...looks].map((look) => `learn-${look}`).join(' ');
   return (
     <g
@@ -47,7 +49,7 @@ export function LargeCard(props: Props) {
       data-part={props.part ?? undefined}
       {...button(({ shiftKey }) => onChoose(node, shiftKey))}
     >
-      <rect className="card-focus" x={-5} y={-5} width={width + 10} height={height + 10} rx={11} />
+      <rect className="card-focus" {...ring} rx={10} />
       <rect className="learn-ground" width={width} height={height} rx={6} />
       {hatch > 0 && (
         <>

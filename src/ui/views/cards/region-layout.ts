@@ -32,7 +32,8 @@ export function layoutRegion(
     card: isDense ? DENSE_CARD : LARGE_CARD,
     hasClientFoot: hasActions,
     isPhone,
-    hasWords: true,
+    // A phone's picture is this low only under a sheet, which has the words.
+    hasWords: !isPhone || !hasActions || height >= 400,
   });
 }
 

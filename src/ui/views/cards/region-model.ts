@@ -116,7 +116,7 @@ function cardOf(
 ): LearnCard {
   const { node, name, look, word, shortWord, paused, isLearner, votes, writing } = store;
   const { isDense, isScene } = options;
-  const keys = keysOf(world, ring.region, store);
+  const keys = keysOf(world, ring.region, store, !isScene);
   // The first lessons come before the word “key”.
   const saysEmpty = keys.writes.length === 0 && ring.isCreated && !isScene;
   const remark = remarkOf(world, store, options);
@@ -132,8 +132,7 @@ function cardOf(
     paused,
     isLearner,
     isDense,
-    otherKeys: keys.otherKeys,
-    writes: isScene ? keys.writes.map(({ isFresh: _, ...box }) => box) : keys.writes,
+    ...keys,
     dial: isDense ? denseDial(store) : askingDial(ring, store),
     details: isDense ? numbersOf(store) : store.installing === null ? [] : [store.installing],
     ...(saysEmpty && { empty: emptyWords(store) }),

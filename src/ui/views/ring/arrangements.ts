@@ -250,6 +250,8 @@ function arranged(nodes: ClusterNodes, area: Box, wishes: LayoutWishes, choice: 
     sizes.merit,
     // A card this narrow has no room for four keys.
     card.width < 170 && card.width < wished.width ? 0.8 : 1,
+    // A card this low has hardly room for any.
+    card.height < 56 ? 0.6 : 1,
     // The lane between the ends of a longer row has to go around.
     0.86 ** Math.max(0, Math.max(...rows) - 2),
     rows.length > 1 && rowGap < 36 ? 0.85 : 1,

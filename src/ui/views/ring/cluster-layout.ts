@@ -90,6 +90,13 @@ const wishAmong =
     if (!stores.includes(lower) || upper.box.y + upper.box.height > lower.box.y) return null;
     const rows = new Set(stores.map(({ box }) => box.y)).size;
     if (stores.includes(upper) && stores.length > 4 && rows === 2) return across(a.box, b.box);
+    // Straight down, a client's lane to a card just below it would be too short to follow.
+    const isCramped = lower.box.y - upper.box.y - upper.box.height < 50;
+    if (!stores.includes(upper) && isCramped && lower.box.x - upper.box.x > 70) {
+      const from = { x: upper.box.x + 30, y: upper.box.y + upper.box.height - INSET };
+      const to = { x: lower.box.x + INSET, y: centreOf(lower.box).y };
+      return upper === a ? { from, to } : { from: to, to: from };
+    }
     const xs = stores.includes(upper)
       ? stores.length === 3 && slopeEnds(upper.box, lower.box)
       : plumbEnds(upper.box, lower.box);
