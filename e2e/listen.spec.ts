@@ -52,7 +52,7 @@ test('an election is heard: the time-out, the question, the votes, the leader', 
 
   // The leader dies, and is heard to; at full speed nobody is flooded.
   await page.evaluate(() => window.lab.run('kill s3'));
-  await expect(status).toContainText('killed S3');
+  await expect(statusLine(page)).toContainText('killed S3');
   const before = (await heard()).length;
   await page.evaluate(() => window.lab.play(5000));
   await expect(status).toContainText(/the leader of term [78]/, { timeout: 30_000 });
@@ -67,7 +67,8 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await page.keyboard.press('Shift+ArrowLeft');
   const status = page.getByRole('status', { name: 'Latest events' });
-  await expect(status).toContainText(/the past, at 0\.9\d\d seconds.*There is no leader/);
+  await expect(statusLine(page)).toContainText('You are looking at the past.');
+  await expect(status).toContainText(/^At 0\.9\d\d seconds.*There is no leader/);
   await page.keyboard.press('End');
   await expect(status).toContainText('back in the present');
 

@@ -96,6 +96,8 @@ interface Part {
   /** What each step to a shorter form costs, and what it costs to leave it out. */
   readonly step: number;
   readonly loss: number;
+  /** What its last form costs, if that says so little that everything else should give way first. */
+  readonly lastResort?: number;
 }
 
 const SPACE = 7;
@@ -110,7 +112,8 @@ function fitLine(parts: readonly Part[], room: number): { forms: number[]; cost:
   part.widths.forEach((width, form) => {
     if (width > room) return;
     const rest = fitLine(others, room - width - SPACE);
-    const cost = rest.cost + form * part.step;
+    const isLast = form === part.widths.length - 1;
+    const cost = rest.cost + ((isLast ? part.lastResort : undefined) ?? form * part.step);
     if (cost < best.cost) best = { forms: [form, ...rest.forms], cost };
   });
   return best;
@@ -165,7 +168,7 @@ export function cardFace(card: LearnCard, size: Size, least: number = SMALLEST_T
     step,
     loss,
   });
-  const count = small(counts, 3, 1000);
+  const count = { ...small(counts, 3, 1000), lastResort: 500 };
 
   const dialRadius = wordSize >= 14 ? 9 : 6.5;
   const hasMark = card.log === undefined && (card.dial !== null || card.paused);
