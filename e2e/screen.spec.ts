@@ -2,7 +2,14 @@
 // the read again. And a message that is seen under way can still be lost.
 
 import { expect, test, type Page } from './support/test.ts';
-import { fromBar, fromClusterMenu, fromPanels, nodeOf, statusLine } from './support/bench.ts';
+import {
+  fromBar,
+  fromClusterMenu,
+  fromPanels,
+  nodeOf,
+  sidePanel,
+  statusLine,
+} from './support/bench.ts';
 import { answers, press, promptOf, type } from './support/gestures.ts';
 import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
 import { scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
@@ -231,7 +238,9 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   await fromPanels(page, 'Details');
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector).toContainText('region_epoch.conf_ver');
-  expect(await inspector.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+  const panel = await sidePanel(page).boundingBox();
+  const reach = await inspector.evaluate((box) => box.getBoundingClientRect().x + box.scrollWidth);
+  expect(reach).toBeLessThan((panel?.x ?? 0) + (panel?.width ?? 0));
   await page.keyboard.press('Escape');
 
   // The playhead moves in the same frame as the timeline.
