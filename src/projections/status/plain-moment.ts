@@ -133,8 +133,13 @@ export function freshWriteSentences(world: World, region: RegionId): string[] {
     count,
   });
   if (count === voters.length) return [who];
-  const values = { holders: capital(counted(count)), voters: counted(voters.length) };
-  return [who, t('{holders} of {voters} are a majority.', values)];
+  return [
+    who,
+    t('{holders} of {voters} are a majority.', {
+      holders: capital(counted(count)),
+      voters: counted(voters.length),
+    }),
+  ];
 }
 
 const IMPAIRED: Readonly<Record<Impairment, (store: string) => PlainMoment>> = {

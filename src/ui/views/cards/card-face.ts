@@ -132,8 +132,12 @@ function countWordings(count: number, hasTiles: boolean): string[] {
 function asideOf({ remark, votes, dial }: LearnCard, hasSecondLine: boolean) {
   if (remark?.isFault) return { kind: 'fault', wordings: [remark.text], loss: 60 } as const;
   if (votes !== undefined && !hasSecondLine) {
-    const values = { count: votersWho(votes, 'has').length, voters: votes.length };
-    const wordings = [t('{count} of {voters} votes', values), t('{count}/{voters}', values)];
+    const count = votersWho(votes, 'has').length;
+    const voters = votes.length;
+    const wordings = [
+      t('{count} of {voters} votes', { count, voters }),
+      t('{count}/{voters}', { count, voters }),
+    ];
     return { kind: 'votes', wordings, loss: 12 } as const;
   }
   if (dial !== null)

@@ -198,11 +198,11 @@ export function voterSets(world: World, region: RegionId): VoterSet[] {
       const store = storeOfPeer(known, peer) ?? replicas.find((each) => each.peer === peer)?.store;
       return store === undefined ? [] : [store];
     });
-    const values = { needed, count: voters.length };
+    const count = voters.length;
     const words =
       side === 'old'
-        ? t('old voters: {needed} of {count}', values)
-        : t('new voters: {needed} of {count}', values);
+        ? t('old voters: {needed} of {count}', { needed, count })
+        : t('new voters: {needed} of {count}', { needed, count });
     return [{ side, nodes, words }];
   });
 }
