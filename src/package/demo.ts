@@ -22,7 +22,8 @@ const STAGE = `<!doctype html><meta charset="utf-8"><style>
 <script>Object.defineProperty(window, 'lab', { get: () => frames[0].lab })</script>`;
 
 /** Notices and offers to undo are for the person who acts, not for viewers. */
-const QUIET = '.undo-toast, .notices, .learn-parts, .present-buttons { display: none !important }';
+const QUIET =
+  '.status-row, .status-line button, .learn-parts, .present-buttons { display: none !important }';
 
 const POLL_MS = 60;
 /** How long a scene's question stays before the answer is played. */
@@ -97,7 +98,7 @@ export class Demo {
     const problem = await this.#remote('view', view, keys);
     if (problem !== null) throw new Error(problem);
     const isLarge = view === 'auto' || view === 'cards' || view === 'keys';
-    await this.loom.locator(isLarge ? '.present-words' : '.desk').waitFor();
+    await this.loom.locator(isLarge ? '.present-words' : '.bench').waitFor();
   }
 
   /** Shows a sentence below the picture, and waits for as long as it takes to read. */
@@ -162,7 +163,7 @@ export class Demo {
       throw new Error(`There is no Loom at ${this.#address}, or it may not be shown in a frame.`);
     this.loom = frame;
     await frame.waitForFunction(() => window.lab?.status().phase.name === 'running');
-    await frame.locator('.present-words, .desk, .learn').first().waitFor();
+    await frame.locator('.present-words, .bench, .learn').first().waitFor();
     await frame.addStyleTag({ content: QUIET });
     // The captions use Loom's fonts.
     await this.page.evaluate(() => {
