@@ -215,6 +215,13 @@ test('a write is a bar that is done only with its answer, and a slow one asks wh
   await status.getByRole('button', { name: 'Undo' }).click();
   await expect(status.getByRole('button', { name: '2 faults' })).toBeVisible();
   await expect(status).toContainText('Undone: 2 commands.');
+
+  // In the past, the commands that the new history shares with the old one are not part of the action.
+  await run(page, 'wait 2s');
+  await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+  await page.keyboard.press('Shift+ArrowLeft');
+  await status.getByRole('button', { name: 'Heal everything' }).click();
+  await expect(status).toContainText('You healed the network. You restarted S3.');
 });
 
 test('speed and standing time survive a reload, which every screen calls a power cut', async ({

@@ -109,7 +109,10 @@ export function followCommands(live: Live): () => void {
   let isListening = false;
   /** The notice of a request whose operation has not begun yet. */
   let request: { readonly client: string; readonly text: string } | null = null;
+  /** A new history sends some of the records that it shares with the old one again, and those are old news. */
+  let shared = 0;
   const take = ({ n, at, id, event }: JournalRecord): void => {
+    if (n < shared) return;
     if (event.type === 'client/op-started' && id.node === request?.client && !isLoadOp(event.op)) {
       const notice = passingNotice();
       if (notice?.text === request.text) showNotice({ ...notice, op: event.op });
@@ -130,8 +133,14 @@ export function followCommands(live: Live): () => void {
     if (isListening && kinds.includes(passingNotice()?.about)) closeNotice();
   };
   const stop = session.onRecords({
-    reset: () => forget(['command', 'history']),
-    rewind: () => forget(['command']),
+    reset() {
+      shared = 0;
+      forget(['command', 'history']);
+    },
+    rewind(_begin, records) {
+      shared = records;
+      forget(['command']);
+    },
     records(batch) {
       if (isListening && session.state().phase.name === 'running') batch.forEach(take);
     },

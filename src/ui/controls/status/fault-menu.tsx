@@ -14,6 +14,7 @@ import { useLive, useModel } from '../../world/live.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 import { useView } from '../../world/use-view.ts';
 import { faultsToCount } from './fault-list.ts';
+import { useWhyMarks } from '../../viewer/why-marks.ts';
 
 const canHeal = (world: World): boolean => mendAll(world).length > 0;
 
@@ -26,7 +27,9 @@ export function FaultMenu() {
     [view, isRuleSecret],
   );
   const { phone } = useScreenKind();
-  if (faults.length === 0) return null;
+  // Why has moved the picture to the past, where a repair would start another history.
+  const isExplaining = useWhyMarks(({ marks }) => marks !== null);
+  if (faults.length === 0 || isExplaining) return null;
   return (
     <>
       <Menu
