@@ -19,6 +19,11 @@ export const network: WordsTable<NetworkCommand['type']> = {
       const { actor } = told;
       const sides = groups.map((group) => namesIn(told, group));
       const [first = '', ...others] = sides;
+      if (!oneWay && groups.length === 2 && groups.flat().length === 2) {
+        const ends = listed(sides);
+        const link = rich('<strong>{actor} cut the link</strong> between {ends}', { actor, ends });
+        return fault(groups.flat(), link);
+      }
       const parts = oneWay
         ? rich(
             '<strong>{actor} partitioned the network</strong>: {first} can no longer reach {others}',

@@ -109,7 +109,7 @@ const became =
 
 const PAST: Claims = [
   [
-    /^You (killed|paused|resumed|restarted|added|cut|healed the links of) (\w+)/,
+    /^You (killed|paused|resumed|restarted|added|cut(?! the link between)|healed the links of) (\w+)/,
     (f, [verb = '', who], at) =>
       given(f, at, (c) => c.type === VERBS[verb] && 'node' in c && c.node === node(who)),
   ],
@@ -118,7 +118,7 @@ const PAST: Claims = [
     (f, _, at) => given(f, at, (c) => c.type === 'heal' && c.node === null),
   ],
   [
-    /^You partitioned the network: (.+)/,
+    /^You (?:partitioned the network:|cut the link between) (.+)/,
     (f, [who], at) =>
       given(f, at, (c) => c.type === 'partition' && c.groups.flat().join() === nodes(who).join()),
   ],
