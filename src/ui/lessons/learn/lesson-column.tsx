@@ -195,10 +195,10 @@ function Answer({ state, ask, chosen }: AnswerProps) {
           ? `Right. ${step.title ?? ''}`
           : step.title}
       </h2>
-      {wrongWay !== null && (
+      {!right && own !== undefined && (
         <p className="lesson-asked">
-          Not quite. You said: {say(own?.text ?? '')}
-          {own?.note ? `. ${say(own.note)}` : ''}.
+          Not quite. You said: {say(own.text)}
+          {own.note ? `. ${say(own.note)}` : ''}.
         </p>
       )}
       <p className="lesson-say">
