@@ -2,7 +2,7 @@
 
 import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
 import { layoutInspector } from './support/layout-faults.ts';
-import { openStopped, run } from './support/live-page.ts';
+import { openStopped, run, skipPainting } from './support/live-page.ts';
 import { faultsWith, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
 
@@ -24,7 +24,11 @@ const splits = (regions: number): string[] =>
 async function openBench(page: Page, stores: number, lines: readonly string[]): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openStopped(page, `?bench&host=one&seed=1&stores=${stores}`);
+  // Painting costs more than everything else, and nothing that is measured depends on it.
+  await page.addStyleTag({ content: 'html { opacity: 0 }' });
+  await skipPainting(page);
   for (const line of ['wait 4s', ...lines]) await run(page, line);
+  await page.evaluate(() => document.body.style.removeProperty('content-visibility'));
 }
 
 interface State {
@@ -73,8 +77,6 @@ const STATES: readonly State[] = [
 const OTHER_VIEWS = ['Keys', 'Versions', 'Messages', 'All Regions', 'One Region'].map(view);
 
 async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
-  // Painting costs more than everything else, and nothing that is measured depends on it.
-  await page.addStyleTag({ content: 'html { opacity: 0 }' });
   const inspector = await page.evaluateHandle(layoutInspector);
   const found: string[] = [];
   for (const { name, open, shows = '.bench .stage' } of states) {
@@ -98,6 +100,8 @@ for (const stores of [3, 5, 7])
   });
 
 test('40 Regions fit every size with every panel and in every view', async ({ page }) => {
+  // It inspects 80 layouts, each with 120 replicas.
+  test.slow();
   await openBench(page, 5, [...splits(40), 'begin', 'put eve 1', 'commit', ...SLOW_WRITE]);
   expect(
     await sweep(page, [...STATES.slice(0, -1), panel('Close all panels'), ...OTHER_VIEWS]),

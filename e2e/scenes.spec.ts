@@ -274,7 +274,9 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
 
 test('a link to a scene that does not exist says which there are', async ({ page }) => {
   await openStopped(page, '?scene=no-such-scene&host=one');
-  await expect(page.locator('.notice')).toContainText('elect, lose-the-leader');
+  await expect(page.getByRole('region', { name: 'Status' })).toContainText(
+    'elect, lose-the-leader',
+  );
 });
 
 test('it can be heard, and nothing is too small or too wide', async ({ page }) => {

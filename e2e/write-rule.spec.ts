@@ -114,7 +114,9 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   await editor(page).press('Control+z');
   await expect(editor(page)).toHaveText('votedFor == null');
   await button(page, 'Run it in a cluster').click();
-  await expect(page.getByRole('region', { name: 'Written rules' })).toContainText('votedFor == null');
+  await expect(page.getByRole('region', { name: 'Written rules' })).toContainText(
+    'votedFor == null',
+  );
   await button(page, 'Restore Raft’s rule').click();
   await expect(page.getByRole('region', { name: 'Written rules' })).toBeHidden();
 });

@@ -1,25 +1,9 @@
-// The ways to open a recording or a script: choosing it, or dropping it on the page.
+// Opens a recording or a script that is dropped on the page.
 
 import { useEffect } from 'react';
-import { Button } from '../kit/button.tsx';
-import { chooseRecording, openFile } from '../actions/cluster-files.ts';
+import { openFile } from '../actions/cluster-files.ts';
 import { useLive } from '../world/live.ts';
 import { showNotice } from '../platform/notices.ts';
-
-export function OpenButton() {
-  const live = useLive();
-  return (
-    <Button
-      look="plain"
-      icon="folder"
-      hint="Open a recording or a script"
-      aria-label="Open a recording"
-      onClick={() => void chooseRecording(live)}
-    >
-      Open
-    </Button>
-  );
-}
 
 const ONE_FILE = 'Loom opens one recording at a time. Drop a single file.';
 

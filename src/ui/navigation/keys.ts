@@ -38,6 +38,10 @@ export function startKeys(): void {
   addEventListener('keydown', (event) => void dispatch(AFTER_FOCUS, event));
 }
 
+/** Shows every key to a listener that takes none away from the scopes, until the signal ends it. */
+export const watchKeys = (listener: (event: KeyboardEvent) => void, signal: AbortSignal): void =>
+  addEventListener('keydown', listener, { capture: true, signal });
+
 /** Whether Ctrl, ⌘ or Alt is held. Such keys usually belong to the browser. */
 export const hasModifier = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
   ctrlKey || metaKey || altKey;

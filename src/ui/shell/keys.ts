@@ -5,6 +5,7 @@ import { listenToKeys } from '../navigation/keys.ts';
 import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../viewer/viewer-store.ts';
 import type { Live } from '../world/live.ts';
+import type * as tableModule from '../actions/table/table.ts';
 
 /** Where arrows move something other than time. */
 const MOVES_BY_ARROWS =
@@ -21,7 +22,7 @@ function isTaken(target: EventTarget | null, key: string): boolean {
   return target.closest('[role="slider"]') !== null && (key === '+' || key === '-');
 }
 
-type Table = typeof import('../actions/table/table.ts');
+type Table = typeof tableModule;
 
 /** The first picture does not need the table, so it is fetched afterward. */
 let table: Table | null = null;

@@ -1,6 +1,6 @@
 // The bar of actions on the selected thing, in every view of the workbench. A client opens its form instead.
 
-import { useEffect, useMemo, useRef, useState, type CSSProperties, type RefObject } from 'react';
+import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
 import { elementOf } from '../../actions/thing-element.ts';
 import type { Box } from '../../kit/geometry.ts';
@@ -126,7 +126,7 @@ function Bar({ frame, thing, touched }: BarProps) {
       data-column={placed?.isColumn}
       data-above={placed?.isAbove}
       data-right={placed?.isRight}
-      style={(style ?? undefined) as CSSProperties | undefined}
+      style={style ?? undefined}
     >
       <ThingButtons
         thing={thing}

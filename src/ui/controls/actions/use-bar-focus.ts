@@ -1,6 +1,7 @@
 // Puts the bar right after its thing in the order of the Tab key, although it stands elsewhere in the document.
 
 import { useEffect, type RefObject } from 'react';
+import { watchKeys } from '../../navigation/keys.ts';
 
 const STOPS = 'input, button:not([tabindex="-1"]), [role="toolbar"]';
 
@@ -43,12 +44,15 @@ export function useBarFocus(
       isFresh = false;
       hasFocus = target instanceof Node && bar.current?.contains(target) === true;
     };
+    const giveBack = (): void => {
+      if (hasFocus && document.activeElement === document.body) focus(thing.current);
+    };
     const stop = new AbortController();
-    document.addEventListener('keydown', onKey, { signal: stop.signal, capture: true });
+    watchKeys(onKey, stop.signal);
     document.addEventListener('focusin', onFocus, { signal: stop.signal });
     return () => {
       stop.abort();
-      if (hasFocus && document.activeElement === document.body) focus(thing.current);
+      giveBack();
     };
   }, [bar, thing]);
 }

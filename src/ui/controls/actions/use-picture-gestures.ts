@@ -8,6 +8,7 @@ import { useAim } from '../../viewer/aim-store.ts';
 import { thingOf } from '../../viewer/things.ts';
 import { select, useViewer, type Selection } from '../../viewer/viewer-store.ts';
 import { useLive } from '../../world/live.ts';
+import { watchKeys } from '../../navigation/keys.ts';
 
 const CONTROLS =
   'button, a, input, select, label, [role="button"], [role="slider"], [role="gridcell"]';
@@ -50,7 +51,7 @@ export function usePictureGestures(frame: Element): RefObject<Element | null> {
     const early = { signal, capture: true };
     document.addEventListener('pointerdown', onDown, early);
     document.addEventListener('mousedown', onPress, early);
-    document.addEventListener('keydown', () => useAim.setState({ asksFirst: false }), early);
+    watchKeys(() => useAim.setState({ asksFirst: false }), signal);
     frame.addEventListener('focusin', note, { signal });
     // These come after the views' own handlers, which may have selected something.
     document.addEventListener('click', onClick, { signal });

@@ -7,6 +7,7 @@ import { TERMS, termsIn, termsOf } from '../../../projections/wording/terms.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { unbroken } from '../../kit/words.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
+import { watchKeys } from '../../navigation/keys.ts';
 
 /** So long the mouse rests on a word that is asked. */
 const REST_MS = 450;
@@ -137,7 +138,7 @@ export function StageTerms() {
     const options = { passive: true, capture: true, signal: stop.signal };
     addEventListener('pointermove', onMove, options);
     addEventListener('pointerdown', onPress, options);
-    addEventListener('keydown', onPress, options);
+    watchKeys(onPress, stop.signal);
     return () => {
       clearTimeout(timer);
       stop.abort();

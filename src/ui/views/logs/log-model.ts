@@ -36,7 +36,6 @@ export interface LogCell {
 const LONGEST_WORD = 24;
 
 export type LogRow = ReturnType<typeof logRow>;
-export type LogModel = ReturnType<typeof logModel>;
 
 /** The model for the columns from `from` to `to`. */
 export function logModel(world: World, region: RegionId, from: number, to: number) {
