@@ -127,12 +127,15 @@ function ClusterScreen() {
   );
 }
 
-const Foot = ({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) => (
-  <div className="learn-deck">
-    <LearnStatus isKept={timeline && !phone} />
-    {timeline && <TimelineDeck phone={phone} />}
-  </div>
-);
+function Foot({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) {
+  const { lowPanel } = useScreenKind();
+  return (
+    <div className="learn-deck">
+      <LearnStatus isKept={timeline && !phone && !lowPanel} />
+      {timeline && <TimelineDeck phone={phone} />}
+    </div>
+  );
+}
 
 /** What happened, the thing that was chosen, or Why. The last two have close buttons of their own. */
 function Events() {

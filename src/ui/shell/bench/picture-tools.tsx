@@ -16,7 +16,7 @@ export function PictureTools() {
         align="end"
         opener={
           <Button look="plain" icon="panels" data-open={count > 0}>
-            {t('Panels')}
+            <span className="picture-tool-name">{t('Panels')}</span>
             {count > 0 && <span className="picture-count">{t('{count} open', { count })}</span>}
             <Icon name="down" />
           </Button>
@@ -29,7 +29,7 @@ export function PictureTools() {
         aria-expanded={hasLegend}
         onClick={() => toggleSide('legend')}
       >
-        {t('Legend')}
+        <span className="picture-tool-name">{t('Legend')}</span>
       </Button>
     </div>
   );

@@ -29,6 +29,7 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
   );
   const tool = useViewer((viewer) => viewer.tool);
   const { chooseNode, isNodeTarget } = useTouch(tool);
+  const Words = txn === null ? 'p' : 'button';
   return (
     <section
       className="teller"
@@ -61,18 +62,16 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
           {moveWords(move)}
         </Button>
       )}
-      <button
-        type="button"
+      <Words
         className="teller-words"
         data-tone={tone}
         data-long={words.length > 17}
         style={{ color: `var(--${TONES[tone]})` }}
-        disabled={txn === null}
-        onClick={() => txn !== null && select({ type: 'transaction', startTs: txn })}
+        onClick={txn === null ? undefined : () => select({ type: 'transaction', startTs: txn })}
       >
         <ToneMark tone={tone} />
         <span className="ellipsis">{words}</span>
-      </button>
+      </Words>
       {!dead && fault !== null && <em className="teller-fault">{fault}</em>}
     </section>
   );

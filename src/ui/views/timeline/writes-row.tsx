@@ -55,6 +55,7 @@ export function WritesRow(props: RowProps) {
     event.stopPropagation();
   };
   const asked = bars.find(({ op }) => op === model.asked && op !== explained);
+  const place = asked && placeQuestion(asked, props);
   return (
     <>
       <div
@@ -77,11 +78,12 @@ export function WritesRow(props: RowProps) {
             layout={layout}
             isCurrent={bar === current}
             isExplained={bar.op === explained}
+            isCovered={place?.covers.includes(bar.op) === true}
           />
         ))}
       </div>
       <Crowds {...props} />
-      {asked !== undefined && <Question bar={asked} {...props} />}
+      {asked && place && <Question bar={asked} place={place} {...props} />}
     </>
   );
 }
@@ -107,6 +109,7 @@ interface BarProps {
   readonly layout: TimelineLayout;
   readonly isCurrent: boolean;
   readonly isExplained: boolean;
+  readonly isCovered: boolean;
 }
 
 const CODE_WIDTH = 7.8;
@@ -123,7 +126,7 @@ function wordsIn(width: number, line: string | null, time: string): [string, str
 }
 
 /** A bar grows while its write waits, so its width and words are set once a frame. */
-function Bar({ id, bar, layout, isCurrent, isExplained }: BarProps) {
+function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
   const live = useLive();
   const box = useRef<HTMLDivElement>(null);
   const line = useRef<HTMLElement>(null);
@@ -132,12 +135,12 @@ function Bar({ id, bar, layout, isCurrent, isExplained }: BarProps) {
   const drawn = useRef<readonly unknown[]>([]);
   useFrameAndLayout(() => {
     const end = bar.endedAt ?? live.source.liveAt();
-    const state = [end, layout, bar];
+    const state = [end, layout, bar, isCovered];
     if (state.every((each, i) => each === drawn.current[i])) return;
     drawn.current = state;
     const width = Math.max(2, layout.x(end) - from);
     const took = `${shortClock(Math.max(0, end - bar.startedAt))}\u00a0s`;
-    const words = wordsIn(bar.lanes > 2 ? 0 : width, bar.line, took);
+    const words = wordsIn(bar.lanes > 2 || isCovered ? 0 : width, bar.line, took);
     const style = `left:${px(from)};width:${px(width)};--lane:${bar.lane}`;
     setChanged(box.current, 'style', style);
     setText(line.current, words[0]);
@@ -193,11 +196,18 @@ function questionOf({ ending }: WriteBar): string {
   return ending === 'failed' ? t('Why did it fail?') : t('Why no answer?');
 }
 
+const labelOf = (bar: WriteBar, phone: boolean): string => (phone ? t('Why?') : questionOf(bar));
+
+interface QuestionPlace {
+  readonly left: number;
+  readonly width: number;
+  /** The operations whose bars lie under it. There are some only in a row without any gap. */
+  readonly covers: readonly number[];
+}
+
 /** The question stands in the nearest gap after its bar, or else before it. */
-function Question({ bar, model, layout, rows, phone }: RowProps & { readonly bar: WriteBar }) {
-  const live = useLive();
-  const label = phone ? t('Why?') : questionOf(bar);
-  const width = textWidth(label, 13, true) + 26;
+function placeQuestion(bar: WriteBar, { model, layout, phone }: RowProps): QuestionPlace {
+  const width = textWidth(labelOf(bar, phone), 13, true) + 26;
   const extents = model.bars.map(({ op, startedAt, endedAt }) => ({
     op,
     from: layout.x(startedAt) - END_RADIUS,
@@ -212,6 +222,17 @@ function Question({ bar, model, layout, rows, phone }: RowProps & { readonly bar
     .filter((x) => extents.every(({ from, to }) => x + width <= from || x >= to))
     .toSorted((a, b) => distance(a) - distance(b));
   const left = free[0] ?? Math.min(own.to + gap, layout.right - width);
+  const covered = extents.filter(({ from, to }) => left + width > from && left < to);
+  return { left, width, covers: covered.map(({ op }) => op) };
+}
+
+interface QuestionProps extends RowProps {
+  readonly bar: WriteBar;
+  readonly place: QuestionPlace;
+}
+
+function Question({ bar, place: { left, width }, rows, phone }: QuestionProps) {
+  const live = useLive();
   const style: CSSProperties = { left: px(left), top: px(rows.writes), width: px(width) };
   return (
     <button
@@ -222,7 +243,7 @@ function Question({ bar, model, layout, rows, phone }: RowProps & { readonly bar
       style={style}
       onClick={() => ask(live, bar.op)}
     >
-      <span>{label}</span>
+      <span>{labelOf(bar, phone)}</span>
     </button>
   );
 }

@@ -37,7 +37,7 @@ export const WeaveLinks = memo(function WeaveLinks({ shape, layout }: LinksProps
           top: px(rulerY - 20),
         }}
       >
-        {t('Messages a second')}
+        {shape.stores.length > 4 ? t('Messages/s') : t('Per second')}
       </p>
       {shape.stores.map(({ node, name }, i) => (
         <span
