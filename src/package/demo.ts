@@ -23,7 +23,7 @@ const STAGE = `<!doctype html><meta charset="utf-8"><style>
 
 /** Notices and offers to undo are for the person who acts, not for viewers. */
 const QUIET =
-  '.status-row, .status-line button, .learn-parts, .present-buttons { display: none !important }';
+  '.status-row, .status-line > *, .learn-parts, .present-buttons { display: none !important }';
 
 const POLL_MS = 60;
 /** How long a scene's question stays before the answer is played. */

@@ -11,7 +11,7 @@ import { storeNode } from '../../../tikv/ids.ts';
 import { saveHistory } from '../../actions/say-done.ts';
 import { act } from '../../actions/tools.ts';
 import { later } from '../../kit/later.ts';
-import { reloadPage } from '../../navigation/navigate.ts';
+import { reloadPage, useRoute } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
@@ -29,11 +29,13 @@ const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'Playg
 export function ClusterNotices() {
   const { notices, storage, violations, edition, cluster, playground } = useSessionState();
   const isInScene = useInScene();
+  // How the cluster is stored is of no interest to an audience.
+  const isOnWall = useRoute(({ present }) => present === true);
   const lacks = violations.length > 0 ? editionWords(edition) : null;
   return (
     <>
-      {!isInScene && <PowerCut />}
-      {storage.kind === 'memory' && playground === null && (
+      {!isInScene && !isOnWall && <PowerCut />}
+      {storage.kind === 'memory' && playground === null && !isOnWall && (
         <Lasting
           topic="memory"
           head={t('This cluster is only in memory.')}
