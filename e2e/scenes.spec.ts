@@ -84,9 +84,9 @@ test('Back is the earlier moment exactly, and a remote turns the pages', async (
 test('what is pressed while a step runs is haste, and changes nothing of it', async ({ page }) => {
   await openElect(page);
   await standing(page, 1);
-  const place = await next(page).boundingBox();
   await next(page).click();
   const hurry = page.getByRole('button', { name: 'Speed up' });
+  const place = await page.getByRole('button', { name: 'Next', exact: true }).boundingBox();
   const { y, height } = (await hurry.boundingBox())!;
   await hurry.click();
   await standing(page, 2);
