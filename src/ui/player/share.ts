@@ -16,6 +16,7 @@ import { copy } from '../platform/copy.ts';
 import { addressOf } from '../actions/page-link.ts';
 import { showStatus } from '../viewer/viewer-store.ts';
 import { t } from '../../language/translate.ts';
+import { noticesNow, updateNotice } from '../platform/notices.ts';
 
 export interface TooLongProps {
   readonly reason: string;
@@ -78,14 +79,21 @@ export async function share(session: Session): Promise<void> {
   }
   const { at, fragment } = made;
   const hasStatusLine = isOnBench(routeNow());
-  if (await copyMoment(fragment, at, hasStatusLine ? 'caller' : 'note', lastingWarning(session)))
-    showStatus(
-      'share',
-      t(
-        'Copied a link to {time}\u00a0s ({length} characters). It opens this cluster at that moment.',
-        { time: clock(at), length: addressOf(fragment).length },
-      ),
-    );
+  const feedback = hasStatusLine ? 'caller' : 'note';
+  const isCopied = await copyMoment(fragment, at, feedback, lastingWarning(session));
+  if (!isCopied || !hasStatusLine) return;
+  const time = clock(at);
+  const warning = noticesNow().find(({ topic }) => topic === 'copy');
+  // A warning about the link must stay in front.
+  if (warning !== undefined)
+    return updateNotice({ ...warning, head: t('Copied a link to {time}\u00a0s.', { time }) });
+  showStatus(
+    'share',
+    t(
+      'Copied a link to {time}\u00a0s ({length} characters). It opens this cluster at that moment.',
+      { time, length: addressOf(fragment).length },
+    ),
+  );
 }
 
 /** The run is in the link, but the page that opens it comes from the playground. */
