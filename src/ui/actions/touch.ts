@@ -52,9 +52,12 @@ export function wantsEnd(tool: Tool, end: NodeId | null): boolean {
 }
 
 /** Selects a thing. Time stops for a message, so that it does not arrive meanwhile. */
-export function selectThing({ session }: Live, thing: Target): void {
+export function selectThing({ session, source }: Live, thing: Target): void {
   if (thing.type === 'message') session.stop();
-  if ('region' in thing && thing.region !== undefined) setViewer({ region: thing.region });
+  // Only a store has a part in a Region, so a client or PD leaves the focus where it is.
+  const isApart = thing.type === 'node' && source.world.nodes[thing.node]?.kind !== 'store';
+  if (!isApart && 'region' in thing && thing.region !== undefined)
+    setViewer({ region: thing.region });
   select(thing.type === 'node' ? { type: 'node', node: thing.node } : thing);
 }
 
