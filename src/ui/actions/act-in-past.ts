@@ -9,6 +9,13 @@ import { noteSwitch } from './history-note.ts';
 import { isFollowing } from './playground.ts';
 import type { WorldSource } from '../world/world-source.ts';
 
+/** A playground's answer, and the record of the command with it, comes within this time. */
+const ANSWER_MS = 5000;
+let actedAt = -Infinity;
+
+/** Whether this tab has just given a command. In a playground, the terminal and other tabs give commands too. */
+export const hasJustActed = (): boolean => performance.now() - actedAt < ANSWER_MS;
+
 export function actingInPast(session: Session, source: WorldSource): Session {
   prepareWhileLooking(session, source);
   /** A second act must wait for the first, because it belongs to the history that the first one starts. */
@@ -34,12 +41,14 @@ export function actingInPast(session: Session, source: WorldSource): Session {
     ...session,
     link: (past) => session.link(past ?? cutOf(source)),
     async give(command) {
+      actedAt = performance.now();
       const answer = isPresent() ? null : await inPast({ command });
       if (answer === null) return session.give(command);
       if (!answer.ok) return withoutPlace(answer);
       return { ok: true, op: answer.kind === 'command' ? answer.op : null };
     },
     async run(line) {
+      actedAt = performance.now();
       if (isPresent() || (await isTimeless(line))) return session.run(line);
       return (await inPast({ line })) ?? session.run(line);
     },

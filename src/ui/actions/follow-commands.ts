@@ -23,6 +23,8 @@ import { voiceAt } from '../world/scene-voice.ts';
 import { joinAction } from './one-action.ts';
 import { openWhatIf } from './open-what-if.ts';
 import { canUndo, undoCommands } from './undo.ts';
+import { hasJustActed } from './act-in-past.ts';
+import { isFollowing } from './playground.ts';
 
 /** Loom or a program gives these, and not the visitor. */
 const NOT_THE_VISITORS: readonly Command['type'][] = ['upgrade', 'power-cut', 'crash', 'outside'];
@@ -120,6 +122,7 @@ export function followCommands(live: Live): () => void {
     }
     if (event.type !== 'command/given' || NOT_THE_VISITORS.includes(event.command.type)) return;
     if (voiceAt(useScene.getState(), at).actor !== 'you') return;
+    if (isFollowing(session.state()) && !hasJustActed()) return;
     const { command } = event;
     const commands = joinAction({ at, command });
     const notice = noticeOf(live, commands, commands[0] ?? { at, command });
