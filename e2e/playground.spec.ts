@@ -10,7 +10,7 @@ import { drawFewerFrames } from './support/fewer-frames.ts';
 import { chooseWith, dropOn } from './support/files.ts';
 import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
-import { fromBar, fromClusterMenu, showView, sidePanel } from './support/bench.ts';
+import { fromBar, fromClusterMenu, showView, sidePanel, statusLine } from './support/bench.ts';
 import { press } from './support/gestures.ts';
 
 // The build defines this, and the playground runs here from its sources.
@@ -157,7 +157,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
     short = await pauseAfter('bob');
     expect(short.calls).toHaveLength(4);
     await share();
-    await expect(page.getByText(/^Copied\..*ends with the playground\./)).toBeVisible();
+    await expect(statusLine(page)).toContainText(/Copied a link .*ends with the playground\./);
     link = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
 
     await press(page, 'Space');

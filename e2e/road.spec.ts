@@ -58,8 +58,8 @@ test('the road fits its window with few controls, and its folds and doors have a
 async function playUntil(page: Page, goal: string): Promise<void> {
   await expect(async () => {
     const done = page.locator('.lesson[data-phase=standing]').locator(goal);
-    if (!(await done.isVisible()) && !(await page.locator('.answer:enabled').first().isVisible()))
-      await page.keyboard.press('PageDown');
+    // A key would answer a question that has just come up. This button is gone by then.
+    await page.evaluate(() => document.querySelector<HTMLElement>('.scene-next')?.click());
     await expect(done).toBeVisible({ timeout: 300 });
   }).toPass({ intervals: [0] });
 }

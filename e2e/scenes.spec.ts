@@ -104,6 +104,7 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await standing(page, 6);
   const before = await hash(page);
   await page.getByRole('button', { name: /^S2, follower/ }).click();
+  await page.getByRole('toolbar', { name: 'Actions for S2' }).waitFor();
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await expect(page.locator('.lesson')).toContainText('You are exploring');
@@ -298,7 +299,7 @@ test('it can be heard, and nothing is too small or too wide', async ({ page }) =
 /** Words that everybody knows. Whatever else stands in a picture has its two lines. */
 const PLAIN = new Set(
   `all an and answer answers are arrives as ask asks at be because behind both by can cannot copies copy cut disk disks does down
-  ends every flight for from get go gone granted has have held hold id idle in is it its keeps key keys knew last leads led
+  election ends every flight for from get go gone granted has have held hold id idle in is it its keeps key keys knew last leads led
   lines link links lost memory ms needs new no not nothing now of ok old on once only others own part point put quiet read reads
   refused replace request retry reading rejected requests routes second since still stores takes that the their there this time to too took up
   voted wait waiting waits was what why will with write writes writing yet you zero`

@@ -34,7 +34,7 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
   await fromMore(nodeOf(page, 's2'), 'What if it had stayed up?');
   await expect(view).toHaveAccessibleName('What if you had not killed S2?');
   await expect(view.getByRole('status')).toHaveText(
-    /^The data would be the same\. But c1 would have waited only 0\.\d\d\ss to write ann = 130/,
+    /^The data would be the same\. But c1 would have waited only 0\.\d\d\ss to write ann\s=\s130/,
   );
   await expect(view).toContainText('First difference: you kill S2');
   await expect(view).toContainText('your run: down');

@@ -204,12 +204,13 @@ test('a true story offers why and what if, and ends with its guard and report', 
   page,
 }) => {
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
+  const whatIf = page.getByRole('button', { name: 'What if', exact: true });
   await button(page, 'Ask c1 why').click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('lease');
-  await expect(button(page, 'What if')).toBeInViewport({ ratio: 1 });
+  await expect(whatIf).toBeInViewport({ ratio: 1 });
   await button(page, 'What happened').click();
   await expect(page.locator('.activity')).toContainText('One rule is switched off.');
-  await button(page, 'What if').click();
+  await whatIf.click();
   await expect(page.getByRole('dialog', { name: /^What if the lesson had not / })).toContainText(
     'First difference: the lesson ',
   );
