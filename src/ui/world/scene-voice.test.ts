@@ -130,6 +130,7 @@ test('a visitor who acts in the middle of a step takes only that command from th
   const end = Math.round(steps[0]!.at * 1000);
   const acted = { ...open, steps, touched: true, ownAt: [end + 5] };
   const actors = (state: SceneState) => [0, 5, 9].map((by) => voiceAt(state, end + by).actor);
+  expect(actors({ ...acted, phase: 'coming', steps: [] })).toEqual(['lesson', 'you', 'lesson']);
   expect(actors({ ...acted, phase: 'running' })).toEqual(['lesson', 'you', 'lesson']);
   expect(actors({ ...acted, phase: 'standing', steps: answered.steps })).toEqual([
     'lesson',

@@ -20,7 +20,8 @@ function actorAt({ scene, steps, phase, touched, handIn, ownAt, staged }: Told, 
   if (handIn !== null || ownAt.includes(at)) return 'you';
   if (!touched && scene.challenge === null) return 'lesson';
   // A command through `window.lab` has no noted instant, but it is the visitor's if it came after the script's.
-  const end = phase === 'running' ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
+  const isPlaying = phase === 'running' || phase === 'coming';
+  const end = isPlaying ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
   return at > end || at === Infinity ? 'you' : 'lesson';
 }
 
