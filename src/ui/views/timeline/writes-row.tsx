@@ -82,7 +82,7 @@ export function WritesRow(props: RowProps) {
           />
         ))}
       </div>
-      <Crowds {...props} />
+      <Crowds {...props} question={place} />
       {asked && place && <Question bar={asked} place={place} {...props} />}
     </>
   );
@@ -172,8 +172,9 @@ function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
   );
 }
 
-/** The number of overlapping writes stands before them, unless another bar is there. */
-function Crowds({ model, layout, rows }: RowProps) {
+/** The number of overlapping writes stands before them, unless another bar or the question is there. */
+function Crowds(props: RowProps & { readonly question: QuestionPlace | undefined }) {
+  const { model, layout, rows, question } = props;
   return model.crowds.map(({ at, count }) => {
     const words = t('{count, plural, one {# write} other {# writes}}', { count });
     const to = layout.x(at) - END_RADIUS - 2;
@@ -181,7 +182,8 @@ function Crowds({ model, layout, rows }: RowProps) {
     const isTaken = model.bars.some(
       ({ startedAt, endedAt }) => startedAt < at && layout.x(endedAt ?? at) + END_RADIUS > from,
     );
-    if (isTaken || from < layout.left) return null;
+    const isAsked = question && question.left < to && question.left + question.width > from;
+    if (isTaken || isAsked === true || from < layout.left) return null;
     const style = { left: px(to), top: px(rows.writes) };
     return (
       <span key={at} className="write-crowd" style={style}>

@@ -96,6 +96,18 @@ export function layoutWeave<Id>(input: WeaveInput<Id>): WeaveLayout<Id> {
   };
 }
 
+/** In a lower picture, the rows of the stores would run into the foot. */
+export function leastHeight(
+  groups: WeaveInput<unknown>['groups'],
+  regions: number,
+  width: number,
+): number {
+  const columns = Array.from({ length: regions }, (_, id) => ({ id, look: 'quiet' }) as const);
+  const { rows, foot } = layoutWeave({ width, height: 0, groups, columns, threads: 0 });
+  const last = rows.at(-1);
+  return last === undefined ? 0 : last.y + last.height + foot;
+}
+
 /** What stands over the cells, line by line. */
 function headLines<Id>(level: Level, { groups, threads, height }: WeaveInput<Id>) {
   const tight = height < 500;

@@ -16,7 +16,7 @@ import { paintMoves } from './moves.ts';
 import { Heat } from './paint-heat.ts';
 import { penFor, useInk, type Ink } from './pen.ts';
 import { useGlide } from './use-glide.ts';
-import { layoutWeave, type WeaveLayout } from './weave-layout.ts';
+import { layoutWeave, leastHeight, type WeaveLayout } from './weave-layout.ts';
 import { WeaveCost } from './weave-cost.tsx';
 import { WeaveFoot } from './weave-foot.tsx';
 import { WeaveLinks } from './weave-links.tsx';
@@ -37,8 +37,9 @@ export interface WeaveViewProps {
 }
 
 export const WeaveView = memo(function WeaveView(props: WeaveViewProps & { hasSwitch: boolean }) {
-  const { width, height, hasSwitch } = props;
+  const { width, hasSwitch } = props;
   const shape = useModel(weaveShape);
+  const height = useHeight(shape, props);
   const threads = useModel(threadCount);
   const focus = useFocus();
   const layout = useGlide(useWeaveLayout(shape, { focus, threads, width, height }));
@@ -51,10 +52,10 @@ export const WeaveView = memo(function WeaveView(props: WeaveViewProps & { hasSw
     return (
       <div className="weave">
         <WeaveHead shape={shape} hasSwitch />
-        <TxnTimes width={width} height={height} />
+        <TxnTimes width={width} height={props.height} />
       </div>
     );
-  return (
+  const picture = (
     <div
       className="weave"
       // Where transactions are the news, Raft speaks more softly.
@@ -83,7 +84,23 @@ export const WeaveView = memo(function WeaveView(props: WeaveViewProps & { hasSw
       {layout.foot > 0 && <WeaveFoot layout={layout} />}
     </div>
   );
+  if (height === props.height) return picture;
+  return (
+    <div className="weave-scroll">
+      <div style={{ height: height * typeScale() }}>{picture}</div>
+    </div>
+  );
 });
+
+/** The last row may reach this far into the foot, whose upper edge is empty. */
+const FOOT_SLACK = 6;
+
+/** Where the stores' rows do not fit, as above the drawer in a low window, the picture is higher than its place and scrolls. */
+function useHeight({ groups, regions }: WeaveShape, { width, height }: WeaveViewProps): number {
+  const count = regions.length;
+  const least = useMemo(() => leastHeight(groups, count, width), [groups, count, width]);
+  return least > height + FOOT_SLACK ? least : height;
+}
 
 /** The selected Region, or null. */
 const useFocus = (): RegionId | null => useViewer((viewer) => viewer.region);
