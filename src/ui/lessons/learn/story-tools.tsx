@@ -9,6 +9,7 @@ import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { askWhy } from '../../actions/ask-why.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
+import { closeWhy } from '../../actions/open-why.ts';
 import { useLive } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { setViewer } from '../../viewer/viewer-store.ts';
@@ -19,6 +20,11 @@ export function StoryTools() {
   if (story === undefined || phase !== 'standing') return null;
   if (steps.length === story.scene.script.length) return <Ending story={story} />;
   return steps.at(-1)?.id === story.clue.step ? <Tools about={story.clue.about} /> : null;
+}
+
+function showActivity(): void {
+  closeWhy();
+  setViewer({ panelOpen: true, selection: null });
 }
 
 function Tools({ about }: { about: string }) {
@@ -36,7 +42,7 @@ function Tools({ about }: { about: string }) {
       <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
         What if
       </Button>
-      <Button onClick={() => setViewer({ panelOpen: true, selection: null })}>What happened</Button>
+      <Button onClick={showActivity}>What happened</Button>
     </div>
   );
 }
