@@ -24,8 +24,9 @@ export const forClass = (scene: Scene): Scene =>
 function withoutAnswer(step: Step): Step {
   if (step.ask === null) return step;
   const options = step.ask.options.map((option) => ({ ...option, why: null, world: null }));
+  const { try: _try, ...played } = step;
   return {
-    ...step,
+    ...played,
     ask: { ...step.ask, options, answer: WITHHELD, rule: null, tag: null },
     expect: [],
     highlight: [],

@@ -18,6 +18,8 @@ const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   never: 'goal',
   because: 'reason',
   rules: 'rule',
+  try: 'try',
+  handles: 'handle',
 };
 
 const LINES: readonly string[] = ['do', 'solution', 'wrong'];

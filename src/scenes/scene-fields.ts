@@ -6,11 +6,13 @@ import type {
   AskSource,
   ChallengeSource,
   GoalSource,
+  HandleSource,
   OptionSource,
   ReasonSource,
   RuleSource,
   SceneSource,
   StepSource,
+  TrySource,
   WorldSource,
 } from './scene-format.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
@@ -31,8 +33,9 @@ const scene: Says<SceneSource> = {
   steer: () => t('what chance would decide: election timeouts, latencies, held and lost messages'),
   picture: () =>
     t(
-      '`cards` shows large cards with the newest writes, `bank` the cluster’s accounts, `sides` the two sides of a partition, `merge` All Regions with the phases of a merge, `map` all keys in order, `versions` their versions, `range-or-hash` the keys beside a cluster that hashes them, `client-map` a client’s cached Regions, `splits` the size of each Region, `reads` what a read waits for, `locks` a transaction’s locks. Leave it out for Ring and Weave',
+      'a figure: `logs`, `election`, `majority`, `timestamps`, `race` or `merge`. `cards` shows large cards with the newest writes, `bank` the cluster’s accounts, `sides` the two sides of a partition, `map` all keys in order, `versions` their versions, `range-or-hash` the keys beside a cluster that hashes them, `client-map` a client’s cached Regions, `splits` the size of each Region, `reads` what a read waits for, `locks` a transaction’s locks. With `regions` or none, you get One Region or All Regions',
     ),
+  show: () => t('the optional parts of the figure to draw'),
   script: () => t('the steps, one idea each'),
   challenge: () => t('what the visitor has to reach, from the end of the script on'),
 };
@@ -59,7 +62,32 @@ const step: Says<StepSource> = {
       examples: series(HIGHLIGHTS.map((ref) => `\`${ref}\``)),
     }),
   title: () => t('a short sentence above `say`. After a question: its answer'),
-  say: () => t("one or two short sentences. `'{{$term}}'` is replaced by what you bound"),
+  say: () =>
+    t(
+      "one or two short sentences. `'{{$term}}'` is replaced by what you bound, and `[the entry](entry:7)` marks these words like that thing",
+    ),
+  picture: () => t('a picture for this step, in place of the lesson’s'),
+  show: () => t('the figure’s parts for this step, in place of the lesson’s'),
+  try: () => t('something to hold in the figure, once the step is played'),
+};
+
+const trial: Says<TrySource> = {
+  say: () => t('names the handle and asks a question'),
+  from: () =>
+    t(
+      'the `id` of this step or an earlier one. Each move plays the lesson again, with `do` in place of that step and those after it. Leave it out, and each move goes on from the last',
+    ),
+  handles: () => t('what the student can move'),
+  do: () => t('console lines for each move. They may `wait`, and a wait that runs out is no error'),
+};
+
+const handle: Says<HandleSource> = {
+  name: () => t("its value gets this name, such as `$late`. Use it in lines as `'{{$late}}'`"),
+  on: () => t('its place in the figure. Leave it out for a slider below the figure'),
+  values: () => t('its positions in order, as numbers or words'),
+  start: () => t('the value that the lesson’s own history has'),
+  label: () => t('the words on it, or a list with one text for each value'),
+  do: () => t('console lines that come first if this handle was moved'),
 };
 
 const ask: Says<AskSource> = {
@@ -125,6 +153,8 @@ export const SCENE_FIELDS = {
   ask,
   option,
   world,
+  try: trial,
+  handle,
   challenge,
   goal,
   reason,

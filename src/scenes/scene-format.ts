@@ -42,6 +42,7 @@
 //       say: S3 did ask first. But S2 did not vote for it, because S3 does not have joe.
 //   challenge: { task: …, goals: […], allow: […], solution: […] }
 
+import { FIGURE_NAMES } from '../projections/figures/names.ts';
 import type { Micros } from '../tikv/ids.ts';
 
 export const SCENE_FORMAT = 'loom/1';
@@ -69,7 +70,17 @@ export const isKeyPicture = (name: unknown): name is KeyPicture =>
   KEY_PICTURES.includes(name as KeyPicture);
 
 /** What a scene can name as its `picture`. */
-export const PICTURES = ['cards', 'bank', 'sides', 'merge', 'program', ...KEY_PICTURES] as const;
+export const PICTURES = [
+  ...FIGURE_NAMES,
+  'cards',
+  'regions',
+  'bank',
+  'sides',
+  'program',
+  ...KEY_PICTURES,
+] as const;
+
+export type Picture = (typeof PICTURES)[number];
 
 /** Fixes, before the first step, what would otherwise be random. */
 export type Steer =
@@ -117,11 +128,13 @@ export interface SceneSource {
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
   /**
-   * `cards`: large cards with the newest writes. `bank`: the cluster's accounts over their Regions, with the clients between
-   * them. `sides`: the two sides of a partition. `merge`: All Regions over the phases of a merge. `program`: the calls
-   * that `outside` requests make up. Or one of `KEY_PICTURES`. Else the page chooses between One Region and All Regions.
+   * A figure, or one of `KEY_PICTURES`. `cards`: large cards with the newest writes. `bank`: the cluster's accounts over
+   * their Regions, with the clients between them. `sides`: the two sides of a partition. `program`: the calls that `outside`
+   * requests make up. With `regions` or none, the page chooses between One Region and All Regions.
    */
-  readonly picture?: (typeof PICTURES)[number];
+  readonly picture?: Picture;
+  /** The optional parts of the figure to draw. */
+  readonly show?: readonly string[];
   readonly script: readonly StepSource[];
   /** What the visitor does, from the end of the script on. */
   readonly challenge?: ChallengeSource;
@@ -139,7 +152,39 @@ export interface StepSource {
   readonly highlight?: readonly string[];
   /** One short sentence above `say`. */
   readonly title?: Text;
+  /** Words written as `[the entry](entry:7)` wear the mark of that thing in the picture. */
   readonly say: Text;
+  /** These two replace the scene's for this step. */
+  readonly picture?: Picture;
+  readonly show?: readonly string[];
+  readonly try?: TrySource;
+}
+
+/** Something to hold once the step has been played. Next returns to the scene's own history. */
+export interface TrySource {
+  /** It names the handle and asks a question. */
+  readonly say: Text;
+  /** Each move plays the scene again, with `do` in place of this step and those after it. Without it, moves add up. */
+  readonly from?: string;
+  readonly handles: readonly HandleSource[];
+  /** These console lines may wait, and `{{$name}}` in them is a handle's value. */
+  readonly do?: readonly string[];
+}
+
+export type HandleValue = number | string;
+
+export interface HandleSource {
+  /** Its value is bound to this name, such as `$late`. */
+  readonly name: string;
+  /** Its place in the figure, such as `timer:s1`. Without one, it is a slider below the figure. */
+  readonly on?: string;
+  readonly values: readonly HandleValue[];
+  /** The value that the scene's own history has. */
+  readonly start?: HandleValue;
+  /** The words on it. A list has one text for each value. */
+  readonly label: Text | readonly Text[];
+  /** These lines come before the try's own, if this handle was moved. */
+  readonly do?: readonly string[];
 }
 
 /** A question that the step answers. */
@@ -169,7 +214,7 @@ export interface OptionSource {
 export interface WorldSource {
   /** After "See what happens if": S3 wins. */
   readonly name: Text;
-  readonly script: readonly Omit<StepSource, 'ask'>[];
+  readonly script: readonly Omit<StepSource, 'ask' | 'try'>[];
 }
 
 export interface ChallengeSource {
@@ -230,15 +275,30 @@ type Whole<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & 
 /** A scene that was read and can be played: everything is there, in one language. */
 export interface Scene extends Omit<
   Spoken<Whole<SceneSource, 'minutes' | 'picture' | 'start'>>,
-  'cluster' | 'script' | 'challenge'
+  'cluster' | 'script' | 'challenge' | 'show'
 > {
+  /** A scene without it has no such field, so that the text of a stored scene stays the same. */
+  readonly show?: readonly string[];
   readonly cluster: Required<SceneSource['cluster']>;
   readonly script: readonly Step[];
   readonly challenge: Challenge | null;
 }
 
-export interface Step extends Omit<Spoken<Whole<StepSource, 'until' | 'title'>>, 'ask'> {
+export interface Step
+  extends
+    Omit<Spoken<Whole<StepSource, 'until' | 'title'>>, 'ask' | 'picture' | 'show' | 'try'>,
+    Pick<StepSource, 'picture' | 'show'> {
   readonly ask: Ask | null;
+  readonly try?: Try;
+}
+
+export interface Try extends Omit<Spoken<TrySource>, 'handles' | 'do'> {
+  readonly handles: readonly Handle[];
+  readonly do: readonly string[];
+}
+
+export interface Handle extends Omit<Spoken<HandleSource>, 'do'> {
+  readonly do: readonly string[];
 }
 
 export interface Ask extends Omit<Spoken<Whole<AskSource, 'rule' | 'tag'>>, 'options'> {

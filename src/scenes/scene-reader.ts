@@ -191,6 +191,42 @@ function inner({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | 
   return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
 }
 
+const picture = anyCase(
+  v.picklist(PICTURES, () => t('must be {pictures}, or left out', { pictures: series(PICTURES) })),
+);
+const show = v.exactOptional(lines.wrapped);
+
+const HANDLES_MAX = 8;
+const VALUES_MAX = 40;
+
+const handleValue = v.union([v.number(), text(100)], () => t('must be a number or a word'));
+
+const handle = v.strictObject({
+  name: bound,
+  on: v.exactOptional(text(40)),
+  values: v.pipe(
+    v.array(handleValue, () => t('must be a list of values, such as [0, 100, 200]')),
+    v.minLength(1, () => t('is empty. A handle needs a value')),
+    v.maxLength(VALUES_MAX, () => t('has more than {most} values', { most: VALUES_MAX })),
+  ),
+  start: v.exactOptional(handleValue),
+  label: v.union([words(60), v.array(words(60))], () =>
+    t('must be a short text, or a list with one text for each value'),
+  ),
+  do: lines,
+});
+
+const trial = v.strictObject({
+  say: words(160),
+  from: v.exactOptional(slug),
+  handles: v.pipe(
+    v.array(handle, () => t('must be a list of handles')),
+    v.minLength(1, () => t('is empty. A try needs a handle')),
+    v.maxLength(HANDLES_MAX, () => t('has more than {most} handles', { most: HANDLES_MAX })),
+  ),
+  do: lines,
+});
+
 const plain = {
   id: slug,
   do: lines,
@@ -207,6 +243,8 @@ const plain = {
   highlight: lines,
   title: v.optional(v.nullable(words(80)), null),
   say: words(LONGEST_SAY),
+  picture: v.exactOptional(picture),
+  show,
 };
 
 /** Files and links that teachers have already handed out say `hi` for `highlight`. */
@@ -260,7 +298,11 @@ const ask = v.strictObject({
   tag: v.optional(v.nullable(words(30)), null),
 });
 
-const step = v.strictObject({ ...plain, ask: v.optional(v.nullable(ask), null) });
+const step = v.strictObject({
+  ...plain,
+  ask: v.optional(v.nullable(ask), null),
+  try: v.exactOptional(trial),
+});
 
 const goal = { text: words(120), when: line };
 const attempts = v.pipe(
@@ -374,16 +416,8 @@ const SceneSchema = v.strictObject({
     ),
     [],
   ),
-  picture: v.optional(
-    v.nullable(
-      anyCase(
-        v.picklist(PICTURES, () =>
-          t('must be {pictures}, or left out', { pictures: series(PICTURES) }),
-        ),
-      ),
-    ),
-    null,
-  ),
+  picture: v.optional(v.nullable(picture), null),
+  show,
   script: v.pipe(
     v.array(orOlder(step), () => t('must be a list of steps')),
     v.minLength(1, () => t('is empty. A scene needs at least one step')),

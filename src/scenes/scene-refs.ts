@@ -22,6 +22,8 @@ const FORMS: Readonly<
   // These become part of a CSS rule, so they must not have quotes or anything else that could end it.
   key: { form: /^[\w./-]{1,60}$/, examples: ['key:ann'] },
   lock: { form: /^[\w./-]{1,60}$/, examples: ['lock:ann'] },
+  term: { form: /^\d+$/, examples: ['term:7'] },
+  mark: { form: /^[a-z][a-z-]*$/, examples: ['mark:first'] },
   txn: { form: /^[\w-]{1,40}$/, examples: ['txn:A'] },
 };
 
@@ -33,7 +35,7 @@ export const HIGHLIGHTS: readonly string[] = [
 
 /** Why this highlights nothing; null if it is fine. With a bound name in it, only playing the scene can tell. */
 export function refProblem(ref: string, nodes: readonly string[]): string | null {
-  if (ref === 'pd') return null;
+  if (/^pd\d?$/.test(ref)) return null;
   const [kind = '', rest = ''] = ref.split(/:(.*)/s);
   const known = FORMS[Object.hasOwn(FORMS, kind) ? kind : ''];
   if (known === undefined) {

@@ -23,8 +23,41 @@ export function textProblem(text: string): string | null {
 /** Characters of one value in a sentence. */
 const LONGEST = 200;
 
-/** The text with its values, as it is said: nodes and numbers as on the screen. */
+/** Only a known kind of highlight makes a mark, so that other brackets in a stored lesson stay text. */
+const MARK =
+  /\[([^[\]]+)\]\((pd\d?|(?:store|timer|log|client|region|link|entry|message|key|lock|txn|term|mark):[^()\s]+)\)/;
+
+/** A stretch of a sentence, with the thing in the picture whose mark it wears. */
+export interface Stretch {
+  readonly text: string;
+  readonly ref: string | null;
+}
+
+/** The stretches of a text as it was written. */
+export function stretchesOf(text: string): Stretch[] {
+  const pieces = text.split(MARK);
+  return pieces.flatMap((piece, i) =>
+    i % 3 === 2 || piece === ''
+      ? []
+      : [{ text: piece, ref: i % 3 === 1 ? (pieces[i + 1] ?? null) : null }],
+  );
+}
+
+/** The stretches of a text as it is said. */
+export const markedText = (text: string, bound: Readonly<Record<string, Value>>): Stretch[] =>
+  stretchesOf(text).map(({ text: words, ref }) => ({
+    text: withValues(words, bound),
+    ref: ref && plainText(ref, bound),
+  }));
+
+/** The text as it is said, without its marks. */
 export const sayText = (text: string, bound: Readonly<Record<string, Value>>): string =>
+  markedText(text, bound)
+    .map((stretch) => stretch.text)
+    .join('');
+
+/** Nodes and numbers are written as on the screen. */
+const withValues = (text: string, bound: Readonly<Record<string, Value>>): string =>
   text.replace(PLACE, (_, name: string) => {
     const words = spoken(bound[name] ?? null);
     return words.length <= LONGEST ? words : `${words.slice(0, LONGEST - 1)}…`;

@@ -14,6 +14,7 @@ import type { Voice } from '../../projections/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import { playTry, type Tried } from '../../scenes/scene-try.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
 import type { SearchProgress } from '../../storm/find-reproduction.ts';
 import type { ReproductionAnswer } from '../../storm/tell-reproduction.ts';
@@ -34,6 +35,7 @@ export interface ReplayCalls {
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
   runTrial: typeof runTrial;
+  playTry(...args: Parameters<typeof playTry>): Tried;
   /** Runs storms with the rule off, from this seed on. */
   findReproduction(rule: string, from: number): ReproductionAnswer;
   reproductionProgress(): SearchProgress | null;
@@ -110,6 +112,7 @@ export function replayTable(): Answering<ReplayCalls> {
     recordingOfScript,
     handoutOf,
     runTrial,
+    playTry: async (...args) => (await playTry(...args)).tried,
     whatIf: (recording, change, voice) => {
       const mine = (comparing = { done: 0 });
       let breathed = performance.now();

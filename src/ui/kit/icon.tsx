@@ -1,6 +1,6 @@
 // The icons: 16 by 16, strokes of 1.5 with round ends in the colour of the text. Drawn for Loom.
 
-const PATHS = {
+export const PATHS = {
   play: 'M5 3.5v9l7.5-4.5z',
   pause: 'M5.5 3.5v9M10.5 3.5v9',
   step: 'M4 4v8l5.5-4zM12 4v8',

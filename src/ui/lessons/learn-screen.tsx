@@ -13,7 +13,14 @@ import { useScreenKind } from '../kit/use-size.ts';
 import { openList, setMode } from '../navigation/navigate.ts';
 import { chooseScreen } from '../actions/cluster-screen.ts';
 import { answer } from '../player/scene-player.ts';
-import { isChallengeOpen, useInScene, useScene, type SceneState } from '../world/scene-store.ts';
+import { isFigure } from '../../projections/figures/names.ts';
+import {
+  isChallengeOpen,
+  pictureShown,
+  useInScene,
+  useScene,
+  type SceneState,
+} from '../world/scene-store.ts';
 import { refusedVote } from '../../projections/raft/refused-vote.ts';
 import { regionStatus } from '../../projections/status/region-status.ts';
 import { useLive, useModel } from '../world/live.ts';
@@ -94,7 +101,8 @@ function ClusterScreen() {
   const events = useViewer((viewer) => viewer.panelOpen);
   const challenge = useOpenChallenge();
   const world = useScene((state) => state.world !== null);
-  const keys = isKeyPicture(scene?.picture);
+  const picture = useScene(pictureShown);
+  const keys = isKeyPicture(picture) || isFigure(picture);
   const sharesColumn = events && !threeColumns;
   const tight = phone ? keys || timeline : narrow || low || sharesColumn || (lowPanel && timeline);
   return (
@@ -244,7 +252,7 @@ function LessonPicture({ phone }: { phone: boolean }) {
     const from = (state.steps.at(-2)?.at ?? 0) * 1000;
     return refusedVote(source.live, session.kept(), from);
   }, [phone, state, session, source]);
-  return state.scene?.picture === 'cards' ? (
+  return pictureShown(state) === 'cards' ? (
     <CardStage parts={parts} refusal={refusal} onAnswer={state.asking ? answer : undefined} />
   ) : (
     <Stage phone={phone} />

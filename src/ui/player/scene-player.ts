@@ -24,7 +24,7 @@ import type { Live } from '../world/live.ts';
 import { actingInPast } from '../actions/act-in-past.ts';
 import { reportFailure, setViewer } from '../viewer/viewer-store.ts';
 import { stepsAt } from './scene-places.ts';
-import { isChallengeOpen, NO_SCENE, setScene, useScene } from '../world/scene-store.ts';
+import { isChallengeOpen, NO_MOVES, NO_SCENE, setScene, useScene } from '../world/scene-store.ts';
 
 /** Wall time. A step that takes longer may be hurried. */
 const LONG_MS = 1000;
@@ -148,17 +148,24 @@ function touch(now: Thread): void {
 
 /** Plays so many steps from the scene's first instant, as fast as possible. */
 async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
-  update(now, { scene, phase: 'coming', failure: null, touched: false, ownAt: [] });
+  update(now, { scene, phase: 'coming', failure: null, touched: false, ownAt: [], ...NO_MOVES });
   setViewer({ said: null });
   // What is drawn stands still until the cluster is where it should be.
   setDrawn(now, false);
+  const { run, done, failure } = await replay(now, scene, steps);
+  now.run = run;
+  await stand(now, done, failure);
+  setDrawn(now, true);
+}
+
+/** Brings the thread's cluster to the end of so many steps. It changes nothing that the page knows of the scene. */
+export async function replay(now: Thread, scene: Scene, steps: number) {
   now.source.lookBack.backToNow();
   const begun = await now.on.begin(scene);
   if (!begun.ok) throw new Error(begun.reason);
   now.on.pace = 'fast';
   const { SceneRun: Run } = await import('../../scenes/scene-run.ts');
   const run = new Run(scene, now.on.lab);
-  now.run = run;
   const done: StepDone[] = [];
   let failure = await run.begin();
   while (failure === null && run.done < steps) {
@@ -166,8 +173,7 @@ async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
     if (answer.ok) done.push(answer);
     else failure = answer;
   }
-  await stand(now, done, failure);
-  setDrawn(now, true);
+  return { run, done, failure };
 }
 
 async function stand(
@@ -204,7 +210,8 @@ export function nextStep(): void {
   if (phase === 'running') return void now.on.hurry();
   if (phase !== 'standing' || runOf(now).done >= scene.script.length) return;
   if (asking) return answer(null);
-  if (world !== null) return backTo(steps.length, () => nextStep());
+  if (world !== null || useScene.getState().tried !== null)
+    return backTo(steps.length, () => nextStep());
   if (isAsked(scene.script[runOf(now).done])) return setScene({ asking: true });
   play(now);
 }

@@ -23,7 +23,7 @@ import { hasRoomForPd } from '../views/ring/cluster-layout.ts';
 import { SidesView } from '../views/sides/sides-view.tsx';
 import { useSides } from '../views/sides/use-sides.ts';
 import { useLive, useModel } from '../world/live.ts';
-import { useScene } from '../world/scene-store.ts';
+import { pictureShown, useScene } from '../world/scene-store.ts';
 import { useManyRegions } from '../world/use-view.ts';
 import { arrangeStage } from './stage-layout.ts';
 
@@ -87,7 +87,7 @@ function Cards({ width, height, phone, hasPdRow }: CardsProps) {
   const stores = useModel(storeCount);
   const members = useModel(memberCount);
   const isScene = useScene(({ scene }) => scene !== null);
-  const isAboutRaft = useScene(({ scene }) => scene !== null && scene.picture !== 'cards');
+  const isAboutRaft = useScene((state) => state.scene !== null && pictureShown(state) !== 'cards');
   const isBench = useRoute((route) => route.tools === true) || !isScene;
   const hasDrawerLogs = usePanels(({ drawer }) => drawer.includes('logs')) && isBench;
   const isBeforePd = useIsBefore('pd');

@@ -19,15 +19,15 @@ import { useToolTargets } from '../controls/faults/use-touch.ts';
 import { useModel } from '../world/live.ts';
 import { useRegionShown, useView } from '../world/use-view.ts';
 import { Unroll } from '../views/weave/region-transition.tsx';
-import { MergeStage } from '../views/weave/merge-stage.tsx';
 import { WeavePhone } from '../views/weave/weave-phone.tsx';
 import { WeaveView } from '../views/weave/weave-view.tsx';
-import { useScene } from '../world/scene-store.ts';
+import { isFigure } from '../../projections/figures/names.ts';
 import { useSides } from '../views/sides/use-sides.ts';
 import { OneRegion, storeCount, type ArrangedProps } from './one-region.tsx';
 import { PictureHeadSlot } from '../kit/picture-head.tsx';
 
 const CallsView = later(() => import('../views/program/program-stage.tsx'), 'CallsView');
+const FigureView = later(() => import('../views/figures/figure-view.tsx'), 'FigureView');
 
 interface StageProps {
   readonly phone: boolean;
@@ -66,7 +66,12 @@ function WithPd(props: ArrangedProps) {
   const isApart =
     view === 'chronicle' || view === 'spacetime' || view === 'compare' || view === 'calls';
   const isRing = view === 'ring' && !hasSides && pinned.length === 0;
-  if (members === 1 || isApart || (isRing && hasRoomForPd(props.width / type, stores, members)))
+  if (
+    members === 1 ||
+    isApart ||
+    isFigure(view) ||
+    (isRing && hasRoomForPd(props.width / type, stores, members))
+  )
     return <Shown {...props} />;
   return (
     <>
@@ -84,8 +89,13 @@ function Shown(props: ArrangedProps) {
   const type = typeScale();
   const region = useRegionShown();
   const pinned = usePinned();
-  const isAboutMerge = useScene(({ scene }) => scene?.picture === 'merge');
   const size = { width: props.width / type, height: props.height / type };
+  if (isFigure(view))
+    return (
+      <Suspense>
+        <FigureView name={view} {...size} scale={type} />
+      </Suspense>
+    );
   if (isKeyPicture(view)) return <KeyPicture name={view} {...size} scale={type} />;
   if (view === 'chronicle') return <ChronicleView {...size} phone={props.phone} />;
   if (view === 'spacetime') return <Spacetime {...size} scale={type} />;
@@ -98,7 +108,6 @@ function Shown(props: ArrangedProps) {
     );
   if (pinned.length > 0) return <BankStage {...size} phone={props.phone} keys={pinned} />;
   if (view === 'weave' && props.phone) return <WeavePhone {...size} />;
-  if (view === 'weave' && isAboutMerge) return <MergeStage {...size} />;
   if (view === 'weave')
     return (
       <>

@@ -1,6 +1,7 @@
 // What the viewer does: chosen things, open panels, the tool in hand. Nothing that the journal says lives here.
 
 import { create } from 'zustand';
+import type { FigureName } from '../../projections/figures/names.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { KeyPicture } from '../../scenes/scene-format.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
@@ -76,7 +77,8 @@ export type StageView =
   | 'spacetime'
   | 'compare'
   | 'calls'
-  | KeyPicture;
+  | KeyPicture
+  | FigureName;
 
 /** The last console line, and what came of it. */
 export interface SaidLine {

@@ -3,8 +3,10 @@
 import { create } from 'zustand';
 import type { HandIn } from '../../grading/hand-in.ts';
 import type { Actor } from '../../projections/wording/voice.ts';
-import type { Scene } from '../../scenes/scene-format.ts';
+import type { Picture, Scene, Step, Try } from '../../scenes/scene-format.ts';
+import { pictureOf } from '../../scenes/scene-picture.ts';
 import type { StepDone, StepFailed } from '../../scenes/scene-run.ts';
+import type { Move, Tried } from '../../scenes/scene-try.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Live } from './live.ts';
 
@@ -45,7 +47,15 @@ export interface SceneState {
   readonly answers: Readonly<Record<string, string | null>>;
   /** The world in which this answer to the last question is right is shown in place of what happened. */
   readonly world: { readonly option: string; readonly step: StepDone | null } | null;
+  /** What the visitor has done with the step's handles. */
+  readonly moves: readonly Move[];
+  /** The newest run that the moves have given. The figure draws it in place of the scene's own. */
+  readonly tried: Tried | null;
+  /** Why the cluster refused the last move. */
+  readonly refused: string | null;
 }
+
+export const NO_MOVES = { moves: [], tried: null, refused: null } as const;
 
 export const NO_SCENE: SceneState = {
   scene: null,
@@ -63,6 +73,7 @@ export const NO_SCENE: SceneState = {
   heard: null,
   answers: {},
   world: null,
+  ...NO_MOVES,
 };
 
 export const useScene = create<SceneState>()(() => NO_SCENE);
@@ -74,6 +85,36 @@ export const useVisitorActs = (): boolean =>
   useScene((state) => state.scene === null || state.touched);
 
 export const useInScene = (): boolean => useScene((state) => state.scene !== null);
+
+/** The step that the picture is about: the one that is running, or else the one that is being read. */
+export function stepShown({ scene, steps, phase, world }: SceneState): Step | undefined {
+  if (world === null) return scene?.script[steps.length - Number(phase !== 'running')];
+  const asked = scene?.script[steps.length - 1];
+  const other = asked?.ask?.options.find(({ id }) => id === world.option)?.world?.script.at(-1);
+  return other?.picture === undefined && other?.show === undefined ? asked : other;
+}
+
+export const pictureShown = (state: SceneState): Picture | null =>
+  state.scene && pictureOf(state.scene, stepShown(state));
+
+/** A question is on the screen, or its answer is still being played. */
+export const isQuestionOpen = ({
+  scene,
+  steps,
+  asking,
+  phase,
+  touched,
+  world,
+}: SceneState): boolean =>
+  !touched &&
+  (asking ||
+    (phase === 'running' && world === null && (scene?.script[steps.length]?.ask ?? null) !== null));
+
+/** What the visitor can hold now. */
+export const tryShown = (state: SceneState): Try | null =>
+  state.phase === 'standing' && !state.asking && !state.touched && state.world === null
+    ? (state.scene?.script[state.steps.length - 1]?.try ?? null)
+    : null;
 
 /** The script has run to its end undisturbed. Until then it moves time itself, and a run with other commands is not the challenge's. */
 export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): boolean =>

@@ -2,13 +2,14 @@
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
-import { isKeyPicture, type Scene } from '../../scenes/scene-format.ts';
+import { isKeyPicture, type Picture, type Scene } from '../../scenes/scene-format.ts';
+import { isFigure } from '../../projections/figures/names.ts';
 import { regionOfKey } from '../../projections/transactions/key-home.ts';
 import { hasManyRegions } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { routeNow, useRoute } from '../navigation/navigate.ts';
-import { useScene } from './scene-store.ts';
+import { pictureShown, useScene } from './scene-store.ts';
 import { useModel, type Live } from './live.ts';
 import { regionShown } from './readings.ts';
 import { useViewer, type StageView } from '../viewer/viewer-store.ts';
@@ -26,25 +27,31 @@ export const useManyRegions = (): boolean => useModel(hasManyRegions);
 
 const NONE: readonly Bytes[] = [];
 
-function pinsOf(pinned: readonly Bytes[], scene: Scene | null): readonly Bytes[] {
+function pinsOf(
+  pinned: readonly Bytes[],
+  scene: Scene | null,
+  picture: Picture | null,
+): readonly Bytes[] {
   if (scene === null) return pinned;
-  return scene.picture === 'bank' ? scene.cluster.accounts.map(bytesOf) : NONE;
+  return picture === 'bank' ? scene.cluster.accounts.map(bytesOf) : NONE;
 }
 
 /** Keys that hang over their Regions as accounts: what the viewer has pinned, or in a scene its own. */
 export function usePins(): readonly Bytes[] {
   const pinned = useViewer((viewer) => viewer.pinned);
   const scene = useScene((state) => state.scene);
-  return useMemo(() => pinsOf(pinned, scene), [scene, pinned]);
+  const picture = useScene(pictureShown);
+  return useMemo(() => pinsOf(pinned, scene, picture), [scene, pinned, picture]);
 }
 
 /** The same, when a key or button is pressed. */
 export const pinsNow = (): readonly Bytes[] =>
-  pinsOf(useViewer.getState().pinned, useScene.getState().scene);
+  pinsOf(useViewer.getState().pinned, useScene.getState().scene, pictureShown(useScene.getState()));
 
 interface ViewFacts {
   readonly chosen: StageView | null;
   readonly scene: Scene | null;
+  readonly picture: Picture | null;
   /** The workbench is open beside a lesson. */
   readonly tools: boolean;
   readonly many: boolean;
@@ -52,8 +59,8 @@ interface ViewFacts {
   readonly isBank: boolean;
 }
 
-function viewOf({ chosen, scene, tools, many, calls, isBank }: ViewFacts): StageView {
-  const picture = scene?.picture;
+function viewOf({ chosen, scene, picture, tools, many, calls, isBank }: ViewFacts): StageView {
+  if (isFigure(picture) && chosen === null && !tools) return picture;
   if (isKeyPicture(picture) && (chosen === null || !tools)) return picture;
   if (chosen !== null && (chosen !== 'calls' || calls)) return chosen;
   const isAboutCalls =
@@ -67,6 +74,7 @@ export function useView(): StageView {
   return viewOf({
     chosen: useViewer((viewer) => viewer.view),
     scene: useScene((state) => state.scene),
+    picture: useScene(pictureShown),
     tools: useRoute((route) => route.tools === true),
     many: useModel((world) => areApart(world, pinned), [pinned]),
     calls: useHasCalls(),
@@ -79,6 +87,7 @@ export const viewNow = (live: Live): StageView =>
   viewOf({
     chosen: useViewer.getState().view,
     scene: useScene.getState().scene,
+    picture: pictureShown(useScene.getState()),
     tools: routeNow().tools === true,
     many: areApart(live.source.world, pinsNow()),
     calls: hasCalls(live),
@@ -97,7 +106,7 @@ export const isApart = (view: StageView | null): boolean =>
 
 /** What the tab Keys opens: in a lesson about keys its own picture, and else all keys. */
 export const mapViewNow = (): StageView | null =>
-  isKeyPicture(useScene.getState().scene?.picture) ? null : 'map';
+  isKeyPicture(pictureShown(useScene.getState())) ? null : 'map';
 
 /** In All Regions, where no Region is chosen, the timeline and its legend are of all Regions. */
 export function useOfAllRegions(): boolean {

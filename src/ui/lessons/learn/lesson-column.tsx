@@ -6,19 +6,21 @@ import { isKeyPicture, type Ask, type Option, type Step } from '../../../scenes/
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { t } from '../../../language/translate.ts';
+import { isFigure } from '../../../projections/figures/names.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { listenToPages } from '../../player/page-keys.ts';
 import { answer, backTo, nextStep, playWorld } from '../../player/scene-player.ts';
-import { useScene, type SceneState } from '../../world/scene-store.ts';
+import { pictureShown, useScene, type SceneState } from '../../world/scene-store.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { CloseTools } from './close-tools.tsx';
-import { LessonMerge } from './lesson-merge.tsx';
 import { LessonTurns } from './lesson-turns.tsx';
 import { StoryTools } from './story-tools.tsx';
+import { Marked } from './marked.tsx';
 import { Terms } from './terms.tsx';
+import { TryIt } from './try-it.tsx';
 
 export function LessonColumn() {
   const state = useScene();
@@ -31,6 +33,7 @@ export function LessonColumn() {
       aria-label={`Lesson: ${scene.title}`}
       data-phase={state.hastens ? 'ending' : state.phase}
       data-step={steps.length}
+      data-tried={state.moves.length > 0 || undefined}
     >
       <Count {...state} />
       <LinkNote />
@@ -83,9 +86,9 @@ function Words(state: SceneState) {
     <>
       {step?.title && <h2 className="lesson-head">{step.title}</h2>}
       <p className="lesson-say">
-        <Terms>{step?.say ?? ''}</Terms>
+        <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} />
       </p>
-      <LessonMerge />
+      <TryIt />
       <StoryTools />
     </>
   );
@@ -101,7 +104,7 @@ function premiseOf({ steps }: SceneState): StepDone | null {
 const sayer = (step: StepDone | undefined) => (text: string) => sayText(text, step?.bound ?? {});
 
 function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepDone | null }) {
-  const { answers, asking, steps } = useScene();
+  const { scene, answers, asking, steps } = useScene();
   const say = sayer(steps.at(-1));
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];
@@ -110,7 +113,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
       {premise !== null && (
         <p className="lesson-premise">
           {premise.title && <strong>{premise.title} </strong>}
-          <Terms>{premise.say}</Terms>
+          <Marked text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
         </p>
       )}
       <h2 className="lesson-head">{say(ask.question)}</h2>
@@ -184,7 +187,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
   const own = ask.options.find(({ id }) => id === chosen);
   const right = chosen === step.answer;
   const say = sayer(step);
-  const wrongWay = right || own === undefined || own.why === null ? null : say(own.why);
+  const reply = (right ? null : own?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
   const wanted = worldOfOwnAnswer(state);
   const other = wanted ?? ask.options.find(({ world }) => world !== null);
   return (
@@ -202,9 +205,10 @@ function Answer({ state, ask, chosen }: AnswerProps) {
         </p>
       )}
       <p className="lesson-say">
-        <Terms>{wrongWay ?? step.say}</Terms>
+        <Marked text={reply ?? ''} bound={step.bound} />
       </p>
       {ask.rule !== null && <Rule text={say(ask.rule)} />}
+      <TryIt />
       {other !== undefined && <PlayWorld option={other} primary={wanted !== undefined} />}
     </>
   );
@@ -213,7 +217,8 @@ function Answer({ state, ask, chosen }: AnswerProps) {
 /** It folds on a phone, where a picture of keys leaves little room for words. */
 function Rule({ text }: { text: string }) {
   const { phone } = useScreenKind();
-  const folds = useScene(({ scene }) => isKeyPicture(scene?.picture)) && phone;
+  const picture = useScene(pictureShown);
+  const folds = (isKeyPicture(picture) || isFigure(picture)) && phone;
   const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
   return (
     <Box className="lesson-rule">
@@ -257,7 +262,7 @@ function World({ scene, steps, world }: SceneState) {
     <>
       <h2 className="lesson-head">{step.title}</h2>
       <p className="lesson-say">
-        <Terms>{step.say}</Terms>
+        <Marked text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
       </p>
       {isOff === true && ask?.rule && (
         <div className="lesson-rule lesson-rule-off">

@@ -1,5 +1,6 @@
 // The place in the manual that is about what is on the screen.
 
+import { isFigure } from '../../../projections/figures/names.ts';
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import { isOnBench, type Route, type TeachersPage } from '../../navigation/route.ts';
 import type { StageView } from '../../viewer/viewer-store.ts';
@@ -31,6 +32,7 @@ const SCENES: Readonly<Record<NonNullable<Shown['scene']>, string>> = {
 
 function viewPlace(view: StageView | null): string {
   if (isKeyPicture(view)) return 'views.md#keys';
+  if (isFigure(view)) return `figures.md#${view}`;
   switch (view) {
     case null:
       return 'workbench.md';

@@ -1,0 +1,19 @@
+// The figures by name.
+
+import { ELECTION } from './election/election-figure.ts';
+import type { Figure } from './kit/figure.ts';
+import { LOGS } from './logs/logs-figure.ts';
+import { MAJORITY } from './majority/majority-figure.ts';
+import { MERGE } from './merge/merge-figure.ts';
+import type { FigureName } from './names.ts';
+import { RACE } from './race/race-figure.ts';
+import { TIMESTAMPS } from './timestamps/timestamps-figure.ts';
+
+export const FIGURES: Readonly<Record<FigureName, Figure>> = {
+  logs: LOGS,
+  election: ELECTION,
+  majority: MAJORITY,
+  timestamps: TIMESTAMPS,
+  race: RACE,
+  merge: MERGE,
+};

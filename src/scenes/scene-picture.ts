@@ -1,0 +1,22 @@
+// Which picture a step has, and what it asks of a figure.
+
+import type { FigureAsk } from '../projections/figures/kit/figure.ts';
+import type { RegionId } from '../tikv/ids.ts';
+import type { Picture, Scene, Step } from './scene-format.ts';
+
+export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>
+  step?.picture ?? scene.picture;
+
+/** A step with a picture of its own does not take the parts of the scene's picture. */
+export const partsOf = (scene: Scene, step: Step | undefined): readonly string[] =>
+  step?.show ?? (pictureOf(scene, step) === scene.picture ? scene.show : undefined) ?? [];
+
+/** A figure is about the first Region that the step highlights, and else about `region`. */
+export function askOf(
+  show: readonly string[],
+  highlight: readonly string[],
+  region: RegionId,
+): FigureAsk {
+  const named = highlight.map((ref) => /^region:r(\d+)$/.exec(ref)?.[1]).find(Boolean);
+  return { region: named === undefined ? region : Number(named), show, highlight };
+}

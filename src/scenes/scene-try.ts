@@ -1,0 +1,83 @@
+// Plays a step's `try`: the scene up to where the try forks, and then the console lines of the learner's moves. The same
+// moves give the same journal in every lab, so a figure can follow from one thread while the lesson's own catches up.
+
+import { must } from '../base/assert.ts';
+import type { Value } from '../base/expression.ts';
+import { isDrawnFrom, type FigureRun } from '../projections/figures/kit/run.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { playScene } from './play-scene.ts';
+import type { HandleValue, Scene, Try } from './scene-format.ts';
+import { failureWords, type SceneLab } from './scene-run.ts';
+import { plainText } from './scene-words.ts';
+
+/** The learner has put the handle with this name on this value. */
+export interface Move {
+  readonly name: string;
+  readonly value: HandleValue;
+}
+
+export const tryOf = (scene: Scene, step: number): Try => must(scene.script[step]?.try, 'a try');
+
+/** How many of the scene's steps come before the try of this one, counted from 0. */
+export function forkOf(scene: Scene, step: number): number {
+  const { from } = tryOf(scene, step);
+  return from === undefined ? step + 1 : scene.script.findIndex(({ id }) => id === from);
+}
+
+/** A try that goes on from its step adds each move. One that replays keeps only the handles that are away from their start. */
+export function withMove(tried: Try, moves: readonly Move[], move: Move): Move[] {
+  if (tried.from === undefined) return [...moves, move];
+  return tried.handles.flatMap(({ name, start }) => {
+    const value = [...moves, move].findLast((each) => each.name === name)?.value;
+    return value === undefined || value === start ? [] : [{ name, value }];
+  });
+}
+
+/** Gives the lines of these moves to a lab that stands at the fork. Returns why a line was refused, or null. */
+export async function playMoves(
+  lab: SceneLab,
+  tried: Try,
+  moves: readonly Move[],
+  bound: Readonly<Record<string, Value>>,
+): Promise<string | null> {
+  const values: Record<string, Value> = { ...bound };
+  const set = async (name: string, value: Value): Promise<void> => {
+    values[name] = value;
+    await lab.bind(name, value);
+  };
+  for (const { name, start } of tried.handles) await set(name, start ?? null);
+  const rounds = tried.from === undefined ? moves.map((move) => [move]) : [moves];
+  for (const round of rounds) {
+    for (const { name, value } of round) await set(name, value);
+    const moved = round.flatMap(({ name }) => tried.handles.filter((each) => each.name === name));
+    for (const line of [...moved.flatMap((handle) => handle.do), ...tried.do]) {
+      const answer = await lab.run(plainText(line, values));
+      // A wait that runs out is an outcome: the learner has kept the thing from happening.
+      if (!answer.ok && answer.kind !== 'timed-out') return answer.reason;
+    }
+  }
+  return null;
+}
+
+export interface Tried {
+  readonly run: FigureRun;
+  readonly hash: string;
+  /** Why the cluster refused a line. The run ends there. */
+  readonly refused: string | null;
+}
+
+/** The whole try in a cluster of its own, in memory. */
+export async function playTry(scene: Scene, step: number, moves: readonly Move[]) {
+  const records: JournalRecord[] = [];
+  const { lab, steps } = await playScene(scene, {
+    steps: forkOf(scene, step),
+    onRecord: (_, record) => void (isDrawnFrom(record) && records.push(record)),
+  });
+  const last = steps.at(-1);
+  const refused =
+    last?.ok === false
+      ? failureWords(last)
+      : await playMoves(lab, tryOf(scene, step), moves, last?.bound ?? {});
+  const run = { world: lab.world, records, now: lab.conductor.now };
+  return { lab, tried: { run, hash: lab.hash(), refused } satisfies Tried };
+}

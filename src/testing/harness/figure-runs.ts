@@ -1,0 +1,111 @@
+// Every run in which a built-in lesson shows a figure: after each of its steps, and with each handle in each position.
+
+import { must } from '../../base/assert.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { problemWords } from '../../lab/syntax/field-path.ts';
+import { SCRIPTED } from '../../lessons/catalogue.ts';
+import type { FigureAsk } from '../../projections/figures/kit/figure.ts';
+import { isDrawnFrom, type FigureRun } from '../../projections/figures/kit/run.ts';
+import type { FigureName } from '../../projections/figures/names.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import type { Scene, SceneSource, Try } from '../../scenes/scene-format.ts';
+import { askOf, partsOf, pictureOf } from '../../scenes/scene-picture.ts';
+import { readScene } from '../../scenes/scene-reader.ts';
+import { playTry, withMove, type Move } from '../../scenes/scene-try.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { replay } from '../../sim/replay.ts';
+
+export interface Shown {
+  /** For a test's message, such as `split-vote/elected $s1=1.2`. */
+  readonly where: string;
+  readonly run: FigureRun;
+  readonly ask: FigureAsk;
+  /** The whole journal. An oracle reads nothing else. */
+  readonly journal: readonly JournalRecord[];
+  readonly lab: Lab;
+}
+
+export function sceneOf(source: SceneSource): Scene {
+  const read = readScene(source);
+  if (!read.ok) throw new Error(problemWords(read.problem, source));
+  return read.scene;
+}
+
+/** The built-in scenes that show this figure in at least one step. */
+export const scenesWith = (name: FigureName): Scene[] =>
+  SCRIPTED.filter(({ picture, script }) =>
+    script.some((step) => (step.picture ?? picture) === name),
+  ).map(sceneOf);
+
+/** Calls `look` after each step that shows the figure. It must not move the lab. */
+export async function atEachStep(
+  scene: Scene,
+  name: FigureName,
+  look: (shown: Shown) => void,
+): Promise<void> {
+  const journal: JournalRecord[] = [];
+  let current: Lab | null = null;
+  await playScene(scene, {
+    onRecord(lab, record) {
+      current = lab;
+      journal.push(record);
+    },
+    told(done) {
+      const step = scene.script.find(({ id }) => id === done.id);
+      if (!done.ok || pictureOf(scene, step) !== name) return;
+      const lab = must(current, 'a lab');
+      const run = {
+        world: lab.world,
+        records: journal.filter(isDrawnFrom),
+        now: lab.conductor.now,
+      };
+      const ask = askOf(partsOf(scene, step), done.highlight, 1);
+      look({ where: `${scene.id}/${done.id}`, run, ask, journal, lab });
+    },
+  });
+}
+
+/** A try with more combinations than this is played with one or two handles moved, in every position of both. */
+const COMBINATIONS_MAX = 150;
+
+/** Every combination of positions, as far as `COMBINATIONS_MAX` allows. Moves that add up come alone and in every pair. */
+export function movesOf(tried: Try): Move[][] {
+  const each = tried.handles.map(({ name, values }) => values.map((value) => ({ name, value })));
+  const single = each.flat();
+  const pairs = single.flatMap((first) => single.map((second) => [first, second]));
+  const all = each.reduce<Move[][]>(
+    (lists, moves) => lists.flatMap((list) => moves.map((move) => [...list, move])),
+    [[]],
+  );
+  const isFew = tried.from !== undefined && all.length <= COMBINATIONS_MAX;
+  const lists = (isFew ? all : [...single.map((move) => [move]), ...pairs]).map((list) =>
+    list.reduce<Move[]>((moves, move) => withMove(tried, moves, move), []),
+  );
+  return [...new Map(lists.map((list) => [JSON.stringify(list), list])).values()];
+}
+
+/** Calls `look` for each position of the figure's handles, once that run has replayed to its hash. */
+export async function atEachMove(
+  scene: Scene,
+  name: FigureName,
+  look: (shown: Shown & { moves: readonly Move[]; refused: string | null }) => Promise<void> | void,
+): Promise<void> {
+  const { steps } = await playScene(scene);
+  for (const [i, step] of scene.script.entries()) {
+    if (step.try === undefined || pictureOf(scene, step) !== name) continue;
+    const done = steps[i];
+    const ask = askOf(partsOf(scene, step), done?.ok === true ? done.highlight : [], 1);
+    for (const moves of movesOf(step.try)) {
+      const where = `${scene.id}/${step.id} ${moves.map((m) => `${m.name}=${m.value}`).join(' ')}`;
+      const { lab, tried } = await playTry(scene, i, moves);
+      const journal: JournalRecord[] = [];
+      const again = await replay(lab.conductor.recording(), {
+        hosts: memoryHosts(),
+        onRecords: (records) => void journal.push(...records),
+      });
+      if (again.hash() !== tried.hash) throw new Error(`${where} does not replay to its hash.`);
+      await look({ where, run: tried.run, ask, journal, lab, moves, refused: tried.refused });
+    }
+  }
+}

@@ -1,0 +1,19 @@
+// The verdict below a picture: one computed sentence about what is true now.
+
+import type { Verdict } from '../../projections/figures/kit/figure.ts';
+
+/** Without a verdict the line keeps its room, so that the picture does not jump when a question is answered. */
+export function VerdictLine({ verdict }: { readonly verdict: Verdict | null }) {
+  const strong = verdict?.parts.filter(({ tone }) => tone === 'strong') ?? [];
+  return (
+    <p className="picture-verdict">
+      <span>
+        {verdict?.parts.map((part, i) => (
+          <span key={i} data-hue={verdict.hues[strong.indexOf(part)]}>
+            {part.text}
+          </span>
+        ))}
+      </span>
+    </p>
+  );
+}

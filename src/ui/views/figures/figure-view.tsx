@@ -1,0 +1,136 @@
+// A figure on the stage or on the wall: its drawing, its handles, its verdict, and its text form for screen readers.
+
+import { useLayoutEffect, useMemo, type ComponentType } from 'react';
+import { FIGURES } from '../../../projections/figures/all.ts';
+import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
+import type { FigureName } from '../../../projections/figures/names.ts';
+import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
+import { VerdictLine } from '../../kit/verdict-line.tsx';
+import { useMarks } from '../../viewer/marks-store.ts';
+import { isQuestionOpen, pictureShown, stepShown, useScene } from '../../world/scene-store.ts';
+import { useRegionShown } from '../../world/use-view.ts';
+import { ElectionDrawing } from './election/election-drawing.tsx';
+import type { DrawingProps } from './kit/drawing.ts';
+import { Track, TRACK } from './kit/handle.tsx';
+import { LogsDrawing } from './logs/logs-drawing.tsx';
+import { MajorityDrawing } from './majority/majority-drawing.tsx';
+import { MergeDrawing } from './merge/merge-drawing.tsx';
+import { RaceDrawing } from './race/race-drawing.tsx';
+import { TimestampsDrawing } from './timestamps/timestamps-drawing.tsx';
+import { heldOf, useFacts } from './use-figure.ts';
+
+const DRAWINGS: Readonly<Record<FigureName, ComponentType<DrawingProps<never>>>> = {
+  logs: LogsDrawing,
+  election: ElectionDrawing,
+  majority: MajorityDrawing,
+  timestamps: TimestampsDrawing,
+  race: RaceDrawing,
+  merge: MergeDrawing,
+};
+
+/** Below this width a figure uses its narrow layout. */
+const WIDE = 700;
+/** Below this width it scrolls sideways. */
+const NARROWEST = 340;
+const WIDEST = 1100;
+
+interface FigureViewProps {
+  readonly name: FigureName;
+  readonly width: number;
+  readonly height: number;
+  /** The pixels of one unit. */
+  readonly scale: number;
+}
+
+function useAsk(name: FigureName): FigureAsk {
+  const state = useScene();
+  const region = useRegionShown();
+  const { scene, steps, world } = state;
+  const isOwn = scene !== null && pictureShown(state) === name;
+  const step = stepShown(state);
+  const highlight = (world?.step ?? steps.at(-1))?.highlight;
+  return useMemo(
+    () => askOf(isOwn ? partsOf(scene, step) : [], highlight ?? [], region),
+    [isOwn, scene, step, highlight, region],
+  );
+}
+
+/** Tells the sentence which hue each of its marks has here. */
+function useHues(figure: Figure, facts: unknown): void {
+  const marks = Object.entries(figure.marks).map(([word, { hue }]) => [`mark:${word}`, hue]);
+  const hues = JSON.stringify({ ...Object.fromEntries(marks), ...figure.hues?.(facts) });
+  useLayoutEffect(() => {
+    useMarks.setState({ hues: JSON.parse(hues) as Record<string, Hue> });
+    return () => useMarks.setState({ hues: {} });
+  }, [hues]);
+}
+
+export function FigureView({ name, width, height, scale }: FigureViewProps) {
+  const figure = FIGURES[name];
+  const Drawing = DRAWINGS[name];
+  const state = useScene();
+  const ask = useAsk(name);
+  const facts = useFacts(figure, ask);
+  useHues(figure, facts);
+  const isSecret = isQuestionOpen(state);
+  const handles = pictureShown(state) === name ? heldOf(state) : [];
+  const tracks = handles.filter(({ place }) => place === null);
+  const narrow = width < WIDE;
+  const margin = narrow ? 10 : 36;
+  const top = narrow ? 6 : 20;
+  const verdictHeight = narrow ? 46 : 60;
+  const room = {
+    width: Math.max(NARROWEST, Math.min(WIDEST, Math.floor(width - 2 * margin))),
+    height: Math.floor(height - top - verdictHeight - tracks.length * TRACK),
+  };
+  const isRead = state.phase !== 'running' && !state.touched;
+  const refusal = state.refused && {
+    parts: [{ text: state.refused, tone: 'strong' as const }],
+    hues: ['fa' as const],
+  };
+  return (
+    <figure
+      className="figure"
+      aria-label={figure.title()}
+      data-figure={name}
+      data-narrow={narrow || undefined}
+      style={{
+        width,
+        height,
+        scale: `${scale}`,
+        gridTemplateRows: `minmax(0, 1fr) auto ${verdictHeight}px`,
+      }}
+    >
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll it. */}
+      <div
+        className="figure-scroll"
+        style={{ paddingTop: top }}
+        tabIndex={0}
+        role="group"
+        aria-label={figure.title()}
+      >
+        <Drawing
+          facts={facts as never}
+          room={room}
+          narrow={narrow}
+          isMarked={(ref) => isRead && ask.highlight.includes(ref)}
+          isSecret={isSecret}
+          handles={handles.filter(({ place }) => place !== null)}
+        />
+        <ul className="unseen">
+          {figure.text(facts, isSecret).map((line, i) => (
+            <li key={i}>{line}</li>
+          ))}
+        </ul>
+      </div>
+      <div>
+        {tracks.map((held) => (
+          <Track key={held.name} held={held} width={room.width} narrow={narrow} />
+        ))}
+      </div>
+      <figcaption aria-live={handles.length > 0 ? 'polite' : 'off'}>
+        <VerdictLine verdict={isSecret ? null : refusal || figure.verdict(facts)} />
+      </figcaption>
+    </figure>
+  );
+}

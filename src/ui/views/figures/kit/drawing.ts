@@ -1,0 +1,35 @@
+// What a figure's drawing is given. It draws in units that are pixels in a lesson, and larger on a projector.
+
+import type { HandleValue } from '../../../../scenes/scene-format.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import type { Size } from '../../../kit/use-size.ts';
+
+export interface Held {
+  readonly name: string;
+  /** The two halves of the handle's `on`: `timer:s1` is the place `timer` of `s1`. */
+  readonly place: string | null;
+  readonly of: string | null;
+  readonly values: readonly HandleValue[];
+  /** The last value that it was put on, or else its start. */
+  readonly value: HandleValue | null;
+  /** The instant at which the try leaves the lesson's history. */
+  readonly fork: Micros;
+  readonly label: (value: HandleValue) => string;
+  readonly move: (value: HandleValue) => void;
+}
+
+export interface DrawingProps<Facts> {
+  readonly facts: Facts;
+  /** A drawing fills this room. If it needs more height, it takes it and scrolls. */
+  readonly room: Size;
+  /** The room is as narrow as a phone, so type may go down from 14 to 12. */
+  readonly narrow: boolean;
+  /** Whether the step highlights this thing, which is then the largest in the picture. */
+  readonly isMarked: (ref: string) => boolean;
+  /** A question is open, so nothing may give its answer away. */
+  readonly isSecret: boolean;
+  /** The handles that have a place in this figure. There are none while a question is open. */
+  readonly handles: readonly Held[];
+}
+
+export const leastType = (narrow: boolean): number => (narrow ? 12 : 14);

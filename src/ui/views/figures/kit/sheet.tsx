@@ -1,0 +1,204 @@
+// The sheet that a figure is drawn on, and the pieces that all figures share.
+
+import type { ReactNode } from 'react';
+import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Box, Point } from '../../../kit/geometry.ts';
+import { PATHS, type IconName } from '../../../kit/icon.tsx';
+import { Patterns } from '../../../kit/patterns.tsx';
+import { textWidth } from '../../../kit/text-width.ts';
+import type { Size } from '../../../kit/use-size.ts';
+import { lighting, useMarks } from '../../../viewer/marks-store.ts';
+
+interface SheetProps extends Size {
+  /** Screen readers get the figure's text form in place of the drawing. */
+  readonly children?: ReactNode;
+  /** Handles and buttons lie above the drawing, where screen readers find them. */
+  readonly controls?: ReactNode;
+}
+
+export function Sheet({ width, height, children, controls }: SheetProps) {
+  return (
+    <svg className="figure-sheet" width={width} height={height} role="presentation">
+      <Patterns prefix="figure" />
+      <g aria-hidden="true">{children}</g>
+      {controls}
+    </svg>
+  );
+}
+
+/** What a sentence can name. It lights up together with the words that wear the same mark. */
+export function Thing({ refs, children }: { refs: readonly string[]; children: ReactNode }) {
+  const isLit = useMarks(({ lit }) => lit !== null && refs.includes(lit));
+  const ref = useMarks(({ hues }) => refs.find((each) => each in hues)) ?? refs[0] ?? '';
+  return (
+    <g
+      className="figure-thing"
+      data-ref={refs.join(' ')}
+      data-lit={isLit || undefined}
+      {...lighting(ref)}
+    >
+      {children}
+    </g>
+  );
+}
+
+export interface LabelProps extends Point {
+  readonly size: number;
+  readonly weight?: 400 | 500 | 600 | 700;
+  readonly anchor?: 'start' | 'middle' | 'end';
+  /** `on` is the color for text on a solid tile of the hue. */
+  readonly ink?: 'hue' | 'on' | 'muted';
+  readonly hue?: Hue;
+  readonly isCode?: boolean;
+  readonly children: string;
+}
+
+/** One line of text, with its middle at `y`. */
+export function Label({
+  x,
+  y,
+  size,
+  weight = 400,
+  anchor,
+  ink,
+  hue,
+  isCode,
+  children,
+}: LabelProps) {
+  return (
+    <text
+      className="figure-label"
+      x={x}
+      y={y}
+      fontSize={size}
+      fontWeight={weight}
+      textAnchor={anchor}
+      data-ink={ink}
+      data-hue={hue}
+      data-code={isCode === true || undefined}
+    >
+      {children}
+    </text>
+  );
+}
+
+export type Look = 'solid' | 'soft' | 'outline' | 'dashed' | 'wash';
+
+interface TileProps extends Box {
+  readonly hue: Hue;
+  /** `soft` is a pale fill with an outline, and `wash` is the same without one. */
+  readonly look: Look;
+  readonly isMarked?: boolean;
+  readonly radius?: number;
+}
+
+export function Tile({ hue, look, isMarked, radius = 5, x, y, width, height }: TileProps) {
+  return (
+    <rect
+      className="figure-tile"
+      x={x}
+      y={y}
+      width={Math.max(0, width)}
+      height={Math.max(0, height)}
+      rx={radius}
+      data-hue={hue}
+      data-look={look}
+      data-marked={isMarked === true || undefined}
+    />
+  );
+}
+
+/** A figure's title, and beside it how to read the figure if there is room. */
+export function Title(
+  props: Point & { width: number; size: number; about?: string; children: string },
+) {
+  const { x, y, width, size, about, children } = props;
+  const after = textWidth(children, size, true) + 10;
+  const aboutSize = Math.max(12, size - 5);
+  return (
+    <>
+      <Label x={x} y={y} size={size} weight={600}>
+        {children}
+      </Label>
+      {about !== undefined && after + textWidth(about, aboutSize) <= width && (
+        <Label x={x + after} y={y + 1} size={aboutSize} ink="muted">
+          {about}
+        </Label>
+      )}
+    </>
+  );
+}
+
+interface BadgeProps extends Point {
+  readonly icon: IconName;
+  readonly hue: Hue;
+  readonly radius?: number;
+}
+
+/** An instant: a cross for a refusal, a check for a success, a clock for a timeout. */
+export function Badge({ x, y, icon, hue, radius = 12 }: BadgeProps) {
+  return (
+    <g className="figure-badge" data-hue={hue} transform={`translate(${x} ${y})`}>
+      <circle r={radius} />
+      <path d={PATHS[icon]} transform={`scale(${radius / 12}) translate(-8 -8)`} />
+    </g>
+  );
+}
+
+interface ArrowProps {
+  readonly from: Point;
+  readonly to: Point;
+  readonly hue: Hue;
+  readonly weight?: number;
+  readonly isDashed?: boolean;
+}
+
+export function Arrow({ from, to, hue, weight = 2, isDashed }: ArrowProps) {
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+  const head = Math.min(length, 5 + 2.5 * weight);
+  return (
+    <g
+      className="figure-arrow"
+      data-hue={hue}
+      transform={`translate(${from.x} ${from.y}) rotate(${degrees})`}
+    >
+      <line
+        x2={length - head}
+        strokeWidth={weight}
+        strokeDasharray={isDashed === true ? '5 4' : undefined}
+      />
+      <path d={`M${length} 0l${-head} ${-head / 2}v${head}z`} />
+    </g>
+  );
+}
+
+interface BallotProps extends Box {
+  readonly state: 'given' | 'on-its-way' | 'refused' | 'missing';
+  readonly size: number;
+  readonly children?: string;
+}
+
+/** One vote, or the empty place for one. */
+export function Ballot({ state, size, children, ...box }: BallotProps) {
+  const hue = state === 'refused' ? 'fa' : state === 'missing' ? 'cloth' : 'el';
+  const look = state === 'given' ? 'outline' : state === 'refused' ? 'soft' : 'dashed';
+  return (
+    <>
+      <Tile {...box} hue={hue} look={look} />
+      {children !== undefined && (
+        <Label
+          x={box.x + box.width / 2}
+          y={box.y + box.height / 2}
+          size={size}
+          weight={state === 'on-its-way' ? 400 : 600}
+          anchor="middle"
+          hue={hue}
+          ink="hue"
+        >
+          {children}
+        </Label>
+      )}
+    </>
+  );
+}

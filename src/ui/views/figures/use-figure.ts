@@ -1,0 +1,71 @@
+// A figure's facts at the moment on the screen, and the handles that the step offers.
+
+import { useMemo, useRef } from 'react';
+import type { Figure, FigureAsk } from '../../../projections/figures/kit/figure.ts';
+import { isDrawnFrom } from '../../../projections/figures/kit/run.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { forkOf } from '../../../scenes/scene-try.ts';
+import { sayText } from '../../../scenes/scene-words.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { moveHandle } from '../../player/scene-moves.ts';
+import { useIsPast, useLive, useStageModel, type Live } from '../../world/live.ts';
+import { tryShown, useScene, type SceneState } from '../../world/scene-store.ts';
+import type { Held } from './kit/drawing.ts';
+
+/** Follows a session's journal, and reads each record only once. */
+function recordsOf({ session, source }: Live): (world: World) => readonly JournalRecord[] {
+  let history = -1;
+  let read = 0;
+  let records: JournalRecord[] = [];
+  return (world) => {
+    const kept = session.kept();
+    const first = kept[0]?.n ?? 0;
+    if (history !== source.history) [history, read, records] = [source.history, 0, []];
+    for (const record of kept.slice(Math.max(0, read - first)))
+      if (isDrawnFrom(record)) records.push(record);
+    read = first + kept.length;
+    if ((records[0]?.n ?? first) < first) records = records.filter(({ n }) => n >= first);
+    return records.slice(0, records.findLastIndex(({ n }) => n < world.records) + 1);
+  };
+}
+
+export function useFacts(figure: Figure, ask: FigureAsk): unknown {
+  const live = useLive();
+  const records = useMemo(() => recordsOf(live), [live]);
+  const own = useStageModel(
+    (world, now) => figure.facts({ world, records: records(world), now }, ask),
+    [figure, records, ask],
+  );
+  const isPast = useIsPast();
+  const run = useScene(({ tried, touched }) => (touched || isPast ? undefined : tried?.run));
+  const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
+  // While the scene is played again from its start, the figure stays as it was.
+  const isComing = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
+  const last = useRef<{ figure: Figure; facts: unknown } | null>(null);
+  if (!isComing || last.current?.figure !== figure) last.current = { figure, facts: tried ?? own };
+  return last.current.facts;
+}
+
+export function heldOf(state: SceneState): Held[] {
+  const { scene, steps, moves } = state;
+  const tried = tryShown(state);
+  if (scene === null || tried === null) return [];
+  const fork = Math.round((steps[forkOf(scene, steps.length - 1) - 1]?.at ?? 0) * 1000);
+  return tried.handles.map(({ name, on, values, start, label }) => {
+    const [place = null, of = null] = on?.split(':') ?? [];
+    return {
+      name,
+      place,
+      of,
+      values,
+      value: moves.findLast((move) => move.name === name)?.value ?? start ?? null,
+      fork,
+      label: (value) =>
+        sayText(typeof label === 'string' ? label : (label[values.indexOf(value)] ?? ''), {
+          ...steps.at(-1)?.bound,
+          [name]: value,
+        }),
+      move: (value) => moveHandle({ name, value }),
+    };
+  });
+}
