@@ -18,6 +18,7 @@ import {
 } from '../scenes/for-students.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
+import type { AnswerKey } from './lesson-revision.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
@@ -78,6 +79,8 @@ export interface Library {
   readonly sceneIds: readonly string[];
   /** The revisions of a built-in scene, oldest first; empty if there is none with this id. */
   revisions(id: string): readonly Scene[];
+  /** The questions of each revision of a built-in lesson, oldest first. */
+  answerKeys(id: string): readonly AnswerKey[];
   /** The built-in challenges whose solutions fail with some seeds. A sample of seeds could miss that. */
   readonly needFixedSeed: readonly string[];
   readonly rules: readonly RuleTask[];
@@ -130,6 +133,10 @@ export const revisionsOf = ({ id, scene, isOwn }: ChallengeTask, library: Librar
   ...(isOwn ? [] : library.revisions(id).slice(0, -1)),
   scene,
 ];
+
+/** The keys that may grade answers, oldest first. A teacher's own lesson has none: it grades as it is now. */
+export const answerKeysFor = ({ id, isOwn }: LessonTask, library: Library): readonly AnswerKey[] =>
+  isOwn ? [] : library.answerKeys(id);
 
 /** What its files are called, without an ending: `week-2-élections`. */
 export const fileNameOf = ({ id, title }: Assignment): string =>

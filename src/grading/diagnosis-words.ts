@@ -101,8 +101,13 @@ export const noteWords = (diagnosis: Diagnosis): string =>
 function reasonWords(diagnosis: Diagnosis): string | null {
   switch (diagnosis.kind) {
     case 'solved':
-    case 'lesson':
       return null;
+    case 'lesson':
+      return diagnosis.isUnknownRevision
+        ? t(
+            'It answers a revision of the lesson that this version of Loom does not have, so its grade may be too low. Grade it with the version that the student used.',
+          )
+        : null;
     case 'not-solved':
       return attemptWords(diagnosis);
     case 'rule':

@@ -4,6 +4,7 @@ import type { Scene } from '../scenes/scene-format.ts';
 import { keyOf, type Task } from './assignment.ts';
 import type { Unread } from './files/unread.ts';
 import type { Grade, Result } from './grade.ts';
+import type { AnswerKey } from './lesson-revision.ts';
 import type { LessonWork } from './work.ts';
 
 /** A run that was held against its challenge. */
@@ -35,6 +36,10 @@ interface LessonDiagnosis {
   readonly questions: number;
   readonly right: number;
   readonly unanswered: number;
+  /** The questions that graded it, if the lesson has other ones now. */
+  readonly earlier: AnswerKey | null;
+  /** It names a revision that this Loom does not have, so the current questions graded it. */
+  readonly isUnknownRevision: boolean;
 }
 
 /** A run whose seed does not follow from the name on the hand-in. */

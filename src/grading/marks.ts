@@ -1,5 +1,5 @@
 // Marks one student's work: runs are replayed with the seed that the name gives, rules are judged again, and answers are
-// compared with what the lesson's cluster does.
+// compared with what the lesson's cluster does, or with the key of the revision that they answer.
 
 import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
@@ -10,10 +10,12 @@ import type { Scene } from '../scenes/scene-format.ts';
 import { sayText } from '../scenes/scene-words.ts';
 import { FIRST_EDITION } from '../tikv/editions.ts';
 import {
+  answerKeysFor,
   keyOf,
   revisionsOf,
   type Assignment,
   type ChallengeTask,
+  type LessonTask,
   type Library,
   type RuleTask,
   type Task,
@@ -24,6 +26,7 @@ import { entryOf, type Entry } from './entry.ts';
 import type { Submission } from './files/collect.ts';
 import { reading, unread, type Unread } from './files/unread.ts';
 import type { Grade } from './grade.ts';
+import { earlierKeyOf, lessonRevisionOf } from './lesson-revision.ts';
 import { seededScene, seedFor } from './names.ts';
 import { rightAnswers } from './sheet.ts';
 import type { LessonWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
@@ -121,7 +124,7 @@ export class Marker {
   async #markTask(task: Task, work: TaskWork, by: string): Promise<Diagnosis> {
     if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
     if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
-    if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(task.scene, work);
+    if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(task, work);
     return work.kind === 'damaged'
       ? damagedPart(work.recording)
       : unread('damaged', () => t('This is another task.'));
@@ -154,14 +157,20 @@ export class Marker {
     return { ...(await judging), kind: 'rule', text, tries };
   }
 
-  async #lesson(scene: Scene, { answers }: LessonWork): Promise<Diagnosis> {
-    const questions = await this.questions(scene);
+  async #lesson(task: LessonTask, work: LessonWork): Promise<Diagnosis> {
+    const { scene, isOwn } = task;
+    const { answers, revision } = work;
+    const earlier = earlierKeyOf(work, scene, answerKeysFor(task, this.library));
+    const questions = earlier ?? (await this.questions(scene));
+    const isOther = revision !== undefined && revision !== lessonRevisionOf(scene);
     return {
       kind: 'lesson',
       answers,
       questions: questions.length,
       right: rightAnswers(questions, answers),
       unanswered: questions.filter(({ id }) => answers[id] === undefined).length,
+      earlier,
+      isUnknownRevision: isOther && earlier === null && !isOwn,
     };
   }
 }

@@ -28,6 +28,7 @@ wrong: [senderTerm != myTerm]
 const library: Library = {
   sceneIds: [],
   revisions: () => [],
+  answerKeys: () => [],
   needFixedSeed: [],
   rules: [],
   ownRule: readOwnRule,

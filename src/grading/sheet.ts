@@ -21,10 +21,13 @@ export const emptySheet = ({ id }: Assignment, by: string): Sheet => ({
 export const isSolved = (standing: Standing | undefined): boolean =>
   standing !== undefined && standing[0] >= standing[1];
 
-/** The same sheet if it has better work on this task already. */
+/** The same sheet if it has better work on this task already. Answers to different revisions cannot be compared. */
 export function withWork(sheet: Sheet, key: string, work: TaskWork, standing: Standing): Sheet {
   const before = sheet.standings[key];
-  if (before !== undefined && before[0] > standing[0]) return sheet;
+  const kept = sheet.work.tasks[key];
+  const hasMoved =
+    kept?.kind === 'lesson' && work.kind === 'lesson' && kept.revision !== work.revision;
+  if (before !== undefined && before[0] > standing[0] && !hasMoved) return sheet;
   return {
     work: { ...sheet.work, tasks: { ...sheet.work.tasks, [key]: work } },
     standings: { ...sheet.standings, [key]: standing },

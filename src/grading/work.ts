@@ -35,6 +35,8 @@ export interface RuleWork {
 
 export interface LessonWork {
   readonly kind: 'lesson';
+  /** Work from before lessons had revisions names none. */
+  readonly revision?: string;
   /** The first answer to each question, by the id of its step; null: "I don't know". */
   readonly answers: Readonly<Record<string, string | null>>;
 }
@@ -86,7 +88,11 @@ const TaskSchema = v.variant('kind', [
     moment: v.object({ recording: v.unknown(), hash: v.pipe(short, v.regex(HASH)), build: short }),
   }),
   v.object({ kind: v.literal('rule'), text: v.pipe(v.string(), v.maxLength(4000)), tries: count }),
-  v.object({ kind: v.literal('lesson'), answers: v.record(short, v.nullable(short)) }),
+  v.object({
+    kind: v.literal('lesson'),
+    revision: v.exactOptional(short),
+    answers: v.record(short, v.nullable(short)),
+  }),
 ]);
 
 const Schema = v.object({

@@ -6,6 +6,7 @@ import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Library, RuleTask } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
+import { answerKeysOf } from './answer-keys.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';
 import { ITEMS } from './road.ts';
@@ -24,6 +25,7 @@ export const LIBRARY: Library = {
     if (revisions.length > 0) read.set(id, revisions);
     return revisions;
   },
+  answerKeys: answerKeysOf,
   needFixedSeed: ['lose-a-write', 'read-old', 'full-disk'],
   get rules() {
     return ITEMS.filter(({ kind }) => kind === 'rule').map(({ id }): RuleTask => ({

@@ -16,6 +16,7 @@ import { Icon } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
 import { FileButton } from './file-button.tsx';
 import { decide, setRoster, useGradebook } from './gradebook-store.ts';
+import { LessonAnswers } from './lesson-answers.tsx';
 import { MarkButton, Share } from './marks-table.tsx';
 import { canReplay, replay, show, useOpened, type Opened } from './open-cell.ts';
 
@@ -145,21 +146,11 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
         </>
       )}
       {work?.kind === 'lesson' && (
-        <>
-          {questions?.map(({ id, text, options, right }) => {
-            const textOf = (option: unknown) => options.find((each) => each.id === option)?.text;
-            const given = work.answers[id];
-            return (
-              <p key={id}>
-                <strong>{text}</strong>
-                <br />
-                {textOf(given) ?? (given === null ? 'I don’t know' : 'No answer')} ·{' '}
-                {given === right ? 'Right' : `The right answer: ${textOf(right)}`}
-              </p>
-            );
-          })}
-          <p className="desk-note">Answers are self-reported.</p>
-        </>
+        <LessonAnswers
+          answers={work.answers}
+          questions={questions ?? []}
+          earlier={best?.diagnosis.kind === 'lesson' ? best.diagnosis.earlier : null}
+        />
       )}
       {best !== null && <p className="desk-note">From {locationWords(best.entry)}</p>}
       {canReplay(cell) && (

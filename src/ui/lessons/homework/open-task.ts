@@ -5,6 +5,7 @@ import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import {
+  answerKeysFor,
   keyOf,
   questionCount,
   type Assignment,
@@ -13,9 +14,11 @@ import {
   type RuleTask,
   type Task,
 } from '../../../grading/assignment.ts';
+import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
 import type { Question } from '../../../grading/marks.ts';
 import { seededScene } from '../../../grading/names.ts';
 import { rightAnswers } from '../../../grading/sheet.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import { isCurrent, navigate, redirect, useNavigation } from '../../navigation/navigate.ts';
 import { refuseAddress } from '../../actions/cluster-screen.ts';
@@ -98,8 +101,9 @@ function settle(task: LessonTask): void {
   const count = (questions: readonly Question[]): void => {
     const now = unsettled(task);
     if (now === null) return;
-    const right = rightAnswers(questions, now.work.answers);
-    if (right > now.reached) keepWork(task, now.work, [right, questions.length]);
+    const key = earlierKeyOf(now.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
+    const right = rightAnswers(key, now.work.answers);
+    if (right > now.reached) keepWork(task, now.work, [right, key.length]);
   };
   // Verdicts on the screen still count if the thread fails, and the next answer or visit tries again.
   questionsIn(task.scene).then(count, () => played.delete(task.scene));
@@ -124,21 +128,27 @@ function watchRule(task: RuleTask, name: string): () => void {
 
 /** Only the first answer to a question counts, because the lesson then shows the right one. */
 function watchLesson(task: LessonTask): () => void {
+  const keys = answerKeysFor(task, LIBRARY);
   return useScene.subscribe(({ scene, steps, answers: given }, before) => {
     if (scene !== task.scene || (steps === before.steps && given === before.answers)) return;
-    const { work, standings = {} } = useHomework.getState().sheet ?? {};
-    const kept = work?.tasks[keyOf(task)];
-    const answers = { ...given, ...(kept?.kind === 'lesson' && kept.answers) };
+    const { sheet } = useHomework.getState();
+    const stored = sheet?.work.tasks[keyOf(task)];
+    const kept = stored?.kind === 'lesson' ? stored : null;
+    const work = withAnswers(kept, given, scene, keys);
+    const { answers } = work;
     const { length: answered } = Object.keys(answers);
     if (answered === 0) return;
+    const earlier = earlierKeyOf(work, scene, keys);
+    if (earlier !== null)
+      return keepWork(task, work, [rightAnswers(earlier, answers), earlier.length]);
     const right = steps.filter(
       ({ id, answer }) => answer !== null && answers[id] === answer,
     ).length;
-    const reached = Math.max(
-      task.answers === 'hidden' ? answered : right,
-      standings[keyOf(task)]?.[0] ?? 0,
-    );
-    keepWork(task, { kind: 'lesson', answers }, [reached, questionCount(scene)]);
+    // What was reached in an earlier revision may include questions that are gone, so `settle` counts again.
+    const hasMoved = kept !== null && earlierKeyOf(kept, scene, keys) !== null;
+    const [known = 0] = hasMoved ? [] : (sheet?.standings[keyOf(task)] ?? []);
+    const reached = Math.max(task.answers === 'hidden' ? answered : right, known);
+    keepWork(task, work, [reached, questionCount(scene)]);
     settle(task);
   });
 }

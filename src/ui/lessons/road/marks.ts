@@ -1,6 +1,7 @@
 // What this browser has earned on each item, and where the road goes on from there.
 
 import { t } from '../../../language/translate.ts';
+import { answerKeysOf } from '../../../lessons/answer-keys.ts';
 import type { ItemPlace } from '../../../lessons/road.ts';
 import type { RuleWork } from '../../player/rule-work.ts';
 import type { Progress } from '../learn/progress.ts';
@@ -37,9 +38,8 @@ export function markOf(place: ItemPlace, { progress, rules }: Earned): Mark {
   if (missed === 0)
     return kind === 'challenge' ? { kind: 'solved', actions: null } : { kind: 'correct' };
   const { answered = [], done = false } = progress.lessons[id] ?? {};
-  const asked = scene.script.filter(({ ask }) => ask !== undefined);
-  // Earlier releases ticked a lesson once all its questions had an answer, right or wrong.
-  const wasTicked = asked.length > 0 && asked.every((step) => answered.includes(step.id));
+  // Earlier releases ticked a lesson once all the questions that it had then were answered, right or wrong.
+  const wasTicked = answerKeysOf(id).some((key) => key.every((each) => answered.includes(each.id)));
   return done || wasTicked ? { kind: 'seen', missed } : OPEN;
 }
 

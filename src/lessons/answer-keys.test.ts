@@ -1,0 +1,101 @@
+// Answers keep their grade when a lesson's questions change, and a student who has begun can go on.
+
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { digestOf } from '../base/hash.ts';
+import { ASSIGNMENT_FORMAT, readAssignment, type Library } from '../grading/assignment.ts';
+import { lessonRevisionOf, withAnswers } from '../grading/lesson-revision.ts';
+import { emptySheet, packSheet, unpackSheet, withWork } from '../grading/sheet.ts';
+import { resultsCsv } from '../grading/tables.ts';
+import { writeWork, type LessonWork } from '../grading/work.ts';
+import type { Scene } from '../scenes/scene-format.ts';
+import { graded, markerOf } from '../testing/fixtures/graded.ts';
+import { answerKeysOf, KEY_ROWS } from './answer-keys.ts';
+import { LIBRARY } from './library.ts';
+
+/** How many rows each release had, and their digest. Add to this list; never change an entry. */
+const RELEASED = [[50, '4e6e181c']] as const;
+
+test('every released revision of a lesson is still there to grade by', () => {
+  const digestOfRows = (count: number): string =>
+    digestOf(JSON.stringify(KEY_ROWS.slice(0, count))).slice(0, 8);
+  for (const [count, digest] of RELEASED)
+    expect(
+      digestOfRows(count),
+      `Stored work is graded by the first ${count} rows of lessons/answer-keys.ts. Restore them, and add yours at the end.`,
+    ).toBe(digest);
+  expect(
+    RELEASED.at(-1)?.[0],
+    `Add [${KEY_ROWS.length}, '${digestOfRows(KEY_ROWS.length)}'] to RELEASED in this test.`,
+  ).toBe(KEY_ROWS.length);
+});
+
+const assigned = (lesson: string, library: Library = LIBRARY) =>
+  readAssignment({ format: ASSIGNMENT_FORMAT, id: 'a', title: 'A', tasks: [{ lesson }] }, library);
+
+test('a lesson that could be assigned still can', () => {
+  for (const [lesson] of KEY_ROWS)
+    expect(
+      assigned(lesson),
+      `Stored assignments name ${lesson}. It must keep its id and a question, and cannot become a challenge.`,
+    ).toMatchObject({ ok: true, assignment: { tasks: [{ kind: 'lesson' }] } });
+});
+
+const ID = 'txn-two-keys';
+const released = must(LIBRARY.revisions(ID).at(-1), ID);
+const KEYS = answerKeysOf(ID).slice(0, 1);
+
+/** The lesson after its question `total` has given way to the question `sum`. */
+const changed: Scene = {
+  ...released,
+  script: released.script.map((step) => (step.id === 'total' ? { ...step, id: 'sum' } : step)),
+};
+
+const library: Library = { ...LIBRARY, revisions: () => [changed] };
+const read = assigned(ID, library);
+const assignment = must(read.ok ? read.assignment : null, 'an assignment');
+
+const old = (answers: LessonWork['answers']): LessonWork => ({ kind: 'lesson', answers });
+const FINISHED = old({ locked: 'locks', 'commit-point': 'both', total: 'right' });
+
+test.each<[string, LessonWork, RegExp]>([
+  ['no revision', FINISHED, /Not solved,2 of 3,,0,,,,/],
+  ['an earlier one', { ...FINISHED, revision: lessonRevisionOf(released) }, /2 of 3/],
+  ['the current one', { ...FINISHED, revision: lessonRevisionOf(changed) }, /1 of 3,,0,,,,/],
+  ['an unknown one', { ...FINISHED, revision: 'ffffffff' }, /1 of 3.*does not have/],
+])('work that names %s', async (_, work, row) => {
+  const file = writeWork({ assignment: 'a', by: 'Ann', tasks: { [`lesson:${ID}`]: work } });
+  expect(resultsCsv(await graded(markerOf(assignment, library), { 'a.json': file }))).toMatch(row);
+});
+
+test('new work names its revision, and only its first answers count', () => {
+  const begun = withAnswers(null, { locked: 'writes' }, changed, KEYS);
+  expect(withAnswers(begun, { locked: 'locks', sum: null }, changed, KEYS)).toEqual({
+    kind: 'lesson',
+    revision: lessonRevisionOf(changed),
+    answers: { locked: 'writes', sum: null },
+  });
+});
+
+test('work stays with its revision while it can be finished there', () => {
+  const given = { 'commit-point': 'ann', sum: 'wrong' };
+  expect(withAnswers(FINISHED, given, changed, KEYS)).toEqual(FINISHED);
+  expect(withAnswers(old({ total: 'right' }), given, changed, KEYS)).toEqual(
+    old({ total: 'right', 'commit-point': 'ann' }),
+  );
+});
+
+test('work that lacks the answer to a question that is gone moves on with its next new answer', () => {
+  const begun = old({ locked: 'writes' });
+  expect(withAnswers(begun, { locked: 'locks' }, changed, KEYS)).toEqual(begun);
+  const moved = withAnswers(begun, { locked: 'locks', sum: 'right' }, changed, KEYS);
+  expect(moved).toEqual({
+    kind: 'lesson',
+    revision: lessonRevisionOf(changed),
+    answers: { locked: 'writes', sum: 'right' },
+  });
+  // The sheet takes it even if fewer answers are known to be right, and a learning platform keeps its revision.
+  const before = withWork(emptySheet(assignment, 'Ann'), 'lesson', begun, [1, 3]);
+  const packed = packSheet(withWork(before, 'lesson', moved, [0, 3]), 4096);
+  expect(unpackSheet(packed, null)?.work.tasks).toEqual({ lesson: moved });
+});

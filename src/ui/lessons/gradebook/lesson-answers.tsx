@@ -1,0 +1,54 @@
+// One student's answers to a lesson, beside the right ones.
+
+import type { AnswerKey } from '../../../grading/lesson-revision.ts';
+import type { Question } from '../../../grading/marks.ts';
+import type { LessonWork } from '../../../grading/work.ts';
+import { t } from '../../../language/translate.ts';
+
+interface Props {
+  readonly answers: LessonWork['answers'];
+  /** The questions of the lesson as it is. */
+  readonly questions: readonly Question[];
+  readonly earlier: AnswerKey | null;
+}
+
+/** A key has no words, so it borrows those of the questions that are still asked. */
+const worded = (key: AnswerKey, questions: readonly Question[]): Question[] =>
+  key.map(
+    ({ id, right }) =>
+      questions.find((question) => question.id === id) ?? {
+        id,
+        text: t('A question that the lesson no longer asks ({id})', { id }),
+        options: [],
+        right,
+      },
+  );
+
+function answerWords({ options, right }: Question, given: string | null | undefined): string {
+  const textOf = (id: string): string => options.find((each) => each.id === id)?.text ?? id;
+  const answer =
+    given === undefined ? t('No answer') : given === null ? t('I don’t know') : textOf(given);
+  return given === right
+    ? t('{answer} · Right', { answer })
+    : t('{answer} · The right answer: {right}', { answer, right: textOf(right ?? '') });
+}
+
+export function LessonAnswers({ answers, questions, earlier }: Props) {
+  return (
+    <>
+      {(earlier === null ? questions : worded(earlier, questions)).map((question) => (
+        <p key={question.id}>
+          <strong>{question.text}</strong>
+          <br />
+          {answerWords(question, answers[question.id])}
+        </p>
+      ))}
+      {earlier !== null && (
+        <p className="desk-note">
+          {t('These answers are graded by the questions that the lesson had when they were given.')}
+        </p>
+      )}
+      <p className="desk-note">{t('Answers are self-reported.')}</p>
+    </>
+  );
+}
