@@ -50,7 +50,7 @@ const OWN_WORLD = [
   'ui/platform/public-address',
   'ui/world/{look-back,world-source}',
   'ui/two-tabs',
-  'ui/views/bank/open-bank',
+  'ui/actions/{bank-pace,open-bank}',
 ].map((stem) => `${stem}{,.slow}.test.ts`);
 
 /** The test files that the chosen tier leaves out. `npm test` chooses one, and Vitest alone runs both. */

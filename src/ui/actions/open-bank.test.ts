@@ -3,6 +3,8 @@
 import { expect, test, vi } from 'vitest';
 import type { ClusterPlan } from '../../browser/protocol/session-types.ts';
 import { bankOf } from '../../projections/bank/bank.ts';
+import { leaderOfKey } from '../../projections/transactions/key-home.ts';
+import { bytesOf } from '../../base/bytes.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import type { Live } from '../world/live.ts';
 import { useNotices } from '../platform/notices.ts';
@@ -46,3 +48,24 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
     ]);
   },
 );
+
+// At these instants, the reads end before PD's order has reached the leader.
+test('each account has a leader of its own once the bank is open', async () => {
+  for (const ms of [9946, 10_220]) {
+    const lab = await labOf(7, { clients: 1 });
+    await runAll(lab, [`wait ${ms}ms`]);
+    const session = {
+      state: () => ({ phase: { name: 'running' }, cluster: null }),
+      run: async (line: string) => {
+        await lab.run(`wait ${(ms % 97) + 1}ms`);
+        return lab.run(line);
+      },
+      exportRecording: async () => JSON.stringify(lab.conductor.recording()),
+      setSpeed: () => undefined,
+      play: () => undefined,
+    };
+    await openBank({ session, source: { live: lab.world } } as unknown as Live);
+    const leaders = ['ann', 'bob'].map((key) => leaderOfKey(lab.world, bytesOf(key)));
+    expect.soft(new Set(leaders.filter(Boolean)).size, `after ${ms} ms ${leaders}`).toBe(2);
+  }
+});

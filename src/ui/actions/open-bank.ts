@@ -110,7 +110,7 @@ function apart(world: World): string[] {
   const free = storesOf(world).find((store) => store !== one);
   return one !== other || region === null || free === undefined
     ? []
-    : [`transfer-leader r${region} ${free}`];
+    : [`transfer-leader r${region} ${free}`, `wait until {leader('r${region}') == '${free}'}`];
 }
 
 /** Every client looks once, and knows the way from then on. */
