@@ -7,6 +7,7 @@ import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { versionsOn, type KeyVersions } from '../state/mvcc.ts';
 import { leaderOf } from '../cluster/questions.ts';
 import { mapRegions, regionAt } from '../cluster/region-map.ts';
+import { untilChange } from '../state/until-change.ts';
 import type { StableWorld, World } from '../state/world.ts';
 
 /** The Region that holds a transactional key. */
@@ -35,22 +36,13 @@ export function versionsOfKey(world: World, key: Bytes): KeyVersions | null {
   return rows.toSorted((a, b) => b.changedAt - a.changedAt)[0] ?? null;
 }
 
-/** The last answer for a world: several views ask for it between two records. */
-const answers = new WeakMap<
-  World,
-  { readonly records: number; readonly rows: readonly KeyVersions[] }
->();
+const allVersions = untilChange((world) => findVersions(world, null));
 
 /** Every key that has versions, of one Region or of all, each as its own Region's leader has it, in the order of keys. */
-export function versionsNow(world: World, only: RegionId | null = null): readonly KeyVersions[] {
-  const known = answers.get(world);
-  if (only === null && known?.records === world.records) return known.rows;
-  const rows = findVersions(world, only);
-  if (only === null) answers.set(world, { records: world.records, rows });
-  return rows;
-}
+export const versionsNow = (world: World, only: RegionId | null = null): readonly KeyVersions[] =>
+  only === null ? allVersions(world) : findVersions(world, only);
 
-function findVersions(world: World, only: RegionId | null): KeyVersions[] {
+function findVersions(world: StableWorld, only: RegionId | null): KeyVersions[] {
   const regions = mapRegions(world);
   const leaders = new Map<RegionId, NodeId | undefined>();
   const leaderIn = (region: RegionId): NodeId | undefined => {

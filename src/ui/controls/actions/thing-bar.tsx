@@ -102,11 +102,13 @@ function Bar({ frame, thing, touched }: BarProps) {
     const box = thingBox(frame, element.current);
     const area = areaOf(frame, phone);
     const size = { width: tools.offsetWidth, height: tools.offsetHeight };
-    const seen = [box, area, size];
+    const seen = [box, area, size, frame.querySelector('.stage-head')?.textContent];
     const hasMoved = !equalPlain(last.current?.seen, seen);
     const isInUse = tools.matches(':hover, :has([aria-expanded="true"])');
     const now = performance.now();
-    if (!hasMoved && (isInUse || now < (last.current?.at ?? 0) + CHECK_MS)) return;
+    // In the row above the picture, only that row's own text can get under the bar.
+    const isInHead = placed?.where === 'head' || placed?.where === 'title';
+    if (!hasMoved && (isInUse || isInHead || now < (last.current?.at ?? 0) + CHECK_MS)) return;
     const isPlainRow = placed === null || (placed.where === 'thing' && !placed.isColumn);
     const row = isPlainRow ? size : (last.current?.row ?? size);
     last.current = { seen, at: now, row };
