@@ -164,6 +164,8 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
     await page.keyboard.press('Tab');
     const focused = await page.evaluate(() => {
       const element = document.activeElement;
+      // While the focus is nowhere, the body stands for it, and that has every name in its text.
+      if (element === document.body) return '';
       return element?.getAttribute('aria-label') ?? element?.textContent ?? '';
     });
     if (name.test(focused)) return;

@@ -148,9 +148,10 @@ if (folder !== undefined) {
       if (name === 'recording-bom.json') expect(run.stdout).toContain('96d3245b6ac07229');
       await openStopped(page, QUERY);
       await openRecordingFile(page, path);
-      await expect(page.getByText('It runs in its own cluster.').first()).toBeVisible();
-      if (right[1] !== undefined) await expect(page.getByText(note)).toBeVisible();
-      expect.soft(run.stdout, name).toContain(await page.evaluate(() => window.lab.hash()));
+      // A warning about the file takes the status line from the news that it is open.
+      await expect(page.getByText(right[1] ?? 'It runs in its own cluster.').first()).toBeVisible();
+      const hash = /^hash\s+(\w+)/m.exec(run.stdout)?.[1];
+      await expect.poll(() => page.evaluate(() => window.lab.hash()), { message: name }).toBe(hash);
     }
   });
 }

@@ -95,7 +95,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   const pair = [flight.from, flight.to].toSorted().join('-');
   await page.keyboard.press('x');
   await page.locator(`[data-link="${pair}"] .lane-hit`).dispatchEvent('click');
-  await expect(statusLine(page)).toContainText('You partitioned the network');
+  await expect(statusLine(page)).toContainText('You cut the link between');
   await expect(page.locator(`[data-link="${pair}"] .lane-cut`).first()).toBeVisible();
 
   await page.evaluate(() => window.lab.run('wait 2s'));

@@ -26,7 +26,12 @@ export function layoutInspector(): () => Fault[] {
     // Inside an SVG group that is not displayed, Chromium still calls an element visible.
     element.closest('.unseen, defs, title, g[style*="display: none"]') === null &&
     !styleOf(element).clipPath.startsWith('inset(50%') &&
-    styleOf(element).opacity !== '0';
+    !isTransparent(element);
+  /** The row above the picture hides a title, with all that is in it, while a bar of actions takes its place. */
+  const isTransparent = (element: Element | null): boolean =>
+    element !== null &&
+    (styleOf(element).opacity === '0' ||
+      (element.closest('.stage-head') !== null && isTransparent(element.parentElement)));
   const styleOf = (element: Element) => getComputedStyle(element);
   const boxOf = (element: Element): Rect => element.getBoundingClientRect();
   const width = (box: Rect) => box.right - box.left;
