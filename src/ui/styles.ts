@@ -102,3 +102,4 @@ import './views/what-if/history-bands.css';
 import './views/what-if/what-if.css';
 import './views/program/call-list.css';
 import './views/program/program.css';
+import './player/scene-marks.css';

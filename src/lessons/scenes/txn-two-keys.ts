@@ -11,8 +11,18 @@ export const txnTwoKeys = defineScene({
   seed: 3,
   ...BANK,
   script: [
-    TWO_REGIONS,
-    SPLIT,
+    {
+      ...TWO_REGIONS,
+      highlight: ['key:ann', 'key:bob'],
+      title: 'A transfer changes two keys.',
+      say: '[ann](key:ann) and [bob](key:bob) have 100 each. A transfer must change both or neither, so that the total stays 200. Such a group of changes is called a transaction.',
+    },
+    {
+      ...SPLIT,
+      highlight: ['region:r{{$left}}', 'region:r1'],
+      title: 'Two keys, two logs.',
+      say: 'ann is now in [Region {{$left}}](region:r{{$left}}), and bob is in [Region 1](region:r1). No single log entry can change both.',
+    },
     {
       id: 'locked',
       ask: {
@@ -23,7 +33,7 @@ export const txnTwoKeys = defineScene({
             id: 'writes',
             text: 'Take 30 from ann',
             note: 'Then give it to bob',
-            why: 'A crash in between would lose 30. So c1 first locks both accounts, and the new values wait behind the locks.',
+            why: 'A crash in between would lose 30. So c1 first locks [ann](lock:ann) and [bob](lock:bob), and the new values wait behind the locks.',
           },
         ],
         answer: "versions('ann').at(0).value == '100' ? 'locks' : 'writes'",
@@ -35,7 +45,7 @@ export const txnTwoKeys = defineScene({
       expect: ["lock('ann').txn == 'A' && lock('bob').txn == 'A'"],
       highlight: ['lock:ann', 'lock:bob'],
       title: 'It locks both accounts.',
-      say: 'The new values, 70 and 130, wait behind the locks, and c1 could still give up. This is the first phase of Percolator, the commit protocol that TiKV uses.',
+      say: 'The new values, 70 and 130, wait behind the locks on [ann](lock:ann) and [bob](lock:bob), and c1 could still give up. This first phase is called prewrite.',
     },
     {
       id: 'commit-point',
@@ -46,7 +56,7 @@ export const txnTwoKeys = defineScene({
           {
             id: 'both',
             text: 'Once both are committed',
-            why: 'It is decided earlier. The lock on bob says “ask ann”, so whatever happened to ann will happen to bob.',
+            why: 'It is decided earlier. [The lock on bob](lock:bob) says “ask ann”, so whatever happened to [ann](key:ann) will happen to bob.',
           },
         ],
         answer: "lock('bob') == null ? 'both' : 'ann'",
@@ -57,7 +67,7 @@ export const txnTwoKeys = defineScene({
       expect: ["versions('ann').at(0).value == '70'", "versions('bob').at(0).value == '100'"],
       highlight: ['key:ann', 'lock:bob'],
       title: 'Once ann is committed.',
-      say: 'ann is the primary: the lock on bob says “ask ann”. From now on bob can only follow.',
+      say: 'One key decides for all, and it is called the primary. Here that is [ann](key:ann). [The lock on bob](lock:bob) says “ask ann”, so from now on bob can only follow.',
     },
     {
       id: 'told',
@@ -65,7 +75,8 @@ export const txnTwoKeys = defineScene({
       within: '5s',
       expect: ['op(5).ok', "lock('bob') != null"],
       highlight: ['client:c1', 'lock:bob'],
-      say: 'c1 gets its answer, “committed”, although bob is still locked. It does not have to wait, because nothing can go wrong anymore.',
+      title: 'c1 does not wait for bob.',
+      say: '[c1](client:c1) gets its answer, “committed”, although [bob is still locked](lock:bob). The outcome can no longer change, so there is nothing to wait for.',
     },
     {
       id: 'total',
@@ -76,7 +87,7 @@ export const txnTwoKeys = defineScene({
             id: 'wrong',
             text: '170',
             note: 'That is what is stored',
-            why: 'It is, but c2 does not stop there. It finds bob locked, asks ann, and learns that the transfer is committed.',
+            why: 'That is what is stored, but [c2](client:c2) does not stop there. It finds [bob](key:bob) locked, asks ann, and learns that the transfer is committed.',
           },
           { id: 'right', text: '200', note: 'As always' },
         ],
@@ -89,7 +100,7 @@ export const txnTwoKeys = defineScene({
       expect: ["op(7).value == '70'", "lock('bob') == null"],
       highlight: ['client:c2', 'key:bob'],
       title: '200, as always.',
-      say: 'c2 found bob locked and asked ann, which is committed. So c2 committed bob itself, and read 130.',
+      say: '[c2](client:c2) found [bob](key:bob) locked and asked ann, which is committed. So c2 committed bob itself, and read 130. This protocol is called Percolator.',
     },
   ],
 });

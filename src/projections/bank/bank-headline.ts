@@ -13,7 +13,8 @@ import { endedSentence } from '../clients/outcome-words.ts';
 import { transferWords } from './transfer-words.ts';
 import { keysWord } from '../transactions/txn-words.ts';
 
-export function bankHeadline(world: World, bank: Bank): string {
+/** A bank at rest invites the visitor to move money, unless a lesson is leading the way. */
+export function bankHeadline(world: World, bank: Bank, { invites = true } = {}): string {
   const { isMoney } = bank;
   const empty = bank.accounts.filter(({ stored }) => stored === null).map(({ key }) => key);
   if (empty.length > 0 && bank.transfers.length === 0)
@@ -24,7 +25,7 @@ export function bankHeadline(world: World, bank: Bank): string {
   const txn = transferInFocus(bank);
   const failure = failedMove(world, bank, txn);
   if (failure !== null) return failure;
-  if (txn === null) return restingWords(bank);
+  if (txn === null) return restingWords(bank, invites);
   if (isTorn(txn)) return tornWords(txn);
   const waiting = bank.transfers.find(({ waits }) => waits !== null);
   if (waiting !== undefined && txn.phase !== 'abandoned') return waitingWords(world, bank, waiting);
@@ -46,9 +47,11 @@ export function bankHeadline(world: World, bank: Bank): string {
   return isDead ? deadWords(world, bank, txn) : phaseWords(world, bank, txn);
 }
 
-function restingWords({ accounts, stored, isMoney }: Bank): string {
+function restingWords({ accounts, stored, isMoney }: Bank, invites: boolean): string {
   const keys = keysWord(accounts.map(({ key }) => key));
   if (!isMoney) return t('No transaction is using {keys}.', { keys });
+  if (!invites)
+    return t('No transfer is under way, and the total is {total}.', { total: stored ?? 0 });
   if (accounts.length < 2) return t('One account. Pin another key to move money between them.');
   return capital(
     t('{count} accounts, {total} in all. Move some money.', {

@@ -35,6 +35,8 @@ import { FirstVisit } from './learn/first-visit.tsx';
 import { LearnBar } from './learn/learn-bar.tsx';
 import { useLearnTime } from './learn/learn-time.ts';
 import { useAttempt } from '../player/referee-store.ts';
+import { SceneMarks } from '../player/scene-marks.tsx';
+import { WithVerdict } from './learn/with-verdict.tsx';
 
 const BrokenChip = later(() => import('./learn/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = later(() => import('./learn/challenge-column.tsx'), 'ChallengeColumn');
@@ -82,7 +84,10 @@ function ProgramLesson() {
       <LessonBar />
       <SceneColumn />
       <main className="learn-picture" aria-label="Cluster">
-        <ProgramStage parts={<Parts />} />
+        <SceneMarks />
+        <WithVerdict>
+          <ProgramStage parts={<Parts />} />
+        </WithVerdict>
       </main>
       {events && <Events />}
       {phone && <Parts />}
@@ -124,7 +129,13 @@ function ClusterScreen() {
             {!phone && <Parts />}
           </div>
         )}
-        {scene === null ? <PlainPicture /> : <LessonPicture phone={phone} />}
+        {scene === null ? (
+          <PlainPicture />
+        ) : (
+          <WithVerdict>
+            <LessonPicture phone={phone} />
+          </WithVerdict>
+        )}
         {!phone && challenge === null && <Parts />}
         {challenge !== null && <ChallengeTools challenge={challenge} />}
       </main>
@@ -253,7 +264,10 @@ function LessonPicture({ phone }: { phone: boolean }) {
     return refusedVote(source.live, session.kept(), from);
   }, [phone, state, session, source]);
   return pictureShown(state) === 'cards' ? (
-    <CardStage parts={parts} refusal={refusal} onAnswer={state.asking ? answer : undefined} />
+    <>
+      <SceneMarks />
+      <CardStage parts={parts} refusal={refusal} onAnswer={state.asking ? answer : undefined} />
+    </>
   ) : (
     <Stage phone={phone} />
   );

@@ -1,85 +1,79 @@
-// What the scene points at in the picture, as CSS: the drawing is the same, some of it stands out. What a name
-// means is decided here alone, and only names of the known form become part of that CSS.
+// What a scene points at in the picture, as CSS: the drawing is the same, and some of it stands out. A thing and the words
+// that name it light up together.
 
-import { useScene } from '../world/scene-store.ts';
+import { useEffect } from 'react';
+import { NONE } from '../../base/lists.ts';
+import { useMarks } from '../viewer/marks-store.ts';
+import { useScene, type SceneState } from '../world/scene-store.ts';
+import { placesOf, selectorOf } from './mark-places.ts';
 
-const FRAME = '{ outline: 2px solid var(--ink); outline-offset: 3px; border-radius: 4px; }';
-const RING = '{ stroke: var(--ink); stroke-width: 3; }';
+const INK = 'var(--mark, var(--ink))';
+const GLOW = 'drop-shadow(0 0 2px var(--re)) drop-shadow(0 0 5px var(--re))';
 
-type Styler = (parts: readonly string[]) => string;
+const MARKED = {
+  frame: `outline: 3px solid ${INK}; outline-offset: var(--mark-offset, 1px);`,
+  stroke: `stroke: ${INK}; stroke-width: 3px;`,
+  line: 'stroke-width: 7px;',
+};
 
-const STYLERS: readonly (readonly [RegExp, Styler])[] = [
-  [
-    /^(?:store|client):([sc]\d+)$/,
-    ([node]) =>
-      `[data-node='${node}'] .card-focus ${RING} :is(.weave-cell, .bank-cell)[data-cell^='${node} '], .teller[data-node='${node}'] ${FRAME}`,
-  ],
-  [
-    /^key:([\w./-]+)$/,
-    ([key]) =>
-      `:is(.account, .keys-row, .keys-column li)[data-key='${key}'] ${FRAME} .weft-keys [data-key='${key}'] text { text-decoration: underline; font-weight: 700; }`,
-  ],
-  [
-    /^lock:([\w./-]+)$/,
-    ([key]) =>
-      `.knot[data-key='${key}'] .knot-focus ${RING} .weft-knot[data-key='${key}'] > :first-child ${RING}`,
-  ],
-  [
-    /^txn:([\w-]+)$/,
-    ([name]) =>
-      `:is(.thread, .weft)[data-name='${name}'] :is(.thread-line, .weft-line) { stroke-width: 7; } .knot[data-name='${name}'] .knot-focus ${RING} .times-hits [data-name='${name}'] ${FRAME}`,
-  ],
-  [
-    /^region:r(\d+)$/,
-    ([id]) =>
-      `:is(.weave-cell, .bank-cell)[data-cell$=' ${id}'], .keys [data-band='${id}'] ${FRAME}`,
-  ],
-  [/^pd$/, () => `[data-node^='pd'] .card-focus ${RING}`],
-  [
-    /^timer:(s\d+)$/,
-    ([node]) =>
-      `[data-node='${node}'] [data-mark='timer'] circle:first-of-type { stroke: var(--ink); stroke-width: 2; r: 15px; }`,
-  ],
-  [
-    /^log:(s\d+)$/,
-    ([node]) =>
-      `[data-log='${node}'] .log-cell:not(.log-missing) rect:first-child { stroke: var(--ink); stroke-width: 2; }`,
-  ],
-  [
-    /^entry:(\d+)$/,
-    ([index]) => `:is(.log-cell, .learn-write)[data-index='${index}'] rect:first-child ${RING}`,
-  ],
-  [
-    /^entry:(s\d+)\/(\d+)$/,
-    ([node, index]) =>
-      `:is([data-log='${node}'] .log-cell, [data-node='${node}'] .learn-write)[data-index='${index}'] rect:first-child ${RING}`,
-  ],
-  [
-    /^link:([a-z]+\d*)-([a-z]+\d*)$/,
-    ([a, b]) =>
-      `:is([data-link='${a}-${b}'], [data-link='${b}-${a}']) .lane:not(.lane-cut) ${RING}`,
-  ],
-  [
-    /^message:([a-z][a-z-]*)$/,
-    ([kind]) =>
-      `.message[data-kind='${kind}'] .message-focus { fill: none; stroke: var(--ink); stroke-width: 2; }`,
-  ],
-];
+const LIT = {
+  frame: `${MARKED.frame} box-shadow: 0 0 7px 6px var(--re);`,
+  stroke: `${MARKED.stroke} filter: ${GLOW};`,
+  line: `${MARKED.line} filter: ${GLOW};`,
+};
 
-/** The CSS for one thing; empty where the picture has no such thing. */
-export function styleOf(ref: string): string {
-  for (const [form, styler] of STYLERS) {
-    const parts = form.exec(ref);
-    if (parts !== null) return `.stage ${styler(parts.slice(1))}`;
+function styleOf(ref: string, look: typeof MARKED): string {
+  const { framed, stroked, thickened } = placesOf(ref);
+  return [
+    ...framed.map((thing) => `.stage ${thing} { ${look.frame} }`),
+    ...stroked.map(([thing, shape]) => `.stage ${thing} ${shape} { ${look.stroke} }`),
+    ...thickened.map((line) => `.stage ${line} { ${look.line} }`),
+  ].join(' ');
+}
+
+/** The marks go with their sentence. An answer that has been read is no longer shown at the next question. */
+function highlightShown({ phase, steps, world, asking, touched }: SceneState): readonly string[] {
+  const step = world === null ? steps.at(-1) : world.step;
+  const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);
+  return (isShown ? step?.highlight : undefined) ?? NONE;
+}
+
+/** The chip that names the innermost thing around this element. */
+function chipFor(target: Element): string | null {
+  const chips = [...document.querySelectorAll<HTMLElement>('.mark-chip')].flatMap(({ dataset }) => {
+    const ref = dataset['ref'] ?? '';
+    const selector = selectorOf(ref);
+    return selector === null ? [] : [{ ref, selector }];
+  });
+  for (let thing: Element | null = target; thing !== null; thing = thing.parentElement) {
+    const chip = chips.find(({ selector }) => thing.matches(selector));
+    if (chip !== undefined) return chip.ref;
   }
-  return '';
+  return null;
+}
+
+/** Chips and figures light up by themselves, so this only follows the pointer over the other pictures. */
+function followPointer(): () => void {
+  let own: string | null = null;
+  const onOver = ({ target }: PointerEvent): void => {
+    if (!(target instanceof Element)) return;
+    const lightsItself = target.closest('.mark-chip, .figure-thing') !== null;
+    const lit = lightsItself || target.closest('.stage') === null ? null : chipFor(target);
+    if (lit !== own && !lightsItself) useMarks.setState({ lit });
+    own = lit;
+  };
+  addEventListener('pointerover', onOver);
+  return () => removeEventListener('pointerover', onOver);
 }
 
 export function SceneMarks() {
-  const highlight = useScene((state) =>
-    state.phase === 'standing' ? (state.steps.at(-1)?.highlight ?? null) : null,
-  );
-  return highlight === null ? null : (
-    <style>{`@layer fits { ${highlight.map(styleOf).join(' ')} }`}</style>
-  );
+  const highlight = useScene(highlightShown);
+  const lit = useMarks((marks) => marks.lit);
+  const hasMarks = highlight.length > 0;
+  useEffect(() => (hasMarks ? followPointer() : undefined), [hasMarks]);
+  // A chip that goes away under the pointer never hears that the pointer left it.
+  useEffect(() => () => useMarks.setState({ lit: null }), [highlight]);
+  if (!hasMarks) return null;
+  const rules = [...highlight.map((ref) => styleOf(ref, MARKED)), styleOf(lit ?? '', LIT)];
+  return <style data-highlight={highlight.join(' ')}>{`@layer fits { ${rules.join(' ')} }`}</style>;
 }

@@ -22,6 +22,9 @@ import { BankThreads, Knots } from './bank-threads.tsx';
 import { TellerCard } from './teller-card.tsx';
 import { PictureHead } from '../../kit/picture-head.tsx';
 import { useSaying } from '../../viewer/view-words.ts';
+import { PictureVerdict, useHasVerdict } from '../../viewer/picture-verdict.tsx';
+import { bankOf } from '../../../projections/bank/bank.ts';
+import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
 
 export interface BankStageProps {
   /** In the units of the drawing. */
@@ -54,6 +57,7 @@ export const BankStage = memo(function BankStage(props: BankStageProps) {
     [clients, places],
   );
   const view = useView();
+  const hasVerdict = useHasVerdict();
   useSaying({ what: model.headline, then: null });
   const isFlat = layout.low && (layout.tellers[0]?.height ?? 0) < 60;
   const accounts = model.accounts.map((account, i) => {
@@ -92,9 +96,18 @@ export const BankStage = memo(function BankStage(props: BankStageProps) {
       {(view !== 'ring' || phone) && <Middle model={model} layout={layout} />}
       <Knots model={model} layout={layout} width={width} height={height} />
       <BankMessages messages={messages} layout={layout} width={width} height={height} />
+      {hasVerdict && <BankVerdict keys={keys} />}
     </div>
   );
 });
+
+function BankVerdict({ keys }: Pick<BankStageProps, 'keys'>) {
+  const verdict = useStageModel(
+    (world, now) => bankHeadline(world, bankOf(world, now, keys), { invites: false }),
+    [keys],
+  );
+  return <PictureVerdict verdict={verdict} />;
+}
 
 /** While the accounts share a Region: its ring, and its log. */
 function Ring({ model, layout }: { model: BankModel; layout: BankLayout }) {

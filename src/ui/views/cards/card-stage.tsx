@@ -11,6 +11,7 @@ import { layoutCluster } from '../ring/cluster-layout.ts';
 import { cardsModel, sceneCardsModel } from './card-model.ts';
 import { CardsPicture, useNodes, type QuestionProps } from './cards-picture.tsx';
 import { Refusal } from './refusal.tsx';
+import { useHasVerdict } from '../../viewer/picture-verdict.tsx';
 
 interface Props extends QuestionProps {
   /** Two arrows tell of it, in place of the messages. */
@@ -34,6 +35,7 @@ const Cards = memo(function Cards({ width, height, refusal = null, ...question }
   const { phone } = useScreenKind();
   const inChallenge = useScene(isChallengeOpen);
   const isScene = useInScene();
+  const hasVerdict = useHasVerdict();
   const make = isScene ? sceneCardsModel : cardsModel;
   const model = useStageModel(make, [make]);
   const nodes = useNodes(model);
@@ -44,11 +46,12 @@ const Cards = memo(function Cards({ width, height, refusal = null, ...question }
     const roomy = Math.min(84, Math.max(60, height * 0.09));
     const top = inChallenge ? (phone ? 9 : 16) : phone || (isNarrow && height < 520) ? 23 : roomy;
     const least = inChallenge ? 16 : 56;
-    const foot = phone ? 9 : Math.max(least, Math.min(height * 0.17, height - 560));
+    const free = Math.max(least, Math.min(height * 0.17, height - 560));
+    const foot = phone || hasVerdict ? 9 : free;
     const area = { x: side, y: top, width: width - 2 * side, height: height - top - foot };
     // On a phone, the sentence is in the column of words.
     return layoutCluster(nodes, area, { card: CARD, isPhone: phone, hasWords: !phone });
-  }, [nodes, width, height, phone, inChallenge]);
+  }, [nodes, width, height, phone, inChallenge, hasVerdict]);
   // The first screen has no clock, and a lesson says so in its column.
   const isStopped = !useSessionState().playing && !isScene;
   const sentences = [...model.sentences, t('Time is stopped.')];
@@ -60,6 +63,7 @@ const Cards = memo(function Cards({ width, height, refusal = null, ...question }
       label={t('{count, plural, one {# store} other {# stores}}', { count: model.cards.length })}
       model={isStopped ? { ...model, sentences, keepsLast: true } : model}
       layout={layout}
+      hasVerdict={hasVerdict}
       messages={refusal === null ? 'plain' : null}
     >
       {refusal !== null && <Refusal {...refusal} lanes={layout.lanes} />}

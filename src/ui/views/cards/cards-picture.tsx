@@ -17,6 +17,8 @@ import type { CardsModel } from './card-model.ts';
 import type { CardPart } from './large-card.tsx';
 import { LearnStoreCard } from './learn-card.tsx';
 import { Middle } from './middle.tsx';
+import { verdictOf } from './middle-words.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 /** How the stores stand to a question, by their names. */
 export type Parts = Readonly<
@@ -35,6 +37,8 @@ interface Props extends Size, QuestionProps {
   readonly layout: ClusterLayout;
   /** How much is written beside messages. With null, they are not drawn. */
   readonly messages: MessageLayerProps['words'] | null;
+  /** The sentence is the verdict below the picture, and not among the cards. */
+  readonly hasVerdict?: boolean;
   readonly takesRequests?: boolean;
   readonly busy?: readonly string[];
   readonly leastType?: number;
@@ -61,6 +65,11 @@ export function CardsPicture(props: Props) {
   const selection = useViewer((viewer) => viewer.selection);
   const { chooseNode, chooseLink } = useTouch(tool);
   const selected = selection?.type === 'node' ? selection.node : null;
+  const said = {
+    title: model.title,
+    sentences: model.sentences,
+    keepsLast: model.keepsLast ?? false,
+  };
   const boxes = new Map(everyPlace(layout).map(({ node, box }) => [node, box]));
   const placed = <Card extends { readonly node: string }>(cards: readonly Card[] = NONE) =>
     cards.flatMap((card) => {
@@ -84,12 +93,11 @@ export function CardsPicture(props: Props) {
         selected={selection?.type === 'link' ? selection : null}
         onChoose={chooseLink}
       />
-      <Middle
-        layout={layout}
-        title={model.title}
-        sentences={model.sentences}
-        keepsLast={model.keepsLast ?? false}
-      />
+      {props.hasVerdict === true ? (
+        <PictureVerdict verdict={verdictOf(said)} />
+      ) : (
+        <Middle layout={layout} {...said} />
+      )}
       {placed(model.clients).map((side) => (
         <ClientCard key={side.card.node} {...side} takesRequests={props.takesRequests ?? false} />
       ))}

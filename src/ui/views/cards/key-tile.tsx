@@ -34,7 +34,7 @@ export function KeyTile(props: Props) {
   const mark = markOf(write);
   const Words = has === 'no' ? Lack : place.height < TWO_LINE_TILE ? OneLine : TwoLines;
   return (
-    <CardBox place={place} has={has} mark={mark}>
+    <CardBox place={place} has={has} name={write.key} mark={mark}>
       <Words {...props} />
     </CardBox>
   );

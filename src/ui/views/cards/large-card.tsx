@@ -75,18 +75,21 @@ interface CardBoxProps {
   readonly has: HasWrite | 'leads';
   /** The index of the log entry that it shows, if it shows one. */
   readonly index?: number;
+  /** The key that it shows, if it shows one. */
+  readonly name?: string;
   /** Its name in the legend. */
   readonly mark?: string | undefined;
   readonly children: ReactNode;
 }
 
 /** The box of one write or entry. It is an empty outline if the store lacks it. */
-export function CardBox({ place, has, index, mark, children }: CardBoxProps) {
+export function CardBox({ place, has, index, name, mark, children }: CardBoxProps) {
   const { x, y, width, height } = place;
   return (
     <g
       className={`learn-write learn-has-${has}`}
       data-index={index}
+      data-key={name}
       data-mark={mark}
       transform={`translate(${x} ${y})`}
     >

@@ -1,6 +1,7 @@
 // How a head and its sentences fit into a box: in smaller type, in more lines, or without some of the sentences. No sentence
 // is ever cut short.
 
+import { paragraph, t } from '../../../language/translate.ts';
 import { textWidth, wrapped } from '../../kit/text-width.ts';
 import type { Size } from '../../kit/use-size.ts';
 import { unbroken } from '../../kit/words.ts';
@@ -36,15 +37,21 @@ function balanced(text: string, size: number, room: number): string[] {
   return best;
 }
 
+const mainSentence = ({ sentences, keepsLast }: Said): readonly string[] =>
+  keepsLast ? sentences.slice(-1) : sentences.slice(0, 1);
+
+/** The same words as one line below a lesson's picture. */
+export const verdictOf = (said: Said): string =>
+  paragraph([t('{headline}.', { headline: said.title }), ...mainSentence(said)]);
+
 /** `largest` is the size of the head where there is room. */
 export function fitWords(said: Said, { width, height }: Size, largest: number): WordLine[] {
-  const { title, sentences, keepsLast } = said;
+  const { title, sentences } = said;
   const fitting = Math.floor(width / textWidth(title, 1, true));
   const headSize = Math.max(SMALLEST_HEAD, Math.min(largest, fitting, height < 60 ? 19 : largest));
   const heads = balanced(title, headSize * 1.04, width);
   const usual = largest >= 24 ? 16 : largest >= 21 ? 14 : SMALLEST_LINE;
-  const one = keepsLast ? sentences.slice(-1) : sentences.slice(0, 1);
-  for (const kept of [sentences, one, []])
+  for (const kept of [sentences, mainSentence(said), []])
     for (let size = usual; size >= SMALLEST_LINE; size--) {
       const lines = kept.flatMap((sentence) => balanced(sentence, size, width));
       const headHeight = heads.length * headSize * 1.2;

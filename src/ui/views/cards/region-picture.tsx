@@ -12,6 +12,7 @@ import { CardsPicture, useNodes } from './cards-picture.tsx';
 import { layoutRegion, withoutOffers, type RegionWishes } from './region-layout.ts';
 import { regionModel, type RegionOptions } from './region-model.ts';
 import { WhyStep } from './why-step.tsx';
+import { useHasVerdict } from '../../viewer/picture-verdict.tsx';
 
 /** Its size is in the units of the drawing. */
 type Props = Size & RegionWishes & Pick<RegionOptions, 'cast'>;
@@ -43,6 +44,8 @@ export const RegionPicture = memo(function RegionPicture(props: Props) {
       : model.links.filter(({ a, b }) => !ends.includes(a) || !ends.includes(b));
   const denseWords = layout.radius >= 8 && nodes.stores.length <= 3 ? 'full' : 'short';
   const { messages } = useTempo();
+  // Under the bank's accounts, the verdict is about the money.
+  const hasVerdict = useHasVerdict() && cast !== 'stores';
   return (
     <CardsPicture
       width={width}
@@ -53,6 +56,7 @@ export const RegionPicture = memo(function RegionPicture(props: Props) {
       })}
       model={{ ...model, links }}
       layout={layout}
+      hasVerdict={hasVerdict}
       messages={exchange === null ? (isDense ? denseWords : 'plain') : null}
       takesRequests={hasActions}
       busy={exchange === null ? model.busy : []}

@@ -9,7 +9,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useModel } from '../../world/live.ts';
-import { useScene } from '../../world/scene-store.ts';
+import { useScene, type SceneState } from '../../world/scene-store.ts';
 import {
   clientMapOf,
   keyWord,
@@ -30,6 +30,8 @@ import {
 } from './picture-parts.tsx';
 import { Leads, RegionTitle } from './region-parts.tsx';
 import { useSaying, type ViewWords } from '../../viewer/view-words.ts';
+import { clientMapVerdict } from './key-verdicts.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 const clientsOf = (world: World): NodeId[] => Object.keys(world.clients);
 
@@ -180,9 +182,11 @@ export function ClientMapView(props: PictureProps) {
       style={{ '--column': `${at.column}px` } as CSSProperties}
     >
       <Directory model={model} />
+      <PictureVerdict verdict={clientMapVerdict(model)} />
       <div className="routes-heads">
         <p>
-          <strong>{client}’s map</strong> {model.isUp ? 'a cached copy' : 'the client is down'}
+          <strong data-names={`client:${client}`}>{client}’s map</strong>{' '}
+          {model.isUp ? 'a cached copy' : 'the client is down'}
         </p>
         <p>
           <strong>The true map</strong> on the stores
@@ -240,7 +244,7 @@ function Directory({ model }: { model: ClientMap }) {
       <p className="routes-lookup">
         <span>{model.lookup}</span>
       </p>
-      <p className="routes-pd">
+      <p className="routes-pd" data-names="pd">
         <span>
           <strong>PD</strong> <small>keeps the directory</small>
         </span>{' '}
@@ -256,14 +260,30 @@ function Directory({ model }: { model: ClientMap }) {
 interface DescriptionProps extends Pick<Described, 'range' | 'version'> {
   readonly name: ReactNode;
   readonly leads: ReactNode;
+  readonly isTrue?: boolean;
 }
 
-function Description({ name, range, version, leads }: DescriptionProps) {
+/** A lesson that introduces the epoch in a later step leaves it out until then. */
+function isEpochAhead({ scene, steps }: SceneState): boolean {
+  const first = scene?.script.findIndex(({ highlight }) => highlight.includes('mark:epoch')) ?? -1;
+  return first >= steps.length;
+}
+
+function Description({ name, range, version, leads, isTrue = false }: DescriptionProps) {
+  const hasEpoch = !useScene(isEpochAhead);
   return (
     <p className="routes-words">
       {name} <code title={range}>{range}</code>{' '}
       <span>
-        <b>{t('epoch {version}', { version })}</b> · {leads}
+        {hasEpoch && (
+          <>
+            <b data-names={isTrue ? 'mark:epoch' : undefined}>
+              {t('epoch {version}', { version })}
+            </b>{' '}
+            ·{' '}
+          </>
+        )}
+        {leads}
       </span>
     </p>
   );
@@ -285,6 +305,7 @@ function Cached({ entry, model: { sought, client }, at }: PartProps & { entry: C
       className="routes-region"
       data-state={state}
       data-cached={id}
+      data-names={state === 'same' ? undefined : 'mark:stale'}
       data-size={sizeOf(box.height, at)}
       style={box}
     >
@@ -336,6 +357,7 @@ function Real({ region, row, model: { sought, cache }, at, onPick }: RealProps) 
     >
       <Description
         {...region}
+        isTrue
         name={<RegionTitle id={region.id} tools={onPick !== null} />}
         leads={<Leads id={region.id} />}
       />
@@ -407,12 +429,16 @@ function Between({
 }
 
 function Calls({ calls, first, top }: { calls: readonly Call[]; first: number; top?: number }) {
+  const newest = calls.findLastIndex(({ kind }) => kind === 'request');
   return (
     <ol className="routes-calls" aria-label="The newest request" style={{ top }}>
       {calls.map((call, i) => (
         <li
           key={first + i}
           data-kind={call.kind}
+          data-names={
+            call.kind === 'failure' ? 'mark:rejection' : i === newest ? 'mark:request' : undefined
+          }
           style={{ height: top === undefined ? undefined : heightOf(call) - 10 }}
         >
           <i aria-hidden="true">{first + i + 1}</i>

@@ -4,22 +4,30 @@ import { plural, shown } from '../../../projections/state/format.ts';
 import { useModel } from '../../world/live.ts';
 import { locksOf } from './locks-model.ts';
 import { Board, Progress, type PictureProps } from './picture-parts.tsx';
+import { locksVerdict } from './key-verdicts.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 export function LocksView(props: PictureProps) {
-  const { cards, more, head, steps, note } = useModel(locksOf);
+  const model = useModel(locksOf);
+  const { cards, more, head, steps, note } = model;
   return (
     <Board {...props} name="The transaction’s locks">
       {head === null && <p className="board-note">No transaction has locked a key yet.</p>}
       <ul className="locks">
         {cards.map(({ key, isPrimary, home, value, state, title, fields, check }) => (
           <li key={key} data-key={key} data-state={state}>
-            <div className="locks-key">
+            <div className="locks-key" data-names={`key:${key}`}>
               <p>
                 <code className="ellipsis">{shown(key)}</code> <b className="ellipsis">{value}</b>
               </p>
               <small>{home}</small>
             </div>
-            <div className="locks-record">
+            <div
+              className="locks-record"
+              data-names={
+                state === 'locked' || state === 'no lock' ? `lock:${key}` : 'mark:records'
+              }
+            >
               <p>
                 <strong>{title}</strong> {isPrimary && <mark>primary</mark>}
               </p>
@@ -29,13 +37,16 @@ export function LocksView(props: PictureProps) {
                 </p>
               ))}
             </div>
-            <p className="locks-check">{check}</p>
+            <p className="locks-check" data-names={check === null ? undefined : 'mark:checks'}>
+              {check}
+            </p>
           </li>
         ))}
       </ul>
       {more > 0 && <p className="board-note">Not shown: {plural(more, 'more key')}.</p>}
       {note !== null && <p className="board-note">{note}</p>}
       {head !== null && <Progress head={head} steps={steps} />}
+      <PictureVerdict verdict={locksVerdict(model)} />
     </Board>
   );
 }

@@ -44,6 +44,8 @@ import { Leads, RegionTitle, Replicas } from './region-parts.tsx';
 import { button } from '../../kit/press.ts';
 import { useSaying } from '../../viewer/view-words.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
+import { mapVerdict, regionsAsked } from './key-verdicts.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 const SAMPLE = ['put joe 30', 'put ann 100', 'put tom 80', 'put eve 55', 'put bob 70'];
 
@@ -107,6 +109,7 @@ export function MapView(props: PictureProps) {
     `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
   );
   const visited = new Set(walk?.visited);
+  const asked = new Set(walk === null ? [] : regionsAsked(map, walk).map(({ id }) => id));
   useSaying({
     what: t('The cluster stores one sorted map.'),
     then:
@@ -134,7 +137,12 @@ export function MapView(props: PictureProps) {
         {layout.bands
           .filter(({ y, height }) => sight.shows(y, y + height))
           .map((band) => (
-            <RegionBand key={band.region.id} band={band} tools={props.tools} />
+            <RegionBand
+              key={band.region.id}
+              band={band}
+              tools={props.tools}
+              isAsked={asked.has(band.region.id)}
+            />
           ))}
         <ul aria-label="Keys, in order">
           {layout.rows
@@ -163,6 +171,7 @@ export function MapView(props: PictureProps) {
           </div>
         )}
       </ScrollingList>
+      <PictureVerdict verdict={mapVerdict(map, walk)} />
       {map.gap !== null && <p className="keys-note">{map.gap}</p>}
       <p className="unseen" role="status">
         {walk && walkWords(walk)}
@@ -205,16 +214,38 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
   );
 }
 
-function RegionBand({ band: { region, y, height }, tools }: { band: Band; tools: boolean }) {
+interface BandProps {
+  readonly band: Band;
+  readonly tools: boolean;
+  /** The scan sends a request to its leader. */
+  readonly isAsked: boolean;
+}
+
+function RegionBand({ band: { region, y, height }, tools, isAsked }: BandProps) {
   const { id, from, to, stores } = region;
-  // A lesson's first question is about the ends of a range, and these words would answer it.
+  // A lesson's first question is about the ends of a range, and words, brackets and dots would each answer it.
   const mayExplain = useScene(
-    ({ scene, steps }) => scene === null || steps.some(({ answer }) => answer !== null),
+    ({ scene, steps }) =>
+      scene === null ||
+      scene.script.every(({ ask }) => ask === null) ||
+      steps.some(({ answer }) => answer !== null),
   );
-  const leads = <Leads id={id} />;
+  const range = mayExplain
+    ? rangeWords(region)
+    : t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
+  const leads = (
+    <span className="keys-leads" data-names={isAsked ? 'mark:asked' : undefined}>
+      <Leads id={id} />
+    </span>
+  );
   return (
     <div className="keys-band" data-band={id} style={{ top: y, height }}>
-      <i className="keys-range" data-from={from !== null} data-to={to !== null} />
+      <i
+        className="keys-range"
+        data-from={from !== null}
+        data-to={to !== null}
+        data-plain={!mayExplain || undefined}
+      />
       {height >= 128 && mayExplain && (
         <>
           <small>{from === null ? 'from the very start' : `from ${from}, included`}</small>
@@ -224,7 +255,7 @@ function RegionBand({ band: { region, y, height }, tools }: { band: Band; tools:
       <div className="keys-region">
         <p>
           <RegionTitle id={id} tools={tools} />
-          <code title={rangeWords(region)}>{rangeWords(region)}</code>
+          <code title={range}>{range}</code>
           <span className="keys-leader">{leads}</span>
         </p>
         <p className="keys-stores">
@@ -311,7 +342,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
       {start.y > 24 && !readOnly && (
         <small>{at.size === 'narrow' ? 'Drag or type' : 'Drag it, or type any key'}</small>
       )}
-      <label className="keys-pill" {...drag}>
+      <label className="keys-pill" data-names="mark:seek" {...drag}>
         <Grip />
         Seek
         <input

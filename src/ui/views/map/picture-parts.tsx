@@ -191,7 +191,7 @@ const MARKS = { done: '✓', waiting: '…', failed: '✕' } as const;
 /** What a client is doing, and how far it has come. */
 export function Progress({ head, steps }: { head: string; steps: readonly ProgressStep[] }) {
   return (
-    <div className="board-progress">
+    <div className="board-progress" data-names="mark:read">
       <strong>{head}</strong>
       <ol>
         {steps.map(({ text, state }) => (

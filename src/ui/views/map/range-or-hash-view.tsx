@@ -13,6 +13,8 @@ import { useModel } from '../../world/live.ts';
 import { keyOfTyped, typedOf } from './map-model.ts';
 import { useChoice, type PictureProps } from './picture-parts.tsx';
 import { useTrials } from './use-trials.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
+import { t } from '../../../language/translate.ts';
 
 const placed = (world: World): Placement => placementOf(world);
 const rangesOf = (world: World): string[] => orderedMap(world).regions.map(rangeWords);
@@ -103,9 +105,20 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
         problem={hashed?.ok === false ? hashed.reason : 'The second cluster is starting.'}
         {...shared}
       />
+      {/* From the first scan on, each cluster has a verdict of its own. */}
+      {live.scan === null && <PictureVerdict verdict={restingWords(live)} />}
     </div>
   );
 }
+
+const restingWords = ({ regions }: Placement): string =>
+  t(
+    'Each cluster holds {keys, plural, one {# key} other {# keys}} in {regions, plural, one {# Region} other {# Regions}}.',
+    {
+      keys: regions.reduce((sum, { keys }) => sum + keys.length, 0),
+      regions: regions.length,
+    },
+  );
 
 interface SideProps {
   readonly by: 'range' | 'hash';
@@ -145,7 +158,7 @@ function Side(props: SideProps) {
       style={{ '--count': regions.length } as CSSProperties}
     >
       <header>
-        <h2>By {by}</h2>
+        <h2 data-names={`mark:${by}`}>By {by}</h2>
         <p className="keys-explained">{EXPLAINED[by]}</p>
         {scan !== null && <ScanField scan={scan} onEdit={onEdit} onFocus={onFocus} />}
       </header>
@@ -191,7 +204,7 @@ function ScanField(props: Pick<SideProps, 'onEdit' | 'onFocus'> & { scan: Typed 
     />
   );
   return (
-    <p className="keys-pill">
+    <p className="keys-pill" data-names="mark:scan">
       Scan {field(scan[0], 'Scan from', (from) => [from, scan[1]])} up to{' '}
       {field(scan[1], 'Scan up to', (to) => [scan[0], to])}
     </p>
@@ -224,7 +237,13 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
   return (
     <div className="keys-regions" ref={ref}>
       {placement.regions.map(({ id, keys, asked }, i) => (
-        <div key={id} className="keys-column" data-band={id} data-asked={asked || undefined}>
+        <div
+          key={id}
+          className="keys-column"
+          data-band={id}
+          data-asked={asked || undefined}
+          data-names={asked ? 'mark:asked' : undefined}
+        >
           <h3>
             <span>Region {id}</span> <code>{labels[i]}</code>
           </h3>
@@ -283,7 +302,11 @@ function Writes({ placement, labels }: { placement: Placement; labels: readonly 
       </p>
       <ul className="keys-regions">
         {regions.map(({ id, written: own }, i) => (
-          <li key={id} className="keys-pile">
+          <li
+            key={id}
+            className="keys-pile"
+            data-names={own.length === written.length ? 'mark:busiest' : undefined}
+          >
             <p>
               <b data-none={own.length === 0 || undefined}>{own.length}</b>
               {own.map((key, n) => (

@@ -5,6 +5,8 @@ import { standingWord } from '../../../projections/raft/replica-words.ts';
 import { useModel } from '../../world/live.ts';
 import { Board, Progress, type PictureProps } from './picture-parts.tsx';
 import { readsOf, type LogCell } from './reads-model.ts';
+import { readsVerdict } from './key-verdicts.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 const STATES: Readonly<Record<LogCell['state'], string>> = {
   applied: 'applied',
@@ -16,7 +18,8 @@ const STATES: Readonly<Record<LogCell['state'], string>> = {
 };
 
 export function ReadsView(props: PictureProps) {
-  const { rows, head, steps, readIndex } = useModel(readsOf);
+  const model = useModel(readsOf);
+  const { rows, head, steps, readIndex } = model;
   return (
     <Board {...props} name="Logs, data and the read">
       <table className="reads">
@@ -25,7 +28,8 @@ export function ReadsView(props: PictureProps) {
             <th scope="col">Store</th>
             {rows[0]?.cells.map(({ index }) => (
               <th key={index} scope="col">
-                {index === readIndex && <mark>read index</mark>} entry {index}
+                {index === readIndex && <mark data-names="mark:read-index">read index</mark>} entry{' '}
+                {index}
               </th>
             ))}
             <th scope="col">Its data</th>
@@ -39,18 +43,23 @@ export function ReadsView(props: PictureProps) {
               data-status={status}
               data-asked={isAsked || undefined}
             >
-              <th scope="row">
+              <th scope="row" data-names={`store:${store}`}>
                 <strong>{nodeName(store)}</strong> <span>{standingWord(status)}</span>{' '}
                 <small>term {term}</small>
               </th>
               {cells.map(({ index, text, term: written, state }) => (
-                <td key={index} className="reads-entry" data-state={state}>
+                <td
+                  key={index}
+                  className="reads-entry"
+                  data-state={state}
+                  data-names={`entry:${index} entry:${store}/${index} log:${store}`}
+                >
                   {text !== '' && <b className="ellipsis">{text}</b>}{' '}
                   {written !== null && <small className="reads-term">term {written}</small>}{' '}
                   <small>{STATES[state]}</small>
                 </td>
               ))}
-              <td className="reads-data">
+              <td className="reads-data" data-names="mark:data">
                 <b>{data}</b>
               </td>
             </tr>
@@ -63,6 +72,7 @@ export function ReadsView(props: PictureProps) {
         </p>
       )}
       {head !== null && <Progress head={head} steps={steps} />}
+      <PictureVerdict verdict={readsVerdict(model)} />
     </Board>
   );
 }

@@ -20,6 +20,7 @@ export interface SizedRegion {
 export interface Holder {
   readonly node: NodeId;
   readonly name: string;
+  readonly isStore: boolean;
   readonly spans: readonly {
     readonly id: RegionId;
     /** The first and the last Region of the picture that it covers. */
@@ -54,6 +55,7 @@ export function splitsOf(world: World): Splits {
   const stores = storesOf(world).map((node) => ({
     node,
     name: nodeName(node),
+    isStore: true,
     spans: Object.values(world.replicas[node] ?? {}).flatMap(({ described: region, role }) =>
       region === null
         ? []
@@ -63,6 +65,7 @@ export function splitsOf(world: World): Splits {
   const clients = Object.values(world.clients).map(({ node, cache }) => ({
     node,
     name: `${node}’s map`,
+    isStore: false,
     spans: Object.values(cache).flatMap(({ region }) =>
       spanOf(
         region,

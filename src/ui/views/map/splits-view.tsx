@@ -5,6 +5,8 @@ import { plural } from '../../../projections/state/format.ts';
 import { useModel } from '../../world/live.ts';
 import { Board, type PictureProps } from './picture-parts.tsx';
 import { splitsOf, type SizedRegion } from './splits-model.ts';
+import { splitsVerdict } from './key-verdicts.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 const STATES = {
   leader: 'leads',
@@ -15,7 +17,8 @@ const STATES = {
 } as const;
 
 export function SplitsView(props: PictureProps) {
-  const { regions, more, limit, holders } = useModel(splitsOf);
+  const model = useModel(splitsOf);
+  const { regions, more, limit, holders } = model;
   const short = props.width < 800 || props.height < 600;
   return (
     <Board {...props} name="Regions and their sizes">
@@ -23,7 +26,7 @@ export function SplitsView(props: PictureProps) {
         {regions.map((region, i) => (
           <Sized key={region.id} region={region} limit={limit} short={short} column={i + 2} />
         ))}
-        {holders.map(({ node, name, spans }, row) => (
+        {holders.map(({ node, name, isStore, spans }, row) => (
           <Fragment key={node}>
             <strong className="splits-holder" style={{ gridRow: row + 2 }}>
               {name}
@@ -32,6 +35,7 @@ export function SplitsView(props: PictureProps) {
               <p
                 className="splits-span"
                 data-state="none"
+                data-names={`${isStore ? 'store' : 'client'}:${node}`}
                 style={{ gridArea: `${row + 2} / 2 / auto / -1` }}
               >
                 no Region yet
@@ -42,6 +46,7 @@ export function SplitsView(props: PictureProps) {
                 key={id}
                 className="splits-span"
                 data-holder={node}
+                data-names={`${isStore ? 'store' : 'client'}:${node}`}
                 data-state={state}
                 style={{ gridArea: `${row + 2} / ${from + 2} / auto / ${to + 3}` }}
               >
@@ -52,6 +57,7 @@ export function SplitsView(props: PictureProps) {
         ))}
       </div>
       {more > 0 && <p className="keys-note">Not shown: {plural(more, 'Region')} before these.</p>}
+      <PictureVerdict verdict={splitsVerdict(model)} />
     </Board>
   );
 }
@@ -71,6 +77,7 @@ function Sized({ region: { id, range, count, parts }, limit, column, short }: Si
     <section
       className="splits-region"
       aria-label={`Region ${id}`}
+      data-names={`region:r${id}`}
       data-full={count >= limit || undefined}
       style={{ gridColumn: column }}
     >
@@ -88,7 +95,7 @@ function Sized({ region: { id, range, count, parts }, limit, column, short }: Si
         <Fragment key={cutAt}>
           {cutAt !== null && (
             <p className="splits-cut">
-              <span>cut at {cutAt}</span>
+              <span data-names="mark:cut">cut at {cutAt}</span>
             </p>
           )}
           <ul className="splits-keys" data-short={short || undefined}>

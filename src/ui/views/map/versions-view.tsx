@@ -31,6 +31,8 @@ import {
   type VersionsModel,
 } from './versions-model.ts';
 import { useSaying } from '../../viewer/view-words.ts';
+import { versionsVerdict } from './key-verdicts.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 const SAMPLE = ['100', '90', '70'].flatMap((value) => ['begin', `put ann ${value}`, 'commit']);
 
@@ -161,7 +163,8 @@ export function VersionsView(props: PictureProps) {
             className="keys-safe-words"
             style={bars ? { left: Math.min(at.x(safePoint), at.axisTo - 110) } : {}}
           >
-            <span>Older reads are rejected</span> <strong>Safe point {safePoint}</strong>
+            <span>Older reads are rejected</span>{' '}
+            <strong data-names="mark:safe-point">Safe point {safePoint}</strong>
           </p>
         )}
         {props.tools && reading !== null && collectTo > (safePoint ?? 0) && (
@@ -170,6 +173,7 @@ export function VersionsView(props: PictureProps) {
           >{`Collect garbage up to ${collectTo}`}</RunButton>
         )}
       </div>
+      <PictureVerdict verdict={landing?.sentence ?? versionsVerdict(model)} />
       {model.gap !== null && <p className="keys-note">{model.gap}</p>}
     </div>
   );
@@ -312,7 +316,7 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
       {startsKey && (
         <i className="keys-divider" style={{ top: (at.rowHeight - at.pitch * 1.3) / 2 }} />
       )}
-      <p className="keys-row" data-key={row.key} data-state={state}>
+      <p className="keys-row" data-key={row.key} data-state={state} data-names={`mark:${state}`}>
         <code>
           <span>{shown(row.key)}</span>
           {row.suffix}
@@ -408,7 +412,7 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
         )}
       </svg>
       <div className="keys-seek" style={{ top: tops[place] }}>
-        <p className="keys-pill" data-outcome={landing.outcome}>
+        <p className="keys-pill" data-names="mark:seek" data-outcome={landing.outcome}>
           Seek{' '}
           <code>
             <span>{shown(sought.key)}</span>

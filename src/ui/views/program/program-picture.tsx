@@ -29,6 +29,8 @@ import { ringModel } from '../ring/ring-model.ts';
 import { PdCard } from '../ring/side-cards.tsx';
 import { toneOf } from './call-rows.ts';
 import { useChosen, type Chosen } from './program-store.ts';
+import { t } from '../../../language/translate.ts';
+import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 /** An election is news for this long. */
 const NEWS: Micros = 5_000_000;
@@ -76,6 +78,7 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
     links: [...cuts, ...links],
     pd: ringModel(world, region).pd,
     ...centerWords(world, now, region),
+    verdict: verdictOf(world, exchange, isOpen),
     client,
     asks: (ofCall ? chosen?.call?.name : exchange?.rpc) ?? '',
     state:
@@ -94,6 +97,15 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
       answer: answering ? answerWords(world, exchange) : null,
     },
   };
+}
+
+function verdictOf(world: World, exchange: Exchange | undefined, isOpen: boolean): string {
+  if (exchange === undefined) return t('Your program has sent no request yet.');
+  const asked = { rpc: exchange.rpc, node: nodeName(exchange.to) };
+  if (isOpen) return t('Your program is waiting for {node} to answer {rpc}.', asked);
+  return exchange.answer === null
+    ? t('{node} did not answer {rpc}.', asked)
+    : t('{node} answered {rpc}: {answer}.', { ...asked, answer: answerWords(world, exchange) });
 }
 
 function centerWords(world: World, now: Micros, region: RegionId) {
@@ -181,6 +193,7 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
       aria-label={`Your program and ${model.cards.length} stores`}
     >
       <Patterns prefix="ring" />
+      <PictureVerdict verdict={model.verdict} />
       <LanesView
         lanes={layout.lanes}
         links={model.links}

@@ -24,6 +24,8 @@ import {
   type SidesLayout,
 } from './sides-layout.ts';
 import { sidesModel, type Side, type SidesModel } from './sides-model.ts';
+import { sidesVerdict } from './sides-verdict.ts';
+import { PictureVerdict, useHasVerdict } from '../../viewer/picture-verdict.tsx';
 
 /** What each side can do would give away the answer to a question that is still to come. */
 const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>
@@ -33,6 +35,7 @@ export const SidesView = memo(function SidesView({ width, height }: Pick<Box, 'w
   const model = useStageModel(sidesModel);
   const region = useRegionShown();
   const keepsSecret = useScene(hasQuestionAhead);
+  const hasVerdict = useHasVerdict();
   const tool = useViewer((viewer) => viewer.tool);
   const { chooseNode } = useTouch(tool);
   const selected = useViewer(({ selection }) => selection?.type === 'node' && selection.node);
@@ -77,9 +80,12 @@ export const SidesView = memo(function SidesView({ width, height }: Pick<Box, 'w
         <SideStoreCard key={props.card.node} {...props} />
       ))}
       <Messages layout={layout} region={region} />
+      {hasVerdict && <SidesVerdict />}
     </svg>
   );
 });
+
+const SidesVerdict = () => <PictureVerdict verdict={useStageModel(sidesVerdict)} />;
 
 /** The same in a stage of its own, for the opening page. */
 export function SidesStage() {

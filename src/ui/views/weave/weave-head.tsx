@@ -9,6 +9,7 @@ import { useSaying } from '../../viewer/view-words.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import { useInScene } from '../../world/scene-store.ts';
 import type { WeaveShape } from './weave-shape.ts';
+import { PictureVerdict, useHasVerdict } from '../../viewer/picture-verdict.tsx';
 
 interface HeadProps {
   readonly shape: WeaveShape;
@@ -20,6 +21,7 @@ export function WeaveHead({ shape: { regions, stores, sentence }, hasSwitch }: H
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
   const isInScene = useInScene();
+  const hasVerdict = useHasVerdict();
   const isByTime = hasSwitch && shows === 'transactions';
   useSaying({ note: sentence });
   const title = isByTime
@@ -30,7 +32,8 @@ export function WeaveHead({ shape: { regions, stores, sentence }, hasSwitch }: H
     : t('on {count, plural, one {# store} other {# stores}}', { count: stores.length });
   return (
     // A lesson's words take the place of Now, so there the sentence stays with the picture.
-    <PictureHead title={title} about={isInScene ? sentence : about}>
+    <PictureHead title={title} about={isInScene && !hasVerdict ? sentence : about}>
+      <PictureVerdict verdict={sentence} />
       {unfocus !== null && <ActionButton look="plain" hint={unfocus.title} action={unfocus} />}
       {hasSwitch && (
         <PictureSwitch

@@ -1,0 +1,78 @@
+// The rule for every step, on the road's twelve stops: what a step highlights is in its picture, its words wear the same
+// mark, and a verdict is below the picture except while a question is open.
+
+import { ITEMS } from '../src/lessons/road.ts';
+import { selectorOf } from '../src/ui/player/mark-places.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const STOPS = ITEMS.filter(({ stop }) => stop !== null).map(({ id }) => id);
+
+/** Figures name their own things, and the other pictures have a table. */
+const thingsOf = (page: Page, ref: string) =>
+  page
+    .locator(`.figure [data-ref~="${ref}"], ${selectorOf(ref) ?? ':not(*)'}`)
+    .filter({ visible: true });
+
+async function expectMarks(page: Page, where: string): Promise<void> {
+  const highlight = await page.locator('style[data-highlight]').getAttribute('data-highlight');
+  const refs = highlight?.split(' ') ?? [];
+  const chips = await page
+    .locator('.mark-chip')
+    .evaluateAll((all) => all.map((chip) => chip.getAttribute('data-ref') ?? ''));
+  expect
+    .soft(
+      chips.filter((ref) => refs.includes(ref)),
+      `${where} has a chip`,
+    )
+    .not.toEqual([]);
+  for (const ref of new Set([...refs, ...chips]))
+    await expect.soft(thingsOf(page, ref).first(), `${where} shows ${ref}`).toBeVisible();
+}
+
+for (const id of STOPS)
+  test(`every step of ${id} marks what it names`, async ({ page }) => {
+    await page.goto(`/?host=one&storage=memory&scene=${id}&step=1`);
+    const lesson = page.locator('.lesson');
+    const verdict = page.locator('.picture-verdict');
+    await expect(lesson).toHaveAttribute('data-phase', 'standing');
+    const count = await page.locator('.lesson-dots i').count();
+    for (let step = 1; step <= count; step++) {
+      if (step > 1) await page.goto(`/?host=one&storage=memory&scene=${id}&step=${step}`);
+      await expect(lesson).toHaveAttribute('data-phase', 'standing');
+      await expect(lesson).toHaveAttribute('data-step', `${step}`);
+      await expectMarks(page, `Step ${step}`);
+      const isAsking = await page.locator('.answers').isVisible();
+      await expect.soft(verdict, `Step ${step}`).toHaveText(isAsking ? '' : /\w/);
+    }
+  });
+
+test('a chip lights its thing, and the thing lights its chip', async ({ page }) => {
+  await page.goto('/?host=one&storage=memory&scene=partition&step=1');
+  const chip = page.locator('.mark-chip[data-ref="store:s1"]');
+  const card = page.locator('.learn-card[data-node="s1"]');
+  const ring = card.locator('.card-focus');
+  await expect(ring).toHaveCSS('stroke-width', '3px');
+  await expect(ring).toHaveCSS('filter', 'none');
+  await chip.hover();
+  await expect(ring).toHaveCSS('filter', /drop-shadow/);
+  await page.locator('.lesson-head').hover();
+  await expect(ring).toHaveCSS('filter', 'none');
+  await card.locator('.learn-name').hover();
+  await expect(chip).toHaveAttribute('data-lit');
+  // The entry lies inside the card, and the innermost thing wins.
+  await card.locator('.learn-write').nth(1).hover();
+  await expect(page.locator('.mark-chip[data-lit]')).toHaveText(/entry/);
+  await page.locator('.lesson-head').hover();
+  await expect(page.locator('.mark-chip[data-lit]')).toHaveCount(0);
+});
+
+test('the workbench and a challenge have no verdict', async ({ page }) => {
+  await page.goto('/?host=one&storage=memory&scene=two-leaders');
+  await expect(page.locator('.challenge-tools')).toBeVisible();
+  await expect(page.locator('.picture-verdict')).toHaveCount(0);
+  await page.goto('/?host=one&storage=memory&scene=partition&step=1');
+  await expect(page.locator('.picture-verdict')).toContainText('all 5 logs agree');
+  await page.getByRole('button', { name: 'Workbench' }).click();
+  await expect(page.locator('.bench .sides')).toBeVisible();
+  await expect(page.locator('.picture-verdict')).toHaveCount(0);
+});

@@ -1,0 +1,111 @@
+// Where each highlight is in the pictures other than figures, as CSS selectors. The mark, the light under the pointer and the
+// page test all read this one table. Only names of a known form become part of a selector.
+
+export interface MarkPlaces {
+  /** Elements that get an outline. */
+  readonly framed?: readonly string[];
+  /** Things in a drawing, each with the selector of the shape inside it that gets a stroke. */
+  readonly stroked?: readonly (readonly [thing: string, shape: string])[];
+  /** Lines whose color has a meaning, so that they only get thicker. */
+  readonly thickened?: readonly string[];
+}
+
+type Finder = (parts: readonly string[]) => MarkPlaces;
+
+const CELL = ':is(.weave-cell, .weave-phone-cell, .bank-cell, .bank-chip)';
+const ENTRY = ':is(.log-cell:not(.log-missing), .learn-write:not(.learn-has-no))';
+const GROUND = '> rect:first-of-type';
+
+const nodePlaces = (node: string): MarkPlaces => ({
+  framed: [`:is(.named-thing, .teller, .pd-member)${node}`],
+  stroked: [[`:is(.learn-card, .side-card)${node}`, '> .card-focus']],
+});
+
+const FINDERS: readonly (readonly [RegExp, Finder])[] = [
+  [/^(?:store:(?=s)|client:(?=c)|(?=pd))([a-z]+\d+)$/, ([id]) => nodePlaces(`[data-node='${id}']`)],
+  [/^pd$/, () => nodePlaces("[data-node^='pd']")],
+  [
+    /^key:([\w./-]+)$/,
+    ([key]) => ({
+      framed: [
+        `:is(.account, .keys-row, .keys-column li, .routes-keys > *)[data-key='${key}']`,
+        `.weft-keys [data-key='${key}'] text`,
+      ],
+      stroked: [[`.learn-write[data-key='${key}']`, GROUND]],
+    }),
+  ],
+  [
+    /^lock:([\w./-]+)$/,
+    ([key]) => ({
+      stroked: [
+        [`.knot[data-key='${key}']`, '> .knot-focus'],
+        [`.weft-knot[data-key='${key}']`, '> :first-child'],
+      ],
+    }),
+  ],
+  [
+    /^txn:([\w-]+)$/,
+    ([name]) => ({
+      framed: [`.times-hits [data-name='${name}']`],
+      stroked: [[`.knot[data-name='${name}']`, '> .knot-focus']],
+      thickened: [`:is(.thread, .weft)[data-name='${name}'] :is(.thread-line, .weft-line)`],
+    }),
+  ],
+  [
+    /^region:r(\d+)$/,
+    ([id]) => ({ framed: [`${CELL}[data-cell$=' ${id}']`, `.keys [data-band='${id}']`] }),
+  ],
+  [
+    /^timer:(s\d+)$/,
+    ([node]) => ({
+      stroked: [[`[data-node='${node}'] [data-mark='timer']`, 'circle:first-of-type']],
+    }),
+  ],
+  [
+    /^log:(s\d+)$/,
+    ([node]) => ({
+      stroked: [[`:is([data-log='${node}'], [data-node='${node}']) ${ENTRY}[data-index]`, GROUND]],
+    }),
+  ],
+  [/^entry:(\d+)$/, ([index]) => ({ stroked: [[`${ENTRY}[data-index='${index}']`, GROUND]] })],
+  [
+    /^entry:(s\d+)\/(\d+)$/,
+    ([node, index]) => ({
+      stroked: [
+        [
+          `:is([data-log='${node}'], [data-node='${node}']) ${ENTRY}[data-index='${index}']`,
+          GROUND,
+        ],
+      ],
+    }),
+  ],
+  [
+    /^link:([a-z]+\d*)-([a-z]+\d*)$/,
+    ([a, b]) => ({
+      stroked: [[`:is([data-link='${a}-${b}'], [data-link='${b}-${a}'])`, '.lane:not(.lane-cut)']],
+    }),
+  ],
+  [
+    /^message:([a-z][a-z-]*)$/,
+    ([kind]) => ({ stroked: [[`.message[data-kind='${kind}']`, '.message-focus']] }),
+  ],
+  [/^(?:mark:[a-z][a-z-]*|term:\d+)$/, () => ({})],
+];
+
+/** A picture can also name a thing itself, in `data-names`. Figures use `data-ref`, because they draw their own marks. */
+export function placesOf(ref: string): Required<MarkPlaces> {
+  for (const [form, find] of FINDERS) {
+    const parts = form.exec(ref);
+    if (parts === null) continue;
+    const { framed = [], stroked = [], thickened = [] } = find(parts.slice(1));
+    return { framed: [...framed, `[data-names~='${ref}']`], stroked, thickened };
+  }
+  return { framed: [], stroked: [], thickened: [] };
+}
+
+/** One selector for everything on a stage that is this thing. It is null for a name of no known form. */
+export function selectorOf(ref: string): string | null {
+  const { framed, stroked, thickened } = placesOf(ref);
+  const things = [...framed, ...thickened, ...stroked.map(([thing]) => thing)];
+  return things.length === 0 ? null : `.stage :is(${things.join(', ')})`;
+}
