@@ -1,6 +1,7 @@
 // Without PreVote, a store that was cut off comes back with a higher term: it cannot win, but it forces an election.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { RETURN_OF_S3 } from './timer-handles.ts';
 
 export const disruptive = defineScene({
   format: 'loom/1',
@@ -10,6 +11,8 @@ export const disruptive = defineScene({
   seed: 8,
   cluster: { stores: 3, config: { 'raftstore.prevote': false } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  picture: 'election',
+  show: ['store-terms', 'client'],
   script: [
     {
       id: 'calm',
@@ -18,8 +21,9 @@ export const disruptive = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $term: "region('r1').term" },
       expect: ["$leader != 's3'"],
-      highlight: ['store:{{$leader}}'],
-      say: '{{$leader}} is the leader in term {{$term}}. PreVote is off in this scene: a store whose election timer runs out raises its term at once.',
+      highlight: ['mark:terms'],
+      title: 'All three stores share one term.',
+      say: '{{$leader}} is the leader in [term {{$term}}](mark:terms). For this lesson we have switched off one of TiKV’s safeguards. So a store whose timer runs out raises its term at once.',
     },
     {
       id: 'isolated',
@@ -27,8 +31,9 @@ export const disruptive = defineScene({
       until: "peer('s3').term == $term + 1",
       within: '5s',
       expect: ["leader('r1') == $leader"],
-      highlight: ['store:s3', 'timer:s3'],
-      say: 'S3 is cut off. It hears nothing from the leader, so it raises its term and asks for votes. Its requests reach no one.',
+      highlight: ['mark:cut'],
+      title: 'S3 is cut off.',
+      say: 'S3 is running, but [its network is cut](mark:cut). It hears no heartbeats, so it raises its term and asks for votes. Its requests reach no one.',
     },
     {
       id: 'racing',
@@ -37,20 +42,20 @@ export const disruptive = defineScene({
       within: '15s',
       bind: { $high: "peer('s3').term" },
       expect: ["leader('r1') == $leader", 'op(1).ok'],
-      highlight: ['store:s3'],
-      say: 'S3 tries again and again, and is in term {{$high}} by now. The others notice nothing, and ann is written without it.',
+      highlight: ['mark:terms'],
+      title: 'S3’s term runs away.',
+      say: 'S3 tries again and again, and is in [term {{$high}}](mark:terms) by now. The others notice nothing, and ann is written without it.',
     },
     {
       id: 'healed',
       ask: {
         question: 'S3 comes back, in a higher term. What happens to {{$leader}}?',
         options: [
-          { id: 'steps-down', text: 'It steps down', note: 'Its term is too old' },
+          { id: 'steps-down', text: 'It steps down' },
           {
             id: 'stays',
             text: 'It stays the leader',
-            note: 'Nothing is wrong with it',
-            why: '{{$leader}} is healthy, but a leader must give way to a higher term. It cannot know why the term is higher.',
+            why: '{{$leader}} is healthy, but a leader must give way to [a higher term](mark:terms). It cannot know why the term is higher.',
           },
         ],
         answer: "peer($leader).role == 'leader' ? 'stays' : 'steps-down'",
@@ -61,22 +66,21 @@ export const disruptive = defineScene({
       within: '10s',
       bind: { $now: 'peer($leader).term' },
       expect: ['$now >= $high', "peer('s3').lastIndex < peer($leader).lastIndex"],
-      highlight: ['store:{{$leader}}', 'store:s3'],
+      highlight: ['store:{{$leader}}', 'mark:terms'],
       title: '{{$leader}} steps down.',
-      say: 'The network heals. {{$leader}} learns of a term higher than its own, so it must step down, although nothing was wrong with it.',
+      say: 'The network heals. S3 answers a heartbeat with [its higher term](mark:terms). So [{{$leader}}](store:{{$leader}}) must step down, although nothing was wrong with it.',
     },
     {
       id: 'voting',
       ask: {
-        question: 'S3 has the highest term. Will it be the leader?',
+        question: 'S3 brought the highest term. Will it be the next leader?',
         options: [
           {
             id: 'yes',
             text: 'Yes',
-            note: 'The highest term wins',
-            why: 'A high term gets attention, not votes. S3 lacks the newest entries, so the others refuse it.',
+            why: 'A high term gets attention, not votes. S3 missed a write, so [the others refuse it](mark:refusals). It takes one more election until {{$next}} leads again.',
           },
-          { id: 'no', text: 'No', note: 'Its log is too old' },
+          { id: 'no', text: 'No' },
         ],
         answer: "$next == 's3' ? 'yes' : 'no'",
         rule: 'A store never votes for a log that is older than its own.',
@@ -85,18 +89,23 @@ export const disruptive = defineScene({
       until: "leader('r1') != null",
       within: '15s',
       bind: { $next: "leader('r1')", $new: "region('r1').term" },
-      expect: ["$next != 's3'", '$new > $term'],
-      highlight: ['store:{{$next}}'],
-      title: 'No, {{$next}} is.',
-      say: 'S3 cannot win, because its log lacks the newest entries. The others vote until {{$next}} is the leader in term {{$new}}.',
+      expect: ['$next == $leader', '$new > $term'],
+      highlight: ['mark:refusals'],
+      title: 'No, {{$next}} is elected again.',
+      say: 'S3 asks first, but it missed a write, so [both others refuse](mark:refusals). It takes one more election until {{$next}} is the leader in term {{$new}}.',
     },
     {
       id: 'after',
       until: 'op(2).ended',
       within: '15s',
       expect: ['op(2).ok'],
-      highlight: ['client:c1'],
-      say: 'No data was in danger, but clients had to wait for no good reason. PreVote prevents that: a store raises its term only after a majority says it could win.',
+      highlight: ['mark:request'],
+      title: 'The client waited for nothing.',
+      say: 'No data was in danger, but [c1’s write](mark:request) had to wait for a leader. The safeguard that prevents this is called PreVote, and it has a lesson of its own.',
+      try: {
+        say: 'Drag the moment at which S3 returns. How long can it be away without harm?',
+        ...RETURN_OF_S3,
+      },
     },
   ],
 });

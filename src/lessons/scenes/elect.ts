@@ -1,6 +1,7 @@
-// How a Region gets its first leader: waiting, pre-vote, vote, and the first entry.
+// How three stores get their first leader: timers, a term, votes, and heartbeats. Pre-votes are left to a later lesson.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { timerHandle } from './timer-handles.ts';
 
 export const elect = defineScene({
   format: 'loom/1',
@@ -10,57 +11,75 @@ export const elect = defineScene({
   seed: 1,
   cluster: { stores: 3 },
   steer: [{ electionTimeout: { s1: '1200ms', s2: '1600ms', s3: '2s' } }],
+  picture: 'election',
+  show: ['plain'],
   script: [
     {
       id: 'nobody-leads',
       expect: ["leader('r1') == null"],
+      picture: 'cards',
       highlight: ['store:s1', 'store:s2', 'store:s3'],
-      say: 'Three computers, called stores, each hold a replica: a copy of the same data. They have no leader yet, so nobody can read or write.',
+      title: 'Three computers need one leader.',
+      say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) are computers, called stores. Each will keep a copy of the same data. To keep the copies alike, one store must decide the order of all changes. There is no leader yet.',
+    },
+    {
+      id: 'timers',
+      until: '600ms',
+      expect: ["stores().every(s => peer(s.id).role == 'follower')"],
+      highlight: ['mark:timers'],
+      title: 'Each store sets a timer.',
+      say: 'Each store sets [a timer](mark:timers) to a random length, and waits to hear from a leader. None will call, because there is none.',
     },
     {
       id: 'silence',
       ask: {
-        question: 'No store hears from a leader. Which store acts first?',
+        question: 'S1’s timer runs out first. Is S1 the leader then?',
         options: [
-          { id: 's1', text: 'S1', note: 'It waits 1.2 s' },
-          { id: 's2', text: 'S2', note: 'It waits 1.6 s' },
-          { id: 's3', text: 'S3', note: 'It waits 2 s' },
+          {
+            id: 'at-once',
+            text: 'Yes',
+            why: '[Being first](mark:first) is not enough: S1 cannot see the other timers. If two ran out together, there would be two leaders. So S1 has to ask the others for their votes.',
+          },
+          { id: 'not-yet', text: 'No' },
         ],
-        answer: '$first',
-        rule: 'The store whose election timeout runs out first asks for votes.',
+        answer: "leader('r1') == null ? 'not-yet' : 'at-once'",
+        rule: 'The store whose timer runs out first asks for votes.',
       },
       until: "stores().some(s => peer(s.id).role == 'pre-candidate')",
-      bind: { $first: "stores().find(s => peer(s.id).role == 'pre-candidate').id" },
+      bind: {
+        $first: "stores().find(s => peer(s.id).role == 'pre-candidate').id",
+        $old: "peer('s1').term",
+      },
       expect: ["leader('r1') == null", "$first == 's1'"],
-      highlight: ['store:{{$first}}', 'timer:{{$first}}'],
-      title: '{{$first}} is first.',
-      say: 'Each store waits a random time to hear from a leader: its election timeout. {{$first}} has the shortest one and heard nothing, so it acts first.',
-    },
-    {
-      id: 'pre-vote',
-      until: '25ms',
-      bind: { $old: 'peer($first).term' },
-      expect: [
-        "messages().filter(m => m.kind == 'pre-vote').length == 2",
-        "messages().every(m => m.kind != 'vote')",
-      ],
-      highlight: ['message:pre-vote'],
-      say: '{{$first}} first asks whether it could win. This pre-vote leaves its term at {{$old}}, so it cannot disturb a working leader.',
+      highlight: ['mark:first'],
+      title: 'No, it has to ask for votes.',
+      say: '[{{$first}}’s timer](mark:first) ran out, so it acts first. But it cannot see the other timers, and another store might be acting too. So it calls an election.',
     },
     {
       id: 'candidate',
       until: "peer($first).role == 'candidate'",
       bind: { $term: 'peer($first).term' },
       expect: ['$term == $old + 1', 'peer($first).vote == $first'],
-      highlight: ['store:{{$first}}'],
-      say: 'It could win, so {{$first}} is now a candidate: it raises its term to {{$term}} and votes for itself.',
+      highlight: ['term:{{$term}}', 'mark:ballots'],
+      title: 'Each election has a number.',
+      say: 'That number is called the term. {{$first}} opens [term {{$term}}](term:{{$term}}) as its candidate, and [votes for itself](mark:ballots). Every store has just one vote in each term.',
+    },
+    {
+      id: 'five',
+      bind: { $index: "peer('s2').lastIndex" },
+      expect: ["peer('s2').term == $old", '$index == $old'],
+      show: ['plain', 'store-terms'],
+      highlight: ['mark:terms'],
+      title: 'Why {{$term}}? Counting starts at {{$old}}.',
+      say: 'TiKV starts [the terms](mark:terms) at {{$old}}, and likewise its log, the numbered list of changes. A store that joins later starts at 0. So it is always behind, and is sent a full copy of the data.',
     },
     {
       id: 'vote',
       until: '35ms',
       expect: ["messages().filter(m => m.kind == 'vote').length == 2"],
-      highlight: ['message:vote'],
-      say: '{{$first}} writes its term and its vote to disk before it asks for votes. Otherwise it could vote twice in term {{$term}} after a power cut.',
+      highlight: ['mark:requests'],
+      title: '{{$first}} asks the other two.',
+      say: '{{$first}} has sent [a request](mark:requests) to S2 and to S3. Neither has voted in term {{$term}} yet.',
     },
     {
       id: 'leads',
@@ -71,8 +90,7 @@ export const elect = defineScene({
           {
             id: 'two',
             text: 'Two',
-            note: 'Everybody has to agree',
-            why: 'Then one dead store could stop every election. Two of three are a majority, and two majorities always share a store.',
+            why: 'Then one dead store could stop every election. [Two of three votes](mark:majority) are more than half: a majority. Each store votes once, so no rival can get two as well.',
           },
         ],
         answer:
@@ -81,24 +99,35 @@ export const elect = defineScene({
       },
       until: "leader('r1') != null",
       expect: ["leader('r1') == $first", "region('r1').term == $term", "leaders('r1').length == 1"],
-      highlight: ['store:{{$first}}'],
+      highlight: ['mark:majority', 'mark:ballots'],
       title: 'One more is enough.',
-      say: 'With the first yes it has 2 of 3 votes. {{$first}} is the leader in term {{$term}}, whatever the third store answers.',
-    },
-    {
-      id: 'first-entry',
-      until: "region('r1').commit == region('r1').lastIndex",
-      bind: { $entry: "region('r1').commit" },
-      expect: ["entry($first, 'r1', $entry).term == $term"],
-      highlight: ['entry:{{$entry}}'],
-      say: 'A new leader writes an empty entry first: it can commit older entries only together with one of its own term. Entry {{$entry}} has reached a majority, so it is committed.',
+      say: '[Two of three votes](mark:majority) are more than half: a majority. Each store votes once, so no rival can get two as well. The winner need not wait for the third.',
+      try: {
+        say: 'Drag the ends of the timers. Can you make S3 the leader?',
+        from: 'timers',
+        handles: [
+          timerHandle('s1', 1200, 2000),
+          timerHandle('s2', 1600, 2000),
+          timerHandle('s3', 2000, 2000),
+        ],
+        do: [
+          'set-timer s1 {{$s1}}ms s2 {{$s2}}ms s3 {{$s3}}ms',
+          "wait until {region('r1').term > 5} within 3s",
+          "wait until {leader('r1') != null} within 200ms",
+        ],
+      },
     },
     {
       id: 'heartbeats',
-      until:
-        "stores().every(s => peer(s.id).leader == $first) && messages().some(m => m.kind == 'heartbeat')",
-      highlight: ['message:heartbeat', 'timer:s2', 'timer:s3'],
-      say: 'From now on {{$first}} sends heartbeats. Each one resets the receiver’s election timer, so no other store runs for leader.',
+      until: '1500ms',
+      expect: [
+        'stores().every(s => peer(s.id).leader == $first)',
+        "count('raft/became-candidate') == 1",
+      ],
+      show: ['plain', 'heartbeats'],
+      highlight: ['mark:heartbeats'],
+      title: 'Heartbeats keep the peace.',
+      say: '{{$first}} now sends a steady stream of short messages, called [heartbeats](mark:heartbeats). Each one restarts a timer before it can run out. So S2 and S3 remain followers, and nobody calls another election.',
     },
   ],
 });

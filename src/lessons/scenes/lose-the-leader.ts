@@ -1,6 +1,7 @@
 // A leader dies while a client writes: acknowledged writes survive, and the other stores elect a new leader.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { timerHandle } from './timer-handles.ts';
 
 export const loseTheLeader = defineScene({
   format: 'loom/1',
@@ -17,16 +18,17 @@ export const loseTheLeader = defineScene({
       until: "leader('r1') != null && region('r1').commit == region('r1').lastIndex",
       bind: { $leader: "leader('r1')", $term: "region('r1').term" },
       highlight: ['store:{{$leader}}'],
-      say: 'Here are three empty computers. TiKV calls them stores, and keeps them in agreement with the Raft protocol. {{$leader}} is the leader: every read and write goes through it.',
+      title: '{{$leader}} is the leader.',
+      say: 'These three computers, called stores, keep copies of the same data. They have elected [{{$leader}}](store:{{$leader}}), so every read and write goes through it. TiKV’s rules for this are called Raft.',
     },
     {
       id: 'acknowledged',
       do: ['put ann 100'],
       until: 'op(1).ended',
-      bind: { $entry: "region('r1').commit" },
       expect: ['op(1).ok', "key('ann').value == '100'"],
-      highlight: ['client:c1', 'entry:{{$entry}}'],
-      say: 'A client writes ann = 100. The write is on a majority of disks, so the leader confirms it. From now on the cluster must not lose it.',
+      highlight: ['client:c1', 'key:ann'],
+      title: 'A write is safe on two disks.',
+      say: 'A program, the client [c1](client:c1), saves the value 100 under the name [ann](key:ann). The leader confirms this write once a majority of the stores have it on disk.',
     },
     {
       id: 'killed',
@@ -34,7 +36,8 @@ export const loseTheLeader = defineScene({
       until: '40ms',
       expect: ['!store($leader).up', "leader('r1') == null"],
       highlight: ['store:{{$leader}}'],
-      say: '{{$leader}} loses power. Its memory is gone, but its disk is not. Nothing tells the other stores: the heartbeats just stop.',
+      title: 'The leader loses power.',
+      say: '[{{$leader}}](store:{{$leader}}) is down. Its memory is gone, but its disk is not. Nothing tells the other stores: the heartbeats just stop.',
     },
     {
       id: 'silence',
@@ -44,20 +47,22 @@ export const loseTheLeader = defineScene({
         $next: "stores().find(s => s.up && peer(s.id).role == 'pre-candidate').id",
       },
       expect: ['!op(2).ended'],
-      highlight: ['store:{{$next}}', 'client:c1'],
-      say: '{{$next}} has heard nothing for its whole election timeout, so it asks whether it could win. Meanwhile the client is waiting to read ann.',
+      picture: 'election',
+      show: ['plain', 'client'],
+      highlight: ['mark:first'],
+      title: 'Silence is the only alarm.',
+      say: 'No heartbeat restarts the timers now, and [{{$next}}’s timer](mark:first) runs out. Meanwhile the client is waiting to read ann.',
     },
     {
       id: 'elected',
       ask: {
         question: '{{$leader}} is down. Can the other two go on without it?',
         options: [
-          { id: 'yes', text: 'Yes', note: 'Two of three are enough' },
+          { id: 'yes', text: 'Yes' },
           {
             id: 'no',
             text: 'No',
-            note: '{{$leader}} was the only leader',
-            why: 'They elect another one. For that they need two of three votes, and they have them.',
+            why: 'They elect another leader. That takes [two of three votes](mark:ballots), and they have them. The vote of {{$leader}} is not needed.',
           },
         ],
         answer: "leader('r1') == null ? 'no' : 'yes'",
@@ -67,9 +72,22 @@ export const loseTheLeader = defineScene({
       within: '5s',
       bind: { $new: "region('r1').term" },
       expect: ['$new > $term', "leaders('r1').length == 1"],
-      highlight: ['store:{{$next}}'],
-      title: 'Yes, they elect {{$next}}.',
-      say: 'Two of three stores are a majority, even without {{$leader}}. {{$next}} is the new leader.',
+      picture: 'election',
+      show: ['plain', 'client'],
+      highlight: ['mark:ballots'],
+      title: 'Yes, they elect a new leader.',
+      say: '[Two of three votes](mark:ballots) are a majority, even without {{$leader}}. The vote itself is quick. Most of the time without a leader went into waiting for a timer.',
+      try: {
+        say: 'Drag the ends of the timers. How soon can there be a leader again?',
+        from: 'killed',
+        handles: [timerHandle('s2', 1300), timerHandle('s3', 1900)],
+        do: [
+          'kill {$leader}',
+          'set-timer s2 {{$s2}}ms s3 {{$s3}}ms',
+          'get ann',
+          "wait until {leader('r1') != null} within 6s",
+        ],
+      },
     },
     {
       id: 'read',
@@ -80,19 +98,18 @@ export const loseTheLeader = defineScene({
           {
             id: 'no',
             text: 'No',
-            note: 'It went down with {{$leader}}',
-            why: 'It was on a majority of disks before the client got its answer. Two majorities share a store, so the new leader has it.',
+            why: '[ann](key:ann) was on two of three disks before c1 heard that it was saved. So losing one store cannot lose it, and [{{$next}}](store:{{$next}}) has it.',
           },
         ],
         answer: "op(2).value == '100' ? 'yes' : 'no'",
-        rule: 'An acknowledged write is on a majority of disks, and every new leader has it.',
+        rule: 'A confirmed write is on a majority of disks, and every new leader has it.',
       },
       until: 'op(2).ended',
       within: '10s',
       expect: ['op(2).ok', "op(2).value == '100'", 'op(2).to == $next'],
-      highlight: ['client:c1', 'entry:{{$entry}}'],
-      title: 'Yes, ann is 100.',
-      say: 'The client reads ann from {{$next}}, and it is there. The majority that stored it and the majority that voted have a store in common.',
+      highlight: ['store:{{$next}}', 'key:ann'],
+      title: 'Yes, ann is still 100.',
+      say: 'The client reads [ann](key:ann) from [{{$next}}](store:{{$next}}). Two of three stores had it, and two of three voted. So at least one voter had it, and would have refused a candidate without it.',
     },
     {
       id: 'back',
@@ -101,8 +118,9 @@ export const loseTheLeader = defineScene({
         "op(3).ended && peer($leader).leader == $next && peer($leader).applied == peer($next).applied && region('r1').commit == peer($leader).commit",
       within: '15s',
       expect: ["leaders('r1').length == 1", 'peer($leader).term == $new'],
-      highlight: ['store:{{$leader}}', 'log:{{$leader}}'],
-      say: '{{$leader}} restarts with what is on its disk. It learns that {{$next}} is the leader now, and gets the write that it missed: bob = 7.',
+      highlight: ['store:{{$leader}}', 'key:bob'],
+      title: '{{$leader}} returns as a follower.',
+      say: '[{{$leader}}](store:{{$leader}}) restarts with what is on its disk. It learns that {{$next}} leads a newer term, and follows. {{$next}} sends it the newest write, [bob = 7](key:bob).',
     },
   ],
 });

@@ -1,6 +1,7 @@
 // The same store is cut off and comes back, this time with PreVote: no election, no delay.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { RETURN_OF_S3 } from './timer-handles.ts';
 
 export const preVote = defineScene({
   format: 'loom/1',
@@ -10,6 +11,8 @@ export const preVote = defineScene({
   seed: 8,
   cluster: { stores: 3 },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  picture: 'election',
+  show: ['store-terms', 'client'],
   script: [
     {
       id: 'calm',
@@ -18,8 +21,9 @@ export const preVote = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $term: "region('r1').term" },
       expect: ["$leader != 's3'"],
-      highlight: ['store:{{$leader}}'],
-      say: '{{$leader}} is the leader in term {{$term}}. This time PreVote is on, as it is by default in TiKV.',
+      highlight: ['mark:terms'],
+      title: 'Ask first, then raise the term.',
+      say: '{{$leader}} is the leader in [term {{$term}}](mark:terms). TiKV has a safeguard called PreVote: before a store raises its term, it asks the others whether it could win. That trial is a pre-vote.',
     },
     {
       id: 'isolated',
@@ -27,8 +31,9 @@ export const preVote = defineScene({
       until: "peer('s3').role == 'pre-candidate'",
       within: '5s',
       expect: ["peer('s3').term == $term"],
-      highlight: ['store:s3'],
-      say: 'S3 is cut off and hears nothing from the leader. It asks whether it could win an election, and stays in term {{$term}} while it asks.',
+      highlight: ['mark:cut'],
+      title: 'S3 is cut off, and only asks.',
+      say: '[S3’s network is cut](mark:cut), so it hears no heartbeats and its timer runs out. It asks for pre-votes, and stays in term {{$term}} while it asks.',
     },
     {
       id: 'asking',
@@ -36,8 +41,9 @@ export const preVote = defineScene({
       until: "count('raft/became-pre-candidate', e => e.node == 's3') >= 3",
       within: '15s',
       expect: ["peer('s3').term == $term", 'op(1).ok', "leader('r1') == $leader"],
-      highlight: ['store:s3'],
-      say: 'S3 keeps asking and gets no answer, so its term does not change. Meanwhile ann is written without it.',
+      highlight: ['mark:terms'],
+      title: 'No majority, no new term.',
+      say: 'S3 keeps asking and gets no answer, so [its term](mark:terms) does not change. Meanwhile ann is written without it.',
     },
     {
       id: 'healed',
@@ -45,8 +51,9 @@ export const preVote = defineScene({
       until: "peer('s3').leader == $leader && peer('s3').applied == region('r1').lastIndex",
       within: '10s',
       expect: ["leader('r1') == $leader", "region('r1').term == $term"],
-      highlight: ['store:s3', 'log:s3'],
-      say: 'The network heals. {{$leader}} is still in the same term as S3, so S3 simply follows it and gets what it missed.',
+      highlight: ['store:s3'],
+      title: 'S3 returns, and simply follows.',
+      say: 'The network heals. [S3](store:s3) is still in the leader’s term, so {{$leader}} has no reason to step down. It sends S3 the write that it missed.',
     },
     {
       id: 'nothing',
@@ -54,8 +61,13 @@ export const preVote = defineScene({
       until: 'op(2).ended',
       within: '5s',
       expect: ['op(2).ok', "count('raft/became-leader') == 1"],
-      highlight: ['client:c1'],
-      say: 'There was no election, and c1 never had to wait. PreVote has a second half: a store that has just heard from its leader refuses pre-votes.',
+      highlight: ['mark:request'],
+      title: 'The client notices nothing.',
+      say: 'There was no election, so [c1’s write](mark:request) went straight through. A returning store cannot win a pre-vote either: stores that have just heard from their leader do not grant one.',
+      try: {
+        say: 'Drag the moment at which S3 returns. Can you make S1 step down?',
+        ...RETURN_OF_S3,
+      },
     },
   ],
 });

@@ -1,6 +1,7 @@
 // Three stores ask for votes at the same moment: no store wins, nothing breaks, and random timeouts end it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { timerHandle } from './timer-handles.ts';
 
 export const splitVote = defineScene({
   format: 'loom/1',
@@ -10,13 +11,15 @@ export const splitVote = defineScene({
   seed: 3,
   cluster: { stores: 3, config: { 'raftstore.prevote': false } },
   steer: [{ electionTimeout: { s1: '1500ms', s2: '1500ms', s3: '1500ms' } }],
+  picture: 'election',
   script: [
     {
       id: 'aligned',
       until: '300ms',
       expect: ["leader('r1') == null"],
-      highlight: ['timer:s1', 'timer:s2', 'timer:s3'],
-      say: 'There is no leader, and all three stores have the same timeout. That is rare in practice; here we set the timers that way.',
+      highlight: ['mark:timers'],
+      title: 'All three timers are the same.',
+      say: 'There is no leader, and [all three timers](mark:timers) have the same length. That is rare in practice, so we set them that way.',
     },
     {
       id: 'all-ask',
@@ -24,23 +27,26 @@ export const splitVote = defineScene({
       within: '5s',
       bind: { $term: "region('r1').term" },
       expect: ['stores().every(s => peer(s.id).vote == s.id)'],
-      highlight: ['store:s1', 'store:s2', 'store:s3'],
-      say: 'All three ask for votes at once. Each raises its term to {{$term}} and votes for itself. A store has only one vote per term.',
+      highlight: ['mark:ballots'],
+      title: 'Each store votes for itself.',
+      say: 'The timers run out together. Each store opens term {{$term}} and [votes for itself](mark:ballots). A store has only one vote in each term.',
     },
     {
       id: 'requests',
       until: '22ms',
       expect: ["messages().filter(m => m.kind == 'vote').length == 6"],
-      highlight: ['message:vote'],
-      say: 'Six vote requests cross. Each one reaches a store that has already voted for itself in this term.',
+      highlight: ['mark:requests'],
+      title: 'Six requests cross.',
+      say: 'Each store asks the other two. All [six requests](mark:requests) are on their way to a store that has already voted.',
     },
     {
       id: 'refused',
       until: "messages().filter(m => m.kind == 'vote-answer').length >= 5",
       within: '1s',
       expect: ["count('raft/voted', e => e.granted && e.term == $term) == 0"],
-      highlight: ['message:vote-answer'],
-      say: 'So every answer is no.',
+      highlight: ['mark:refusals'],
+      title: 'Every answer is no.',
+      say: 'The requests arrive, and [each is refused](mark:refusals). No store can take its vote back.',
     },
     {
       id: 'no-winner',
@@ -51,14 +57,12 @@ export const splitVote = defineScene({
           {
             id: 'all',
             text: 'All three',
-            note: 'Each has a vote',
-            why: 'A leader needs two of three votes. With one vote each, there is none in this term.',
+            why: 'A leader needs [two of three votes](mark:majority). With one vote each, there is none in this term.',
           },
           {
             id: 's3',
-            text: 'S3',
-            note: 'It has the highest number',
-            why: 'Only votes count, not store numbers. With one vote each, there is no leader in this term.',
+            text: 'S3, which has the highest number',
+            why: 'Only votes count, not store numbers. With one vote each, nobody reaches [a majority](mark:majority) in this term.',
           },
         ],
         answer: "leader('r1') == null ? 'nobody' : leaders('r1').length > 1 ? 'all' : 's3'",
@@ -69,30 +73,29 @@ export const splitVote = defineScene({
         "leader('r1') == null",
         "count('raft/vote-received', e => e.granted && e.term == $term) == 3",
       ],
+      highlight: ['mark:majority'],
       title: 'Nobody.',
-      say: 'Each store has one vote of three and needs two. Term {{$term}} will never have a leader. That costs time, but no data.',
+      say: 'Each store has one vote and [needs two](mark:majority). Term {{$term}} will never have a leader.',
     },
     {
       id: 'chance',
       do: ['set-timer s2 1000ms s1 1500ms s3 1900ms'],
-      until: "peer('s2').term > $term",
-      within: '5s',
-      bind: { $next: "peer('s2').term" },
-      expect: ["['s1', 's3'].every(s => peer(s).term == $term)"],
-      highlight: ['timer:s2', 'store:s2'],
-      say: 'The stores wait and try again, and the next attempt is term {{$next}}. Each of them could vote for itself once more.',
+      until: '400ms',
+      expect: ['stores().every(s => peer(s.id).term == $term)'],
+      highlight: ['term:{{$term}}'],
+      title: 'They wait, and try again.',
+      say: '[Term {{$term}}](term:{{$term}}) is spent, so the stores wait and try again. In the next term, each could vote for itself once more.',
     },
     {
       id: 'elected',
       ask: {
         question: 'What keeps this from going on forever?',
         options: [
-          { id: 'chance', text: 'Chance', note: 'Their next timeouts differ' },
+          { id: 'chance', text: 'Chance' },
           {
             id: 'never',
-            text: 'Nothing',
-            note: 'A person has to step in',
-            why: 'Each store draws a new random timeout. Sooner or later one of them is clearly first.',
+            text: 'Nothing: a person has to step in',
+            why: 'Each store draws a new random timeout. Sooner or later [one is clearly first](mark:first), and the others still have their votes to give.',
           },
         ],
         answer: "leader('r1') == null ? 'never' : 'chance'",
@@ -101,10 +104,20 @@ export const splitVote = defineScene({
       until: "leader('r1') != null",
       within: '5s',
       bind: { $leader: "leader('r1')" },
-      expect: ["region('r1').term == $next", "leaders('r1').length == 1"],
-      highlight: ['store:{{$leader}}'],
-      title: 'Chance does.',
-      say: 'Each store drew a new random timeout. {{$leader}} asked while the others were still waiting, and is the leader in term {{$next}}.',
+      expect: ["region('r1').term == $term + 1", "leaders('r1').length == 1"],
+      highlight: ['mark:first'],
+      title: 'Chance breaks the tie.',
+      say: 'In term {{$term}}, all three timers ran out together. Then each store drew a new random timeout. [{{$leader}} was first](mark:first), so the other two still had their votes to give.',
+      try: {
+        say: 'Drag the three timers. Can you cause another tie?',
+        from: 'chance',
+        handles: [timerHandle('s1', 1500), timerHandle('s2', 1000), timerHandle('s3', 1900)],
+        do: [
+          'set-timer s2 {{$s2}}ms s1 {{$s1}}ms s3 {{$s3}}ms',
+          "wait until {region('r1').term > $term} within 3s",
+          "wait until {leader('r1') != null} within 200ms",
+        ],
+      },
     },
   ],
 });

@@ -1,0 +1,38 @@
+// The handles that the lessons on elections share.
+
+import { range } from 'd3';
+import type { HandleSource } from '../../scenes/scene-format.ts';
+
+const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
+
+/** The end of a store's timer, from 1 s to `longest` in steps of one tick. Its value is bound to the store's name, as in `$s1`. */
+export function timerHandle(store: string, start: number, longest = 1900): HandleSource {
+  const values = range(1000, longest + 1, 100);
+  return { name: `$${store}`, on: `timer:${store}`, values, start, label: values.map(inSeconds) };
+}
+
+const RETURNS = range(400, 4401, 400);
+
+/** S3 is cut off for `$away` milliseconds. It misses one write, and the client tries another once S3 is back. */
+export const RETURN_OF_S3 = {
+  from: 'isolated',
+  handles: [
+    {
+      name: '$away',
+      on: 'heal:s3',
+      values: RETURNS,
+      start: 4400,
+      label: RETURNS.map((ms) => `Back after ${inSeconds(ms)}`),
+    },
+  ],
+  do: [
+    'isolate s3',
+    'set-timer s3 1200ms',
+    'put ann 1',
+    'wait {{$away}}ms',
+    'heal',
+    'wait 200ms',
+    'put bob 2',
+    'wait until {op(2).ended} within 8s',
+  ],
+};

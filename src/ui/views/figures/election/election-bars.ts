@@ -1,0 +1,115 @@
+// The bars of the figure Election: which spans are drawn, how they look, and what they say.
+
+import { t } from '../../../../language/translate.ts';
+import { requestWords } from '../../../../projections/clients/request-words.ts';
+import type {
+  ElectionFacts,
+  Elector,
+  Request,
+} from '../../../../projections/figures/election/election-facts.ts';
+import { showsDeadlines } from '../../../../projections/figures/election/election-secrets.ts';
+import type { Span, Wait } from '../../../../projections/figures/election/timer-spans.ts';
+import { duration } from '../../../../projections/state/format.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import type { DrawingProps } from '../kit/drawing.ts';
+import type { Bar } from '../kit/lanes-layout.ts';
+
+export type ElectionProps = DrawingProps<ElectionFacts>;
+
+type Looks = Omit<Bar, 'key' | 'from' | 'to'>;
+
+/** A shorter wait is only the moment between two messages. */
+const BLINK: Micros = 150_000;
+
+/** The wait was cut short by a request for a vote in the newest round. */
+export function isOvertaken(wait: Wait, { rounds }: ElectionFacts): boolean {
+  const round = rounds.at(-1);
+  return (
+    round !== undefined && wait.end === 'reset' && wait.from < round.from && wait.to >= round.from
+  );
+}
+
+function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks {
+  const { facts, isMarked, isSecret } = props;
+  const time = duration(wait.length);
+  const own = `timer:${store}`;
+  const plain = { hue: 'cloth', look: 'solid' } as const;
+  if (facts.firsts.includes(wait)) {
+    const refs = ['mark:first'];
+    if (!isMarked('mark:first'))
+      return { ...plain, labels: [t('waits {time}', { time }), time], refs };
+    const labels =
+      facts.firsts.length > 1
+        ? [t('Ends at {time}', { time }), time]
+        : [t('Ends first'), t('First')];
+    return { hue: 'el', look: 'solid', labels, refs, isMarked: true };
+  }
+  if (wait.end === 'ran-out') return { ...plain, labels: [t('waits {time}', { time }), time] };
+  if (isOvertaken(wait, facts))
+    return { ...plain, labels: [t('still waiting'), t('waits')], refs: [own] };
+  if (wait.end !== 'running') return { ...plain, labels: [t('waits')] };
+  const labels = showsDeadlines(facts, isSecret)
+    ? [t('waits {time}', { time }), t('waits')]
+    : [t('waits')];
+  const isPointed = isMarked(own) || isMarked('mark:timers');
+  return { ...plain, labels, refs: [own, 'mark:timers'], isMarked: isPointed };
+}
+
+function looksOf(span: Span, elector: Elector, props: ElectionProps): Looks {
+  switch (span.kind) {
+    case 'wait':
+      return waitLooks(span, elector, props);
+    case 'follows':
+      return { hue: 'cloth', look: 'outline', labels: [t('hears the leader'), t('follows')] };
+    case 'leads':
+      return { hue: 'ink', look: 'solid', labels: [t('leads')] };
+    case 'down':
+      return { hue: 'fa', look: 'dashed', labels: [t('down')], refs: [`store:${elector.store}`] };
+    case 'paused':
+      return { hue: 'lo', look: 'dashed', labels: [t('paused')] };
+    case 'asleep':
+      return { hue: 'cloth', look: 'dashed', labels: [t('asleep')] };
+  }
+}
+
+export function storeBars(elector: Elector, props: ElectionProps): Bar[] {
+  const { facts } = props;
+  return elector.spans.flatMap((span, i): Bar[] => {
+    const { from } = span;
+    const to = Math.min(span.to, facts.to);
+    if (span.kind === 'follows' && facts.show.includes('heartbeats'))
+      return span.beats.flatMap((beat, k): Bar[] => {
+        const next = Math.min(span.beats[k + 1] ?? to, to);
+        const key = `${i}/${k}`;
+        return beat < to
+          ? [{ key, from: beat, to: next, hue: 'cloth', look: 'solid', labels: [] }]
+          : [];
+      });
+    const looks = looksOf(span, elector, props);
+    const isBlink = to - from < BLINK && looks.isMarked !== true && span.kind === 'wait';
+    return isBlink || to === from ? [] : [{ key: `${i}`, from, to, ...looks }];
+  });
+}
+
+function requestLabels({ request, from, to, state }: Request): string[] {
+  const time = duration(to - from);
+  const words = requestWords(request);
+  if (state === 'waiting') return [t('waits to {request}', { request: words }), t('waits')];
+  return [t('{time} to {request}', { time, request: words }), time];
+}
+
+export function clientBars({ facts, isMarked }: ElectionProps): Bar[] {
+  const requests = facts.client?.requests ?? [];
+  return requests.map((request) => {
+    const isNewest = request === requests.at(-1);
+    return {
+      key: `${request.op}`,
+      from: request.from,
+      to: request.to,
+      hue: request.state === 'failed' ? 'fa' : 'lo',
+      look: 'soft',
+      labels: requestLabels(request),
+      ...(isNewest && { refs: ['mark:request'], isMarked: isMarked('mark:request') }),
+    };
+  });
+}

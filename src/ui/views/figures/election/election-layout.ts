@@ -1,0 +1,215 @@
+// How the figure Election shares its room among the lanes, the axis and the stacks of ballots.
+
+import type { Elector } from '../../../../projections/figures/election/election-facts.ts';
+import {
+  ballotsOf,
+  showsDeadlines,
+} from '../../../../projections/figures/election/election-secrets.ts';
+import { statusWord } from '../../../../projections/figures/election/election-words.ts';
+import type { Wait } from '../../../../projections/figures/election/timer-spans.ts';
+import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
+import type { HandleValue } from '../../../../scenes/scene-format.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../kit/geometry.ts';
+import type { Held } from '../kit/drawing.ts';
+import { axisEnd, layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
+import { AXIS } from '../kit/lanes.tsx';
+import type { Named } from '../kit/name-card.tsx';
+import { clientBars, isOvertaken, storeBars, type ElectionProps } from './election-bars.ts';
+
+/** A handle, and the instant that each of its values stands for. */
+export interface Grip {
+  readonly held: Held;
+  readonly store: NodeId;
+  /** The timer whose end it is. A handle for a store's return has none. */
+  readonly wait: Wait | null;
+  readonly at: (value: HandleValue) => Micros;
+}
+
+/** Where a timer that has not run out would do so. */
+export interface Deadline {
+  readonly store: NodeId;
+  readonly from: Micros;
+  readonly at: Micros;
+}
+
+export interface ElectionLayout {
+  readonly height: number;
+  /** Null if the title has no room. */
+  readonly titleY: number | null;
+  readonly lanesTop: number;
+  readonly lanes: LanesLayout;
+  /** The tile with each store's term, beside its card. */
+  readonly termWidth: number;
+  readonly axisY: number;
+  readonly grips: readonly Grip[];
+  readonly deadlines: readonly Deadline[];
+  /** The room for the opened rounds, and the places in its highest stack. */
+  readonly stacks: Box;
+  readonly slots: number;
+}
+
+/** The height of the row below a lane in which the handle for a store's return moves. */
+export const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
+
+/** Without a drag the axis would have to grow when a store returns and an election follows. */
+const AFTER_RETURN: Micros = 2_600_000;
+const SHORTEST: Micros = 2_000_000;
+
+function gripsOf({ facts, handles }: ElectionProps): Grip[] {
+  return handles.flatMap((held): Grip[] => {
+    const elector = facts.stores.find(({ store }) => store === held.of);
+    if (elector === undefined) return [];
+    const { store, spans } = elector;
+    if (held.place === 'heal')
+      return [{ held, store, wait: null, at: (value) => held.fork + Number(value) * 1000 }];
+    const wait = spans.filter((span) => span.kind === 'wait').find(({ to }) => to > held.fork);
+    const start = wait === undefined ? held.fork : wait.deadline - wait.length;
+    return [{ held, store, wait: wait ?? null, at: (value) => start + Number(value) * 1000 }];
+  });
+}
+
+function deadlinesOf(props: ElectionProps, grips: readonly Grip[]): Deadline[] {
+  const { facts, isSecret, isMarked } = props;
+  if (grips.length > 0)
+    return grips.flatMap(({ store, wait }) =>
+      wait === null || wait.end === 'ran-out' ? [] : [{ store, from: wait.to, at: wait.deadline }],
+    );
+  return facts.stores.flatMap(({ store, spans, deadline }): Deadline[] => {
+    const last = spans.at(-1);
+    const waits = spans.filter((span) => span.kind === 'wait');
+    if (facts.to < facts.now) return [];
+    if (last?.kind === 'follows' && facts.show.includes('heartbeats') && deadline !== null)
+      return [{ store, from: last.to, at: deadline }];
+    const isFirst = waits.some((wait) => facts.firsts.includes(wait));
+    const isBehind = isMarked('mark:first') && !isFirst && !isSecret;
+    const wait =
+      (isBehind ? waits.find((each) => isOvertaken(each, facts)) : undefined) ??
+      waits.find(({ end }) => end === 'running');
+    const isShown = isBehind || showsDeadlines(facts, isSecret);
+    return wait !== undefined && isShown ? [{ store, from: wait.to, at: wait.deadline }] : [];
+  });
+}
+
+/** The axis holds every place of every handle, so that it stays still during a drag. */
+function endOf({ facts }: ElectionProps, grips: readonly Grip[], deadlines: readonly Deadline[]) {
+  const reach = grips.flatMap(({ held, at }) =>
+    held.values.map((value) => at(value) + (held.place === 'heal' ? AFTER_RETURN : 0)),
+  );
+  const last = Math.max(
+    facts.to,
+    facts.from + SHORTEST,
+    ...reach,
+    ...deadlines.map(({ at }) => at),
+  );
+  return axisEnd(facts.from, last + (last - facts.from) * 0.03);
+}
+
+function namedOf(elector: Elector, { facts }: ElectionProps): Named {
+  const { store, standing } = elector;
+  const isLeader = standing === 'leader';
+  const look = asksForVotes(standing) ? 'candidate' : standing === 'down' ? 'down' : 'plain';
+  return {
+    name: nodeName(store),
+    status: statusWord(elector, facts),
+    look: isLeader ? 'leader' : look,
+    refs: [`store:${store}`, ...(isLeader ? ['mark:leader'] : [])],
+  };
+}
+
+/** Each height as it is with the least room, and with the most. */
+function heightsOf(props: ElectionProps, slots: number, extra: number) {
+  const { facts, room, narrow } = props;
+  const count = Math.max(1, facts.stores.length);
+  const hasStacks = facts.opened.length > 0;
+  const at = (part: number) => {
+    const between = (least: number, most: number): number => least + (most - least) * part;
+    const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 72 : 104);
+    const gap = between(narrow ? 4 : 8, hasStacks ? 22 : 40);
+    const head = between(narrow ? 16 : 20, 32);
+    const client = facts.client === null ? 0 : Math.min(lane, 56);
+    const funnel = between(4, 26);
+    const stacks = between(narrow ? 46 : 62, 104) + slots * between(narrow ? 20 : 25, 50);
+    const lanes = count * (lane + gap) + (client && client + gap) + extra;
+    const total = head + lanes + AXIS + (hasStacks ? funnel + stacks : 0);
+    return { lane, gap, head, client, funnel, stacks, total };
+  };
+  const [least, most] = [at(0).total, at(1).total];
+  const title = room.height - least < 70 ? 0 : narrow ? 26 : 36;
+  const part = Math.max(0, Math.min(1, (room.height - title - 2 - least) / (most - least)));
+  return { ...at(part), title };
+}
+
+export function layOutElection(props: ElectionProps): ElectionLayout {
+  const { facts, room, narrow, isMarked } = props;
+  const grips = gripsOf(props);
+  const deadlines = deadlinesOf(props, grips);
+  const returns = grips.filter(({ held }) => held.place === 'heal').map(({ store }) => store);
+  const slots = Math.max(
+    0,
+    ...facts.opened.flatMap((round) => [
+      Math.min((round.needed ?? 0) + 1, round.candidacies[0]?.votes.length ?? 0),
+      ...round.candidacies.map((candidacy) => ballotsOf(facts, round, candidacy).length),
+    ]),
+  );
+  const heights = heightsOf(props, slots, returns.length * returnRow(narrow));
+  const { lane, gap, title, total } = heights;
+  const spare = Math.max(0, room.height - 2 - title - total);
+  const lanesTop = title + heights.head + spare * 0.35;
+  const termWidth = facts.show.includes('store-terms') ? (narrow ? 50 : 84) : 0;
+  const lanes = facts.stores.map((elector): Lane => {
+    const named = namedOf(elector, props);
+    return {
+      key: elector.store,
+      named,
+      isMarked: named.refs.some(isMarked),
+      height: lane,
+      barHeight: Math.max(narrow ? 20 : 26, lane * 0.56),
+      gap: gap + (returns.includes(elector.store) ? returnRow(narrow) : 0),
+      bars: storeBars(elector, props),
+    };
+  });
+  if (facts.client !== null) {
+    const { node } = facts.client;
+    const refs = [`client:${node}`];
+    lanes.push({
+      key: node,
+      named: { name: nodeName(node), status: null, look: 'client', refs },
+      isMarked: refs.some(isMarked),
+      height: heights.client,
+      barHeight: Math.max(narrow ? 20 : 26, lane * 0.5),
+      gap,
+      bars: clientBars(props),
+    });
+  }
+  const placed = layOutLanes({
+    left: 4,
+    top: lanesTop,
+    width: room.width - 8,
+    narrow,
+    from: facts.from,
+    to: endOf(props, grips, deadlines),
+    lanes,
+    nameWidth: (narrow ? 70 : 112) + termWidth,
+  });
+  const stacksTop = placed.bottom + AXIS + heights.funnel;
+  return {
+    height: Math.max(room.height, Math.ceil(title + total)),
+    titleY: title === 0 ? null : title / 2 - 2 + spare * 0.35,
+    lanesTop,
+    lanes: {
+      ...placed,
+      lanes: placed.lanes.map((each) => ({
+        ...each,
+        card: { ...each.card, width: each.card.width - termWidth },
+      })),
+    },
+    termWidth,
+    axisY: placed.bottom,
+    grips,
+    deadlines,
+    stacks: { x: 4, y: stacksTop, width: room.width - 8, height: heights.stacks },
+    slots,
+  };
+}
