@@ -15,21 +15,26 @@ export const fullDisk = defineScene({
   script: [
     {
       ...THREE_REGIONS,
-      title: 'A store stops before its last byte.',
-      say: 'A store whose disk counts as full refuses new data, and keeps serving reads. Stores that were filled together become full together.',
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
+      title: 'Stores with the same data fill up together.',
+      say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) each hold every Region. A store whose disk is nearly full refuses new data, but keeps serving reads.',
     },
     {
       id: 'full',
       do: ['disk s2 full', 'disk s3 full'],
       until: '500ms',
-      say: 'The disks of S2 and S3 are full. That is two of the three replicas of every Region.',
+      highlight: ['store:s2', 'store:s3'],
+      title: 'Only S1 has room left.',
+      say: 'The disks of [S2](store:s2) and [S3](store:s3) are full. That is two of the three replicas of every Region.',
     },
     {
       id: 'briefing',
       do: ['put bob 1'],
       until: '1s',
       expect: ['!op(2).ok'],
-      say: 'S2 and S3 are full, so no Region has a majority with room, and c1’s write is refused. “join” starts a new store, and “store delete” empties an old one.',
+      highlight: ['store:s2', 'store:s3'],
+      title: 'Writes have stopped.',
+      say: '[S2](store:s2) and [S3](store:s3) are full, so no Region has a majority with room, and c1’s write is refused. “join” starts a new store, and “store delete” empties an old one.',
     },
   ],
   challenge: {

@@ -13,14 +13,17 @@ export const replaceStore = defineScene({
   script: [
     {
       ...THREE_REGIONS,
-      title: 'Three stores, three replicas.',
-      say: 'Every store holds every Region, and there is no spare store.',
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
+      title: 'There is no spare store.',
+      say: 'Each Region needs three replicas on different stores, so [S1](store:s1), [S2](store:s2) and [S3](store:s3) all hold every Region.',
     },
     {
       id: 'briefing',
       do: ['destroy s3'],
       until: '200ms',
-      say: 'S3’s disk is destroyed, and one more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
+      highlight: ['store:s3'],
+      title: 'Only two replicas are left.',
+      say: '[S3’s disk](store:s3) is destroyed, and one more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
     },
   ],
   challenge: {

@@ -23,14 +23,17 @@ export const rollingRestart = defineScene({
   script: [
     {
       ...THREE_REGIONS,
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
       title: 'An upgrade is due.',
-      say: 'Three stores hold three Regions. Each store must be restarted once, while the application keeps running.',
+      say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) hold three Regions. Each store must be restarted once, while the application keeps running.',
     },
     {
       id: 'briefing',
       do: APPLICATION,
       until: '500ms',
-      say: 'The application gives up on a request after one second, and an election takes longer. “store” shows who leads, and evict-leader-scheduler moves a store’s leaders away.',
+      highlight: ['client:c1'],
+      title: 'Requests cannot wait for an election.',
+      say: 'The application, [c1](client:c1), gives up on a request after one second, and an election takes longer. “store” shows who leads, and evict-leader-scheduler moves a store’s leaders away.',
     },
   ],
   challenge: {

@@ -13,7 +13,9 @@ export const scaleIn = defineScene({
   script: [
     {
       ...THREE_REGIONS,
-      say: 'Four stores are one too many, and S3’s machine is needed elsewhere. “store delete” asks PD to empty a store, and “store” shows how far it is.',
+      highlight: ['store:s3'],
+      title: 'Three of the four stores are enough.',
+      say: 'The machine that runs [S3](store:s3) is needed elsewhere. “store delete” asks PD to empty a store, and “store” shows the progress.',
     },
   ],
   challenge: {

@@ -15,14 +15,17 @@ export const slowDisk = defineScene({
     {
       ...THREE_REGIONS,
       expect: ["store('s1').leads.length == 3"],
+      highlight: ['store:s1'],
       title: 'S1 leads every Region.',
-      say: 'If S1 died, the others would miss its heartbeats and elect new leaders. But not every failure is that clean.',
+      say: 'Three stores hold three Regions. If [S1](store:s1) died, the others would miss its heartbeats and elect new leaders. But not every failure is that clean.',
     },
     {
       id: 'briefing',
       do: [...APPLICATION, 'disk s1 stuck'],
       until: '500ms',
-      say: 'S1’s disk hangs, but its heartbeats go on, so it keeps leading. Its Regions will stop at their next split. Next time you may be asleep: find the scheduler that notices this.',
+      highlight: ['store:s1'],
+      title: 'A hanging disk starts no election.',
+      say: '[S1’s disk](store:s1) hangs, but its heartbeats go on, so it keeps leading. Its Regions will stop at their next split. Next time you may be asleep: find the scheduler that notices this.',
     },
   ],
   challenge: {

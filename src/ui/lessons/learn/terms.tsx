@@ -15,7 +15,8 @@ const REST_MS = 450;
 /** A line must not break at a hyphen of `--dry-run`. */
 const FLAG = /(--[a-z][\w-]*)/;
 /** A browser may break a line after any button, so a term holds on to its number and its punctuation. */
-const CLINGING = /^(?: \d+\b)?[.,:;?!’)]*/;
+const CLINGING = /^(?: \d+\b)?[.,:;?!’”)]*/;
+const OPENING = /[“(]*$/;
 
 const withWholeFlags = (text: string): ReactNode[] =>
   unbroken(text)
@@ -35,11 +36,18 @@ export function Terms({ children }: { children: string }) {
   const parts = termsIn(children);
   const clingingTo = (i: number): string =>
     (parts[i]?.term ?? null) === null ? '' : (CLINGING.exec(parts[i + 1]?.text ?? '')?.[0] ?? '');
+  const openingOf = (i: number): string =>
+    (parts[i]?.term ?? null) === null ? '' : (OPENING.exec(parts[i - 1]?.text ?? '')?.[0] ?? '');
   return parts.map(({ text, term }, i) =>
     term === null ? (
-      <Fragment key={i}>{withWholeFlags(text.slice(clingingTo(i - 1).length))}</Fragment>
+      <Fragment key={i}>
+        {withWholeFlags(
+          text.slice(clingingTo(i - 1).length, text.length - openingOf(i + 1).length),
+        )}
+      </Fragment>
     ) : (
       <span key={i} className="term-whole">
+        {openingOf(i)}
         <Asked text={text} term={term} />
         {clingingTo(i)}
       </span>
