@@ -64,3 +64,13 @@ test('after a split, a card has only the keys of its Region', async () => {
   const [first] = await heldAfter('put zoe 2', 'wait 500ms', 'split joe', 'wait 2s');
   expect(first).toBe('zoe 2');
 });
+
+test('a paused leader is still called the leader, also on a narrow card', async () => {
+  const lab = await labOf(3);
+  await runAll(lab, ['put ann 1', 'wait until {op(1).ended}', 'wait 1s']);
+  await lab.run('transfer-leader r1 s1');
+  await runAll(lab, ['wait 1s', 'pause s1', 'pause s2']);
+  const [leader, follower] = cardsModel(lab.world, lab.world.at, 1).cards;
+  expect(leader).toMatchObject({ word: 'leader, paused', shortWord: 'leader' });
+  expect(follower).toMatchObject({ word: 'paused' });
+});

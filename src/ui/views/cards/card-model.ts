@@ -157,7 +157,7 @@ export function labelOf(who: string, keys: Pick<LearnCard, 'writes' | 'otherKeys
 
 /** A beginner has not met the pre-vote, and is not told of the roles in a membership change. */
 function plainWord({ look, paused, word }: StoreCardModel): string {
-  if (paused) return standingWord('paused');
+  if (paused && look !== 'leader') return standingWord('paused');
   return look === 'pre-candidate' || look === 'follower' ? standingWord('follower') : word;
 }
 
@@ -174,7 +174,9 @@ function plainCards(world: World, ring: RingModel): CardsModel {
     const word = plainWord(store);
     const keys = keysOf(world, ring.region, store, false);
     const ariaLabel = labelOf(series([name, word]), keys);
-    return { node, name, look, word, paused, ...keys, dial: askingDial(ring, store), ariaLabel };
+    const shortWord = look === 'leader' ? store.shortWord : word;
+    const dial = askingDial(ring, store);
+    return { node, name, look, word, shortWord, paused, ...keys, dial, ariaLabel };
   });
   return { cards, links: ring.links, ...plainMoment(world, ring.region) };
 }

@@ -132,8 +132,9 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
     paused,
     /** The role in a word, in full and for narrow cards. */
     word: paused ? t('{role}, paused', { role: word }) : word,
+    // A paused leader still thinks that it leads, and its card's bars show the pause.
     shortWord:
-      paused || look === 'pre-candidate'
+      (paused && look !== 'leader') || look === 'pre-candidate'
         ? shortStandingWord(paused ? 'paused' : 'pre-candidate')
         : word,
     hasReplica: replica !== null,
