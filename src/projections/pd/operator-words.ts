@@ -141,12 +141,15 @@ export const stepDoneWords = (region: RegionId, step: OperatorStep): string =>
 const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
   asked: (_, actor) => t('{actor} asked', { actor: actorName(actor) }),
   leaders: ({ from, fromCount, to, toCount }) =>
-    t('{from} has {fromCount, plural, one {# leader} other {# leaders}} and {to} has {toCount}', {
-      from: store(from),
-      fromCount,
-      to: store(to),
-      toCount,
-    }),
+    t(
+      '{from} has {fromCount, plural, one {# leader} other {# leaders}} and {to} has {toCount, number}',
+      {
+        from: store(from),
+        fromCount,
+        to: store(to),
+        toCount,
+      },
+    ),
   size: ({ from, fromSize, to, toSize }) =>
     t(
       '{from} stores {fromSize, plural, one {# byte} other {# bytes}} and {to} stores {toSize, number}',

@@ -119,14 +119,14 @@ export function Quorum({ picture, ...props }: PictureProps & { picture: keyof ty
         <Controls names={[count, 'voters']} of={props} />
       </Card>
       {children}
-      <Card name="You" note={`lead term ${facts['myTerm']}`}>
+      <Card name="You" note={`lead in term ${facts['myTerm']}`}>
         <div className="rule-pick" data-wide>
           <span className="rule-cell" data-marked>
             <span>{cell}</span> <strong>term {facts[term]}</strong>
           </span>
           {facts[term] !== facts['myTerm'] && (
             <span className="rule-cell" data-look="open">
-              <span>you were elected</span> <strong>term {facts['myTerm']}</strong>
+              <span>you were elected in</span> <strong>term {facts['myTerm']}</strong>
             </span>
           )}
         </div>
