@@ -41,6 +41,18 @@ test('a lesson that could be assigned still can', () => {
     ).toMatchObject({ ok: true, assignment: { tasks: [{ kind: 'lesson' }] } });
 });
 
+test('a question that is still asked keeps its number, which class links name', () => {
+  for (const [lesson, questions] of KEY_ROWS) {
+    const { script } = must(LIBRARY.revisions(lesson).at(-1), lesson);
+    const asked = script.filter(({ ask }) => ask !== null).map(({ id }) => id);
+    // A link to a question beyond the last one opens the last one.
+    const moved = Object.keys(questions).filter(
+      (id, i) => asked.includes(id) && asked[Math.min(i, asked.length - 1)] !== id,
+    );
+    expect(moved, `In ${lesson}, put new questions after these.`).toEqual([]);
+  }
+});
+
 const ID = 'txn-two-keys';
 const released = must(LIBRARY.revisions(ID).at(-1), ID);
 const KEYS = answerKeysOf(ID).slice(0, 1);
