@@ -168,3 +168,28 @@ test('a win is explained by the first reason that fits the run', async () => {
     problem: { path: ['challenge', 'because', 0, 'when'] },
   });
 });
+
+test('the referee knows when time alone would win, and only then', async () => {
+  const challenge: ChallengeSource = {
+    task: 'Write a, and keep S3 down for two seconds.',
+    solved: 'S3 was down.',
+    goals: [
+      { text: 'a is saved', when: "key('a').exists" },
+      { text: 'S3 stays down', when: "!store('s3').up && now - last('node/killed').t >= 2000" },
+    ],
+    allow: ['put', 'kill', 'restart'],
+    solution: [['put a 1', 'wait 1s', 'kill s3', 'wait 3s']],
+  };
+  const { lab, referee } = await playScene(sceneOf({ ...SOURCE, challenge }));
+  const dueAfter = async (...lines: string[]) => {
+    for (const line of lines) await lab.run(line);
+    return referee?.dueAt();
+  };
+  expect(await dueAfter('kill s3')).toBeNull();
+  expect(await dueAfter('restart s3', 'put a 1', "wait until {key('a').exists}")).toBeNull();
+  const due = await dueAfter('kill s3');
+  expect(due).toBe(Math.ceil(lab.now() + 2000));
+  expect(await dueAfter('wait 1s')).toBe(due);
+  expect(await dueAfter('wait 2s')).toBeNull();
+  expect(referee?.attempt.solvedAt).toBeGreaterThan((due ?? Infinity) - 1);
+});

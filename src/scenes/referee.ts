@@ -29,6 +29,9 @@ const FRESH = {
   endsAt: null,
 };
 
+/** A goal that time alone meets only later than this, in milliseconds, is not waited for. */
+const LONGEST_COUNTDOWN = 600_000;
+
 /** What goals can ask beside the vocabulary of conditions. */
 export function refereeFunctions(
   verdicts: () => readonly Verdict[],
@@ -133,6 +136,30 @@ export class Referee {
     return this.#attempt;
   }
 
+  /**
+   * The millisecond at which the open goals would all hold, if only the clock moved. It is null if they would not, or not
+   * before the attempt is over.
+   */
+  dueAt(): number | null {
+    const { goals, failed, endsAt } = this.#attempt;
+    const open = this.#goals.filter((_, i) => goals[i] === null);
+    if (failed !== null || open.length === 0) return null;
+    const holdAt = (ms: number, conditions: readonly Expression[]): boolean[] => {
+      const { names, functions } = this.#vocabulary;
+      const later = { functions, names: { ...names, now: () => ms } };
+      return conditions.map((condition) => this.#holds(condition, later));
+    };
+    let early = Math.floor(this.#world.at / 1000);
+    let late = Math.min(early + LONGEST_COUNTDOWN, Math.floor(endsAt ?? Infinity));
+    if (holdAt(late, open).includes(false)) return null;
+    while (late - early > 1) {
+      const middle = Math.floor((early + late) / 2);
+      if (holdAt(middle, open).includes(false)) early = middle;
+      else late = middle;
+    }
+    return holdAt(late, this.#never).includes(true) ? null : late;
+  }
+
   /** Why the visitor cannot do this now; null where it is allowed. */
   refusal(command: Command): string | null {
     const { failed, solvedAt } = this.#attempt;
@@ -216,8 +243,8 @@ export class Referee {
   }
 
   /** What cannot be said yet, such as the value of a key that nobody wrote, does not hold. */
-  #holds(expression: Expression): boolean {
-    const found = evaluate(expression, this.#vocabulary);
+  #holds(expression: Expression, vocabulary = this.#vocabulary): boolean {
+    const found = evaluate(expression, vocabulary);
     return found.ok && isTrue(found.value);
   }
 

@@ -79,6 +79,9 @@ export async function watchChallenge(scene: Scene, session: Session): Promise<Wa
   };
 }
 
+/** The millisecond at which time alone would win the open challenge; null if it would not. */
+export const challengeDueAt = (): number | null => shown?.at(null)?.dueAt() ?? null;
+
 /** Why the visitor cannot do this in the open challenge, now or after so many records; null if it is allowed. */
 export function challengeRefusal(command: Command, records: number | null = null): string | null {
   const referee = shown?.at(records);

@@ -5,7 +5,6 @@ import { revisionOf } from '../../../grading/challenge-revision.ts';
 import { handInQuery, writeHandIn } from '../../../grading/hand-in.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { inLanguage, type Challenge, type Scene } from '../../../scenes/scene-format.ts';
-import { sayText } from '../../../scenes/scene-words.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
 import { t } from '../../../language/translate.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
@@ -24,9 +23,11 @@ import { backTo } from '../../player/scene-player.ts';
 import { isOwn } from '../../player/own-scenes.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { useScene } from '../../world/scene-store.ts';
+import { ChallengeCountdown } from './challenge-countdown.tsx';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from './close-tools.tsx';
 import { itemAfter, listOf } from './item-list.ts';
+import { Marked } from './marked.tsx';
 import { isOperated } from './operator-lines.ts';
 import { hintsOf, noteHints, noteSolved, useProgress } from './progress.ts';
 import { useAttempt } from '../../player/referee-store.ts';
@@ -76,6 +77,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
         goals={challenge.goals}
         met={challenge.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null)}
       />
+      {!isOver && attempt !== null && <ChallengeCountdown attempt={attempt} />}
       {failed !== null && <Over reason={attemptFailureWords(challenge, failed)} />}
       {solved ? (
         <Result scene={scene} challenge={challenge} />
@@ -99,9 +101,12 @@ export function ChallengeColumn({ scene, challenge }: Props) {
 
 /** The last step's words, which the challenge would otherwise replace at once. */
 function Briefing({ scene }: { scene: Scene }) {
-  const bound = useScene(({ steps }) => steps.at(-1)?.bound);
+  const step = useScene(({ steps }) => steps.at(-1));
   return (
-    <p className="challenge-because">{sayText(scene.script.at(-1)?.say ?? '', bound ?? {})}</p>
+    <p className="challenge-because">
+      {step?.title && <strong>{step.title} </strong>}
+      <Marked text={scene.script.at(-1)?.say ?? ''} bound={step?.bound ?? {}} />
+    </p>
   );
 }
 

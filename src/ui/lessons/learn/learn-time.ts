@@ -1,9 +1,10 @@
 // Time that people can follow: slow enough to watch a message, and never slow for long. Whoever chooses a speed keeps it.
 
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
+import type { Speed } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useSession } from '../../world/live.ts';
+import { useSession, useSessionState } from '../../world/live.ts';
 
 /** Virtual time in a second: a message takes a little less than one to arrive. */
 const LEARN_SPEED: Micros = 36_000;
@@ -13,6 +14,9 @@ const HASTE = [
   [5500, 6],
   [7000, 30],
 ] as const;
+
+/** After Speed up, a wait of five seconds takes about one. */
+const HURRIED: Micros = 4_500_000;
 
 const isOwn = (speed: unknown): boolean =>
   speed === LEARN_SPEED || HASTE.some(([, times]) => speed === LEARN_SPEED * times);
@@ -26,6 +30,11 @@ export function useLearnTime(waits: boolean): void {
       if (isOwn(session.state().speed)) session.setSpeed(OPENING_SPEED);
     };
   }, [session]);
+  useHaste(waits);
+}
+
+function useHaste(waits: boolean): void {
+  const session = useSession();
   useEffect(() => {
     if (!waits) return undefined;
     const timers = HASTE.map(([after, times]) =>
@@ -38,4 +47,23 @@ export function useLearnTime(waits: boolean): void {
       if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED);
     };
   }, [waits, session]);
+}
+
+/** Time gets faster for as long as the caller is shown. It returns what Speed up does. */
+export function useHurry(): () => void {
+  const session = useSession();
+  const before = useRef<Speed>(LEARN_SPEED);
+  useHaste(useSessionState().playing);
+  useEffect(
+    () => () => {
+      if (session.state().speed === HURRIED) session.setSpeed(before.current);
+    },
+    [session],
+  );
+  return () => {
+    const { speed } = session.state();
+    if (speed !== HURRIED) before.current = isOwn(speed) ? LEARN_SPEED : speed;
+    session.setSpeed(HURRIED);
+    session.play();
+  };
 }

@@ -1,0 +1,45 @@
+// A challenge that only waits for time says so and hurries, and a win shows what its headline says.
+
+import { axeFindings } from './support/screen-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+async function attempt(page: Page, scene: string, lines: readonly string[]): Promise<void> {
+  await page.goto(`/?host=one&storage=memory&scene=${scene}`);
+  await expect(page.getByText('0 of 4 actions')).toBeVisible();
+  await expect(page.getByRole('timer')).toBeHidden();
+  for (const line of lines) await page.evaluate((typed) => window.lab.run(typed), line);
+}
+
+const NO_MAJORITY = ['kill s1', 'kill s2', 'kill s3', 'put bob 1'];
+const speedOf = (page: Page) => page.evaluate(() => window.lab.status().speed);
+
+test('a challenge that waits out its time counts down, and hurries by itself', async ({ page }) => {
+  await attempt(page, 'stop-writes', NO_MAJORITY);
+  await expect(page.getByRole('timer')).toHaveText(/^If this lasts another \d\.\d\ss, you win\.$/);
+  await expect.poll(() => speedOf(page), { timeout: 10_000 }).toBeGreaterThan(36_000);
+});
+
+test('Speed up runs to the win, also from a pause, and time is slow again afterward', async ({
+  page,
+}) => {
+  await attempt(page, 'stop-writes', [...NO_MAJORITY, 'stop']);
+  await page.getByRole('button', { name: 'Speed up' }).click();
+  await expect(page.getByRole('heading', { name: 'Nobody can write anymore.' })).toBeVisible();
+  await expect(page.getByRole('timer')).toBeHidden();
+  await expect.poll(() => speedOf(page)).toBe(36_000);
+});
+
+test('a frozen leader’s card still says that it leads', async ({ page }) => {
+  await attempt(page, 'two-leaders', ['pause s1', 'campaign s2', 'speed max']);
+  await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
+  const words = page.locator('.learn-leader .learn-word');
+  await expect(words).toHaveText(['leader, paused', 'leader']);
+  // Axe does not measure the contrast of text in a drawing.
+  const [frozen, running] = await words.evaluateAll((all) =>
+    all.map((word) => getComputedStyle(word).fill),
+  );
+  expect(frozen).toBe(running);
+  expect(await axeFindings(page)).toEqual([]);
+});
