@@ -24,6 +24,9 @@ import { RECORDING_FORMAT, TIME_MAX, type Recording } from '../sim/recording.ts'
 import { replayTo, type Cut } from '../sim/replay.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { openOperations } from '../projections/cluster/questions.ts';
+import { mapRegions } from '../projections/cluster/region-map.ts';
+import { figureText } from '../projections/figures/figure-text.ts';
+import { isDrawnFrom } from '../projections/figures/kit/run.ts';
 import { irreversibleWords } from '../projections/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { clock } from '../projections/state/format.ts';
@@ -245,6 +248,8 @@ export class Lab {
         const answer = why(askedOf(this.world, this.journal, this.conductor.now), action.subject);
         return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
       }
+      case 'figure':
+        return { ok: true, kind: 'text', text: this.#figureText(action), look: action, at };
       case 'compare':
         return this.#compare(action.transfer);
       case 'what-if':
@@ -293,6 +298,17 @@ export class Lab {
       case 'command':
         return this.give(action.command);
     }
+  }
+
+  #figureText({ name, region }: Action & { type: 'figure' }): string {
+    const { world } = this;
+    const run = {
+      world,
+      records: this.journal.since(0).filter(isDrawnFrom),
+      now: this.conductor.now,
+    };
+    const ask = { region: region ?? mapRegions(world)[0]?.id ?? 1, show: [], highlight: [] };
+    return figureText(name, run, ask, false).join('\n');
   }
 
   async #compare(transfer: TransferToCompare): Promise<RunAnswer> {

@@ -1,5 +1,6 @@
 // The demo kit: a script drives Loom's page, and waits until viewers have seen each thing. Films and the fixture share it.
 
+import { isFigure } from '../projections/figures/names.ts';
 import type { Frame, Locator, Page } from 'playwright';
 import { VIEWS, type Remote, type ScenePlace, type View } from '../browser/protocol/remote.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
@@ -97,7 +98,7 @@ export class Demo {
       throw new Error(`Unknown view \`${view}\`. Use one of: ${VIEWS.join(', ')}.`);
     const problem = await this.#remote('view', view, keys);
     if (problem !== null) throw new Error(problem);
-    const isLarge = view === 'auto' || view === 'cards' || view === 'keys';
+    const isLarge = view === 'auto' || view === 'cards' || view === 'keys' || isFigure(view);
     await this.loom.locator(isLarge ? '.present-words' : '.bench').waitFor();
   }
 

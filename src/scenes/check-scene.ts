@@ -11,6 +11,7 @@ import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';
+import { startTry } from './try-player.ts';
 
 /** Virtual time that a challenge gets to settle after the last line of an attempt. */
 const SETTLES = 30_000_000;
@@ -31,6 +32,7 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
     ...rightWithWhy(scene, steps),
     ...warningsOf(scene, lab.world),
     ...(await checkWorlds(scene)),
+    ...(await checkTries(scene)),
     ...(await checkChallenge(scene)),
   ];
 }
@@ -97,6 +99,35 @@ async function checkWorlds(scene: Scene): Promise<Finding[]> {
         });
       else findings.push({ ok: true, says: t('{world} shows it', { world }) });
     }
+  return findings;
+}
+
+/** A cluster may refuse some positions, as it refuses to restart a running store. A handle needs one that it takes. */
+async function checkTries(scene: Scene): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const [i, { id: step, try: tried }] of scene.script.entries()) {
+    if (tried === undefined) continue;
+    const player = await startTry(scene, i);
+    for (const { name, values } of tried.handles) {
+      const refusals: string[] = [];
+      for (const value of values) {
+        const { refused } = (await player.play([{ name, value }])).tried;
+        if (refused !== null) refusals.push(refused);
+      }
+      const plays = values.length - refusals.length;
+      const counts = { step, name, plays, all: values.length };
+      findings.push({
+        ok: plays > 0,
+        says:
+          refusals[0] === undefined
+            ? t('step {step}: the handle {name} plays in {plays} of {all} positions', counts)
+            : t('step {step}: the handle {name} plays in {plays} of {all} positions. {reason}', {
+                ...counts,
+                reason: refusals[0],
+              }),
+      });
+    }
+  }
   return findings;
 }
 

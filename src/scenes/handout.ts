@@ -1,9 +1,13 @@
 // The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
 
+import { figureText } from '../projections/figures/figure-text.ts';
+import { isDrawnFrom } from '../projections/figures/kit/run.ts';
+import { isFigure } from '../projections/figures/names.ts';
 import type { World } from '../projections/state/world.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { Scene } from './scene-format.ts';
+import type { Picture, Scene } from './scene-format.ts';
+import { askOf, partsOf, pictureOf } from './scene-picture.ts';
 import { failureWords, type StepDone } from './scene-run.ts';
 import { sayText } from './scene-words.ts';
 
@@ -20,6 +24,9 @@ export interface HandoutQuestion {
   readonly rule: string | null;
   /** The cluster when the question is asked. */
   readonly world: World;
+  readonly picture: Picture | null;
+  /** If the picture is a figure, what it shows then. */
+  readonly figure: readonly string[] | null;
 }
 
 export interface Handout {
@@ -43,6 +50,10 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     const { lab } = await playScene(scene, { steps: i });
     const before = steps[i - 1] as StepDone;
     const say = (text: string) => sayText(text, before.bound);
+    const picture = pictureOf(scene, scene.script[i - 1]);
+    const records = lab.journal.since(0).filter(isDrawnFrom);
+    const run = { world: lab.world, records, now: lab.conductor.now };
+    const asked = askOf(partsOf(scene, scene.script[i - 1]), before.highlight, 1);
     questions.push({
       narration,
       text: say(ask.question),
@@ -54,6 +65,8 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       answer: step.say,
       rule: ask.rule === null ? null : say(ask.rule),
       world: lab.world,
+      picture,
+      figure: isFigure(picture) ? figureText(picture, run, asked, true) : null,
     });
     narration = [];
   }

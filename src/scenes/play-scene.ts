@@ -1,7 +1,7 @@
 // Plays a whole scene at full speed, with disks in memory.
 
 import { Conductor } from '../sim/conductor.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
+import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Scene } from './scene-format.ts';
@@ -29,6 +29,8 @@ export interface PlayOptions {
   readonly steps?: number;
   /** The edition of the engine, if not the newest: a hand-in begins as the scene played when it was made. */
   readonly edition?: number;
+  /** A caller passes these to copy the disks. */
+  readonly hosts?: MemoryHosts;
 }
 
 export async function playScene(
@@ -38,6 +40,7 @@ export async function playScene(
     onRecord,
     steps: most = scene.script.length,
     edition = NEWEST_EDITION,
+    hosts = memoryHosts(),
   }: PlayOptions = {},
 ): Promise<Played> {
   const lab = new Lab({ loom: 'scene', build: '' });
@@ -47,7 +50,7 @@ export async function playScene(
       edition,
       seed: scene.seed,
       cluster: clusterOf(scene),
-      hosts: memoryHosts(),
+      hosts,
       onRecords: (records) => {
         for (const record of records) {
           lab.take([record]);

@@ -12,11 +12,11 @@ import { JournalTail } from '../lab/conditions/journal-tail.ts';
 import { durationOf, type Names } from '../lab/syntax/line-args.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
-import { LONGEST_WAIT, type Ask, type Scene, type Step } from './scene-format.ts';
+import { LONGEST_WAIT, type Ask, type Scene, type Step, type Try } from './scene-format.ts';
 import { refereeFunctions } from './referee.ts';
 import { namesRead } from './scene-bindings.ts';
 import { refProblem } from './scene-refs.ts';
-import { boundNames, textProblem } from './scene-words.ts';
+import { boundNames, plainText, stretchesOf, textProblem } from './scene-words.ts';
 import { VERBS } from '../lab/console/all.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 import { type FieldPath, type FieldProblem, atCharacter } from '../lab/syntax/field-path.ts';
@@ -40,10 +40,12 @@ export function meaningProblem(scene: Scene): Problem {
 
 const ACCOUNTS_SHOWN = 4;
 
-function pictureWrong({ picture, cluster: { accounts } }: Scene): Problem {
-  if (picture !== 'bank' || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
+function pictureWrong({ picture, script, cluster: { accounts } }: Scene): Problem {
+  const step = script.findIndex((each) => each.picture === 'bank');
+  const hasBank = picture === 'bank' || step >= 0;
+  if (!hasBank || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
   return at(
-    ['picture'],
+    picture === 'bank' ? ['picture'] : ['script', step, 'picture'],
     t(
       'The bank shows 1 to {most} accounts, and this cluster has {count}. Write them in the cluster: accounts: [ann, bob].',
       { most: ACCOUNTS_SHOWN, count: accounts.length },
@@ -103,16 +105,19 @@ function scriptWrong(scene: Scene): Problem {
 }
 
 function stepsWrong(steps: readonly Step[], path: FieldPath, check: Check): Problem {
-  const ids = new Set<string>();
+  const forks = new Set(steps.map((step) => step.try?.from));
+  const before = new Map<string, Check>();
   for (const [i, step] of steps.entries()) {
-    if (ids.has(step.id))
+    if (before.has(step.id))
       return at(
         [...path, i, 'id'],
         t('An earlier step already has the id {id}. Give this one another id.', { id: step.id }),
       );
-    ids.add(step.id);
-    const problem = stepWrong(step, [...path, i], check);
-    if (problem !== null) return problem;
+    before.set(step.id, forks.has(step.id) ? check.apart() : check);
+    const problem =
+      stepWrong(step, [...path, i], check) ??
+      (step.try && tryWrong(step.try, [...path, i, 'try'], check, before.get(step.try.from ?? '')));
+    if (problem) return problem;
   }
   return null;
 }
@@ -141,9 +146,42 @@ function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
     look(step.expect, 'expect', (text) => check.expression(text)) ??
     look(step.highlight, 'highlight', (ref) => check.text(ref) ?? refProblem(ref, check.nodes)) ??
     at([...path, 'title'], check.text(step.title ?? '')) ??
-    at([...path, 'say'], check.text(step.say)) ??
+    at([...path, 'say'], check.text(step.say) ?? chipProblem(step.say, check)) ??
     (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))
   );
+}
+
+const chipProblem = (text: string, check: Check): string | null =>
+  stretchesOf(text)
+    .map(({ ref }) => ref && refProblem(ref, check.nodes))
+    .find(Boolean) ?? null;
+
+/** Its words know what its step has bound. Its lines know only what was bound before its fork, and the handles. */
+function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Problem {
+  const words = check.apart();
+  const lines = atFork.apart();
+  for (const { name } of tried.handles) for (const each of [words, lines]) each.bind(name);
+  const firsts = Object.fromEntries(
+    tried.handles.map(({ name, values }) => [name, values[0] ?? '']),
+  );
+  const linesWrong = (list: readonly string[], place: FieldPath): Problem => {
+    for (const [i, line] of list.entries()) {
+      // Only playing the scene can tell what a step has bound.
+      const isKnown = boundNames(line).every((name) => Object.hasOwn(firsts, name));
+      const message =
+        lines.text(line) ?? (isKnown ? lines.line(plainText(line, firsts), true) : null);
+      if (message !== null) return at([...place, 'do', i], message);
+    }
+    return null;
+  };
+  for (const [i, handle] of tried.handles.entries()) {
+    const place = [...path, 'handles', i];
+    const problem =
+      at([...place, 'label'], words.text([handle.label].flat().join(' '))) ??
+      linesWrong(handle.do, place);
+    if (problem !== null) return problem;
+  }
+  return at([...path, 'say'], check.text(tried.say)) ?? linesWrong(tried.do, path);
 }
 
 const circle = (name: string, other: string): string =>

@@ -9,6 +9,7 @@ import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
+import { figureProblem } from './figure-meaning.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
 import {
   inLanguage,
@@ -36,7 +37,7 @@ export function readScene(data: unknown, languages: readonly string[] = []): Sce
   if (!checked.ok) return checked;
   const given = spoken(checked.value, languages) as Scene;
   const scene = { ...given, script: orderBindings(given.script) };
-  const problem = meaningProblem(scene);
+  const problem = meaningProblem(scene) ?? figureProblem(scene);
   return problem === null ? { ok: true, scene } : { ok: false, problem };
 }
 

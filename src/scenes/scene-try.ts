@@ -3,11 +3,10 @@
 
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
-import { isDrawnFrom, type FigureRun } from '../projections/figures/kit/run.ts';
+import type { FigureRun } from '../projections/figures/kit/run.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { playScene } from './play-scene.ts';
 import type { HandleValue, Scene, Try } from './scene-format.ts';
-import { failureWords, type SceneLab } from './scene-run.ts';
+import type { SceneLab } from './scene-run.ts';
 import { plainText } from './scene-words.ts';
 
 /** The learner has put the handle with this name on this value. */
@@ -45,6 +44,7 @@ export async function playMoves(
     values[name] = value;
     await lab.bind(name, value);
   };
+  for (const [name, value] of Object.entries(bound)) await lab.bind(name, value);
   for (const { name, start } of tried.handles) await set(name, start ?? null);
   const rounds = tried.from === undefined ? moves.map((move) => [move]) : [moves];
   for (const round of rounds) {
@@ -66,18 +66,8 @@ export interface Tried {
   readonly refused: string | null;
 }
 
-/** The whole try in a cluster of its own, in memory. */
-export async function playTry(scene: Scene, step: number, moves: readonly Move[]) {
-  const records: JournalRecord[] = [];
-  const { lab, steps } = await playScene(scene, {
-    steps: forkOf(scene, step),
-    onRecord: (_, record) => void (isDrawnFrom(record) && records.push(record)),
-  });
-  const last = steps.at(-1);
-  const refused =
-    last?.ok === false
-      ? failureWords(last)
-      : await playMoves(lab, tryOf(scene, step), moves, last?.bound ?? {});
-  const run = { world: lab.world, records, now: lab.conductor.now };
-  return { lab, tried: { run, hash: lab.hash(), refused } satisfies Tried };
-}
+/** A try's run with the records from before its fork. */
+export const withRecordsBefore = (before: readonly JournalRecord[], tried: Tried): Tried => ({
+  ...tried,
+  run: { ...tried.run, records: [...before, ...tried.run.records] },
+});

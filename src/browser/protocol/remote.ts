@@ -1,5 +1,7 @@
 // What the demo kit may ask of the screen, through `window.loomRemote`. Programs use the kit, never this.
 
+import { FIGURE_NAMES } from '../../projections/figures/names.ts';
+
 export const VIEWS = [
   'auto',
   'cards',
@@ -10,6 +12,7 @@ export const VIEWS = [
   'bank',
   'chronicle',
   'spacetime',
+  ...FIGURE_NAMES,
 ] as const;
 
 export type View = (typeof VIEWS)[number];

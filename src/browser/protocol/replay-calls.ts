@@ -1,6 +1,7 @@
 // Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson, or
 // they search for a reproduction.
 
+import { must } from '../../base/assert.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { checkTask } from '../../grading/judges.ts';
 import type { StepPicture } from '../../exercises/reproduction-pictures.ts';
@@ -14,7 +15,8 @@ import type { Voice } from '../../projections/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
-import { playTry, type Tried } from '../../scenes/scene-try.ts';
+import type { Move, Tried } from '../../scenes/scene-try.ts';
+import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
 import type { SearchProgress } from '../../storm/find-reproduction.ts';
 import type { ReproductionAnswer } from '../../storm/tell-reproduction.ts';
@@ -35,7 +37,9 @@ export interface ReplayCalls {
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
   runTrial: typeof runTrial;
-  playTry(...args: Parameters<typeof playTry>): Tried;
+  /** Later calls of `playTry` belong to this try. */
+  startTry(...args: Parameters<typeof startTry>): TryPlayer['before'];
+  playTry(moves: readonly Move[]): Tried;
   /** Runs storms with the rule off, from this seed on. */
   findReproduction(rule: string, from: number): ReproductionAnswer;
   reproductionProgress(): SearchProgress | null;
@@ -74,6 +78,7 @@ export function replayTable(): Answering<ReplayCalls> {
   let progress: SearchProgress | null = null;
   let testing: RefereeProgress | null = null;
   let isStopped = false;
+  let trying: Promise<TryPlayer> | null = null;
   let comparing = { done: 0 };
   return {
     async findReproduction(rule, from) {
@@ -112,7 +117,8 @@ export function replayTable(): Answering<ReplayCalls> {
     recordingOfScript,
     handoutOf,
     runTrial,
-    playTry: async (...args) => (await playTry(...args)).tried,
+    startTry: async (...args) => (await (trying = startTry(...args))).before,
+    playTry: async (moves) => (await (await must(trying, 'a try')).play(moves)).tried,
     whatIf: (recording, change, voice) => {
       const mine = (comparing = { done: 0 });
       let breathed = performance.now();

@@ -12,6 +12,7 @@ import { NODE_VERBS } from '../commands/nodes.ts';
 import { OUTSIDE } from '../commands/outside.ts';
 import { RAFT_VERBS } from '../commands/raft.ts';
 import { SETTING_VERBS } from '../commands/settings.ts';
+import { FIGURE } from '../verbs/figure.ts';
 import { HISTORY_VERBS } from '../verbs/histories.ts';
 import { MEMBER_VERBS } from '../verbs/pd-members.ts';
 import { UNSAFE } from '../verbs/pd-recovery.ts';
@@ -34,7 +35,7 @@ const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]]
   [() => t('Messages in flight'), MESSAGE_VERBS],
   [() => t('Time'), TIME_VERBS],
   [() => t('Histories'), [...HISTORY_VERBS, WHAT_IF]],
-  [() => t('Help'), [HELP, ...WHY_VERBS]],
+  [() => t('Help'), [HELP, ...WHY_VERBS, FIGURE]],
 ];
 
 /** A verb with its word, which its usage begins with. */

@@ -2,7 +2,8 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { FigureName } from '../../projections/figures/names.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import type { WhyAnswer } from '../../projections/why/why.ts';
@@ -15,6 +16,13 @@ import { LineProblem } from '../syntax/line-tokens.ts';
 import type { Edit } from '../../sim/rebase.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 
+/** Without a Region, a figure is about the first one, or on the page about the one in focus. */
+interface FigureLook {
+  readonly type: 'figure';
+  readonly name: FigureName;
+  readonly region: RegionId | null;
+}
+
 /** What was looked at, for callers that can show it better than as text. */
 export type Look =
   | { readonly type: 'versions'; readonly key: Bytes }
@@ -22,6 +30,7 @@ export type Look =
   | { readonly type: 'snapshot'; readonly timestamp: number }
   | { readonly type: 'comparison'; readonly comparison: Comparison }
   | { readonly type: 'why'; readonly answer: WhyAnswer }
+  | FigureLook
   /** Null: all words. */
   | { readonly type: 'help'; readonly word: string | null };
 
@@ -68,6 +77,7 @@ export type Action =
   /** Something is looked up: that is not recorded, and changes nothing. */
   | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }
   | { readonly type: 'why'; readonly subject: WhySubject }
+  | FigureLook
   /** Null asks for the list of commands. */
   | { readonly type: 'what-if'; readonly change: Change | null }
   /** The transfer runs in separate clusters and does not affect this one. */

@@ -11,7 +11,8 @@ import { playScene } from '../../scenes/play-scene.ts';
 import type { Scene, SceneSource, Try } from '../../scenes/scene-format.ts';
 import { askOf, partsOf, pictureOf } from '../../scenes/scene-picture.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
-import { playTry, withMove, type Move } from '../../scenes/scene-try.ts';
+import { withMove, withRecordsBefore, type Move } from '../../scenes/scene-try.ts';
+import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
@@ -66,6 +67,15 @@ export async function atEachStep(
   });
 }
 
+async function playFrom(player: TryPlayer, moves: readonly Move[]) {
+  const { lab, tried } = await player.play(moves);
+  return { lab, tried: withRecordsBefore(player.before, tried) };
+}
+
+/** One position of the try of a step, which counts from 0. */
+export const playTry = async (scene: Scene, step: number, moves: readonly Move[]) =>
+  playFrom(await startTry(scene, step), moves);
+
 /** A try with more combinations than this is played with one or two handles moved, in every position of both. */
 const COMBINATIONS_MAX = 150;
 
@@ -96,9 +106,10 @@ export async function atEachMove(
     if (step.try === undefined || pictureOf(scene, step) !== name) continue;
     const done = steps[i];
     const ask = askOf(partsOf(scene, step), done?.ok === true ? done.highlight : [], 1);
+    const player = await startTry(scene, i);
     for (const moves of movesOf(step.try)) {
       const where = `${scene.id}/${step.id} ${moves.map((m) => `${m.name}=${m.value}`).join(' ')}`;
-      const { lab, tried } = await playTry(scene, i, moves);
+      const { lab, tried } = await playFrom(player, moves);
       const journal: JournalRecord[] = [];
       const again = await replay(lab.conductor.recording(), {
         hosts: memoryHosts(),

@@ -76,6 +76,12 @@ const VIEWS: Readonly<Record<BenchView, StageView>> = {
   versions: 'chronicle',
   messages: 'spacetime',
   calls: 'calls',
+  logs: 'logs',
+  election: 'election',
+  majority: 'majority',
+  timestamps: 'timestamps',
+  race: 'race',
+  merge: 'merge',
 };
 
 const nameOf = (view: StageView | null): BenchView | undefined =>

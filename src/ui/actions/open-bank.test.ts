@@ -49,7 +49,7 @@ test.each([['put ann 100'], ['kill s1', 'kill s2']])(
   },
 );
 
-// At these instants, the reads end before PD's order has reached the leader.
+// At these instants, PD moves a leader of its own accord while the bank opens.
 test('each account has a leader of its own once the bank is open', async () => {
   for (const ms of [9946, 10_220]) {
     const lab = await labOf(7, { clients: 1 });

@@ -99,8 +99,10 @@ async function fill(session: Session, world: () => World): Promise<string | null
   const opened = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
   const quiet = 'wait until {quiet()}';
   const split = [`split ${bob} --txn`, 'wait until {regions().length > 1}'];
-  const problem = await run(...clients, ...opened, quiet, ...split, quiet);
-  return problem ?? run(...apart(world()), quiet, ...readsOf(world()), quiet);
+  // PD may be moving a leader too, and each order has to end before the leaders are compared.
+  const settled = 'wait until {quiet() && operators().length == 0}';
+  const problem = await run(...clients, ...opened, quiet, ...split, settled);
+  return problem ?? run(...apart(world()), settled, ...readsOf(world()), quiet);
 }
 
 /** Each Region gets a leader of its own: then it is plain that no store can do the transfer alone. */
@@ -110,7 +112,7 @@ function apart(world: World): string[] {
   const free = storesOf(world).find((store) => store !== one);
   return one !== other || region === null || free === undefined
     ? []
-    : [`transfer-leader r${region} ${free}`, `wait until {leader('r${region}') == '${free}'}`];
+    : [`transfer-leader r${region} ${free}`];
 }
 
 /** Every client looks once, and knows the way from then on. */

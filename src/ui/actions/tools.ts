@@ -94,6 +94,8 @@ function showLook(look: Look): void {
     select({ type: 'key', key: look.key });
     if (isOnBench(routeNow())) showSide('details');
   }
+  if (look.type === 'figure' && isOnBench(routeNow()))
+    setViewer({ view: look.name, ...(look.region !== null && { region: look.region }) });
   if (look.type === 'snapshot') showSnapshot(look.timestamp);
   if (look.type === 'comparison') showComparison(look.comparison);
 }

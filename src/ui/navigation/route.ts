@@ -1,5 +1,7 @@
 // The route: which screen the page shows, and what lies over it. `address.ts` reads and writes it as an address.
 
+import { FIGURE_NAMES } from '../../projections/figures/names.ts';
+
 export const TEACHERS_PAGES = [
   'handouts',
   'links',
@@ -9,7 +11,15 @@ export const TEACHERS_PAGES = [
 ] as const;
 export type TeachersPage = (typeof TEACHERS_PAGES)[number];
 
-export const BENCH_VIEWS = ['region', 'regions', 'keys', 'versions', 'messages', 'calls'] as const;
+export const BENCH_VIEWS = [
+  'region',
+  'regions',
+  'keys',
+  'versions',
+  'messages',
+  'calls',
+  ...FIGURE_NAMES,
+] as const;
 export type BenchView = (typeof BENCH_VIEWS)[number];
 
 /** Where a scene opens: at the end of a step, or paused at a question. Both count from 1. */

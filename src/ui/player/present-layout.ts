@@ -65,6 +65,18 @@ export function arrangeKeys(screen: Size) {
   return { words, picture: { width, height: screen.height / scale, scale, wallFrom } };
 }
 
+/** A figure has type of 12, and needs nearly as much height as a phone gives it. */
+const FIGURE_SCALE = 1.6;
+
+/** Words on the left, and beside them a figure, in its own units. */
+export function arrangeFigure(screen: Size) {
+  const { words, picture } = arrangeKeys(screen);
+  const scale = FIGURE_SCALE * unitOf(screen);
+  const left = picture.wallFrom;
+  const size = { width: (screen.width - left) / scale - 4, height: screen.height / scale - 4 };
+  return { words, left, picture: { ...size, scale } };
+}
+
 /** The stores stand clockwise around the words and the middle. */
 export function arrangePresent(screen: Size, names: readonly string[]): PresentLayout {
   const unit = unitOf(screen);

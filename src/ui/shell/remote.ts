@@ -2,6 +2,7 @@
 
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import type { Remote, ScenePlace, View } from '../../browser/protocol/remote.ts';
+import { isFigure } from '../../projections/figures/names.ts';
 import { heldLocks } from '../../projections/transactions/transaction.ts';
 import type { World } from '../../projections/state/world.ts';
 import { failureWords } from '../../scenes/scene-run.ts';
@@ -52,7 +53,7 @@ function show(live: Live, view: View, keys: readonly Bytes[]): string | null {
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (view !== 'auto') pin(keys);
-  setViewer(tools ?? { view: null });
+  setViewer(tools ?? { view: isFigure(view) ? view : null });
   stopFollowing = view === 'auto' ? followTransactions(live) : null;
   return null;
 }

@@ -49,13 +49,14 @@ export interface SceneState {
   readonly world: { readonly option: string; readonly step: StepDone | null } | null;
   /** What the visitor has done with the step's handles. */
   readonly moves: readonly Move[];
-  /** The newest run that the moves have given. The figure draws it in place of the scene's own. */
+  /** The figure draws the run of these moves in place of the scene's own. They catch up with `moves`. */
+  readonly drawnMoves: readonly Move[];
   readonly tried: Tried | null;
   /** Why the cluster refused the last move. */
   readonly refused: string | null;
 }
 
-export const NO_MOVES = { moves: [], tried: null, refused: null } as const;
+export const NO_MOVES = { moves: [], drawnMoves: [], tried: null, refused: null } as const;
 
 export const NO_SCENE: SceneState = {
   scene: null,

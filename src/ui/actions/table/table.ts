@@ -33,7 +33,7 @@ import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
 import { timeActions } from './time-actions.ts';
-import { viewActions } from './view-actions.ts';
+import { figureActions, viewActions } from './view-actions.ts';
 
 /** A page such as the course shows no cluster, so nothing may act on one there. */
 const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
@@ -50,6 +50,7 @@ function benchActions(live: Live): Action[] {
     courseAction(),
     ...oneRegionActions(live),
     ...panelActions(usePanels.getState()),
+    ...figureActions(viewNow(live)),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
     evictionAction(live.source.world),
     ...timeActions(live),

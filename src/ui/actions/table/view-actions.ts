@@ -1,6 +1,7 @@
 // The actions that choose a view.
 
 import { t } from '../../../language/translate.ts';
+import { FIGURE_NAMES, type FigureName } from '../../../projections/figures/names.ts';
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import type { IconName } from '../../kit/icon.tsx';
 import { setViewer, type StageView } from '../../viewer/viewer-store.ts';
@@ -71,6 +72,34 @@ const callsAction = (isOn: boolean): Action => ({
   isOn,
   run: () => setViewer({ view: 'calls' }),
 });
+
+const FIGURE_WORDS: Readonly<Record<FigureName, () => readonly [label: string, title: string]>> = {
+  logs: () => [t('Logs'), t('Figure: each replica’s log, and what is committed')],
+  election: () => [t('Election'), t('Figure: the timers and votes of an election')],
+  majority: () => [t('Majority'), t('Figure: who saved the last write, and who voted')],
+  timestamps: () => [t('Timestamps'), t('Figure: the timestamps that PD gave out')],
+  race: () => [t('Race'), t('Figure: transactions that want the same key')],
+  merge: () => [t('Merge'), t('Figure: who serves each key in a merge or a split')],
+};
+
+function figureAction(name: FigureName, shown: StageView): Action {
+  const [label, title] = FIGURE_WORDS[name]();
+  return {
+    id: `figure-${name}`,
+    label,
+    title,
+    icon: 'book',
+    place: 'panels',
+    section: 'figures',
+    heading: t('A figure from the lessons'),
+    line: `figure ${name}`,
+    isOn: name === shown,
+    run: () => setViewer({ view: name === shown ? null : name }),
+  };
+}
+
+export const figureActions = (shown: StageView): Action[] =>
+  FIGURE_NAMES.map((name) => figureAction(name, shown));
 
 export const viewActions = (shown: StageView, hasCalls: boolean): Action[] => [
   ...entries().map(({ view, digit, formerName, ...words }): Action => ({

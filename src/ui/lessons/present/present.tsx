@@ -10,6 +10,8 @@ import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { usePinned } from '../../world/pins.ts';
 import { useView } from '../../world/use-view.ts';
+import { isFigure } from '../../../projections/figures/names.ts';
+import { FigureView } from '../../views/figures/figure-view.tsx';
 import { KeyPicture } from '../../views/map/key-picture.tsx';
 import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
@@ -18,10 +20,11 @@ import { CardsPicture, type Parts, type QuestionProps } from '../../views/cards/
 import { plainVisit } from '../learn/first-visit-words.ts';
 import { useLearnTime } from '../learn/learn-time.ts';
 import { SceneMarks } from '../../player/scene-marks.tsx';
-import { useScene, type SceneState } from '../../world/scene-store.ts';
+import { pictureShown, useScene, type SceneState } from '../../world/scene-store.ts';
 import { useLive, useModel, useSessionState, useStageModel } from '../../world/live.ts';
 import { BankWall } from './bank-wall.tsx';
 import {
+  arrangeFigure,
   arrangeKeys,
   arrangePresent,
   CARD_SCALE,
@@ -98,7 +101,18 @@ function Wall({ size }: { size: Size }) {
     () => arrangePresent(size, names === '' ? [] : names.split(' ')),
     [size, names],
   );
-  const name = scene.scene === null ? view : scene.scene.picture;
+  const name = scene.scene === null || isFigure(view) ? view : pictureShown(scene);
+  if (isFigure(name)) {
+    const figure = arrangeFigure(size);
+    return (
+      <>
+        <Words saying={saying} unit={unit} box={figure.words} />
+        <div className="stage-part" style={{ left: figure.left }}>
+          <FigureView name={name} {...figure.picture} />
+        </div>
+      </>
+    );
+  }
   if (isKeyPicture(name)) {
     const keys = arrangeKeys(size);
     return (

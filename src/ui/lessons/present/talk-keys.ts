@@ -51,6 +51,7 @@ export const listenInTalk = (live: Live): (() => void) =>
   listenToKeys('talk', (event) => {
     const { key } = event;
     if (hasModifier(event) || (key === ' ' && isInside(event, 'button'))) return null;
+    if (key.startsWith('Arrow') && isInside(event, '[role="slider"]')) return null;
     // A dialog or a tool in hand is put away first.
     const hasTool = useViewer.getState().tool !== null;
     if (routeNow().help !== undefined || (key === 'Escape' && hasTool)) return null;

@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { isKeyPicture, type Scene } from '../../../scenes/scene-format.ts';
+import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
 import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -15,12 +16,21 @@ import { splitsOf } from '../../views/map/splits-model.ts';
 import { versionsModel } from '../../views/map/versions-model.ts';
 import { regionShown } from '../../world/readings.ts';
 
-export function HandoutPicture({ world, scene }: { world: World; scene: Scene }) {
+export function HandoutPicture({ question, scene }: { question: HandoutQuestion; scene: Scene }) {
+  const { world, picture, figure } = question;
   const { accounts } = scene.cluster;
-  if (scene.picture === 'versions') return <Versions world={world} />;
-  const boxes = BOXES[scene.picture ?? '']?.(world);
+  if (figure !== null)
+    return (
+      <ul className="paper-picture">
+        <li>
+          <Lines lines={figure} />
+        </li>
+      </ul>
+    );
+  if (picture === 'versions') return <Versions world={world} />;
+  const boxes = BOXES[picture ?? '']?.(world);
   if (boxes !== undefined) return <Boxes boxes={boxes} />;
-  if (isKeyPicture(scene.picture)) return <Keys world={world} />;
+  if (isKeyPicture(picture)) return <Keys world={world} />;
   if (accounts.length > 0) return <Accounts world={world} keys={accounts} />;
   const model = wallModelOf(scene)(world, world.at, regionShown(world, null));
   return (

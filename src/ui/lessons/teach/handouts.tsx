@@ -152,11 +152,11 @@ interface QuestionProps {
 }
 
 function Question({ number, question, scene, answers }: QuestionProps) {
-  const { narration, text, options, answer, rule, world } = question;
+  const { narration, text, options, answer, rule } = question;
   return (
     <section>
       {narration.length > 0 && <p>{narration.join(' ')}</p>}
-      <HandoutPicture world={world} scene={scene} />
+      <HandoutPicture question={question} scene={scene} />
       <h2>
         {number}. {text}
       </h2>

@@ -1,11 +1,12 @@
 // A figure on the stage or on the wall: its drawing, its handles, its verdict, and its text form for screen readers.
 
-import { useLayoutEffect, useMemo, type ComponentType } from 'react';
+import { useEffect, useLayoutEffect, useMemo, type ComponentType } from 'react';
 import { FIGURES } from '../../../projections/figures/all.ts';
 import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
 import type { FigureName } from '../../../projections/figures/names.ts';
 import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
 import { VerdictLine } from '../../kit/verdict-line.tsx';
+import { prepareHandles } from '../../player/scene-moves.ts';
 import { useMarks } from '../../viewer/marks-store.ts';
 import { isQuestionOpen, pictureShown, stepShown, useScene } from '../../world/scene-store.ts';
 import { useRegionShown } from '../../world/use-view.ts';
@@ -74,6 +75,7 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
   useHues(figure, facts);
   const isSecret = isQuestionOpen(state);
   const handles = pictureShown(state) === name ? heldOf(state) : [];
+  useEffect(prepareHandles, [handles.length, state.steps]);
   const tracks = handles.filter(({ place }) => place === null);
   const narrow = width < WIDE;
   const margin = narrow ? 10 : 36;

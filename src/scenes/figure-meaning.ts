@@ -1,0 +1,138 @@
+// Checks what a scene asks of its pictures: the parts that it shows, the things that it marks, and its handles.
+
+import { closestWord } from '../base/closest-word.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { FIGURES } from '../projections/figures/all.ts';
+import { FIGURE_NAMES, isFigure } from '../projections/figures/names.ts';
+import { series } from '../projections/state/format.ts';
+import type { Handle, Picture, Scene, Step, Try } from './scene-format.ts';
+import { partsOf, pictureOf } from './scene-picture.ts';
+import { stretchesOf } from './scene-words.ts';
+
+type Problem = FieldProblem | null;
+
+/** The first thing that is wrong, or null. */
+export function figureProblem(scene: Scene): Problem {
+  return firstOf(scene.script, (step, i) => {
+    const path = ['script', i];
+    const inWorlds = (): Problem =>
+      firstOf(step.ask?.options ?? [], ({ world }, j) =>
+        firstOf(world?.script ?? [], (inner, k) => {
+          const own = inner.picture === undefined && inner.show === undefined ? step : inner;
+          const place = [...path, 'ask', 'options', j, 'world', 'script', k];
+          return marksWrong(pictureOf(scene, own), inner, place);
+        }),
+      );
+    return (
+      partsWrong(scene, step, path) ??
+      marksWrong(pictureOf(scene, step), step, path) ??
+      inWorlds() ??
+      (step.try === undefined ? null : tryWrong(scene, i, step.try))
+    );
+  });
+}
+
+function firstOf<T>(list: readonly T[], wrong: (each: T, i: number) => Problem): Problem {
+  for (const [i, each] of list.entries()) {
+    const problem = wrong(each, i);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+function notAmong(word: string, known: readonly string[], path: FieldPath, wrong: string): Problem {
+  if (known.includes(word)) return null;
+  const near = closestWord(word, known);
+  const message = paragraph([
+    wrong,
+    known.length === 0 ? t('Remove it.') : t('Use one of: {words}.', { words: series(known) }),
+    near === null ? null : t('Did you mean `{word}`?', { word: near }),
+  ]);
+  return { path, message };
+}
+
+function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
+  const picture = pictureOf(scene, step);
+  const known = isFigure(picture) ? Object.keys(FIGURES[picture].parts) : [];
+  return firstOf(partsOf(scene, step), (part, i) =>
+    notAmong(
+      part,
+      known,
+      [...(step.show === undefined ? [] : path), 'show', i],
+      t('This picture has no part `{part}`.', { part: part.slice(0, 40) }),
+    ),
+  );
+}
+
+const marksOf = (picture: Picture | null): string[] =>
+  isFigure(picture) ? Object.keys(FIGURES[picture].marks) : [];
+
+function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Problem {
+  const wrong = (ref: string | null, place: FieldPath): Problem => {
+    const word = /^mark:([a-z-]+)$/.exec(ref ?? '')?.[1];
+    if (word === undefined) return null;
+    const message = t('This picture has no mark `{word}`.', { word: word.slice(0, 40) });
+    return notAmong(word, marksOf(picture), [...path, ...place], message);
+  };
+  return (
+    firstOf(step.highlight, (ref, i) => wrong(ref, ['highlight', i])) ??
+    firstOf(stretchesOf(step.say), ({ ref }) => wrong(ref, ['say']))
+  );
+}
+
+function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem {
+  const { script, challenge } = scene;
+  const path = ['script', index, 'try'];
+  const picture = pictureOf(scene, script[index]);
+  if (!isFigure(picture)) {
+    const figures = series(FIGURE_NAMES);
+    return {
+      path,
+      message: t('A try needs a figure. Set `picture` to one of: {figures}.', { figures }),
+    };
+  }
+  const isPremise = script[index]?.ask === null && (script[index + 1]?.ask ?? null) !== null;
+  if (isPremise || (challenge !== null && index === script.length - 1))
+    return {
+      path,
+      message: t(
+        'Nobody would see this try, because a question or the challenge opens with this step. Move it to another step.',
+      ),
+    };
+  const earlier = script.slice(0, index + 1).map(({ id }) => id);
+  const noStep = t('There is no such step up to here.');
+  return (
+    (from === undefined ? null : notAmong(from, earlier, [...path, 'from'], noStep)) ??
+    firstOf(handles, (handle, i) => {
+      const place = [...path, 'handles', i];
+      const where = handle.on?.split(':')[0];
+      const noPlace = t('This figure has no such place for a handle.');
+      const known = Object.keys(FIGURES[picture].handles);
+      return (
+        (where === undefined ? null : notAmong(where, known, [...place, 'on'], noPlace)) ??
+        handleWrong(handle, handles.slice(0, i), from !== undefined, place)
+      );
+    })
+  );
+}
+
+function handleWrong(
+  { name, values, start, label }: Handle,
+  before: readonly Handle[],
+  replays: boolean,
+  path: FieldPath,
+): Problem {
+  const at = (field: string, message: string): Problem => ({ path: [...path, field], message });
+  if (before.some((other) => other.name === name))
+    return at('name', t('Another handle already has the name {name}.', { name }));
+  if (new Set(values).size < values.length) return at('values', t('A value is listed twice.'));
+  if (start === undefined ? replays : !values.includes(start))
+    return at('start', t('Set `start` to the one of `values` that the lesson itself plays.'));
+  if (typeof label !== 'string' && label.length !== values.length)
+    return at(
+      'label',
+      t('Write one label for each of the {count} values.', { count: values.length }),
+    );
+  return null;
+}
