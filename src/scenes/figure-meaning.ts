@@ -6,7 +6,15 @@ import { paragraph, t } from '../language/translate.ts';
 import { FIGURES } from '../projections/figures/all.ts';
 import { FIGURE_NAMES, isFigure } from '../projections/figures/names.ts';
 import { series } from '../projections/state/format.ts';
-import type { Handle, Picture, Scene, Step, Try } from './scene-format.ts';
+import { KEY_PICTURE_MARKS } from './picture-marks.ts';
+import {
+  isKeyPicture,
+  type Handle,
+  type Picture,
+  type Scene,
+  type Step,
+  type Try,
+} from './scene-format.ts';
 import { partsOf, pictureOf } from './scene-picture.ts';
 import { stretchesOf } from './scene-words.ts';
 
@@ -65,8 +73,10 @@ function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
   );
 }
 
-const marksOf = (picture: Picture | null): string[] =>
-  isFigure(picture) ? Object.keys(FIGURES[picture].marks) : [];
+function marksOf(picture: Picture | null): string[] {
+  if (isFigure(picture)) return Object.keys(FIGURES[picture].marks);
+  return isKeyPicture(picture) ? Object.keys(KEY_PICTURE_MARKS[picture]) : [];
+}
 
 function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Problem {
   const wrong = (ref: string | null, place: FieldPath): Problem => {

@@ -8,6 +8,7 @@ import { FIGURES } from '../../projections/figures/all.ts';
 import { FIGURE_NAMES, type FigureName } from '../../projections/figures/names.ts';
 import { capital } from '../../projections/state/format.ts';
 import { TERMS } from '../../projections/wording/terms.ts';
+import { KEY_PICTURE_MARKS } from '../../scenes/picture-marks.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
 import { blocks, code, table, type Parts } from './markup.ts';
 
@@ -44,6 +45,12 @@ export const lessonParts = (): Parts => ({
     ]),
   ),
   ...Object.fromEntries(FIGURE_NAMES.map((name) => [`${name} words`, figureTable(name)])),
+  'marks of keys': table(
+    ['`picture`', 'Highlight', 'What it names'],
+    Object.entries(KEY_PICTURE_MARKS).flatMap(([picture, marks]) =>
+      Object.entries(marks).map(([word, about]) => [code(picture), code(`mark:${word}`), about()]),
+    ),
+  ),
   terms: blocks(
     ...Object.entries(TERMS)
       .toSorted(([a], [b]) => a.localeCompare(b, 'en'))

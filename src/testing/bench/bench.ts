@@ -5,6 +5,7 @@ import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
 import { measureClass } from './bench-class.ts';
 import { measureCluster, measurePast, measureRegions } from './bench-cluster.ts';
+import { measureFigures } from './bench-figures.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
 import { measureTxn } from './bench-txn.ts';
@@ -25,6 +26,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   txn: measureTxn,
   reload: measureReload,
   weave: measureWeave,
+  figures: measureFigures,
   regions: measureRegions,
   past: measurePast,
   histories: measureHistories,
@@ -46,6 +48,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   txn        transfers between two accounts, committed in each way, beside what the protocol needs
   reload     a reload after a busy virtual hour, and after an idle day
   weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions
+  figures    how fast each lesson's figure follows a drag of its handle; once
   regions    idle Regions, asleep and awake
   past       one step back in a ten-minute session
   histories  acting in the past after ten busy minutes, and the memory of ten histories, in Node

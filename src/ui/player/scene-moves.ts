@@ -22,6 +22,13 @@ export function prepareHandles(): void {
     triesOf(state.scene, state.steps.length - 1);
 }
 
+/** The visitor is reaching for this handle, so its positions are played before it gets to them. */
+export function expectHandle(name: string): void {
+  const state = useScene.getState();
+  if (state.scene !== null && tryShown(state) !== null && !isFollowing)
+    triesOf(state.scene, state.steps.length - 1).playAhead(state.moves, name);
+}
+
 export function moveHandle(move: Move): void {
   const state = useScene.getState();
   const tried = tryShown(state);

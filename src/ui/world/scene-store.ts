@@ -1,6 +1,7 @@
 // What the page knows of the scene that is open: which one, its steps so far, which is shown, and how it stands.
 
 import { create } from 'zustand';
+import { NONE } from '../../base/lists.ts';
 import type { HandIn } from '../../grading/hand-in.ts';
 import type { Actor } from '../../projections/wording/voice.ts';
 import type { Picture, Scene, Step, Try } from '../../scenes/scene-format.ts';
@@ -56,7 +57,7 @@ export interface SceneState {
   readonly refused: string | null;
 }
 
-export const NO_MOVES = { moves: [], drawnMoves: [], tried: null, refused: null } as const;
+export const NO_MOVES = { moves: NONE, drawnMoves: NONE, tried: null, refused: null } as const;
 
 export const NO_SCENE: SceneState = {
   scene: null,

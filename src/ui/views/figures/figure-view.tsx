@@ -1,12 +1,18 @@
 // A figure on the stage or on the wall: its drawing, its handles, its verdict, and its text form for screen readers.
 
-import { useEffect, useLayoutEffect, useMemo, type ComponentType } from 'react';
+import {
+  useEffect,
+  useLayoutEffect,
+  useMemo,
+  type ComponentType,
+  type SyntheticEvent,
+} from 'react';
 import { FIGURES } from '../../../projections/figures/all.ts';
 import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
 import type { FigureName } from '../../../projections/figures/names.ts';
 import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
 import { VerdictLine } from '../../kit/verdict-line.tsx';
-import { prepareHandles } from '../../player/scene-moves.ts';
+import { expectHandle, prepareHandles } from '../../player/scene-moves.ts';
 import { useMarks } from '../../viewer/marks-store.ts';
 import { isQuestionOpen, pictureShown, stepShown, useScene } from '../../world/scene-store.ts';
 import { useRegionShown } from '../../world/use-view.ts';
@@ -76,6 +82,10 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
   const isSecret = isQuestionOpen(state);
   const handles = pictureShown(state) === name ? heldOf(state) : [];
   useEffect(prepareHandles, [handles.length, state.steps]);
+  const reach = ({ target }: SyntheticEvent): void => {
+    const held = (target as Element).closest('[data-handle]')?.getAttribute('data-handle');
+    expectHandle(held ?? handles[0]?.name ?? '');
+  };
   const tracks = handles.filter(({ place }) => place === null);
   const narrow = width < WIDE;
   const margin = narrow ? 10 : 36;
@@ -94,6 +104,9 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
     <figure
       className="figure"
       aria-label={figure.title()}
+      aria-busy={state.moves !== state.drawnMoves}
+      onPointerOver={reach}
+      onFocus={reach}
       data-figure={name}
       data-narrow={narrow || undefined}
       style={{

@@ -1,0 +1,98 @@
+// How fast a figure follows a handle: every built-in try that replays, dragged with the mouse in Chromium.
+
+import type { Page } from 'playwright';
+import { SCRIPTED } from '../../lessons/catalogue.ts';
+import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
+import { percentile, type Figure } from './figures.ts';
+
+/** The pointer moves so many pixels in each frame, which is a brisk drag. */
+const STRIDE = 8;
+const FRAME_MS = 16;
+/** A visitor reads “Try it” before reaching for the handle. */
+const READING_MS = 1500;
+const REACHING_MS = 500;
+
+const TRIES = SCRIPTED.flatMap(({ id, script }) =>
+  script.flatMap((step, i) => (step.try?.from === undefined ? [] : [{ id, step: i + 1 }])),
+);
+
+export const measureFigures = (): Promise<Figure[]> =>
+  inBrowser(async (browser) => {
+    const figures: Figure[] = [];
+    const all: number[] = [];
+    for (const { id, step } of TRIES) {
+      const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+      await page.goto(`${PAGE_ADDRESS}?storage=memory&scene=${id}&step=${step}`);
+      const delays = await drag(page);
+      await page.close();
+      if (delays.length === 0) throw new Error(`The drag did not move a handle of ${id}.`);
+      all.push(...delays);
+      const name = `${id}, step ${step}: the slowest of ${delays.length} moves`;
+      figures.push({ name, value: Math.max(...delays), unit: 'ms' });
+    }
+    const ranks = [50, 95].map((rank) => ({
+      name: `from a move to its frame, p${rank} of ${all.length}`,
+      value: percentile(all, rank),
+      unit: 'ms',
+    }));
+    return [...figures, ...ranks];
+  });
+
+/** Drags the first handle to each edge of the figure. Returns the milliseconds from each new position to its frame. */
+async function drag(page: Page): Promise<number[]> {
+  const handle = page.locator('[data-handle]').first();
+  await handle.waitFor();
+  await page.waitForTimeout(READING_MS);
+  const pill = await handle.boundingBox();
+  const figure = await page.locator('.figure').boundingBox();
+  if (pill === null || figure === null) return [];
+  const delays = await page.evaluateHandle(watchDelays);
+  const start = { x: pill.x + pill.width / 2, y: pill.y + pill.height / 2 };
+  await page.mouse.move(start.x, start.y);
+  await page.waitForTimeout(REACHING_MS);
+  await page.mouse.down();
+  const ends = [
+    { ...start, x: figure.x + figure.width },
+    { ...start, x: figure.x },
+    start,
+    { ...start, y: figure.y },
+    { ...start, y: figure.y + figure.height },
+  ];
+  let from = start;
+  for (const to of ends) {
+    const strides = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / STRIDE);
+    for (let i = 1; i <= strides; i++) {
+      const share = i / strides;
+      const moved = page.mouse.move(
+        from.x + (to.x - from.x) * share,
+        from.y + (to.y - from.y) * share,
+      );
+      await Promise.all([moved, new Promise((done) => setTimeout(done, FRAME_MS))]);
+    }
+    from = to;
+  }
+  await page.mouse.up();
+  await page.locator('.figure[aria-busy=false]').waitFor();
+  await page.waitForTimeout(4 * FRAME_MS);
+  return delays.jsonValue();
+}
+
+/** Runs in the page. A move that the figure skips counts until the figure has caught up with a later one. */
+function watchDelays(): number[] {
+  const delays: number[] = [];
+  let pointerAt = 0;
+  let waiting: number[] = [];
+  addEventListener('pointermove', ({ timeStamp }) => (pointerAt = timeStamp), { capture: true });
+  new MutationObserver((changes) => {
+    if (changes.some(({ attributeName }) => attributeName === 'aria-valuenow'))
+      waiting.push(pointerAt);
+    if (document.querySelector('.figure[aria-busy=false]') === null) return;
+    const drawn = waiting;
+    waiting = [];
+    // A task that is posted in a frame runs once that frame is painted.
+    requestAnimationFrame(() => {
+      setTimeout(() => delays.push(...drawn.map((at) => performance.now() - at)));
+    });
+  }).observe(document.body, { subtree: true, attributeFilter: ['aria-valuenow', 'aria-busy'] });
+  return delays;
+}
