@@ -39,7 +39,9 @@ export async function startTry(scene: Scene, step: number): Promise<TryPlayer> {
     before,
     async play(moves) {
       const lab = new Lab(atFork.version);
-      lab.load({ ...atFork.save(), world: keepWorld(atFork.world) });
+      lab.load(atFork.save());
+      // The two worlds share their parts now, so a fold has to copy each before it changes it.
+      keepWorld(lab.world);
       lab.journal.recall(atFork.journal);
       const records: JournalRecord[] = [];
       const onRecords = (batch: readonly JournalRecord[]): void => {

@@ -99,10 +99,12 @@ async function fill(session: Session, world: () => World): Promise<string | null
   const opened = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
   const quiet = 'wait until {quiet()}';
   const split = [`split ${bob} --txn`, 'wait until {regions().length > 1}'];
-  // PD may be moving a leader too, and each order has to end before the leaders are compared.
   const settled = 'wait until {quiet() && operators().length == 0}';
-  const problem = await run(...clients, ...opened, quiet, ...split, settled);
-  return problem ?? run(...apart(world()), settled, ...readsOf(world()), quiet);
+  const problem =
+    (await run(...clients, ...opened, quiet, ...split, settled)) ??
+    (await run(...apart(world()), settled, ...readsOf(world()), settled));
+  // PD goes by counts that are a moment old, so it may have sent the other leader to the same store.
+  return problem ?? run(...apart(world()), settled);
 }
 
 /** Each Region gets a leader of its own: then it is plain that no store can do the transfer alone. */
