@@ -75,7 +75,8 @@ function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
 
 function marksOf(picture: Picture | null): string[] {
   if (isFigure(picture)) return Object.keys(FIGURES[picture].marks);
-  return isKeyPicture(picture) ? Object.keys(KEY_PICTURE_MARKS[picture]) : [];
+  const hasMarks = isKeyPicture(picture) || picture === 'bank';
+  return hasMarks ? Object.keys(KEY_PICTURE_MARKS[picture]) : [];
 }
 
 function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Problem {

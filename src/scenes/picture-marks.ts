@@ -1,11 +1,15 @@
-// The words that a scene may point at as `mark:word` in each picture of keys. A figure lists its own.
+// The words that a scene may point at as `mark:word` in the bank and in each picture of keys. A figure lists its own.
 
 import { t } from '../language/translate.ts';
 import type { KeyPicture } from './scene-format.ts';
 
 type Marks = Readonly<Record<string, () => string>>;
 
-export const KEY_PICTURE_MARKS: Readonly<Record<KeyPicture, Marks>> = {
+export const KEY_PICTURE_MARKS: Readonly<Record<KeyPicture | 'bank', Marks>> = {
+  bank: {
+    primary: () => t('the account that is the primary'),
+    total: () => t('the total that a read returns'),
+  },
   map: {
     seek: () => t('the field in which a key is sought'),
     asked: () => t('the leaders that the scan asks'),

@@ -22,7 +22,7 @@ export const firstSplit = defineScene({
       bind: { $leader: "leader('r1')" },
       highlight: ['region:r1'],
       title: 'One Region covers all keys.',
-      say: '[Region 1](region:r1) is still empty. Each of the three stores keeps a copy of it, called a replica, and {{$leader}} is its leader.',
+      say: '[Region 1](region:r1) is still empty. Each of the three stores keeps a copy, called a replica, and {{$leader}} is its leader.',
     },
     {
       id: 'fills',

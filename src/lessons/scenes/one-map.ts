@@ -39,7 +39,7 @@ export const oneMap = defineScene({
       bind: { $before: "key('ivy').region", $after: "key('kim').region" },
       highlight: ['region:r{{$before}}', 'region:r{{$after}}'],
       title: 'Each Region has its own log and leader.',
-      say: '[Region {{$before}}](region:r{{$before}}) ends at joe, and [Region {{$after}}](region:r{{$after}}) starts there. Their numbers are only names.',
+      say: '[Region {{$before}}](region:r{{$before}}) ends at joe, and [Region {{$after}}](region:r{{$after}}) starts there. Their numbers are just names, in no order.',
     },
     {
       id: 'border',

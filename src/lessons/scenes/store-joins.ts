@@ -91,7 +91,7 @@ export const storeJoins = defineScene({
       ],
       highlight: ['store:s4', 'pd'],
       title: 'PD repeats this until the stores are balanced.',
-      say: '[PD](pd) moves a few Regions at a time, until [S4](store:s4) holds as many as the others. c1 can read and write the whole time.',
+      say: '[PD](pd) moves a few Regions at a time, until [S4](store:s4) holds its share. c1 can read and write the whole time.',
     },
   ],
 });

@@ -141,8 +141,15 @@ function lagReason(world: World, follower: NodeId, leaderStore: NodeId): string 
 /** With more Regions than this, no single one is mentioned. */
 const MANY = 24;
 
-/** The headline of the picture: what is broken, or else what needs attention, or else what is going on. */
-export function weaveSentence(world: World, alarms: readonly Alarm[]): string {
+/**
+ * The headline of the picture: what is broken, or else what needs attention, or else what is going on. With `countsReplicas`,
+ * a cluster at rest says how its replicas are spread.
+ */
+export function weaveSentence(
+  world: World,
+  alarms: readonly Alarm[],
+  { countsReplicas = false } = {},
+): string {
   const regions = mapRegions(world);
   if (regions.length === 0)
     return t('The cluster is starting. The stores are registering with PD.');
@@ -152,7 +159,7 @@ export function weaveSentence(world: World, alarms: readonly Alarm[]): string {
   const split = down === null && regions.length <= MANY ? splitWords(world, regions, alarms) : null;
   if (split !== null) return split;
   const [first] = alarms;
-  if (first === undefined) return calmWords(world, down);
+  if (first === undefined) return calmWords(world, down, countsReplicas);
   if (alarms.length <= 3 && regions.length <= MANY)
     return paragraph([down, alarmSentence(world, first)]);
   const well = commas(regions.length - alarms.length);
@@ -171,7 +178,7 @@ export function weaveSentence(world: World, alarms: readonly Alarm[]): string {
 }
 
 /** The headline while there is no alarm. `down` is the sentence about stores that are down. */
-function calmWords(world: World, down: string | null): string {
+function calmWords(world: World, down: string | null, countsReplicas: boolean): string {
   const regions = mapRegions(world);
   const merge = down === null ? mergesInSight(world).at(-1) : undefined;
   if (merge !== undefined) return mergeSentence(merge);
@@ -184,12 +191,37 @@ function calmWords(world: World, down: string | null): string {
   }
   return (
     transactionsSentence(world, transactionsInSight(world, world.at)) ??
+    (countsReplicas ? spreadWords(world, regions) : null) ??
     workWords(world) ??
     t(
       '{count, plural, =1 {The only Region is quiet.} =2 {Both Regions are quiet.} other {All {number} Regions are quiet.}}',
       { count: regions.length, number: counted(regions.length) },
     )
   );
+}
+
+/** How evenly the stores share the replicas. Null while a load runs, because that is the news then. */
+function spreadWords(world: World, regions: readonly MappedRegion[]): string | null {
+  if (Object.values(world.clients).some(({ load }) => load !== null)) return null;
+  const counts = storesOf(world)
+    .filter((store) => storeStatus(world, store).kind !== 'retired')
+    .map((store) => ({
+      store,
+      count: regions.filter(({ stores }) => stores.includes(store)).length,
+    }));
+  const least = Math.min(...counts.map(({ count }) => count));
+  const most = Math.max(...counts.map(({ count }) => count));
+  const emptiest = counts.filter(({ count }) => count === least).map(({ store }) => store);
+  if (emptiest.length === 0) return null;
+  return paragraph([
+    least === most
+      ? t('Each store holds {most, plural, one {# replica} other {# replicas}}.', { most })
+      : t(
+          '{stores} {count, plural, one {holds} other {hold}} {least, plural, =0 {no replica} one {# replica} other {# replicas}}, and the fullest store holds {most}.',
+          { stores: nodeNames(emptiest), count: emptiest.length, least, most },
+        ),
+    operatorsSentence(world),
+  ]);
 }
 
 /** What keeps the cluster busy. Null if nothing does. */

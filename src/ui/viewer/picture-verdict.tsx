@@ -4,6 +4,7 @@ import { createContext, useContext } from 'react';
 import { createPortal } from 'react-dom';
 import type { Verdict } from '../../projections/figures/kit/figure.ts';
 import { VerdictLine } from '../kit/verdict-line.tsx';
+import { unbroken } from '../kit/words.ts';
 
 export interface VerdictPlace {
   readonly element: HTMLElement | null;
@@ -22,5 +23,9 @@ export function PictureVerdict({ verdict }: { readonly verdict: Verdict | string
   if (slot === null || slot.element === null) return null;
   const said: Verdict =
     typeof verdict === 'string' ? { parts: [{ text: verdict, tone: 'plain' }], hues: [] } : verdict;
-  return createPortal(<VerdictLine verdict={slot.isSecret ? null : said} />, slot.element);
+  const parts = said.parts.map((part) => ({ ...part, text: unbroken(part.text) }));
+  return createPortal(
+    <VerdictLine verdict={slot.isSecret ? null : { ...said, parts }} />,
+    slot.element,
+  );
 }

@@ -91,6 +91,7 @@ function accountModel(account: Account, brief: boolean) {
     value: stored === null ? '–' : shown(stored),
     waiting: waits ? shown(other) : null,
     aside: accountAside(account),
+    isPrimary: account.txn?.primary === account.key,
     role: accountRole(account, false),
     shortRole: accountRole(account, true),
     foot: accountFoot(account, brief),

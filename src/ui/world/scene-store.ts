@@ -112,6 +112,13 @@ export const isQuestionOpen = ({
   (asking ||
     (phase === 'running' && world === null && (scene?.script[steps.length]?.ask ?? null) !== null));
 
+/** Whether a later step is the first to highlight this. A picture leaves out what would give that step away. */
+export const useIsAhead = (ref: string): boolean =>
+  useScene(
+    ({ scene, steps }) =>
+      (scene?.script.findIndex(({ highlight }) => highlight.includes(ref)) ?? -1) >= steps.length,
+  );
+
 /** What the visitor can hold now. */
 export const tryShown = (state: SceneState): Try | null =>
   state.phase === 'standing' && !state.asking && !state.touched && state.world === null

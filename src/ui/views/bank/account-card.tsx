@@ -7,6 +7,7 @@ import type { Box } from '../../kit/geometry.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
 import type { BankLook } from './bank-layout.ts';
 import type { AccountModel } from '../../world/bank-model.ts';
+import { useIsAhead } from '../../world/scene-store.ts';
 
 interface AccountProps {
   readonly account: AccountModel;
@@ -19,6 +20,7 @@ export const AccountCard = memo(function AccountCard({ account, box, look }: Acc
   const chosen = useViewer(({ selection }) => selection?.type === 'key' && selection.key === key);
   const drag = useDrag(key);
   const role = look === 'large' ? account.role : account.shortRole;
+  const hasRole = !useIsAhead('mark:primary') && role !== null;
   const foot = look === 'large' ? account.foot : account.shortFoot;
   return (
     <button
@@ -27,6 +29,7 @@ export const AccountCard = memo(function AccountCard({ account, box, look }: Acc
       data-state={state}
       data-account={key}
       data-key={key}
+      data-names={account.isPrimary ? 'mark:primary' : undefined}
       aria-pressed={chosen}
       aria-label={ariaLabel}
       style={placeOf(box)}
@@ -34,7 +37,7 @@ export const AccountCard = memo(function AccountCard({ account, box, look }: Acc
     >
       <span className="account-head">
         <strong>{name}</strong>
-        {role !== null && <span className="account-role">{role}</span>}
+        {hasRole && <span className="account-role">{role}</span>}
       </span>
       <span className="account-money">
         <span className="account-value" data-long={value.length > 4}>

@@ -6,7 +6,7 @@ import { Button } from '../../kit/button.tsx';
 import { placeOf } from '../../kit/place.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useInScene, useScene } from '../../world/scene-store.ts';
+import { useInScene, useIsAhead, useScene } from '../../world/scene-store.ts';
 import { useLive, useSessionState, type Live } from '../../world/live.ts';
 import { runLine } from '../../actions/tools.ts';
 import type { BankLayout } from './bank-layout.ts';
@@ -41,7 +41,9 @@ interface SaysProps {
 }
 
 function Says({ model, layout, guides }: SaysProps) {
-  const { sums, reason, meetings, left } = model;
+  const { sums, meetings, left } = model;
+  const hidesRead = useIsAhead('mark:total');
+  const reason = hidesRead ? null : model.reason;
   const phone = layout.look === 'phone';
   const large = layout.look === 'large';
   const last = meetings.at(-1);
@@ -57,15 +59,21 @@ function Says({ model, layout, guides }: SaysProps) {
             <dt>Stored right now</dt>
             <dd>{sums.stored}</dd>
           </div>
-          <div className="bank-sum-read" data-bad={sums.isBad || undefined}>
-            <dt>What any new read returns</dt>
-            <dd>{sums.read}</dd>
-          </div>
+          {!hidesRead && (
+            <div
+              className="bank-sum-read"
+              data-names="mark:total"
+              data-bad={sums.isBad || undefined}
+            >
+              <dt>What any new read returns</dt>
+              <dd>{sums.read}</dd>
+            </div>
+          )}
         </dl>
       )}
       {sums !== null && !sums.differ && !sums.isBad && !phone && !concludes && (
         <dl className="bank-sums bank-total">
-          <div>
+          <div data-names="mark:total">
             <dt>Total</dt>
             <dd>{sums.total}</dd>
           </div>

@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { placeOf } from '../../kit/place.ts';
 import { RegionPicture } from '../cards/region-picture.tsx';
-import { useInScene } from '../../world/scene-store.ts';
+import { useInScene, useScene } from '../../world/scene-store.ts';
 import { useStageModel } from '../../world/live.ts';
 import { useView } from '../../world/use-view.ts';
 import { AccountCard } from './account-card.tsx';
@@ -25,6 +25,7 @@ import { useSaying } from '../../viewer/view-words.ts';
 import { PictureVerdict, useHasVerdict } from '../../viewer/picture-verdict.tsx';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
+import { placeOf as placeOnRoad } from '../../../lessons/road.ts';
 
 export interface BankStageProps {
   /** In the units of the drawing. */
@@ -56,7 +57,9 @@ export const BankStage = memo(function BankStage(props: BankStageProps) {
     (world, now) => bankMessages(world, now, clients.split(' '), places),
     [clients, places],
   );
-  const view = useView();
+  // The road's stop on transactions comes before the timers and numbers that the ring shows.
+  const isStop = useScene((state) => typeof placeOnRoad(state.scene?.id ?? '')?.stop === 'number');
+  const hasRing = useView() === 'ring' && !phone && !isStop;
   const hasVerdict = useHasVerdict();
   useSaying({ what: model.headline, then: null });
   const isFlat = layout.low && (layout.tellers[0]?.height ?? 0) < 60;
@@ -88,12 +91,12 @@ export const BankStage = memo(function BankStage(props: BankStageProps) {
         return box && <TellerCard key={teller.client} teller={teller} box={box} />;
       })}
       {accounts.slice(half)}
-      {view === 'ring' && !phone ? (
+      {hasRing ? (
         <Ring model={model} layout={layout} />
       ) : (
         <RegionColumns keys={keys} layout={layout} />
       )}
-      {(view !== 'ring' || phone) && <Middle model={model} layout={layout} />}
+      {!hasRing && <Middle model={model} layout={layout} />}
       <Knots model={model} layout={layout} width={width} height={height} />
       <BankMessages messages={messages} layout={layout} width={width} height={height} />
       {hasVerdict && <BankVerdict keys={keys} />}

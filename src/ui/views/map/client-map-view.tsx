@@ -9,7 +9,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useModel } from '../../world/live.ts';
-import { useScene, type SceneState } from '../../world/scene-store.ts';
+import { useIsAhead, useScene } from '../../world/scene-store.ts';
 import {
   clientMapOf,
   keyWord,
@@ -263,14 +263,8 @@ interface DescriptionProps extends Pick<Described, 'range' | 'version'> {
   readonly isTrue?: boolean;
 }
 
-/** A lesson that introduces the epoch in a later step leaves it out until then. */
-function isEpochAhead({ scene, steps }: SceneState): boolean {
-  const first = scene?.script.findIndex(({ highlight }) => highlight.includes('mark:epoch')) ?? -1;
-  return first >= steps.length;
-}
-
 function Description({ name, range, version, leads, isTrue = false }: DescriptionProps) {
-  const hasEpoch = !useScene(isEpochAhead);
+  const hasEpoch = !useIsAhead('mark:epoch');
   return (
     <p className="routes-words">
       {name} <code title={range}>{range}</code>{' '}

@@ -32,13 +32,17 @@ export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
     return verdict(rich('There is no key at or after {key}.', { key: shown(walk.start.key) }));
   const asked = regionsAsked(map, walk);
   const leaders = [...new Set(asked.flatMap(({ leader }) => leader ?? []))];
-  const values = { keys: walk.visited.length, regions: asked.length };
   if (asked.some(({ leader }) => leader === null))
     return verdict(rich('A Region on this scan’s way <strong>has no leader</strong>.'), 'fa');
   return verdict(
     rich(
       'To read {keys, plural, one {# key} other {# keys}}, this scan asks {regions, plural, one {# Region} other {# Regions}} on <strong>{count, plural, one {# store} other {# stores}}</strong>: {stores}.',
-      { ...values, count: leaders.length, stores: nodeNames(leaders) },
+      {
+        keys: walk.visited.length,
+        regions: asked.length,
+        count: leaders.length,
+        stores: nodeNames(leaders),
+      },
     ),
     'co',
   );
@@ -47,7 +51,7 @@ export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
 export function versionsVerdict({ rows }: VersionsModel): string {
   const kept = rows.filter((row) => hasBar(row) && !row.removed);
   return t(
-    '{keys, plural, =0 {No key has a version yet} one {# key has {versions, plural, one {# version} other {# versions}}} other {# keys have {versions} versions in all}}.',
+    'The map holds {versions, plural, one {# version} other {# versions}} of {keys, plural, one {# key} other {# keys}}.',
     { keys: new Set(kept.map(({ key }) => key)).size, versions: kept.length },
   );
 }
@@ -86,14 +90,20 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
     );
   const [largest] = regions.toSorted((a, b) => b.count - a.count);
   if (largest === undefined) return verdict(rich('There is no Region yet.'));
-  const size = { id: largest.id, count: largest.count, limit };
-  if (largest.count >= limit)
+  const { id, count } = largest;
+  if (count >= limit)
     return verdict(
-      rich('Region {id} holds <strong>{count} keys</strong>, and its limit is {limit}.', size),
+      rich('Region {id} holds <strong>{count} keys</strong>, and its limit is {limit}.', {
+        id,
+        count,
+        limit,
+      }),
       'lo',
     );
   const spans = holders.flatMap((holder) => holder.spans);
-  const unled = regions.find(({ id }) => !spans.some((s) => s.id === id && s.state === 'leader'));
+  const unled = regions.find(
+    (region) => !spans.some((span) => span.id === region.id && span.state === 'leader'),
+  );
   if (unled !== undefined)
     return verdict(
       rich('Every store knows Region {id}, but it has <strong>no leader</strong>.', {
@@ -111,13 +121,16 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
     );
   return verdict(
     regions.length > 1 && more === 0
-      ? rich('Each of the {count} Regions is <strong>below the limit</strong> of {limit} keys.', {
-          count: regions.length,
-          limit,
-        })
+      ? rich(
+          'Each of the {count} Regions has a leader, and is <strong>below the limit</strong> of {limit} keys.',
+          {
+            count: regions.length,
+            limit,
+          },
+        )
       : rich(
           'Region {id} holds {count, plural, one {# key} other {# keys}}, <strong>below its limit</strong> of {limit}.',
-          size,
+          { id, count, limit },
         ),
     'co',
   );

@@ -233,11 +233,8 @@ function RegionBand({ band: { region, y, height }, tools, isAsked }: BandProps) 
   const range = mayExplain
     ? rangeWords(region)
     : t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
-  const leads = (
-    <span className="keys-leads" data-names={isAsked ? 'mark:asked' : undefined}>
-      <Leads id={id} />
-    </span>
-  );
+  const names = isAsked ? 'mark:asked' : undefined;
+  const leads = <Leads id={id} />;
   return (
     <div className="keys-band" data-band={id} style={{ top: y, height }}>
       <i
@@ -256,11 +253,13 @@ function RegionBand({ band: { region, y, height }, tools, isAsked }: BandProps) 
         <p>
           <RegionTitle id={id} tools={tools} />
           <code title={range}>{range}</code>
-          <span className="keys-leader">{leads}</span>
+          <span className="keys-leader" data-names={names}>
+            {leads}
+          </span>
         </p>
         <p className="keys-stores">
           {tools ? <Replicas region={region} /> : <b>{stores.map(nodeName).join(', ')}</b>}
-          {leads}
+          <span data-names={names}>{leads}</span>
         </p>
       </div>
     </div>

@@ -167,7 +167,7 @@ export function Heading(props: { left: number; title: string; under?: string | u
 
 /** A picture that flows like a page. It gets denser where there is little room, and scrolls if it still does not fit. */
 export function Board(props: PictureProps & { name: string; children: ReactNode }) {
-  const small = props.width < 700 || props.height < 600;
+  const small = props.width < 700 || props.height < 560;
   return (
     <div
       className="board"

@@ -19,7 +19,7 @@ const STATES = {
 export function SplitsView(props: PictureProps) {
   const model = useModel(splitsOf);
   const { regions, more, limit, holders } = model;
-  const short = props.width < 800 || props.height < 600;
+  const short = props.width < 800 || props.height < 560;
   return (
     <Board {...props} name="Regions and their sizes">
       <div className="splits" style={{ '--regions': Math.max(1, regions.length) } as CSSProperties}>

@@ -101,11 +101,16 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
 
 function verdictOf(world: World, exchange: Exchange | undefined, isOpen: boolean): string {
   if (exchange === undefined) return t('Your program has sent no request yet.');
-  const asked = { rpc: exchange.rpc, node: nodeName(exchange.to) };
-  if (isOpen) return t('Your program is waiting for {node} to answer {rpc}.', asked);
+  const { rpc } = exchange;
+  const node = nodeName(exchange.to);
+  if (isOpen) return t('Your program is waiting for {node} to answer {rpc}.', { node, rpc });
   return exchange.answer === null
-    ? t('{node} did not answer {rpc}.', asked)
-    : t('{node} answered {rpc}: {answer}.', { ...asked, answer: answerWords(world, exchange) });
+    ? t('{node} did not answer {rpc}.', { node, rpc })
+    : t('{node} answered {rpc} with “{answer}”.', {
+        node,
+        rpc,
+        answer: answerWords(world, exchange),
+      });
 }
 
 function centerWords(world: World, now: Micros, region: RegionId) {

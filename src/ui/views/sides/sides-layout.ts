@@ -43,8 +43,13 @@ interface Fold {
 }
 
 const TIGHT: Fold = { head: 60, client: 32, store: 46, space: 6, callout: 0 };
-const FOLDS: readonly Fold[] = [
+/** These have room for a list of what each side can do. */
+const ROOMY: readonly Fold[] = [
   { head: 176, client: 72, store: 132, space: 12, callout: 62 },
+  { head: 160, client: 68, store: 124, space: 10, callout: 62 },
+];
+const FOLDS: readonly Fold[] = [
+  ...ROOMY,
   { head: 84, client: 62, store: 104, space: 10, callout: 50 },
   { head: 68, client: 34, store: 104, space: 8, callout: 44 },
   { head: 68, client: 34, store: 58, space: 8, callout: 44 },
@@ -78,7 +83,7 @@ function beside(sides: readonly SideNodes[], width: number, height: number): Pla
   const gap = width < 800 ? 64 : 92;
   const card = Math.min(328, (width - gap) / 2 - (width < 800 ? 40 : 60));
   const apart = Math.min(58, (width - gap) / 2 - card - (width < 800 ? 30 : 40));
-  const isRoomy = fold === FOLDS[0];
+  const isRoomy = ROOMY.includes(fold);
   const boxes = new Map<string, Box>();
   const places = sides.map((side, i): SidePlace => {
     const x = i === 0 ? (width - gap) / 2 - apart - card : (width + gap) / 2 + apart;
@@ -100,8 +105,8 @@ function beside(sides: readonly SideNodes[], width: number, height: number): Pla
     return {
       x,
       width: card,
-      titleY: isRoomy ? 62 : fold.head - 38,
-      listY: isRoomy ? 94 : fold.head - 14,
+      titleY: fold.head - (isRoomy ? 114 : 38),
+      listY: fold.head - (isRoomy ? 82 : 14),
       indexY: storesY(fold) - 9,
       calloutY: fold.callout === 0 ? null : end + (isRoomy ? 44 : 26),
       wireX: i === 0 ? x - 22 : x + card + 22,

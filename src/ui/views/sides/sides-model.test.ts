@@ -4,8 +4,13 @@ import { isTornInTwo } from '../../../projections/cluster/region-map.ts';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { layoutSides } from './sides-layout.ts';
 import { sidesModel } from './sides-model.ts';
+import { sidesVerdict } from './sides-verdict.ts';
 
 const sidesOf = (lab: Lab) => sidesModel(lab.world, lab.conductor.now, 1).sides;
+const verdictOf = (lab: Lab): string =>
+  sidesVerdict(lab.world, lab.conductor.now, 1)
+    .parts.map(({ text }) => text)
+    .join('');
 
 test('each side has its clients, its own entries and its own fate, and healing replaces the minority’s write', async () => {
   const lab = await labOf(4, { stores: 5, clients: 2 });
@@ -17,6 +22,7 @@ test('each side has its clients, its own entries and its own fate, and healing r
     'wait 500ms',
     'partition s1,s2,c1|s3,s4,s5,c2,pd1',
   ]);
+  expect(verdictOf(lab)).toBe('The leader, S1, has 2 of 5 stores on its side.');
   expect(sidesOf(lab)[0]?.abilities.at(-1)?.long).toBe('Can read until the lease ends');
   await runAll(lab, [
     'set-timer s3 1300ms s4 1900ms s5 1900ms',
@@ -45,7 +51,9 @@ test('each side has its clients, its own entries and its own fate, and healing r
       callout: { title: 'ann = 3 is committed' },
     },
   ]);
+  expect(verdictOf(lab)).toBe('The leader, S3, has 3 of 5 stores on its side.');
   await runAll(lab, ['heal', 'wait 1s']);
+  expect(verdictOf(lab)).toBe('S3 is the leader, and all 5 logs agree.');
   expect(logs()).toEqual([majority, majority]);
   expect(sidesOf(lab)[0]).toMatchObject({
     verdict: null,

@@ -10,6 +10,9 @@ import { useViewer } from '../../viewer/viewer-store.ts';
 import { useInScene } from '../../world/scene-store.ts';
 import type { WeaveShape } from './weave-shape.ts';
 import { PictureVerdict, useHasVerdict } from '../../viewer/picture-verdict.tsx';
+import { useModel } from '../../world/live.ts';
+import { alarmsOf } from '../../../projections/status/alarms.ts';
+import { weaveSentence } from '../../../projections/status/alarm-words.ts';
 
 interface HeadProps {
   readonly shape: WeaveShape;
@@ -33,7 +36,7 @@ export function WeaveHead({ shape: { regions, stores, sentence }, hasSwitch }: H
   return (
     // A lesson's words take the place of Now, so there the sentence stays with the picture.
     <PictureHead title={title} about={isInScene && !hasVerdict ? sentence : about}>
-      <PictureVerdict verdict={sentence} />
+      {hasVerdict && <WeaveVerdict />}
       {unfocus !== null && <ActionButton look="plain" hint={unfocus.title} action={unfocus} />}
       {hasSwitch && (
         <PictureSwitch
@@ -44,4 +47,12 @@ export function WeaveHead({ shape: { regions, stores, sentence }, hasSwitch }: H
       )}
     </PictureHead>
   );
+}
+
+function WeaveVerdict() {
+  const verdict = useModel(
+    (world, now) => weaveSentence(world, alarmsOf(world, now), { countsReplicas: true }),
+    [],
+  );
+  return <PictureVerdict verdict={verdict} />;
 }
