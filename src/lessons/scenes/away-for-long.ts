@@ -1,6 +1,7 @@
 // A follower was away so long that the leader has deleted the log entries it needs, so it gets a snapshot.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { powerSwitch } from './power-switch.ts';
 
 export const awayForLong = defineScene({
   format: 'loom/1',
@@ -12,6 +13,7 @@ export const awayForLong = defineScene({
     stores: 3,
     config: { 'raftstore.raft-log-gc-threshold': 3, 'raftstore.raft-log-gc-count-limit': 8 },
   },
+  picture: 'logs',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [
     {
@@ -22,7 +24,8 @@ export const awayForLong = defineScene({
       bind: { $leader: "leader('r1')", $last: "peer('s3').lastIndex" },
       expect: ["$leader != 's3'"],
       highlight: ['log:s3'],
-      say: 'Three logs, identical up to entry {{$last}}.',
+      title: 'Three logs are equal.',
+      say: 'Each store has a log of the writes, and the data that results from them. [S3’s log](log:s3) is the same as the others, up to entry {{$last}}.',
     },
     {
       id: 'gone',
@@ -31,8 +34,14 @@ export const awayForLong = defineScene({
       within: '10s',
       bind: { $first: 'peer($leader).firstIndex' },
       expect: ['ops().every(o => o.ok)'],
-      highlight: ['store:s3'],
-      say: 'S3 loses power, and its log ends at entry {{$last}}. Two of three stores are a majority, so writes go on.',
+      highlight: ['store:s3', 'log:s3'],
+      title: 'S3 falls behind.',
+      say: '[S3](store:s3) loses power, and [its log](log:s3) ends at entry {{$last}}. Two of three stores are a majority, so writes go on.',
+      try: {
+        say: 'Switch S3 back on. Where does it get the writes that it missed?',
+        handles: [powerSwitch('s3', 'off')],
+        do: ["wait until {peer('s3').persisted == region('r1').lastIndex} within 1s"],
+      },
     },
     {
       id: 'more',
@@ -40,8 +49,9 @@ export const awayForLong = defineScene({
       until: 'ops().every(o => o.ended) && peer($leader).firstIndex > $last + 1',
       within: '20s',
       bind: { $begins: 'peer($leader).firstIndex' },
-      highlight: ['log:{{$leader}}'],
-      say: 'A log must not grow forever. {{$leader}} has waited for S3 for a while; now it deletes its oldest entries, and its log starts at entry {{$begins}}.',
+      highlight: ['mark:compacted'],
+      title: 'The leader deletes its oldest entries.',
+      say: 'A log must not grow forever. {{$leader}} has waited for S3 for a while, but now it deletes the entries before {{$begins}}: they are [compacted](mark:compacted). The data that they wrote stays.',
     },
     {
       id: 'returns',
@@ -54,7 +64,7 @@ export const awayForLong = defineScene({
             id: 'entries',
             text: 'The missing entries',
             note: 'From PD',
-            why: 'PD has no log entries. The leader sends a copy of the data, which contains whatever the old entries did.',
+            why: 'PD has no log entries. The leader sends a [snapshot](mark:snapshot): a copy of the data, which contains whatever the old entries did.',
           },
         ],
         answer: "messages().some(m => m.kind == 'snapshot') ? 'snapshot' : 'entries'",
@@ -67,9 +77,9 @@ export const awayForLong = defineScene({
         "['s1', 's2'].every(s => peer(s).firstIndex > peer('s3').lastIndex + 1)",
         "peer('s3').lastIndex == $last",
       ],
-      highlight: ['message:snapshot', 'store:s3'],
+      highlight: ['mark:snapshot'],
       title: 'All the data at once.',
-      say: 'S3 is back and needs the entry after {{$last}}. No store has it any longer, so {{$leader}} sends a snapshot of the data instead.',
+      say: 'S3 is back and needs the entry after {{$last}}. No store has it any longer, so {{$leader}} sends a [snapshot](mark:snapshot) instead: a copy of all its data.',
     },
     {
       id: 'installed',
@@ -77,8 +87,9 @@ export const awayForLong = defineScene({
       within: '20s',
       bind: { $to: "peer('s3').applied" },
       expect: ["seen('raft/snapshot-restored', e => e.node == 's3')"],
-      highlight: ['store:s3', 'log:s3'],
-      say: 'S3 has replaced its own log and data with the snapshot, which covers everything up to entry {{$to}}.',
+      highlight: ['mark:snapshot'],
+      title: 'The snapshot replaces S3’s log.',
+      say: 'S3 has replaced its own log and data with the [snapshot](mark:snapshot), which covers everything up to entry {{$to}}.',
     },
     {
       id: 'equal',
@@ -92,7 +103,8 @@ export const awayForLong = defineScene({
         'stores().every(s => peer(s.id).persisted >= $new)',
       ],
       highlight: ['entry:{{$new}}'],
-      say: 'From here on S3 gets log entries again, like any follower. Entry {{$new}} is on all three stores.',
+      title: 'S3 follows the log again.',
+      say: 'From here on S3 gets log entries again, like any follower. [Entry {{$new}}](entry:{{$new}}) is on all three stores.',
     },
   ],
 });

@@ -5,6 +5,7 @@ import { defineScene } from '../../scenes/scene-format.ts';
 const TIMERS = 'set-timer s2 60s s3 60s s4 60s';
 /** Its append messages are held; each of these loses one. */
 const DROP_FROM_S5 = "drop {messages().find(m => m.kind == 'append' && m.from == 's5').id}";
+const WITH_WINNERS = ['terms', 'winners'];
 
 export const figure8 = defineScene({
   format: 'loom/1',
@@ -20,16 +21,20 @@ export const figure8 = defineScene({
       'raftstore.raft-max-size-per-msg': 1,
     },
   },
+  picture: 'logs',
+  show: ['terms'],
   steer: [{ electionTimeout: { s1: '1100ms', s2: '60s', s3: '60s', s4: '60s', s5: '60s' } }],
   script: [
     {
       id: 'equal',
+      do: ['put joe 30', 'put kim 25', 'put bob 70', 'put eve 55'],
       until:
-        "leader('r1') == 's1' && stores().every(s => peer(s.id).applied == region('r1').lastIndex)",
+        "leader('r1') == 's1' && ops().every(o => o.ok) && stores().every(s => peer(s.id).applied == region('r1').lastIndex)",
       within: '10s',
       bind: { $first: "region('r1').term", $same: "region('r1').commit" },
-      highlight: ['store:s1'],
-      say: 'Five stores with identical logs up to entry {{$same}}. S1 is the leader in term {{$first}}.',
+      highlight: ['entry:{{$same}}'],
+      title: 'Five logs agree.',
+      say: 'All five stores have the same log, up to [entry {{$same}}](entry:{{$same}}). Each entry records the term of the leader that created it. S1 is the leader in [term {{$first}}](term:{{$first}}).',
     },
     {
       id: 'only-two',
@@ -39,7 +44,8 @@ export const figure8 = defineScene({
       bind: { $x: "peer('s1').persisted" },
       expect: ["region('r1').commit == $same"],
       highlight: ['entry:{{$x}}'],
-      say: 'The network is cut. c1 writes ann: entry {{$x}} of term {{$first}} reaches only S2. Next, S1 will lose power.',
+      title: 'A write reaches only two disks.',
+      say: 'The network cuts off S3, S4 and S5. A client writes ann = 1, and [entry {{$x}}](entry:{{$x}}) reaches only S1 and S2. Two of five are not a majority, so the client waits.',
     },
     {
       id: 'another',
@@ -52,15 +58,17 @@ export const figure8 = defineScene({
         "['s3', 's4'].every(s => peer(s).vote == 's5' && peer(s).lastIndex == $same)",
       ],
       highlight: ['store:s5', 'entry:s5/{{$x}}'],
-      say: 'S5 wins term {{$second}} with the votes of S3 and S4. Its first entry is number {{$x}} as well, but only in its own log, because we hold its messages.',
+      title: 'A second leader uses the same index.',
+      say: 'S1 loses power, and [S5](store:s5) wins [term {{$second}}](term:{{$second}}) with the votes of S3 and S4. It never saw ann, so its empty first entry is [another entry {{$x}}](entry:s5/{{$x}}). We hold back its copies.',
     },
     {
       id: 'back',
       do: ['kill s5', DROP_FROM_S5, DROP_FROM_S5, 'heal', 'restart s1'],
       until: "count('raftstore/store-started', e => e.node == 's1') == 2",
       within: '5s',
-      highlight: ['store:s1', 'log:s1'],
-      say: 'S5 loses power with that entry on its disk. S1 comes back, and the network heals.',
+      highlight: ['entry:{{$x}}'],
+      title: 'Two entries compete for one place.',
+      say: 'S5 loses power, S1 comes back, and the network heals. The disks now disagree about [entry {{$x}}](entry:{{$x}}): two have the one from [term {{$first}}](term:{{$first}}), and S5 has the one from [term {{$second}}](term:{{$second}}).',
     },
     {
       id: 'leads-again',
@@ -70,19 +78,42 @@ export const figure8 = defineScene({
       bind: { $third: "peer('s1').term" },
       expect: ["entry('s3', 'r1', $x).term == $first", '$third > $second'],
       highlight: ['store:s1', 'entry:{{$x}}'],
-      say: 'S1 is the leader again, now in term {{$third}}. It sends the old entry {{$x}} to S3 and S4.',
+      title: 'S1 leads again and spreads its entry.',
+      say: '[S1](store:s1) is the leader again, now in [term {{$third}}](term:{{$third}}). It copies its old [entry {{$x}}](entry:{{$x}}) to S3 and S4, which are writing it to disk.',
     },
     {
       id: 'on-most',
+      ask: {
+        question: 'In a moment ann = 1 will be on four of five disks. Is it safe then?',
+        options: [
+          {
+            id: 'safe',
+            text: 'Yes',
+            note: 'Four of five are a majority',
+            why: 'Votes go by the last term in a log. [Entry {{$x}}](entry:{{$x}}) is from [term {{$first}}](term:{{$first}}) and S5’s log ends in [term {{$second}}](term:{{$second}}), so [S5 could still win](mark:rival). S1 must first copy an entry from [term {{$third}}](term:{{$third}}) to a majority.',
+          },
+          { id: 'unsafe', text: 'No', note: 'It could still be erased' },
+        ],
+        answer: "region('r1').commit >= $x ? 'safe' : 'unsafe'",
+        rule: 'A leader counts disks only for entries of its own term. A new leader writes an empty one first, which commits the older ones too.',
+      },
       do: ['hold MsgAppend from s1'],
       until: "seen('raft/commit-held', e => e.node == 's1')",
       within: '2s',
+      bind: { $own: "peer('s1').lastIndex" },
       expect: [
         "region('r1').commit == $same",
         "['s1', 's2', 's3', 's4'].every(s => peer(s).persisted >= $x && entry(s, 'r1', $x).term == $first)",
       ],
       highlight: ['entry:{{$x}}'],
-      say: 'Entry {{$x}} is on four of five disks, and S1 knows that three have it. S1 still does not commit it, because it counts disks only for entries of its own term {{$third}}.',
+      show: WITH_WINNERS,
+      title: 'A majority has it, and it is still not safe.',
+      say: '[Entry {{$x}}](entry:{{$x}}) is on four disks, but it is from [term {{$first}}](term:{{$first}}). S5’s log ends in [term {{$second}}](term:{{$second}}), so [S5 could still win](mark:rival) and erase it. S1 must first copy an entry from [term {{$third}}](term:{{$third}}) to a majority.',
+      try: {
+        say: 'Drag entry {{$own}} to two more stores. Can S5 still win?',
+        handles: [{ name: '$to', on: 'copy', values: ['s3', 's4'], label: 'Copy entry {{$own}}' }],
+        do: ['release MsgAppend from s1 to {{$to}}', 'wait 150ms'],
+      },
     },
     {
       id: 'why',
@@ -93,34 +124,21 @@ export const figure8 = defineScene({
         "entry('s5', 'r1', peer('s5').lastIndex).term == $second",
         "['s2', 's3', 's4'].every(s => entry(s, 'r1', peer(s).lastIndex).term == $first)",
       ],
-      highlight: ['entry:s5/{{$x}}'],
-      say: 'Was that too careful? S1 dies and S5 comes back. Its last entry is from term {{$second}}, while the logs of S2, S3 and S4 end in term {{$first}}.',
+      highlight: ['entry:s5/{{$x}}', 'mark:rival'],
+      show: WITH_WINNERS,
+      title: 'The newest last term gets the votes.',
+      say: 'Suppose that S1 dies before it copies entry {{$own}}, and S5 comes back. [S5’s last entry](entry:s5/{{$x}}) is from [term {{$second}}](term:{{$second}}). The logs of S2, S3 and S4 end in [term {{$first}}](term:{{$first}}), so [they would vote for S5](mark:rival).',
     },
     {
       id: 'erased',
-      ask: {
-        question:
-          'Entry {{$x}} is on four of five disks, but S5 has a different entry at that index. Can S5 still become the leader?',
-        options: [
-          {
-            id: 'no',
-            text: 'No',
-            note: 'A majority has entry {{$x}}',
-            why: 'Votes depend on the last term of a log. S5 has the newest one, so the others have to vote for it.',
-          },
-          { id: 'yes', text: 'Yes', note: 'Its last entry is newer' },
-        ],
-        answer: "leader('r1') == 's5' ? 'yes' : 'no'",
-        rule: 'A leader counts disks only for entries of its own term. A new leader writes an empty one first, which commits the older ones too.',
-      },
       do: ['campaign s5', 'campaign s5'],
-      until: "['s2', 's3', 's4'].every(s => entry(s, 'r1', $x).term == $second)",
+      until: "region('r1').commit > $x && ['s2', 's3', 's4'].every(s => peer(s).persisted > $x)",
       within: '5s',
       bind: { $last: "peer('s5').term" },
-      expect: ["leader('r1') == 's5'", '!op(1).ok'],
+      expect: ["leader('r1') == 's5'", "['s2', 's3', 's4'].every(s => entry(s, 'r1', $x).term == $second)", '!op(5).ok'],
       highlight: ['entry:{{$x}}'],
-      title: 'Yes, and it replaces the entry.',
-      say: 'S5 is the leader in term {{$last}} and replaces entry {{$x}} on S2, S3 and S4 with its own. If S1 had committed its entry, an acknowledged write would be lost now.',
+      title: 'S5 wins and erases the write.',
+      say: 'S5 is the leader in [term {{$last}}](term:{{$last}}) and replaces [entry {{$x}}](entry:{{$x}}) on S2, S3 and S4 with its own. S1 was right not to confirm ann = 1: a confirmed write would be lost now.',
     },
   ],
 });

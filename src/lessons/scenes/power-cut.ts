@@ -1,6 +1,9 @@
 // All stores lose power in the middle of a write: what is on disk, and what was only in memory.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { powerSwitch } from './power-switch.ts';
+
+const POWER_CUT = ['kill s1', 'kill s2', 'kill s3'];
 
 export const powerCut = defineScene({
   format: 'loom/1',
@@ -9,6 +12,8 @@ export const powerCut = defineScene({
   minutes: 4,
   seed: 5,
   cluster: { stores: 3 },
+  picture: 'logs',
+  show: ['client'],
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1600ms', s3: '2s' } }],
   script: [
     {
@@ -19,7 +24,8 @@ export const powerCut = defineScene({
       bind: { $leader: "leader('r1')", $term: "region('r1').term", $safe: "region('r1').commit" },
       expect: ['op(1).ok'],
       highlight: ['entry:{{$safe}}', 'client:c1'],
-      say: 'c1 wrote ann: entry {{$safe}} is on every disk, and c1 has its confirmation.',
+      title: 'A confirmed write is on disk.',
+      say: 'The client [c1](client:c1) wrote ann = 43. [Entry {{$safe}}](entry:{{$safe}}) reached the disks first, and only then did the leader confirm it. A disk keeps its data without power. Memory does not.',
     },
     {
       id: 'in-memory',
@@ -28,16 +34,52 @@ export const powerCut = defineScene({
       within: '3s',
       bind: { $new: 'peer($leader).lastIndex' },
       expect: ["messages().some(m => m.kind == 'append')"],
-      highlight: ['entry:{{$leader}}/{{$new}}', 'store:{{$leader}}'],
-      say: 'Now c1 writes bob. {{$leader}} has entry {{$new}} in memory and is already sending it, while its own disk is still writing.',
+      highlight: ['entry:{{$leader}}/{{$new}}'],
+      title: 'A new write starts in memory.',
+      say: 'Now c1 writes bob. {{$leader}} has [entry {{$new}}](entry:{{$new}}) only [in memory](mark:memory), because writing to a disk takes time. The copies for the other stores are still on their way.',
     },
     {
       id: 'dark',
-      do: ['kill s1', 'kill s2', 'kill s3'],
+      ask: {
+        question: 'All three stores lose power right now. Which writes survive?',
+        options: [
+          { id: 'ann', text: 'Only ann' },
+          {
+            id: 'both',
+            text: 'ann and bob',
+            note: 'The leader has both',
+            why: '{{$leader}} had [bob](mark:lost) only in memory, and the copies arrived at stores without power. But c1 never got an answer for bob, so no promise is broken.',
+          },
+          {
+            id: 'none',
+            text: 'Neither',
+            note: 'Every store is down',
+            why: 'Memory is gone, and [bob](mark:lost) with it. But the disks are not: [ann](entry:{{$safe}}) was on disk before c1 got its answer.',
+          },
+        ],
+        answer:
+          "stores().some(s => peer(s.id).persisted >= $new) ? 'both' : stores().some(s => peer(s.id).persisted >= $safe) ? 'ann' : 'none'",
+        rule: 'A client gets its answer only when a majority has the write on disk.',
+      },
+      do: POWER_CUT,
       until: '100ms',
       expect: ['stores().every(s => !s.up)', '!op(2).ok'],
-      highlight: ['store:s1', 'store:s2', 'store:s3'],
-      say: 'Every store loses power. What was only in memory is gone: who was the leader, the messages in flight, entry {{$new}}. The disks keep what was synced.',
+      highlight: ['entry:{{$new}}', 'mark:lost'],
+      title: 'Only ann survives.',
+      say: 'The disks keep [ann](entry:{{$safe}}). But [bob](mark:lost) was only in memory, so it is gone. No promise is broken, because c1 never got an answer for bob.',
+      try: {
+        say: 'Move the power cut later. Is bob ever confirmed before two disks have it?',
+        from: 'dark',
+        handles: [
+          {
+            name: '$after',
+            values: [0, 20, 40, 60, 80, 100, 120, 140, 160],
+            start: 0,
+            label: 'Power cut {{$after}} ms later',
+          },
+        ],
+        do: ['wait {{$after}}ms', ...POWER_CUT, 'wait 100ms'],
+      },
     },
     {
       id: 'read-back',
@@ -51,7 +93,8 @@ export const powerCut = defineScene({
         'stores().every(s => peer(s.id).term == $term)',
       ],
       highlight: ['log:s1', 'log:s2', 'log:s3'],
-      say: 'The stores start from their disks. Each knows its term {{$term}}, its vote and its log up to entry {{$safe}}. None knows a leader, because that is never written to disk.',
+      title: 'The stores restart from their disks.',
+      say: 'The power is back. Each store reads its term, its vote and [its log](log:s1), which ends at entry {{$safe}}. All three are followers, because a disk never records who leads.',
     },
     {
       id: 'elected',
@@ -60,37 +103,24 @@ export const powerCut = defineScene({
       within: '10s',
       bind: { $now: "leader('r1')", $next: "region('r1').term" },
       expect: ['$next > $term'],
-      highlight: ['store:{{$now}}'],
-      say: 'They elect a leader just as they did the first time: {{$now}}, in term {{$next}}.',
+      highlight: ['entry:{{$new}}', 'store:{{$now}}'],
+      title: 'A new leader carries on.',
+      say: '[{{$now}}](store:{{$now}}) wins the election for [term {{$next}}](term:{{$next}}). Like every new leader, it first adds an empty entry. That becomes [entry {{$new}}](entry:{{$new}}), the place that bob would have had.',
     },
     {
       id: 'kept',
-      ask: {
-        question: 'c1 had its answer for ann, but not for bob. What is still there?',
-        options: [
-          { id: 'ann', text: 'ann' },
-          {
-            id: 'both',
-            text: 'ann and bob',
-            why: 'bob was only in the memory of one store. c1 never got an answer, so nothing that was promised is missing.',
-          },
-          {
-            id: 'none',
-            text: 'Nothing',
-            note: 'Every store was down',
-            why: 'Memory is gone, but disks are not. ann was on every disk before c1 got its answer.',
-          },
-        ],
-        answer: "op(3).value != '43' ? 'none' : op(4).value == null ? 'ann' : 'both'",
-        rule: 'A client gets its answer only when a majority has the write on disk.',
-      },
       do: ['get ann', 'get bob'],
       until: 'op(3).ended && op(4).ended',
       within: '10s',
       expect: ["op(3).value == '43'", 'op(4).ok && op(4).value == null', '!op(2).ok'],
       highlight: ['client:c1', 'entry:{{$safe}}'],
-      title: 'ann is there.',
-      say: 'It was acknowledged, so it was on disk. bob is gone, but c1 was never told that it was written.',
+      title: 'What was confirmed is still there.',
+      say: '[c1](client:c1) reads [ann = 43](entry:{{$safe}}), and finds no bob. A write without an answer may or may not survive, so a client has to check.',
+      try: {
+        say: 'Switch the stores off and on, in any order. Can you make a disk lose ann?',
+        handles: ['s1', 's2', 's3'].map((store) => powerSwitch(store, 'on')),
+        do: ['wait 2500ms'],
+      },
     },
   ],
 });

@@ -1,18 +1,35 @@
-// The figure Logs.
+// The figure Logs: each replica's log is a row, so equal entries line up in a column.
 
-import { rich, t } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import type { Figure } from '../kit/figure.ts';
-
-export interface LogsFacts {
-  readonly now: number;
-}
+import { logsFacts, type LogsFacts } from './logs-facts.ts';
+import { termHue } from './logs-labels.ts';
+import { logsText, logsVerdict } from './logs-words.ts';
 
 export const LOGS: Figure<LogsFacts> = {
   title: () => t('Logs'),
-  parts: {},
-  marks: {},
-  handles: {},
-  facts: ({ now }) => ({ now }),
-  verdict: () => ({ parts: rich('Nothing has happened yet.'), hues: [] }),
-  text: () => [],
+  parts: {
+    client: () => t('A row with the client’s writes, and what it has heard about each'),
+    terms: () => t('Three columns, with the term as the largest word in each entry'),
+    winners: () => t('The votes that each log would get in the next election'),
+  },
+  marks: {
+    committed: { hue: 'co', about: () => t('The entries up to the commit index') },
+    majority: { hue: 'ink', about: () => t('The outline around equal entries on a majority of disks') },
+    memory: { hue: 'lo', about: () => t('The entries that are not on disk yet') },
+    lost: { hue: 'fa', about: () => t('The entries that were lost with a store’s memory or disk') },
+    rival: { hue: 'fa', about: () => t('The stores that could win and erase the entry') },
+    votes: { hue: 'el', about: () => t('The votes that each log would get') },
+    compacted: { hue: 'cloth', about: () => t('The entries that a log has deleted') },
+    snapshot: { hue: 're', about: () => t('A snapshot that is on its way or installed') },
+  },
+  handles: {
+    copy: () => t('The leader’s newest entry. The values are the stores that it can be dropped on'),
+    power: () => t('A store’s power switch, as in `power:s1`. The first value is off, and the second is on'),
+  },
+  facts: logsFacts,
+  verdict: logsVerdict,
+  text: logsText,
+  hues: (facts) =>
+    Object.fromEntries(facts.terms.map((term) => [`term:${term}`, termHue(facts, term)])),
 };

@@ -1,9 +1,117 @@
-// Draws the figure Logs.
+// Draws the figure Logs: a row for each replica, and beside the rows whatever the step is about.
 
-import type { LogsFacts } from '../../../../projections/figures/logs/logs-figure.ts';
+import { t } from '../../../../language/translate.ts';
+import type { LogsFacts, Row } from '../../../../projections/figures/logs/logs-facts.ts';
+import { statusLabel } from '../../../../projections/figures/logs/logs-labels.ts';
+import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
-import { Sheet } from '../kit/sheet.tsx';
+import { NameCard, type Named } from '../kit/name-card.tsx';
+import { Sheet, Thing, Title } from '../kit/sheet.tsx';
+import { ClientRow, RowCells } from './log-cells.tsx';
+import { ColumnFrames, CommitBand } from './log-columns.tsx';
+import { CopyHandle, copyOf, DropPlaces, PowerSwitch, type Copy } from './logs-handles.tsx';
+import { boxOver, grown, logsLayout, type Side } from './logs-layout.ts';
+import type { LogsSheet } from './logs-sheet.ts';
+import { LinkBetween } from './marked-link.tsx';
+import { NextWinners } from './next-winners.tsx';
 
-export function LogsDrawing({ room }: DrawingProps<LogsFacts>) {
-  return <Sheet width={room.width} height={room.height} />;
+function lookOf({ status }: Row): Named['look'] {
+  if (status === 'down' || status === 'destroyed') return 'down';
+  if (asksForVotes(status)) return 'candidate';
+  return status === 'leader' ? 'leader' : 'plain';
+}
+
+function LogRow({ sheet, row, at, copy }: { sheet: LogsSheet; row: Row; at: number; copy: Copy | null }) {
+  const { layout, columns, isMarked } = sheet;
+  const [store, log] = [`store:${row.store}`, `log:${row.store}`];
+  const last = columns.findLastIndex(({ from }) => from <= row.last);
+  const band = layout.rows[at];
+  if (band === undefined) return null;
+  return (
+    <>
+      <NameCard
+        name={nodeName(row.store)}
+        status={statusLabel(row)}
+        look={lookOf(row)}
+        refs={[store]}
+        box={{ ...layout.cards, ...band }}
+        narrow={layout.narrow}
+        isMarked={isMarked(store)}
+      />
+      <RowCells sheet={sheet} row={row} at={at} reserved={copy?.column ?? null} />
+      {isMarked(log) && last >= 0 && (
+        <Thing refs={[log]}>
+          <rect
+            className="logs-row-outline"
+            {...grown(boxOver(layout, [0, at], [last, at]), layout.rowGap / 2 - 2)}
+            rx={8}
+          />
+        </Thing>
+      )}
+    </>
+  );
+}
+
+/** Only one thing fits beside the logs, and a handle goes first. */
+function sideOf({ facts, handles, isSecret }: DrawingProps<LogsFacts>, copy: Copy | null): Side | null {
+  if (handles.some(({ place }) => place === 'power')) return 'power';
+  if (copy !== null && copy.home === null) return 'copy';
+  if (facts.link !== null) return 'link';
+  return facts.showsWinners && facts.prospects.length > 0 && !isSecret ? 'winners' : null;
+}
+
+export function LogsDrawing(props: DrawingProps<LogsFacts>) {
+  const { facts, room, narrow, isMarked, isSecret, handles } = props;
+  const { rows, link } = facts;
+  const columns = narrow ? facts.fewColumns : facts.columns;
+  const isAboutSubject = isMarked('mark:majority') || isMarked('mark:lost');
+  const marked = columns.map(
+    ({ from }) =>
+      isMarked(`entry:${from}`) ||
+      rows.some(({ store }) => isMarked(`entry:${store}/${from}`)) ||
+      (isAboutSubject && from === facts.subject?.entry.index),
+  );
+  const held = handles.find(({ place }) => place === 'copy');
+  const copy = held === undefined ? null : copyOf(facts, columns, held);
+  const side = sideOf(props, copy);
+  const hasClient = facts.writes !== null;
+  const layout = logsLayout({ room, narrow, rows: rows.length, marked, side, hasClient });
+  const sheet = { facts, columns, marked, layout, isMarked, isSecret };
+  const controls = (
+    <>
+      {copy !== null && <CopyHandle sheet={sheet} copy={copy} />}
+      {handles.map(
+        (each) => each.place === 'power' && <PowerSwitch key={each.name} sheet={sheet} held={each} />,
+      )}
+    </>
+  );
+  return (
+    <Sheet width={layout.width} height={layout.height} controls={controls}>
+      {layout.title !== null && (
+        <Title
+          x={layout.cards.x}
+          y={layout.title}
+          width={layout.side.x - layout.cards.x}
+          size={20}
+          about={
+            facts.terms.length > 1
+              ? t('the stronger the color, the newer the term')
+              : t('one row for each store, with the newest entry at the right')
+          }
+        >
+          {t('Logs')}
+        </Title>
+      )}
+      <CommitBand sheet={sheet} />
+      <ColumnFrames sheet={sheet} />
+      {rows.map((row, at) => (
+        <LogRow key={row.store} sheet={sheet} row={row} at={at} copy={copy} />
+      ))}
+      <ClientRow sheet={sheet} />
+      {copy !== null && <DropPlaces sheet={sheet} copy={copy} />}
+      {side === 'winners' && <NextWinners sheet={sheet} />}
+      {side === 'link' && link !== null && <LinkBetween sheet={sheet} link={link} />}
+    </Sheet>
+  );
 }

@@ -1,0 +1,67 @@
+// The few words that fit in the cells, cards and footers of the figure Logs.
+
+import { byType, type ByType } from '../../../base/by-type.ts';
+import { t } from '../../../language/translate.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { standingWord } from '../../raft/replica-words.ts';
+import { writeWords } from '../../recovery/recovery-words.ts';
+import { shown } from '../../state/format.ts';
+import type { Hue } from '../kit/figure.ts';
+import type { ClientWrite } from './client-writes.ts';
+import type { Fate } from './entry-fate.ts';
+import type { LogsFacts, Row } from './logs-facts.ts';
+import type { Entry } from './replica-logs.ts';
+
+const CONTENTS: ByType<EntryContent, string, []> = {
+  empty: () => t('empty'),
+  put: ({ key, value }) => writeWords(key, value),
+  delete: ({ key }) => t('delete {keys}', { keys: shown(key) }),
+  cas: ({ key }) => t('swap {key}', { key: shown(key) }),
+  batch: ({ writes }) =>
+    t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
+  'delete-range': () => t('delete a range'),
+  txn: ({ does }) => does,
+  admin: ({ command }) =>
+    command.startsWith('ChangePeer') ? t('members') : command === 'CompactLog' ? t('compact') : command,
+};
+
+export const contentLabel = ({ content }: Entry): string => byType(CONTENTS, content);
+
+/** In a sentence a put goes by what it writes, and any other entry by its index. */
+export const entryName = (entry: Entry): string =>
+  entry.content.type === 'put' ? contentLabel(entry) : t('entry {index}', { index: entry.index });
+
+export function statusLabel({ status }: Row): string {
+  if (status === 'destroyed') return t('no disk');
+  if (status === 'cut-off') return t('cut off');
+  if (status === 'slow-link') return t('slow link');
+  return standingWord(status === 'pre-candidate' ? 'candidate' : status);
+}
+
+const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
+  waiting: () => t('waiting'),
+  confirmed: () => t('confirmed'),
+  failed: () => t('failed'),
+  unknown: () => t('no answer'),
+};
+
+export const heardLabel = ({ heard }: ClientWrite): string => HEARD[heard]();
+
+const NOTES: Readonly<Record<Fate['kind'], (needed: number) => string>> = {
+  committed: () => t('committed'),
+  lost: () => t('lost'),
+  replaced: () => t('replaced'),
+  'old-term': () => t('but from an old term'),
+  uncounted: () => t('not counted yet'),
+  minority: (needed) => t('needs {needed} to commit', { needed }),
+  memory: () => t('only in memory'),
+  gone: () => t('gone'),
+};
+
+export const fateLabel = ({ kind }: Fate, needed: number): string => NOTES[kind](needed);
+
+const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
+
+/** The three newest terms get the violets. The oldest of them is the palest, so a new term leaves the others as they are. */
+export const termHue = ({ terms }: LogsFacts, term: number | null): Hue =>
+  TERM_HUES[terms.slice(0, TERM_HUES.length).toReversed().indexOf(term ?? -1)] ?? 'cloth';

@@ -1,0 +1,158 @@
+// The figure Logs in sentences: its verdict, and its text form.
+
+import { rich, t, type Part } from '../../../language/translate.ts';
+import { duration, entriesWord, listed, nodeName, nodeNames, series } from '../../state/format.ts';
+import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Fate } from './entry-fate.ts';
+import type { Cell, Column } from './logs-columns.ts';
+import { rivalsIn, type LogsFacts, type Row } from './logs-facts.ts';
+import { contentLabel, entryName, heardLabel, statusLabel } from './logs-labels.ts';
+import type { Prospect } from './next-winners.ts';
+
+const said = (hue: Hue, parts: readonly Part[]): Verdict => ({ parts, hues: [hue] });
+
+/** A sentence never begins with the entry's name, because a key keeps its small letter. */
+function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate): Verdict {
+  const write = entryName(entry);
+  const count = disks.length;
+  switch (kind) {
+    case 'committed':
+      return said(
+        'co',
+        rich(
+          '{count} of {voters} {voters, plural, one {disk} other {disks}} {count, plural, one {has} other {have}} {write}, and it is <strong>committed</strong>.',
+          { count, voters, write },
+        ),
+      );
+    case 'lost':
+      return said('fa', rich('Although {write} was committed, <strong>it is lost</strong>.', { write }));
+    case 'replaced':
+      return said(
+        'fa',
+        rich('Another entry {index} is committed, so <strong>{write} is gone</strong> for good.', {
+          index: entry.index,
+          write,
+        }),
+      );
+    case 'old-term':
+    case 'uncounted':
+      return said(
+        'lo',
+        rich('A majority has {write}, but <strong>no leader has committed it</strong>.', { write }),
+      );
+    case 'minority':
+      return said(
+        'lo',
+        rich(
+          'Only {count, plural, one {# disk has} other {# disks have}} {write}. <strong>It takes {needed}</strong> to commit it.',
+          { count, write, needed },
+        ),
+      );
+    case 'memory':
+      return said('lo', rich('So far {write} is <strong>only in memory</strong>.', { write }));
+    case 'gone':
+      return said('fa', rich('No disk has {write}, so <strong>it is gone</strong>.', { write }));
+  }
+}
+
+function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null {
+  const write = entryName(entry);
+  const rivals = listed(rivalsIn(facts).map(nodeName), 'or');
+  const { leader, prospects } = facts;
+  if (rivals === '')
+    return kind === 'committed' && prospects.some(({ wins }) => wins)
+      ? said('co', rich('Every store that could win has {write}, so <strong>it is safe</strong>.', { write }))
+      : null;
+  const isKeptByLeader = prospects.some(({ store, keeps }) => store === leader && keeps);
+  if (kind === 'old-term' && leader !== null && isKeptByLeader)
+    return said(
+      'fa',
+      rich('{rivals} could <strong>erase {write}</strong>, so {leader} has not committed it.', {
+        rivals,
+        write,
+        leader: nodeName(leader),
+      }),
+    );
+  return said('fa', rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }));
+}
+
+function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
+  const name = nodeName(store);
+  if (snapshot === 'coming')
+    return said('re', rich('<strong>A snapshot</strong> is on its way to {name}.', { name }));
+  if (last === 0)
+    return said('lo', rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }));
+  return said(
+    'lo',
+    rich('{name} needs entry {index}, and <strong>the leader no longer has it</strong>.', {
+      name,
+      index: last + 1,
+    }),
+  );
+}
+
+export function logsVerdict(facts: LogsFacts): Verdict {
+  const { subject, rows, showsWinners, commit } = facts;
+  if (subject?.kind === 'lost') return fateVerdict(facts, subject);
+  const behind = rows.find(({ snapshot }) => snapshot !== null);
+  if (behind !== undefined) return snapshotVerdict(behind);
+  if (subject !== null)
+    return (showsWinners ? winnersVerdict(facts, subject) : null) ?? fateVerdict(facts, subject);
+  if (facts.columns.length === 0) return said('ink', rich('No log has an entry yet.'));
+  return said('co', rich('Everything up to entry {commit} is <strong>committed</strong>.', { commit }));
+}
+
+function cellText(cell: Cell, { from, to }: Column): string {
+  const entries = entriesWord(from, to);
+  if (cell.kind === 'compacted') return t('{entries} compacted', { entries });
+  if (cell.kind === 'several') return t('{count} of {entries}', { count: cell.count, entries });
+  const { kind, entry } = cell;
+  return t(
+    '{entries} of term {term} ({content}, {kind, select, disk {on disk} memory {only in memory} gone {lost from memory} coming {on its way} held {held on its way} other {lost with the disk}})',
+    { entries, term: entry.term, content: contentLabel(entry), kind },
+  );
+}
+
+function rowText({ columns }: LogsFacts, row: Row, at: number): string {
+  const cells = columns.flatMap((column) => {
+    const cell = column.cells[at] ?? null;
+    return cell === null ? [] : [cellText(cell, column)];
+  });
+  const [store, status] = [nodeName(row.store), statusLabel(row)];
+  return cells.length === 0
+    ? t('{store} ({status}) has none of the entries shown.', { store, status })
+    : t('{store} ({status}): {cells}.', { store, status, cells: series(cells) });
+}
+
+const prospectText = ({ store, votes, wins }: Prospect): string =>
+  t(
+    '{store} would get {count, plural, one {the vote} other {the votes}} of {voters}, so it {wins, select, true {could} other {could not}} win.',
+    { store: nodeName(store), count: votes.length, voters: nodeNames(votes), wins },
+  );
+
+function linkText({ link }: LogsFacts): string[] {
+  if (link === null) return [];
+  const [from, to] = [nodeName(link.from), nodeName(link.to)];
+  return [
+    link.isCut
+      ? t('The link from {from} to {to} is cut.', { from, to })
+      : t('A message from {from} to {to} takes {time}.', { from, to, time: duration(link.latency) }),
+  ];
+}
+
+export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
+  const { rows, columns, commit, writes, prospects, showsWinners } = facts;
+  return [
+    ...rows.map((row, at) => rowText(facts, row, at)),
+    ...(columns.length > 0 ? [t('The commit index is {commit}.', { commit })] : []),
+    ...linkText(facts),
+    ...(writes ?? []).toReversed().map((write) =>
+      t('{client} sent {write}: {heard}.', {
+        client: nodeName(write.client),
+        write: entryName(write.entry),
+        heard: heardLabel(write),
+      }),
+    ),
+    ...(showsWinners && !isSecret ? prospects.map(prospectText) : []),
+  ];
+}

@@ -1,0 +1,146 @@
+// What the figure Logs says about its columns: their indexes, the commit point, the majority, and the count of disks.
+
+import { t } from '../../../../language/translate.ts';
+import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Fate } from '../../../../projections/figures/logs/entry-fate.ts';
+import { entryName, fateLabel } from '../../../../projections/figures/logs/logs-labels.ts';
+import type { Box } from '../../../kit/geometry.ts';
+import { textWidth } from '../../../kit/text-width.ts';
+import { leastType } from '../kit/drawing.ts';
+import { Label, Thing, Tile } from '../kit/sheet.tsx';
+import { boxOver, fitted, grown, runsOf } from './logs-layout.ts';
+import type { LogsSheet } from './logs-sheet.ts';
+
+function Tab({ box, hue, size, children }: { box: Box; hue: Hue; size: number; children: string }) {
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  return (
+    <>
+      <Tile {...box} hue={hue} look="solid" radius={4} />
+      <Label x={x} y={y} size={size} weight={600} anchor="middle" hue={hue} ink="on">
+        {children}
+      </Label>
+    </>
+  );
+}
+
+export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
+  const { facts, columns, layout } = sheet;
+  const last = columns.findLastIndex(({ to }) => to <= facts.commit);
+  if (last < 0) return null;
+  const { tab, foot, gap, narrow } = layout;
+  const { x, width } = grown(boxOver(layout, [0, 0], [last, 0]), gap / 2);
+  const bottom = foot.y + foot.height;
+  const words = t('Committed');
+  const size = leastType(narrow) + Number(!narrow);
+  const tabWidth = Math.max(width, textWidth(words, size, true) + 10);
+  return (
+    <Thing refs={['mark:committed']}>
+      <Tile x={x} y={tab.y} width={width} height={bottom - tab.y} hue="co" look="wash" />
+      <line className="logs-commit-line" x1={x + width - 1} x2={x + width - 1} y1={tab.y + 3} y2={bottom} />
+      <Tab box={{ ...tab, x: x + width - tabWidth, width: tabWidth }} hue="co" size={size}>
+        {words}
+      </Tab>
+    </Thing>
+  );
+}
+
+function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate }) {
+  const { facts, layout, isSecret } = sheet;
+  const { narrow, rowGap, gap } = layout;
+  const runs = runsOf(facts.rows.map(({ store }) => fate.disks.includes(store)));
+  const boxes = runs.map(([top, bottom]) =>
+    grown(boxOver(layout, [at, top], [at, bottom]), gap * 0.3 + 0.5, rowGap / 2),
+  );
+  const [first] = boxes;
+  const words = t('a majority');
+  const size = leastType(narrow);
+  const width = textWidth(words, size, true) + (narrow ? 8 : 20);
+  const height = Math.min(size + 8, (layout.rows[0]?.y ?? 0) - layout.heading - (narrow ? 14 : 17));
+  return (
+    <Thing refs={['mark:majority']}>
+      {boxes.map((box) => (
+        <rect key={box.y} className="logs-majority-outline" {...box} rx={9} />
+      ))}
+      {first !== undefined && runs[0]?.[0] === 0 && !isSecret && height >= size + 2 && (
+        <Tab
+          box={{ x: first.x + (first.width - width) / 2, y: first.y + rowGap / 2 - 2 - height, width, height }}
+          hue="ink"
+          size={size}
+        >
+          {words}
+        </Tab>
+      )}
+    </Thing>
+  );
+}
+
+function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate }) {
+  const { facts, layout, marked, isSecret } = sheet;
+  const { narrow, foot, gap } = layout;
+  const box = boxOver(layout, [at, 0]);
+  const [x, room] = [box.x + box.width / 2, box.width + gap - 6];
+  const count = fate.disks.length;
+  const counts = [
+    t('on {count, plural, =0 {no disk} one {# disk} other {# disks}}', { count }),
+    t('{count, plural, one {# disk} other {# disks}}', { count }),
+  ];
+  const most = (narrow ? 13 : 17) + (marked[at] === true ? 4 : 0);
+  const disks = fitted(counts, most, room, narrow);
+  const { subject } = facts;
+  // After a recovery no row has the lost write anymore, so the footer names it.
+  const lost = subject?.kind === 'lost' && subject.entry.index === fate.entry.index ? subject : null;
+  const words = lost
+    ? [t('{write} is lost', { write: entryName(lost.entry) }), fateLabel(lost, facts.needed)]
+    : [fateLabel(fate, facts.needed), ''];
+  const note = fitted(words, 15, room, narrow);
+  const hue = lost ? 'fa' : fate.kind === 'committed' ? 'co' : 'cloth';
+  return (
+    <>
+      <Label x={x} y={foot.y + (narrow ? 12 : 14)} size={disks.size} weight={600} anchor="middle">
+        {disks.text}
+      </Label>
+      {!narrow && !isSecret && note.text !== '' && (
+        <Label
+          x={x}
+          y={foot.y + 38}
+          size={note.size}
+          weight={hue === 'cloth' ? 400 : 600}
+          anchor="middle"
+          hue={hue}
+          ink="hue"
+        >
+          {note.text}
+        </Label>
+      )}
+    </>
+  );
+}
+
+export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
+  const { facts, columns, marked, layout } = sheet;
+  const { narrow, gap } = layout;
+  return columns.map(({ from, to, fate }, at) => {
+    const box = boxOver(layout, [at, 0]);
+    const names =
+      from === to
+        ? [t('Entry {index}', { index: from }), `${from}`]
+        : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
+    const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
+    const { text, size } = fitted(names, most, box.width + gap - 8, narrow);
+    // An outline around every committed entry would single out none.
+    const isInQuestion =
+      marked[at] === true ||
+      (from === facts.subject?.entry.index && fate?.disks.length !== facts.voters);
+    return (
+      <g key={from}>
+        <Thing refs={[`entry:${from}`]}>
+          <Label x={box.x + box.width / 2} y={layout.heading} size={size} weight={600} anchor="middle">
+            {text}
+          </Label>
+        </Thing>
+        {fate?.hasMajority === true && isInQuestion && <Majority sheet={sheet} at={at} fate={fate} />}
+        {fate !== null && <Foot sheet={sheet} at={at} fate={fate} />}
+      </g>
+    );
+  });
+}

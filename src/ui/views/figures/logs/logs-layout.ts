@@ -1,0 +1,152 @@
+// Where the rows, the columns and the side panel of the figure Logs go in a given room.
+
+import { cumsum, scaleBand, sum } from 'd3';
+import type { Box } from '../../../kit/geometry.ts';
+import { clippedTo, textWidth } from '../../../kit/text-width.ts';
+import type { Size } from '../../../kit/use-size.ts';
+import { leastType } from '../kit/drawing.ts';
+
+/** What stands to the right of the logs. */
+export type Side = 'winners' | 'link' | 'power' | 'copy';
+
+export interface LogsNeeds {
+  readonly room: Size;
+  readonly narrow: boolean;
+  readonly rows: number;
+  /** There is one for each column. A marked column is wider than the others. */
+  readonly marked: readonly boolean[];
+  readonly side: Side | null;
+  readonly hasClient: boolean;
+}
+
+interface Span {
+  readonly x: number;
+  readonly width: number;
+}
+
+interface Band {
+  readonly y: number;
+  readonly height: number;
+}
+
+export interface LogsLayout extends Size {
+  readonly narrow: boolean;
+  /** The middle of the title, or null if the room is too low for one. */
+  readonly title: number | null;
+  /** The tab of the commit point. The headings and the tab of the majority follow below it. */
+  readonly tab: Band;
+  readonly heading: number;
+  readonly rows: readonly Band[];
+  readonly foot: Band;
+  readonly client: Band;
+  readonly cards: Span;
+  readonly columns: readonly Span[];
+  readonly side: Span;
+  /** The space between two rows, and between two columns. */
+  readonly rowGap: number;
+  readonly gap: number;
+}
+
+const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number, wide: number]>> = {
+  winners: [78, 120, 226],
+  link: [84, 110, 170],
+  power: [88, 100, 130],
+  copy: [78, 90, 170],
+};
+
+/** Below this width a narrow figure is on a phone. */
+const PHONE = 480;
+const MARKED = 1.3;
+
+function across({ room, narrow, marked, side }: LogsNeeds) {
+  const grade = narrow ? Number(room.width >= PHONE) : 2;
+  const gap = [8, 12, 22][grade] ?? 0;
+  const edge = narrow ? 4 : 6;
+  const cardWidth = [side === null ? 62 : 56, 72, 106][grade] ?? 0;
+  const sideWidth = side === null ? 0 : (SIDE_WIDTHS[side][grade] ?? 0);
+  const weights = marked.map((isMarked) => (isMarked ? MARKED - (narrow ? 0.1 : 0) : 1));
+  const fixed = 2 * edge + cardWidth + gap * (weights.length + (side === null ? 0.5 : 1)) + sideWidth;
+  const unit = Math.min(narrow ? 120 : 190, (room.width - fixed) / Math.max(1, sum(weights)));
+  const x = edge + (room.width - fixed - unit * sum(weights)) / 2;
+  const ends = cumsum(weights, (weight) => weight * unit + gap);
+  const columns = weights.map((weight, i) => ({
+    x: x + cardWidth + gap + (ends[i - 1] ?? 0),
+    width: weight * unit,
+  }));
+  return {
+    gap,
+    cards: { x, width: cardWidth },
+    columns,
+    side: { x: x + cardWidth + gap + (ends.at(-1) ?? 0), width: sideWidth },
+  };
+}
+
+function down({ room, narrow, rows, hasClient }: LogsNeeds) {
+  const isLow = narrow || room.height < 300 + 44 * rows;
+  const title = isLow ? 0 : 40;
+  const [tab, heading, tag] = isLow ? [20, 28, 16] : [28, 36, 22];
+  const foot = narrow ? 28 : 54;
+  const client = hasClient ? (isLow ? 50 : 70) : 0;
+  const fixed = title + tab + heading + tag + foot + client + 4;
+  const pitch = Math.max(36, Math.min(narrow ? 80 : 124, (room.height - fixed) / Math.max(1, rows)));
+  const height = Math.max(room.height, Math.floor(fixed + pitch * rows));
+  const y = (height - fixed - pitch * rows) / 2;
+  const rowGap = narrow || pitch < 64 ? 8 : 14;
+  const top = y + title + tab + heading + tag;
+  const band = scaleBand<number>(Array(rows).keys(), [top, top + pitch * rows]);
+  const bottom = top + pitch * rows;
+  return {
+    height,
+    rowGap,
+    title: isLow ? null : y + 14,
+    tab: { y: y + title, height: tab },
+    heading: y + title + tab + heading / 2,
+    rows: band.domain().map((row) => ({ y: band(row) ?? 0, height: pitch - rowGap })),
+    foot: { y: bottom, height: foot },
+    client: { y: bottom + foot + 8, height: Math.max(0, client - 8) },
+  };
+}
+
+export const logsLayout = (needs: LogsNeeds): LogsLayout => ({
+  width: needs.room.width,
+  narrow: needs.narrow,
+  ...across(needs),
+  ...down(needs),
+});
+
+/** The box from one column and row to another, both included. */
+export function boxOver(
+  { columns, rows }: LogsLayout,
+  [left, top]: readonly [column: number, row: number],
+  [right, bottom]: readonly [column: number, row: number] = [left, top],
+): Box {
+  const [a, b, c, d] = [columns[left], columns[right], rows[top], rows[bottom]];
+  if (a === undefined || b === undefined || c === undefined || d === undefined)
+    return { x: 0, y: 0, width: 0, height: 0 };
+  return { x: a.x, y: c.y, width: b.x + b.width - a.x, height: d.y + d.height - c.y };
+}
+
+export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx): Box => ({
+  x: x - dx,
+  y: y - dy,
+  width: width + 2 * dx,
+  height: height + 2 * dy,
+});
+
+/** The first wording that fits, in the largest type up to `most`. If none fits, the last is cut short. */
+export function fitted(wordings: readonly string[], most: number, room: number, narrow: boolean) {
+  const least = leastType(narrow);
+  const text = wordings.find((each) => textWidth(each, least, true) <= room);
+  if (text === undefined)
+    return { text: clippedTo(wordings.at(-1) ?? '', least, room, true), size: least };
+  return { text, size: Math.max(least, Math.floor(Math.min(most, room / textWidth(text, 1, true)))) };
+}
+
+/** The first and the last place of each unbroken run of true values. */
+export function runsOf(flags: readonly boolean[]): (readonly [number, number])[] {
+  return flags.flatMap((flag, first) => {
+    if (!flag || flags[first - 1] === true) return [];
+    const after = flags.indexOf(false, first);
+    return [[first, (after < 0 ? flags.length : after) - 1] as const];
+  });
+}

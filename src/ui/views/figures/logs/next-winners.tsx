@@ -1,0 +1,117 @@
+// “Who could win next?”: beside each log, the votes that it would get and what it would do to the entry in question.
+
+import { range } from 'd3';
+import { t } from '../../../../language/translate.ts';
+import { rivalsIn } from '../../../../projections/figures/logs/logs-facts.ts';
+import { entryName } from '../../../../projections/figures/logs/logs-labels.ts';
+import type { Prospect } from '../../../../projections/figures/logs/next-winners.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
+import type { Box } from '../../../kit/geometry.ts';
+import { leastType } from '../kit/drawing.ts';
+import { Ballot, Label, Thing, Tile } from '../kit/sheet.tsx';
+import { fitted, grown } from './logs-layout.ts';
+import type { LogsSheet } from './logs-sheet.ts';
+
+/** The ballots of all rows line up, with a wider gap where a majority is reached. */
+function ballotsOf({ facts: { voters, needed }, layout: { side, narrow } }: LogsSheet) {
+  const [pad, gap, divide] = narrow ? [4, 2, 4] : [10, 4, 6];
+  const pitch = Math.min(narrow ? 22 : 48, (side.width - 2 * pad - divide + gap) / voters);
+  const xOf = (i: number): number => side.x + pad + i * pitch + (i < needed ? 0 : divide);
+  return { pad, xOf, width: pitch - gap, line: xOf(needed) - (gap + divide) / 2 };
+}
+
+function outcomeWords({ facts }: LogsSheet, { store, votes, wins, keeps }: Prospect): string[] {
+  const { subject, voters } = facts;
+  const [name, count] = [nodeName(store), votes.length];
+  if (!wins) return [t('{name} cannot win', { name }), t('No, {count} of {voters}', { count, voters }), t('No')];
+  const short = [t('Yes, {count} of {voters}', { count, voters }), t('Yes')];
+  if (subject === null || (!keeps && !rivalsIn(facts).includes(store)))
+    return [t('{name} could win', { name }), ...short];
+  const write = entryName(subject.entry);
+  return [
+    keeps
+      ? t('{name} would keep {write}', { name, write })
+      : t('{name} would erase {write}', { name, write }),
+    ...short,
+  ];
+}
+
+function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect; box: Box }) {
+  const { facts, layout, isMarked } = sheet;
+  const { narrow } = layout;
+  const least = leastType(narrow);
+  const { pad, xOf, width, line } = ballotsOf(sheet);
+  const isRival = rivalsIn(facts).includes(prospect.store);
+  const hasWords = box.height >= least + 22;
+  const height = Math.min(narrow ? 14 : 30, box.height - (hasWords ? least + 12 : 6));
+  const hasNames = !narrow && width >= 26 && height >= 20;
+  const y = box.y + (box.height - height - (hasWords ? least + 7 : 0)) / 2;
+  const wordings = outcomeWords(sheet, prospect).slice(Number(narrow));
+  const words = fitted(wordings, least + (isRival ? 3 : 0), box.width - pad - 3, narrow);
+  return (
+    <Thing refs={isRival ? ['mark:rival', 'mark:votes'] : ['mark:votes']}>
+      {isRival && (
+        <Tile {...grown(box, 0, 2)} hue="fa" look="soft" radius={7} isMarked={isMarked('mark:rival')} />
+      )}
+      {range(facts.voters).map((i) => {
+        const voter = prospect.votes[i];
+        const place = { x: xOf(i), y, width, height };
+        if (voter !== undefined && !hasNames)
+          return <Tile key={i} {...place} hue="el" look="solid" radius={2} />;
+        return (
+          <Ballot key={i} {...place} state={voter === undefined ? 'missing' : 'given'} size={least}>
+            {voter && nodeName(voter)}
+          </Ballot>
+        );
+      })}
+      <line className="logs-votes-line" x1={line} x2={line} y1={y - 3} y2={y + height + 3} />
+      {hasWords && (
+        <Label
+          x={box.x + pad}
+          y={y + height + least / 2 + 7}
+          size={words.size}
+          weight={isRival ? 600 : 400}
+          hue={isRival ? 'fa' : 'cloth'}
+          ink="hue"
+        >
+          {words.text}
+        </Label>
+      )}
+    </Thing>
+  );
+}
+
+export function NextWinners({ sheet }: { readonly sheet: LogsSheet }) {
+  const { facts, layout } = sheet;
+  const { side, narrow, heading, tab } = layout;
+  const { pad, line } = ballotsOf(sheet);
+  const x = side.x + pad;
+  const names = [t('Who could win next?'), t('Could it win?'), t('Can win?')];
+  const title = fitted(names, narrow ? 13 : 20, side.width - pad, narrow);
+  return (
+    <>
+      <Label x={x} y={narrow ? heading : (layout.title ?? tab.y + 10)} size={title.size} weight={600}>
+        {title.text}
+      </Label>
+      {layout.title !== null && (
+        <Label x={x} y={layout.title + 24} size={14} ink="muted">
+          {t('the votes that each log would get')}
+        </Label>
+      )}
+      {!narrow && (
+        <>
+          <Label x={line} y={heading} size={15} weight={600} anchor="middle" hue="el" ink="hue">
+            {t('{needed, plural, one {# vote} other {# votes}} to win', { needed: facts.needed })}
+          </Label>
+          <line className="logs-votes-line" x1={line} x2={line} y1={heading + 14} y2={layout.rows[0]?.y} />
+        </>
+      )}
+      {facts.rows.map(({ store }, at) => {
+        const prospect = facts.prospects.find((each) => each.store === store);
+        const row = layout.rows[at];
+        if (prospect === undefined || row === undefined) return null;
+        return <Votes key={store} sheet={sheet} prospect={prospect} box={{ ...side, ...row }} />;
+      })}
+    </>
+  );
+}
