@@ -73,7 +73,7 @@ export const powerCut = defineScene({
         handles: [
           {
             name: '$after',
-            values: [0, 20, 40, 60, 80, 100, 120, 140, 160],
+            values: [0, 10, 20, 30, 40, 50, 60, 70, 80],
             start: 0,
             label: 'Power cut {{$after}} ms later',
           },

@@ -19,7 +19,7 @@ export const writeDone = defineScene({
       until: "leader('r1') == 's1' && op(2).ended && quiet()",
       within: '15s',
       bind: { $bob: "region('r1').commit" },
-      expect: ["stores().every(s => peer(s.id).persisted == $bob)"],
+      expect: ['stores().every(s => peer(s.id).persisted == $bob)'],
       highlight: ['entry:{{$bob}}'],
       title: 'Every write becomes an entry in a log.',
       say: 'A log is a numbered list on a store’s disk. The leader, S1, adds each write to its log and copies it to the others. The client c1 has written ann and bob, and [entry {{$bob}}](entry:{{$bob}}) is the newest.',
@@ -96,7 +96,7 @@ export const writeDone = defineScene({
     {
       id: 'repaired',
       do: ['mend s1 s3', 'link s1 s3 40ms', 'restart s1'],
-      until: "stores().every(s => peer(s.id).applied > $joe) && quiet()",
+      until: 'stores().every(s => peer(s.id).applied > $joe) && quiet()',
       within: '10s',
       bind: { $term: "region('r1').term" },
       expect: ["leader('r1') == 's2'"],
@@ -106,7 +106,7 @@ export const writeDone = defineScene({
     },
     {
       id: 'by-hand',
-      do: ['hold MsgAppend from s2', 'put kim 25'],
+      do: ['hold MsgAppend from s2 to s1', 'hold MsgAppend from s2 to s3', 'put kim 25'],
       until: "peer('s2').persisted > region('r1').commit",
       within: '10s',
       bind: { $kim: "peer('s2').lastIndex" },

@@ -4,7 +4,6 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { isAlive, leaderOf, membersIn } from '../../cluster/questions.ts';
 import { standingOf, type Standing } from '../../raft/replica-status.ts';
-import { raftFlightsOf } from '../../state/flights.ts';
 import { majoritiesOf, votersIn } from '../../state/membership.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import type { FigureAsk } from '../kit/figure.ts';
@@ -76,8 +75,12 @@ function rowOf(group: Group, log: ReplicaLog, leader: NodeId | null): Row {
   const begins = logs.find((each) => each.store === leader)?.first ?? 0;
   const isSent =
     (isAlive(world, store) && (replica.arriving !== null || replica.installing !== null)) ||
-    raftFlightsOf(world, region).some(
-      ({ kind, to, doomed }) => kind === 'snapshot' && to === store && doomed === null,
+    world.flights.some(
+      (flight) =>
+        flight.kind === 'snapshot' &&
+        flight.region === region &&
+        flight.to === store &&
+        flight.doomed === null,
     );
   const isBehind = !log.isDestroyed && last + 1 < begins;
   const snapshot = isBehind ? (isSent ? 'coming' : 'needed') : null;

@@ -15,7 +15,10 @@ export const LOGS: Figure<LogsFacts> = {
   },
   marks: {
     committed: { hue: 'co', about: () => t('The entries up to the commit index') },
-    majority: { hue: 'ink', about: () => t('The outline around equal entries on a majority of disks') },
+    majority: {
+      hue: 'ink',
+      about: () => t('The outline around equal entries on a majority of disks'),
+    },
     memory: { hue: 'lo', about: () => t('The entries that are not on disk yet') },
     lost: { hue: 'fa', about: () => t('The entries that were lost with a store’s memory or disk') },
     rival: { hue: 'fa', about: () => t('The stores that could win and erase the entry') },
@@ -25,7 +28,8 @@ export const LOGS: Figure<LogsFacts> = {
   },
   handles: {
     copy: () => t('The leader’s newest entry. The values are the stores that it can be dropped on'),
-    power: () => t('A store’s power switch, as in `power:s1`. The first value is off, and the second is on'),
+    power: () =>
+      t('A store’s power switch, as in `power:s1`. The first value is off, and the second is on'),
   },
   facts: logsFacts,
   verdict: logsVerdict,

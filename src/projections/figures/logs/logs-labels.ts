@@ -22,7 +22,11 @@ const CONTENTS: ByType<EntryContent, string, []> = {
   'delete-range': () => t('delete a range'),
   txn: ({ does }) => does,
   admin: ({ command }) =>
-    command.startsWith('ChangePeer') ? t('members') : command === 'CompactLog' ? t('compact') : command,
+    command.startsWith('ChangePeer')
+      ? t('members')
+      : command === 'CompactLog'
+        ? t('compact')
+        : command,
 };
 
 export const contentLabel = ({ content }: Entry): string => byType(CONTENTS, content);
@@ -64,4 +68,9 @@ const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
 
 /** The three newest terms get the violets. The oldest of them is the palest, so a new term leaves the others as they are. */
 export const termHue = ({ terms }: LogsFacts, term: number | null): Hue =>
-  TERM_HUES[terms.slice(0, TERM_HUES.length).toReversed().indexOf(term ?? -1)] ?? 'cloth';
+  TERM_HUES[
+    terms
+      .slice(0, TERM_HUES.length)
+      .toReversed()
+      .indexOf(term ?? -1)
+  ] ?? 'cloth';

@@ -25,7 +25,10 @@ function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate
         ),
       );
     case 'lost':
-      return said('fa', rich('Although {write} was committed, <strong>it is lost</strong>.', { write }));
+      return said(
+        'fa',
+        rich('Although {write} was committed, <strong>it is lost</strong>.', { write }),
+      );
     case 'replaced':
       return said(
         'fa',
@@ -61,7 +64,12 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null
   const { leader, prospects } = facts;
   if (rivals === '')
     return kind === 'committed' && prospects.some(({ wins }) => wins)
-      ? said('co', rich('Every store that could win has {write}, so <strong>it is safe</strong>.', { write }))
+      ? said(
+          'co',
+          rich('Every store that could win has {write}, so <strong>it is safe</strong>.', {
+            write,
+          }),
+        )
       : null;
   const isKeptByLeader = prospects.some(({ store, keeps }) => store === leader && keeps);
   if (kind === 'old-term' && leader !== null && isKeptByLeader)
@@ -73,7 +81,10 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null
         leader: nodeName(leader),
       }),
     );
-  return said('fa', rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }));
+  return said(
+    'fa',
+    rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }),
+  );
 }
 
 function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
@@ -81,7 +92,10 @@ function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
   if (snapshot === 'coming')
     return said('re', rich('<strong>A snapshot</strong> is on its way to {name}.', { name }));
   if (last === 0)
-    return said('lo', rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }));
+    return said(
+      'lo',
+      rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }),
+    );
   return said(
     'lo',
     rich('{name} needs entry {index}, and <strong>the leader no longer has it</strong>.', {
@@ -99,7 +113,10 @@ export function logsVerdict(facts: LogsFacts): Verdict {
   if (subject !== null)
     return (showsWinners ? winnersVerdict(facts, subject) : null) ?? fateVerdict(facts, subject);
   if (facts.columns.length === 0) return said('ink', rich('No log has an entry yet.'));
-  return said('co', rich('Everything up to entry {commit} is <strong>committed</strong>.', { commit }));
+  return said(
+    'co',
+    rich('Everything up to entry {commit} is <strong>committed</strong>.', { commit }),
+  );
 }
 
 function cellText(cell: Cell, { from, to }: Column): string {
@@ -136,7 +153,11 @@ function linkText({ link }: LogsFacts): string[] {
   return [
     link.isCut
       ? t('The link from {from} to {to} is cut.', { from, to })
-      : t('A message from {from} to {to} takes {time}.', { from, to, time: duration(link.latency) }),
+      : t('A message from {from} to {to} takes {time}.', {
+          from,
+          to,
+          time: duration(link.latency),
+        }),
   ];
 }
 

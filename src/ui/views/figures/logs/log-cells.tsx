@@ -61,7 +61,14 @@ export function WordTile(props: WordTileProps) {
           {first.text}
         </Label>
         {hasNote && (
-          <Label x={x} y={y + first.size * 0.64} size={second.size} anchor="middle" hue={hue} ink={ink}>
+          <Label
+            x={x}
+            y={y + first.size * 0.64}
+            size={second.size}
+            anchor="middle"
+            hue={hue}
+            ink={ink}
+          >
             {second.text}
           </Label>
         )}
@@ -115,7 +122,10 @@ function compactedFace({ store, first, isFromSnapshot }: Row): Face {
 
 /** A snapshot on its way lies over the place of the entries that it stands for. */
 function comingFace({ facts }: LogsSheet): Face {
-  const note = [t('on its way from {store}', { store: nodeName(facts.leader ?? '') }), t('on its way')];
+  const note = [
+    t('on its way from {store}', { store: nodeName(facts.leader ?? '') }),
+    t('on its way'),
+  ];
   return { hue: 're', look: 'dashed', main: [t('snapshot')], note, refs: ['mark:snapshot'] };
 }
 

@@ -36,7 +36,13 @@ export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
   return (
     <Thing refs={['mark:committed']}>
       <Tile x={x} y={tab.y} width={width} height={bottom - tab.y} hue="co" look="wash" />
-      <line className="logs-commit-line" x1={x + width - 1} x2={x + width - 1} y1={tab.y + 3} y2={bottom} />
+      <line
+        className="logs-commit-line"
+        x1={x + width - 1}
+        x2={x + width - 1}
+        y1={tab.y + 3}
+        y2={bottom}
+      />
       <Tab box={{ ...tab, x: x + width - tabWidth, width: tabWidth }} hue="co" size={size}>
         {words}
       </Tab>
@@ -63,7 +69,12 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
       ))}
       {first !== undefined && runs[0]?.[0] === 0 && !isSecret && height >= size + 2 && (
         <Tab
-          box={{ x: first.x + (first.width - width) / 2, y: first.y + rowGap / 2 - 2 - height, width, height }}
+          box={{
+            x: first.x + (first.width - width) / 2,
+            y: first.y + rowGap / 2 - 2 - height,
+            width,
+            height,
+          }}
           hue="ink"
           size={size}
         >
@@ -88,7 +99,8 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
   const disks = fitted(counts, most, room, narrow);
   const { subject } = facts;
   // After a recovery no row has the lost write anymore, so the footer names it.
-  const lost = subject?.kind === 'lost' && subject.entry.index === fate.entry.index ? subject : null;
+  const lost =
+    subject?.kind === 'lost' && subject.entry.index === fate.entry.index ? subject : null;
   const words = lost
     ? [t('{write} is lost', { write: entryName(lost.entry) }), fateLabel(lost, facts.needed)]
     : [fateLabel(fate, facts.needed), ''];
@@ -134,11 +146,19 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
     return (
       <g key={from}>
         <Thing refs={[`entry:${from}`]}>
-          <Label x={box.x + box.width / 2} y={layout.heading} size={size} weight={600} anchor="middle">
+          <Label
+            x={box.x + box.width / 2}
+            y={layout.heading}
+            size={size}
+            weight={600}
+            anchor="middle"
+          >
             {text}
           </Label>
         </Thing>
-        {fate?.hasMajority === true && isInQuestion && <Majority sheet={sheet} at={at} fate={fate} />}
+        {fate?.hasMajority === true && isInQuestion && (
+          <Majority sheet={sheet} at={at} fate={fate} />
+        )}
         {fate !== null && <Foot sheet={sheet} at={at} fate={fate} />}
       </g>
     );

@@ -22,7 +22,17 @@ function lookOf({ status }: Row): Named['look'] {
   return status === 'leader' ? 'leader' : 'plain';
 }
 
-function LogRow({ sheet, row, at, copy }: { sheet: LogsSheet; row: Row; at: number; copy: Copy | null }) {
+function LogRow({
+  sheet,
+  row,
+  at,
+  copy,
+}: {
+  sheet: LogsSheet;
+  row: Row;
+  at: number;
+  copy: Copy | null;
+}) {
   const { layout, columns, isMarked } = sheet;
   const [store, log] = [`store:${row.store}`, `log:${row.store}`];
   const last = columns.findLastIndex(({ from }) => from <= row.last);
@@ -54,7 +64,10 @@ function LogRow({ sheet, row, at, copy }: { sheet: LogsSheet; row: Row; at: numb
 }
 
 /** Only one thing fits beside the logs, and a handle goes first. */
-function sideOf({ facts, handles, isSecret }: DrawingProps<LogsFacts>, copy: Copy | null): Side | null {
+function sideOf(
+  { facts, handles, isSecret }: DrawingProps<LogsFacts>,
+  copy: Copy | null,
+): Side | null {
   if (handles.some(({ place }) => place === 'power')) return 'power';
   if (copy !== null && copy.home === null) return 'copy';
   if (facts.link !== null) return 'link';
@@ -82,7 +95,8 @@ export function LogsDrawing(props: DrawingProps<LogsFacts>) {
     <>
       {copy !== null && <CopyHandle sheet={sheet} copy={copy} />}
       {handles.map(
-        (each) => each.place === 'power' && <PowerSwitch key={each.name} sheet={sheet} held={each} />,
+        (each) =>
+          each.place === 'power' && <PowerSwitch key={each.name} sheet={sheet} held={each} />,
       )}
     </>
   );

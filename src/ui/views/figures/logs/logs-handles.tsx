@@ -53,7 +53,11 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
   return (
     <>
       {isBetween && (
-        <Arrow from={{ x: home.x, y: source.y + source.height }} to={{ x: home.x, y: first.y }} hue="re" />
+        <Arrow
+          from={{ x: home.x, y: source.y + source.height }}
+          to={{ x: home.x, y: first.y }}
+          hue="re"
+        />
       )}
       {copy.home === null && (
         <Arrow from={{ x: source.x + source.width, y: home.y }} to={home} hue="re" />
@@ -88,7 +92,12 @@ export function CopyHandle({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
   return (
     <>
       {values.map((store) => (
-        <rect key={store} className="logs-drop-place" {...boxOf(store)} onClick={() => held.move(store)} />
+        <rect
+          key={store}
+          className="logs-drop-place"
+          {...boxOf(store)}
+          onClick={() => held.move(store)}
+        />
       ))}
       <Handle
         held={{ ...held, values, label }}

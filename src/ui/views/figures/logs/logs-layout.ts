@@ -47,12 +47,13 @@ export interface LogsLayout extends Size {
   readonly gap: number;
 }
 
-const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number, wide: number]>> = {
-  winners: [78, 120, 226],
-  link: [84, 110, 170],
-  power: [88, 100, 130],
-  copy: [78, 90, 170],
-};
+const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number, wide: number]>> =
+  {
+    winners: [78, 120, 226],
+    link: [84, 110, 170],
+    power: [88, 100, 130],
+    copy: [78, 90, 170],
+  };
 
 /** Below this width a narrow figure is on a phone. */
 const PHONE = 480;
@@ -65,7 +66,8 @@ function across({ room, narrow, marked, side }: LogsNeeds) {
   const cardWidth = [side === null ? 62 : 56, 72, 106][grade] ?? 0;
   const sideWidth = side === null ? 0 : (SIDE_WIDTHS[side][grade] ?? 0);
   const weights = marked.map((isMarked) => (isMarked ? MARKED - (narrow ? 0.1 : 0) : 1));
-  const fixed = 2 * edge + cardWidth + gap * (weights.length + (side === null ? 0.5 : 1)) + sideWidth;
+  const fixed =
+    2 * edge + cardWidth + gap * (weights.length + (side === null ? 0.5 : 1)) + sideWidth;
   const unit = Math.min(narrow ? 120 : 190, (room.width - fixed) / Math.max(1, sum(weights)));
   const x = edge + (room.width - fixed - unit * sum(weights)) / 2;
   const ends = cumsum(weights, (weight) => weight * unit + gap);
@@ -88,7 +90,10 @@ function down({ room, narrow, rows, hasClient }: LogsNeeds) {
   const foot = narrow ? 28 : 54;
   const client = hasClient ? (isLow ? 50 : 70) : 0;
   const fixed = title + tab + heading + tag + foot + client + 4;
-  const pitch = Math.max(36, Math.min(narrow ? 80 : 124, (room.height - fixed) / Math.max(1, rows)));
+  const pitch = Math.max(
+    36,
+    Math.min(narrow ? 80 : 124, (room.height - fixed) / Math.max(1, rows)),
+  );
   const height = Math.max(room.height, Math.floor(fixed + pitch * rows));
   const y = (height - fixed - pitch * rows) / 2;
   const rowGap = narrow || pitch < 64 ? 8 : 14;
@@ -139,7 +144,10 @@ export function fitted(wordings: readonly string[], most: number, room: number, 
   const text = wordings.find((each) => textWidth(each, least, true) <= room);
   if (text === undefined)
     return { text: clippedTo(wordings.at(-1) ?? '', least, room, true), size: least };
-  return { text, size: Math.max(least, Math.floor(Math.min(most, room / textWidth(text, 1, true)))) };
+  return {
+    text,
+    size: Math.max(least, Math.floor(Math.min(most, room / textWidth(text, 1, true)))),
+  };
 }
 
 /** The first and the last place of each unbroken run of true values. */

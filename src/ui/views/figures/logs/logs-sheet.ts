@@ -5,7 +5,10 @@ import type { LogsFacts } from '../../../../projections/figures/logs/logs-facts.
 import type { DrawingProps } from '../kit/drawing.ts';
 import type { LogsLayout } from './logs-layout.ts';
 
-export interface LogsSheet extends Pick<DrawingProps<LogsFacts>, 'facts' | 'isMarked' | 'isSecret'> {
+export interface LogsSheet extends Pick<
+  DrawingProps<LogsFacts>,
+  'facts' | 'isMarked' | 'isSecret'
+> {
   /** These are the columns that the room has space for. */
   readonly columns: readonly Column[];
   /** There is one for each column: the step highlights its entry, in one log or in all. */

@@ -23,7 +23,12 @@ function ballotsOf({ facts: { voters, needed }, layout: { side, narrow } }: Logs
 function outcomeWords({ facts }: LogsSheet, { store, votes, wins, keeps }: Prospect): string[] {
   const { subject, voters } = facts;
   const [name, count] = [nodeName(store), votes.length];
-  if (!wins) return [t('{name} cannot win', { name }), t('No, {count} of {voters}', { count, voters }), t('No')];
+  if (!wins)
+    return [
+      t('{name} cannot win', { name }),
+      t('No, {count} of {voters}', { count, voters }),
+      t('No'),
+    ];
   const short = [t('Yes, {count} of {voters}', { count, voters }), t('Yes')];
   if (subject === null || (!keeps && !rivalsIn(facts).includes(store)))
     return [t('{name} could win', { name }), ...short];
@@ -51,16 +56,26 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
   return (
     <Thing refs={isRival ? ['mark:rival', 'mark:votes'] : ['mark:votes']}>
       {isRival && (
-        <Tile {...grown(box, 0, 2)} hue="fa" look="soft" radius={7} isMarked={isMarked('mark:rival')} />
+        <Tile
+          {...grown(box, 0, 2)}
+          hue="fa"
+          look="soft"
+          radius={7}
+          isMarked={isMarked('mark:rival')}
+        />
       )}
       {range(facts.voters).map((i) => {
         const voter = prospect.votes[i];
         const place = { x: xOf(i), y, width, height };
-        if (voter !== undefined && !hasNames)
-          return <Tile key={i} {...place} hue="el" look="solid" radius={2} />;
+        if (!hasNames) {
+          const [hue, look] =
+            voter === undefined ? (['cloth', 'outline'] as const) : (['el', 'solid'] as const);
+          return <Tile key={i} {...place} hue={hue} look={look} radius={2} />;
+        }
+        if (voter === undefined) return <Ballot key={i} {...place} state="missing" size={least} />;
         return (
-          <Ballot key={i} {...place} state={voter === undefined ? 'missing' : 'given'} size={least}>
-            {voter && nodeName(voter)}
+          <Ballot key={i} {...place} state="given" size={least}>
+            {nodeName(voter)}
           </Ballot>
         );
       })}
@@ -90,7 +105,12 @@ export function NextWinners({ sheet }: { readonly sheet: LogsSheet }) {
   const title = fitted(names, narrow ? 13 : 20, side.width - pad, narrow);
   return (
     <>
-      <Label x={x} y={narrow ? heading : (layout.title ?? tab.y + 10)} size={title.size} weight={600}>
+      <Label
+        x={x}
+        y={narrow ? heading : (layout.title ?? tab.y + 10)}
+        size={title.size}
+        weight={600}
+      >
         {title.text}
       </Label>
       {layout.title !== null && (
@@ -103,7 +123,13 @@ export function NextWinners({ sheet }: { readonly sheet: LogsSheet }) {
           <Label x={line} y={heading} size={15} weight={600} anchor="middle" hue="el" ink="hue">
             {t('{needed, plural, one {# vote} other {# votes}} to win', { needed: facts.needed })}
           </Label>
-          <line className="logs-votes-line" x1={line} x2={line} y1={heading + 14} y2={layout.rows[0]?.y} />
+          <line
+            className="logs-votes-line"
+            x1={line}
+            x2={line}
+            y1={heading + 14}
+            y2={layout.rows[0]?.y}
+          />
         </>
       )}
       {facts.rows.map(({ store }, at) => {
