@@ -1,6 +1,7 @@
 // The layout sweep: every lesson and challenge at every size with every panel, and the proof that its checks can fail.
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
+import { serveCardsLesson } from './support/cards-lesson.ts';
 import type { FaultKind } from './support/layout-faults.ts';
 import { faultsWith, MOMENTS, openMoment, sweep, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
@@ -29,8 +30,8 @@ const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
 ];
 
 test('each check of the sweep notices its kind of damage', async ({ page }) => {
-  const moment = MOMENTS.find(({ name }) => name.startsWith('who-can-win at question'));
-  const inspector = await openMoment(page, moment!);
+  const query = `?host=one&storage=memory&${await serveCardsLesson(page)}&question=2`;
+  const inspector = await openMoment(page, { name: 'cards', query, isChallenge: false });
   expect(await faultsWith(inspector)).toEqual([]);
   for (const [kind, css, finding] of DAMAGE) {
     const style = await page.addStyleTag({ content: css });

@@ -6,6 +6,7 @@ import { playScene } from '../src/scenes/play-scene.ts';
 import { readScene } from '../src/scenes/scene-reader.ts';
 import { CHALLENGES, SCENES } from '../src/lessons/catalogue.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { serveCardsLesson } from './support/cards-lesson.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
 import { itemRow } from './support/road.ts';
 
@@ -66,11 +67,10 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.getByRole('heading', { name: 'S2 is the next leader.' })).toBeVisible();
   await expect(page.locator('.lesson-words')).toContainText('S3 did ask first.');
-  await expect(page.locator('.learn-tag')).toHaveText(['next leader', 'your answer']);
-  await expect(page.locator('.refusal text')).toHaveText(['S3 asks first', 'S2 says no']);
+  await expect(page.locator('[data-figure=election] svg')).toContainText('you lack joe');
   await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
   await expect(page.getByRole('heading', { name: 'S3 wins, and joe is gone.' })).toBeVisible();
-  await expect(page.locator('.learn-centre')).toContainText('It does not have joe.');
+  await expect(page.locator('.picture-verdict')).toHaveText(/joe = 30 was committed, it is lost/);
   await page.getByRole('button', { name: 'Next question' }).click();
   await expect(page.getByRole('heading', { name: /^What happens to S3/ })).toBeVisible();
   // By mouse, in the picture of the earlier question: Back asks again.
@@ -79,6 +79,17 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   // The link skipped the first question, so the lesson is only seen.
   await expect(page).toHaveURL(/course=log/);
   await expect(itemRow(page, 'Who can be elected?')).toHaveText(/ Seen$/);
+});
+
+test('cards show the answers to a question, and the vote that was refused', async ({ page }) => {
+  await page.goto(`/${fast}&${await serveCardsLesson(page)}&step=4`);
+  await expect(page.getByRole('heading', { name: 'Who will be the next leader?' })).toBeVisible();
+  await page.keyboard.press('3');
+  await page.evaluate(() => window.lab.play('max'));
+  await expect(page.locator('.learn-tag')).toHaveText(['next leader', 'your answer']);
+  await expect(page.locator('.refusal text')).toHaveText(['S3 asks first', 'S2 says no']);
+  await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
+  await expect(page.locator('.picture-verdict')).toContainText('It does not have joe.');
 });
 
 test('a challenge has a referee, a budget, and a result to hand in', async ({ page, context }) => {
@@ -234,7 +245,10 @@ test.describe('on a phone', () => {
     await page.goto(`/${fast}&scene=who-can-win&step=4`);
     await expect(page.getByRole('button', { name: /^Neither/ })).toBeInViewport({ ratio: 1 });
     await fits();
-    // The store in the picture is an answer too.
+    // Among cards, the store in the picture is an answer too.
+    await page.goto(`/${fast}&${await serveCardsLesson(page)}&step=4`);
+    await expect(page.getByRole('button', { name: /^Neither/ })).toBeInViewport({ ratio: 1 });
+    await fits();
     await page.getByRole('button', { name: /^S2, follower/ }).tap();
     await page.evaluate(() => window.lab.play('max'));
     await expect(

@@ -2,6 +2,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { serveCardsLesson } from './support/cards-lesson.ts';
 import { openLoom } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -67,7 +68,7 @@ async function checkWall(page: Page): Promise<void> {
 const standing = (page: Page) => page.locator('.present[data-phase="standing"]').waitFor();
 
 test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) => {
-  await openLoom(page, `?${fast}&scene=who-can-win&step=4`);
+  await openLoom(page, `?${fast}&${await serveCardsLesson(page)}&step=4`);
   const words = page.locator('.present-words');
   await expect(words).toContainText('S1 has lost power.');
   await checkWall(page);
@@ -130,7 +131,7 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
     await standing(page);
     await checkWall(page);
   }
-  await expect(page.locator('[data-node="s5"]')).toHaveAccessibleName(/entry 7 of term 7/);
+  await expect(page.locator('[data-figure=logs] li').nth(4)).toHaveText(/^S5 .*entry 11 of term 7/);
   await openLoom(page, `?${fast}&bank`);
   await expect(page.locator('.present-words')).toContainText('Two accounts');
   await openLoom(page, `?${fast}`);

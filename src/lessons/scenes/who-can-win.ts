@@ -1,6 +1,7 @@
 // Who can be elected: a store that lacks the newest write asks first, and loses.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { timerHandle } from './timer-handles.ts';
 
 export const whoCanWin = defineScene({
   format: 'loom/1',
@@ -74,7 +75,7 @@ export const whoCanWin = defineScene({
             id: 's3',
             text: 'S3',
             note: 'It asks for votes first',
-            why: 'S3 did ask first. But [S2](store:s2) did not vote for it, because S3 does not have joe = 30.',
+            why: 'S3 did ask first. But S2 [did not vote for it](mark:refusals), because S3 does not have joe = 30.',
             world: {
               name: 'S3 wins',
               script: [
@@ -135,26 +136,19 @@ export const whoCanWin = defineScene({
         "seen('raft/voted', e => e.t > $down && e.node == 's2' && !e.granted)",
         "peer('s3').vote == 's2'",
       ],
-      highlight: ['store:s2'],
+      highlight: ['mark:refusals', 'store:s2'],
       picture: 'election',
+      show: ['plain'],
       title: 'S2 is the next leader.',
-      say: 'S3 asked first, but [S2](store:s2) did not vote for it, because S3 does not have joe = 30. Then S3 voted for S2.',
+      say: 'S3 asked first, but S2 [did not vote for it](mark:refusals), because S3 does not have joe = 30. Then S3 voted for [S2](store:s2).',
       try: {
         say: 'Drag S3’s timer. Is there a timeout with which S3 wins?',
         from: 'down',
-        handles: [
-          {
-            name: '$s3',
-            on: 'timer:s3',
-            values: [1, 1.1, 1.2, 1.3, 1.4, 1.5, 1.6, 1.7, 1.8, 1.9],
-            start: 1.5,
-            label: '{{$s3}} s',
-          },
-        ],
+        handles: [timerHandle('s3', 1500)],
         do: [
           'kill s1',
           'mend s1 s3',
-          'set-timer s2 1900ms s3 {{$s3}}s',
+          'set-timer s2 1900ms s3 {{$s3}}ms',
           "wait until {leader('r1') != null} within 6s",
         ],
       },

@@ -2,6 +2,8 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
+const BEFORE_COMMIT = ['client', 'no-commit'];
+
 export const writeDone = defineScene({
   format: 'loom/1',
   id: 'write-done',
@@ -21,14 +23,16 @@ export const writeDone = defineScene({
       bind: { $bob: "region('r1').commit" },
       expect: ['stores().every(s => peer(s.id).persisted == $bob)'],
       highlight: ['entry:{{$bob}}'],
+      show: BEFORE_COMMIT,
       title: 'Every write becomes an entry in a log.',
-      say: 'A log is a numbered list on a store’s disk. The leader, S1, adds each write to its log and copies it to the others. The client c1 has written ann and bob, and [entry {{$bob}}](entry:{{$bob}}) is the newest.',
+      say: 'The leader, S1, adds each write to its log as a numbered entry, and copies it to the other stores. A new leader’s first entry is empty. Then come c1’s two writes, and [entry {{$bob}}](entry:{{$bob}}) is the newest.',
     },
     {
       id: 'slow-link',
       do: ['link s1 s3 900ms'],
       until: '200ms',
       highlight: ['link:s1-s3'],
+      show: BEFORE_COMMIT,
       title: 'One link slows down.',
       say: 'The [link from S1 to S3](link:s1-s3) has become very slow. Everything that S1 sends arrives there almost a second late.',
     },
@@ -41,14 +45,14 @@ export const writeDone = defineScene({
             id: 'one',
             text: 'Once S1 has it',
             note: 'S1 is the leader',
-            why: 'If S1 died then, joe would be gone. So S1 waits until one more store has it on disk. Then [joe](entry:{{$joe}}) is committed, and [c1](client:c1) gets its answer.',
+            why: 'If S1 died then, joe would be gone. So S1 waits until one more store has it on disk. Then [joe](entry:{{$joe}}) is [committed](mark:committed): it will never be undone, and [c1](client:c1) gets its answer.',
           },
           { id: 'two', text: 'Once two stores have it' },
           {
             id: 'three',
             text: 'Once all three have it',
             note: 'The safest choice',
-            why: 'Then one slow store would slow down everybody. Two copies of [joe](entry:{{$joe}}) are enough to survive the loss of any one store, so [c1](client:c1) has its answer.',
+            why: 'Then one slow store would slow down everybody. Two copies of [joe](entry:{{$joe}}) survive the loss of any one store. So the entry is [committed](mark:committed): it will never be undone, and [c1](client:c1) gets its answer.',
           },
         ],
         answer:
@@ -102,7 +106,7 @@ export const writeDone = defineScene({
       expect: ["leader('r1') == 's2'"],
       highlight: ['entry:s3/{{$joe}}'],
       title: 'The new leader fills the gaps.',
-      say: 'S2 copies [joe to S3](entry:s3/{{$joe}}), and S1 comes back. Like every new leader, S2 has also added an empty entry of its own [term {{$term}}](term:{{$term}}). All three logs are equal again.',
+      say: 'S2 copies [joe to S3](entry:s3/{{$joe}}), and S1 comes back. S2’s own first entry is the empty one from [term {{$term}}](term:{{$term}}). All three logs are equal again.',
     },
     {
       id: 'by-hand',

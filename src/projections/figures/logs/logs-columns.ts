@@ -1,6 +1,7 @@
 // Which entries get a column, and what each replica has there. Entries that need no column of their own share one.
 
 import { range } from 'd3';
+import { isAlive } from '../../cluster/questions.ts';
 import { raftFlightsOf } from '../../state/flights.ts';
 import { fatesAt, type Fate, type Group } from './entry-fate.ts';
 import { isSame, rememberedAt, type Entry, type ReplicaLog } from './replica-logs.ts';
@@ -54,7 +55,9 @@ function beginnings({ logs }: Group, { start, end, focus }: Wanted): number[] {
 function sentTo({ world, region }: Group, log: ReplicaLog, index: number): Cell | null {
   for (const { to, from, message, doomed, heldAt } of raftFlightsOf(world, region)) {
     if (to !== log.store || doomed !== null || message.type !== 'raft') continue;
-    if (message.message.msgType !== 'MsgAppend') continue;
+    // What a dead sender left on a held link would only distract.
+    if (message.message.msgType !== 'MsgAppend' || (heldAt !== null && !isAlive(world, from)))
+      continue;
     const sent = message.message.entries.find((each) => each.index === index);
     const sender = world.replicas[from]?.[region];
     const entry = sender === undefined ? null : rememberedAt({ ...log, replica: sender }, index);

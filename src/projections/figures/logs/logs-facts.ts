@@ -13,7 +13,7 @@ import { commitIn, fateOf, fatesAt, groupOf, lostWriteIn } from './entry-fate.ts
 import type { Fate, Group } from './entry-fate.ts';
 import { columnsOf, type Column } from './logs-columns.ts';
 import { prospectsOf, type Prospect } from './next-winners.ts';
-import { isWrite, logsOf, type ReplicaLog } from './replica-logs.ts';
+import { isSame, isWrite, logsOf, type ReplicaLog } from './replica-logs.ts';
 
 export interface Row {
   readonly store: NodeId;
@@ -45,11 +45,12 @@ export interface LogsFacts {
   /** The verdict is about this entry: a lost write, else the highlighted entry, else the newest write. */
   readonly subject: Fate | null;
   readonly prospects: readonly Prospect[];
-  /** The terms in the columns, the newest first. */
+  /** The terms in the columns, the newest first. An entry that a committed one has replaced does not count. */
   readonly terms: readonly number[];
   /** It is null unless the part `client` is shown. */
   readonly writes: readonly ClientWrite[] | null;
   readonly link: MarkedLink | null;
+  readonly showsCommit: boolean;
   readonly showsWinners: boolean;
   readonly stressesTerms: boolean;
 }
@@ -111,12 +112,13 @@ function newestWrite(group: Group, end: number, writes: readonly ClientWrite[]):
 }
 
 function termsIn(columns: readonly Column[]): number[] {
-  const terms = columns
-    .flatMap(({ cells }) => cells)
-    .flatMap((cell) => {
+  const terms = columns.flatMap(({ cells, fate }) =>
+    cells.flatMap((cell) => {
       if (cell === null || cell.kind === 'compacted') return [];
-      return cell.kind === 'several' ? (cell.term ?? []) : cell.entry.term;
-    });
+      if (cell.kind === 'several') return cell.term ?? [];
+      return fate?.kind === 'committed' && !isSame(cell.entry, fate.entry) ? [] : cell.entry.term;
+    }),
+  );
   return [...new Set(terms)].toSorted((a, b) => b - a);
 }
 
@@ -160,6 +162,7 @@ export function logsFacts(run: FigureRun, { region, show, highlight }: FigureAsk
     terms: termsIn(columns),
     writes,
     link: markedLink(world, highlight),
+    showsCommit: !show.includes('no-commit'),
     showsWinners,
     stressesTerms,
   };

@@ -10,6 +10,8 @@ export const LOGS: Figure<LogsFacts> = {
   title: () => t('Logs'),
   parts: {
     client: () => t('A row with the client’s writes, and what it has heard about each'),
+    'no-commit': () =>
+      t('Leaves out what is committed, for a step that has not introduced the word'),
     terms: () => t('Three columns, with the term as the largest word in each entry'),
     winners: () => t('The votes that each log would get in the next election'),
   },

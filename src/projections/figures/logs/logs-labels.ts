@@ -56,7 +56,7 @@ const NOTES: Readonly<Record<Fate['kind'], (needed: number) => string>> = {
   lost: () => t('lost'),
   replaced: () => t('replaced'),
   'old-term': () => t('but from an old term'),
-  uncounted: () => t('not counted yet'),
+  uncounted: () => t('not committed'),
   minority: (needed) => t('needs {needed} to commit', { needed }),
   memory: () => t('only in memory'),
   gone: () => t('gone'),

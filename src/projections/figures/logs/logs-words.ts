@@ -110,6 +110,16 @@ export function logsVerdict(facts: LogsFacts): Verdict {
   if (subject?.kind === 'lost') return fateVerdict(facts, subject);
   const behind = rows.find(({ snapshot }) => snapshot !== null);
   if (behind !== undefined) return snapshotVerdict(behind);
+  if (subject !== null && !facts.showsCommit) {
+    const [write, count] = [entryName(subject.entry), subject.disks.length];
+    return said(
+      'ink',
+      rich(
+        'The entry with {write} is on <strong>{count, plural, one {# disk} other {# disks}}</strong>.',
+        { write, count },
+      ),
+    );
+  }
   if (subject !== null)
     return (showsWinners ? winnersVerdict(facts, subject) : null) ?? fateVerdict(facts, subject);
   if (facts.columns.length === 0) return said('ink', rich('No log has an entry yet.'));
@@ -165,7 +175,9 @@ export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
   const { rows, columns, commit, writes, prospects, showsWinners } = facts;
   return [
     ...rows.map((row, at) => rowText(facts, row, at)),
-    ...(columns.length > 0 ? [t('The commit index is {commit}.', { commit })] : []),
+    ...(columns.length > 0 && facts.showsCommit
+      ? [t('The commit index is {commit}.', { commit })]
+      : []),
     ...linkText(facts),
     ...(writes ?? []).toReversed().map((write) =>
       t('{client} sent {write}: {heard}.', {

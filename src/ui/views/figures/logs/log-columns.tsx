@@ -26,7 +26,7 @@ function Tab({ box, hue, size, children }: { box: Box; hue: Hue; size: number; c
 export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
   const { facts, columns, layout } = sheet;
   const last = columns.findLastIndex(({ to }) => to <= facts.commit);
-  if (last < 0) return null;
+  if (last < 0 || !facts.showsCommit) return null;
   const { tab, foot, gap, narrow } = layout;
   const { x, width } = grown(boxOver(layout, [0, 0], [last, 0]), gap / 2);
   const bottom = foot.y + foot.height;
@@ -58,16 +58,18 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
     grown(boxOver(layout, [at, top], [at, bottom]), gap * 0.3 + 0.5, rowGap / 2),
   );
   const [first] = boxes;
+  // The tab stands above the first row, and “a majority” would understate an entry that all have.
+  const hasTab = runs[0]?.[0] === 0 && fate.disks.length < facts.voters && !isSecret;
   const words = t('a majority');
   const size = leastType(narrow);
   const width = textWidth(words, size, true) + (narrow ? 8 : 20);
-  const height = Math.min(size + 8, (layout.rows[0]?.y ?? 0) - layout.heading - (narrow ? 14 : 17));
+  const height = size + (layout.title === null ? 4 : 8);
   return (
     <Thing refs={['mark:majority']}>
       {boxes.map((box) => (
         <rect key={box.y} className="logs-majority-outline" {...box} rx={9} />
       ))}
-      {first !== undefined && runs[0]?.[0] === 0 && !isSecret && height >= size + 2 && (
+      {first !== undefined && hasTab && (
         <Tab
           box={{
             x: first.x + (first.width - width) / 2,
@@ -111,7 +113,7 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
       <Label x={x} y={foot.y + (narrow ? 12 : 14)} size={disks.size} weight={600} anchor="middle">
         {disks.text}
       </Label>
-      {!narrow && !isSecret && note.text !== '' && (
+      {!narrow && !isSecret && facts.showsCommit && note.text !== '' && (
         <Label
           x={x}
           y={foot.y + 38}

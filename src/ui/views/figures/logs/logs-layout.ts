@@ -86,7 +86,7 @@ function across({ room, narrow, marked, side }: LogsNeeds) {
 function down({ room, narrow, rows, hasClient }: LogsNeeds) {
   const isLow = narrow || room.height < 300 + 44 * rows;
   const title = isLow ? 0 : 40;
-  const [tab, heading, tag] = isLow ? [20, 28, 16] : [28, 36, 22];
+  const [tab, heading, tag] = isLow ? [20, narrow ? 26 : 32, narrow ? 18 : 22] : [28, 36, 27];
   const foot = narrow ? 28 : 54;
   const client = hasClient ? (isLow ? 50 : 70) : 0;
   const fixed = title + tab + heading + tag + foot + client + 4;

@@ -1,0 +1,24 @@
+// “Who can be elected?” as a teacher's lesson with the picture `cards`, whose stores can be clicked as answers.
+
+import { whoCanWin } from '../../src/lessons/scenes/who-can-win.ts';
+import { stretchesOf } from '../../src/scenes/scene-words.ts';
+import type { Page } from './test.ts';
+
+const OF_FIGURES: ReadonlySet<string> = new Set(['picture', 'show', 'try']);
+
+function withoutFigures(field: string, value: unknown): unknown {
+  if (OF_FIGURES.has(field)) return undefined;
+  if (field === 'highlight') return (value as string[]).filter((ref) => ref.startsWith('store:'));
+  if (field !== 'say' && field !== 'why') return value;
+  return stretchesOf(value as string)
+    .map(({ text }) => text)
+    .join('');
+}
+
+/** Returns the part of an address that opens the lesson. */
+export async function serveCardsLesson(page: Page): Promise<string> {
+  const plain = JSON.parse(JSON.stringify(whoCanWin, withoutFigures)) as object;
+  const body = JSON.stringify({ ...plain, id: 'cards', picture: 'cards' });
+  await page.route('**/lessons/cards.yaml', (route) => route.fulfill({ body }));
+  return 'scene=lessons/cards.yaml';
+}
