@@ -91,6 +91,8 @@ async function electionOf(lab: Lab, candidate: string): Promise<string[]> {
     ...stores.map((store) => `restart ${store}`),
     'wait 200ms',
     `set-timer ${stores.map((store) => `${store} 60s`).join(' ')}`,
+    // A store that has just started does not vote for the length of a lease.
+    'wait 1500ms',
   ]);
   const term = Math.max(...stores.map((store) => replica(store).term)) + 1;
   const rounds = Array.from(
@@ -128,7 +130,7 @@ test.each([
   ['a storm', () => runSwarmOnce(1, [])],
   ['another storm', () => runSwarmOnce(2, [])],
   ['a storm without the vote rule', () => runSwarmOnce(3, ['M01'])],
-  ['a lost majority', () => runLostMajority(1)],
+  ['a lost majority', () => runLostMajority({ seed: 1, isRunOnce: true })],
 ])('the figure has words for every Region in %s', async (_, storm) => {
   const journal: JournalRecord[] = [];
   const { recording } = await storm();

@@ -21,7 +21,7 @@ const isAsNew = (candidate: ReplicaLog, voter: ReplicaLog): boolean =>
 /** If a learner has written the vote rule, only the engine can apply it, so there is no forecast. */
 export function prospectsOf({ world, region, logs }: Group, subject: Fate | null): Prospect[] {
   if ('vote' in world.written) return [];
-  const ignoresLogs = world.broken.includes('M01');
+  const ignoresLogs = world.broken.some((rule) => rule === 'raft/vote-log' || rule === 'mut:M01');
   const voters = logs.filter(({ isVoter, isDestroyed }) => isVoter && !isDestroyed);
   return voters
     .filter(({ replica }) => replica.initialized)
