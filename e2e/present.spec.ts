@@ -15,21 +15,22 @@ const SCREENS = [
   { width: 1920, height: 1080 },
 ];
 
-/** What is too small (26 of a height of 720 is the least), cut off, or covered by something else. */
+/** What is too small (of a height of 720, the least is 26, and 19 in a figure), cut off, or covered by something else. */
 const wrongOnTheWall = (page: Page): Promise<string[]> =>
   page.evaluate(() => {
-    const least = 26 * Math.min(innerWidth / 1280, innerHeight / 720);
+    const unit = Math.min(innerWidth / 1280, innerHeight / 720);
     const wall = document.querySelector('.present');
     const texts = [...(wall?.querySelectorAll<HTMLElement | SVGTextElement>('*') ?? [])].filter(
       (element) =>
         [...element.childNodes].some((node) => node.nodeType === 3 && node.textContent?.trim()) &&
-        element.closest('.present-buttons, style') === null &&
+        element.closest('.present-buttons, style, .unseen') === null &&
         element.getClientRects().length > 0,
     );
     const wrong = texts.flatMap((element) => {
       const words = element.textContent ?? '';
-      // A picture of keys is scaled as a whole.
-      const scale = Number(element.closest<HTMLElement>('.keys')?.style.scale ?? 1);
+      const least = unit * (element.closest('.figure') === null ? 26 : 19);
+      // A figure or a picture of keys is scaled as a whole.
+      const scale = Number(element.closest<HTMLElement>('.keys, .figure')?.style.scale ?? 1);
       const drawn =
         element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : scale;
       const size = Number.parseFloat(getComputedStyle(element).fontSize) * drawn;

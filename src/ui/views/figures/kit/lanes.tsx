@@ -58,7 +58,7 @@ export function TimeAxis({ layout: { x, narrow }, y, zero = 0, avoid }: AxisProp
   const [from = 0, to = 0] = x.domain();
   const [left = 0, right = 0] = x.range();
   const size = leastType(narrow);
-  const marks = ticks(from - zero, to - zero, Math.max(2, (right - left) / 170)).map((time) => {
+  const marks = ticks(from - zero, to - zero, Math.max(3, (right - left) / 170)).map((time) => {
     const text = time === 0 ? '0' : duration(time);
     const half = textWidth(text, size) / 2;
     const at = x(time + zero);
