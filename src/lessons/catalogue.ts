@@ -40,6 +40,7 @@ import { txnSameKey } from './scenes/txn-same-key.ts';
 import { txnReader } from './scenes/txn-reader.ts';
 import { txnClientDies } from './scenes/txn-client-dies.ts';
 import { txnTimestamps } from './scenes/txn-timestamps.ts';
+import { txnLockFirst } from './scenes/txn-lock-first.ts';
 import { txnDeadlock } from './scenes/txn-deadlock.ts';
 import { txnSkew } from './scenes/txn-skew.ts';
 import { txnAsync } from './scenes/txn-async.ts';
@@ -102,6 +103,7 @@ const SOURCES: readonly SceneSource[] = [
   txnAsyncRecovery,
   txnClientDies,
   txnDeadlock,
+  txnLockFirst,
   txnReader,
   txnSameKey,
   txnSkew,

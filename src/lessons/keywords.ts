@@ -59,7 +59,9 @@ const SCENES: ById = {
   'txn-client-dies':
     'coordinator failure, killed client, two-phase commit, 2PC, lock TTL, ResolveLock',
   'txn-unknown': 'undetermined result, timeout, idempotence, exactly once',
-  'txn-deadlock': 'deadlock, pessimistic transaction, pessimistic lock, wait-for graph',
+  'txn-lock-first':
+    'pessimistic transaction, pessimistic lock, optimistic transaction, SELECT FOR UPDATE, contention',
+  'txn-deadlock': 'deadlock, lock order, wait-for graph',
   'txn-skew': 'write skew, snapshot isolation, serializability, SELECT FOR UPDATE, anomaly',
   'txn-split': 'EpochNotMatch, two-phase commit, 2PC',
   'txn-async': 'async commit, parallel commit, one-phase commit, 1PC',

@@ -94,6 +94,7 @@ export const CHAPTERS: readonly Chapter[] = [
         'txn-reader',
         'txn-client-dies',
         'txn-unknown',
+        'txn-lock-first',
         'txn-deadlock',
         'txn-skew',
         'txn-split',

@@ -1,7 +1,8 @@
 // A client dies halfway, before and after the commit point. The next reader undoes the transfer, or finishes it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import { ACCOUNTS_APART, linesOf, RACE_IN_BANK } from './race-setup.ts';
 
 export const txnClientDies = defineScene({
   format: 'loom/1',
@@ -9,18 +10,19 @@ export const txnClientDies = defineScene({
   title: 'What if the client dies halfway?',
   minutes: 5,
   seed: 3,
-  ...BANK,
+  ...RACE_IN_BANK,
+  show: ['keys'],
   script: [
-    TWO_REGIONS,
-    SPLIT,
+    ...ACCOUNTS_APART,
     {
       id: 'dies',
       do: ['kill c1 at before-primary-commit', 'c1: move 30 ann bob'],
       until:
         "!client('c1').up && lock('ann') != null && lock('ann').expired && lock('bob').expired",
       within: '10s',
-      highlight: ['client:c1', 'lock:ann', 'lock:bob'],
-      say: 'c1 has locked both accounts. Then it dies, and its locks stay behind. Nobody renews them, so after three seconds they have expired.',
+      highlight: ['lock:ann', 'lock:bob'],
+      title: 'c1 dies, and its locks stay.',
+      say: 'c1 wants to move 30, and locks [ann](lock:ann) and [bob](lock:bob). Then it dies. Nobody renews the locks, so after three seconds they have expired.',
     },
     {
       id: 'undone',
@@ -32,12 +34,12 @@ export const txnClientDies = defineScene({
             id: 'finished',
             text: 'It is finished',
             note: 'Both accounts were ready',
-            why: 'They were ready, but ann was never committed. c2 cannot know whether c1 wanted to go on.',
+            why: 'They were ready, but ann was never committed. c2 [asks there](mark:ask), cannot know whether c1 wanted to go on, and removes the locks.',
           },
           {
             id: 'stuck',
             text: 'bob stays locked forever',
-            why: 'A lock has a lifetime. Once it has expired, a client that meets it may clean up.',
+            why: 'A lock has a lifetime. Once it has expired, a client that meets it may [ask the primary](mark:ask) and clean up.',
           },
         ],
         answer:
@@ -48,9 +50,9 @@ export const txnClientDies = defineScene({
       until: "lock('ann') == null && lock('bob') == null",
       within: '10s',
       expect: ["['ann', 'bob'].every(k => versions(k).at(0).value == '100')"],
-      highlight: ['client:c2', 'key:ann'],
+      highlight: ['mark:ask'],
       title: 'It is undone.',
-      say: 'c2 asked ann: not committed, and the lock has expired. So c2 removed both locks, and the total is still 200.',
+      say: 'c2 finds the lock on bob, and [asks the primary](mark:ask), ann. That is not committed, and its lock has expired. So c2 removes both locks, and the total is still 200.',
     },
     {
       id: 'dies-later',
@@ -59,7 +61,8 @@ export const txnClientDies = defineScene({
       within: '10s',
       expect: ["versions('ann').at(0).value == '70'", "lock('bob') != null"],
       highlight: ['key:ann', 'lock:bob'],
-      say: 'c1 is back and tries again. This time it dies a moment later: ann is committed, and bob is still locked.',
+      title: 'This time c1 dies a moment later.',
+      say: 'c1 is back and tries again. This time it dies a moment later: [ann](key:ann) is committed, and [bob is still locked](lock:bob).',
     },
     {
       id: 'finished',
@@ -70,7 +73,7 @@ export const txnClientDies = defineScene({
             id: 'undone',
             text: 'The transfer is undone',
             note: 'Its client is dead',
-            why: 'Too late for that: ann is committed, and another client may already have read her new balance.',
+            why: 'Too late for that: c2 [learns](mark:ask) that ann is committed, and another client may already have read her new balance.',
           },
           { id: 'finished', text: 'c2 finishes it', note: 'ann is committed' },
         ],
@@ -81,9 +84,35 @@ export const txnClientDies = defineScene({
       until: "lock('bob') == null",
       within: '10s',
       expect: ["versions('bob').at(0).value == '130'"],
-      highlight: ['client:c2', 'key:bob'],
+      highlight: ['mark:ask', 'key:bob'],
       title: 'c2 finishes it.',
-      say: 'The lock on bob says “ask ann”, and ann is committed. So c2 commits bob, for a client that will never come back.',
+      say: 'The lock on bob names its primary, so c2 [asks ann](mark:ask), which is committed. c2 then commits [bob](key:bob), for a client that will never come back.',
+      try: {
+        say: 'Slide the moment at which c1 dies. From which moment on does the money move?',
+        from: 'dies-later',
+        handles: [
+          {
+            name: '$step',
+            values: COMMIT_STEPS,
+            start: 'before-secondary-commit',
+            label: [
+              'Dies before locking',
+              'Dies with one lock',
+              'Dies with both locks',
+              'Dies as ann commits',
+              'Dies before bob commits',
+            ],
+          },
+        ],
+        do: [
+          'restart c1',
+          'kill c1 at {{$step}}',
+          'c1: move 30 ann bob',
+          "wait until {!client('c1').up && (locks().every(l => l.expired) || versions('ann').at(0).value == '70')}",
+          ...linesOf('c2', ['begin as D', 'read ann bob', 'commit']),
+          "wait until {client('c2').open.length == 0 && locks().length == 0}",
+        ],
+      },
     },
   ],
 });

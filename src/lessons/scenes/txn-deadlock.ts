@@ -1,7 +1,7 @@
 // Two pessimistic transactions wait for each other, and the store that sees the circle refuses the last one.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { BANK, TWO_REGIONS } from './accounts.ts';
+import { ACCOUNTS, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
 
 export const txnDeadlock = defineScene({
   format: 'loom/1',
@@ -9,9 +9,14 @@ export const txnDeadlock = defineScene({
   title: 'What if two clients wait for each other?',
   minutes: 4,
   seed: 3,
-  ...BANK,
+  ...RACE_IN_BANK,
+  show: ['keys'],
   script: [
-    TWO_REGIONS,
+    {
+      ...ACCOUNTS,
+      title: 'Two clients need both accounts.',
+      say: 'c1 and c2 each need [ann](key:ann) and [bob](key:bob). They use pessimistic locking: each locks an account before it touches it, and waits if the lock is taken.',
+    },
     {
       id: 'one-each',
       do: [
@@ -24,32 +29,34 @@ export const txnDeadlock = defineScene({
       within: '5s',
       expect: ["lock('ann').txn == 'A'", "lock('bob').txn == 'B'"],
       highlight: ['lock:ann', 'lock:bob'],
-      say: 'These transactions lock each account before they touch it. A has locked ann, and B has locked bob.',
+      title: 'Each gets one lock.',
+      say: 'They lock in opposite orders. c1 [locks ann](lock:ann) first, and c2 [locks bob](lock:bob) first.',
     },
     {
       id: 'waits',
       do: ['c1: lock bob'],
       until: "txn('A').waits == 'B'",
       within: '5s',
-      highlight: ['client:c1', 'lock:bob'],
-      say: 'Now A wants bob, too. B holds the lock, so A waits.',
+      highlight: ['lock:bob'],
+      title: 'c1 waits for c2.',
+      say: 'Now c1 wants bob, too. c2 holds that [pessimistic lock](lock:bob), so c1 waits.',
     },
     {
       id: 'circle',
       ask: {
-        question: 'B wants ann, which A has locked. What happens?',
+        question: 'c2 wants ann, which c1 has locked. What happens?',
         options: [
           {
             id: 'both-wait',
             text: 'Both wait forever',
-            why: 'They would. But one store tracks who waits for whom, and it sees the cycle at once.',
+            why: 'They would. But one store tracks who waits for whom, and it sees the cycle at once. So c2 is [refused](mark:refused).',
           },
-          { id: 'b-fails', text: 'B is refused', note: 'It completed the cycle' },
+          { id: 'b-fails', text: 'c2 is refused', note: 'It completed the cycle' },
           {
             id: 'a-fails',
-            text: 'A is refused',
+            text: 'c1 is refused',
             note: 'It has waited longer',
-            why: 'A’s wait was harmless until B asked. The request that completes the cycle is rejected.',
+            why: 'c1’s wait was harmless until c2 asked. The request that completes the cycle is [refused](mark:refused).',
           },
         ],
         answer:
@@ -59,9 +66,20 @@ export const txnDeadlock = defineScene({
       do: ['c2: lock ann'],
       until: "seen('txn/deadlock-found') && op(10).ended",
       within: '5s',
-      highlight: ['client:c2'],
-      title: 'B is refused.',
-      say: 'The leader of the first Region keeps track of who waits for whom. B’s request would create a cycle, so it fails at once.',
+      highlight: ['mark:refused'],
+      title: 'c2 is refused.',
+      say: 'Each would wait for the other forever, which is a deadlock. One store keeps track of who waits for whom, so the request that would close the cycle is [refused](mark:refused) at once.',
+      try: {
+        say: 'Drag c2’s start to the right. Why does the deadlock turn into a plain wait?',
+        from: 'one-each',
+        handles: [startOfC2(0, 0.8)],
+        do: [
+          ...linesOf('c1', ['begin pessimistic as A', 'lock ann', 'lock bob', 'commit']),
+          WAIT_FOR_C2,
+          ...linesOf('c2', ['begin pessimistic as B', 'lock bob', 'lock ann']),
+          "wait until {client('c2').open.length == 0}",
+        ],
+      },
     },
     {
       id: 'goes-on',
@@ -69,8 +87,9 @@ export const txnDeadlock = defineScene({
       until: 'op(9).ended',
       within: '10s',
       expect: ['op(9).ok', "lock('bob').txn == 'A'"],
-      highlight: ['client:c1', 'lock:bob'],
-      say: 'B gives up and releases bob. A gets the lock and goes on. B can start over.',
+      highlight: ['lock:bob'],
+      title: 'c2 gives up, and c1 goes on.',
+      say: 'c2 releases bob, so c1 [gets the lock](lock:bob). c2 can start over. Clients that always lock their keys in the same order never deadlock.',
     },
   ],
 });

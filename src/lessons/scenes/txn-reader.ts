@@ -1,7 +1,7 @@
 // A reader at a lock: it does not wait, it pushes the commit behind its own read.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
+import { ACCOUNTS_APART, ALL_DONE, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
 
 export const txnReader = defineScene({
   format: 'loom/1',
@@ -9,10 +9,10 @@ export const txnReader = defineScene({
   title: 'What does a reader do at a lock?',
   minutes: 4,
   seed: 3,
-  ...BANK,
+  ...RACE_IN_BANK,
+  show: ['keys'],
   script: [
-    TWO_REGIONS,
-    SPLIT,
+    ...ACCOUNTS_APART,
     {
       id: 'locked',
       do: ['hold kv-commit from c1', 'move 30 ann bob'],
@@ -20,25 +20,26 @@ export const txnReader = defineScene({
       within: '10s',
       expect: ["lock('ann') != null && lock('bob') != null"],
       highlight: ['lock:ann', 'lock:bob'],
-      say: 'Transfer A has locked ann and bob. Its commit is on the way, but we hold it up.',
+      title: 'A transfer has locked both accounts.',
+      say: 'c1 moves 30 from ann to bob, and has [locked ann](lock:ann) and [bob](lock:bob). Its commit is on the way, but we hold it up.',
     },
     {
       id: 'reads',
       ask: {
         question: 'c2 reads ann, which is locked. What does it get?',
         options: [
-          { id: 'old', text: '100, at once', note: 'The old value' },
+          { id: 'old', text: '100, without waiting', note: 'The old value' },
           {
             id: 'new',
             text: '70',
             note: 'The value behind the lock',
-            why: 'The transfer may still fail, so nobody may read 70 yet.',
+            why: 'The transfer may still fail, so nobody may read 70 yet. c2 [asks the primary](mark:ask), learns that c1 is still running, and [reads 100](mark:read).',
           },
           {
             id: 'waits',
             text: 'Nothing yet',
             note: 'It has to wait',
-            why: 'It doesn’t have to wait. It makes sure that A commits at a later timestamp than its own read.',
+            why: 'It doesn’t have to wait. It [asks the primary](mark:ask), and makes sure that c1 commits at a later timestamp. Then it [reads 100](mark:read).',
           },
         ],
         answer: "!op(7).ended ? 'waits' : op(7).value == '100' ? 'old' : 'new'",
@@ -48,9 +49,9 @@ export const txnReader = defineScene({
       until: 'op(7).ended',
       within: '2s',
       expect: ["op(7).value == '100'", "lock('ann') != null"],
-      highlight: ['client:c2', 'lock:ann'],
-      title: '100, at once.',
-      say: 'c2 checked the primary, ann, and pushed A: it can now commit only after this read. So 100 is right for c2, whatever A does.',
+      highlight: ['mark:ask', 'mark:read'],
+      title: '100, without waiting for c1.',
+      say: 'c2 [asks the primary](mark:ask), ann, and leaves a note there: c1 may commit only with a later timestamp. So [100](mark:read) is right for c2, whatever c1 does.',
     },
     {
       id: 'released',
@@ -58,20 +59,21 @@ export const txnReader = defineScene({
       until: "txn('A').phase == 'done'",
       within: '10s',
       expect: ["txn('A').commitTs > txn('B').startTs"],
-      highlight: ['key:ann', 'txn:A'],
-      say: 'A is committed now, with a timestamp after that of c2’s read. If c2 had begun later, it would have read 70.',
+      highlight: ['mark:commit'],
+      title: 'c1 commits, with a later timestamp.',
+      say: 'The held commit is refused, because its timestamp is earlier than c2’s. So c1 gets a later one, and [commits](mark:commit).',
     },
     {
       id: 'still-old',
       ask: {
-        question: 'A is committed. c2 reads ann again, in the same transaction. What does it get?',
+        question: 'c1 has committed. c2 reads ann again, in the same transaction. What does it get?',
         options: [
           { id: 'old', text: '100', note: 'As before' },
           {
             id: 'new',
             text: '70',
             note: 'The newest value',
-            why: 'A transaction reads everything as of the moment it began. For c2 that was before A.',
+            why: 'A transaction reads everything as of the moment it began. c2 began before c1’s commit, so it [reads 100](mark:read) again.',
           },
         ],
         answer: "op(8).value == '100' ? 'old' : 'new'",
@@ -80,9 +82,27 @@ export const txnReader = defineScene({
       do: ['c2: get ann'],
       until: 'op(8).ended',
       within: '5s',
-      highlight: ['client:c2'],
+      highlight: ['mark:read'],
       title: '100, as before.',
-      say: 'Everything that a transaction reads is from one moment. So the numbers that it sees are always consistent.',
+      say: 'Everything that a transaction reads is from one moment. So c2 [reads 100](mark:read) again, and the numbers that it sees always fit together.',
+      try: {
+        say: 'Drag c2’s start. When does it miss the lock, and when does it read 70?',
+        from: 'locked',
+        handles: [startOfC2(0.5, 1.1)],
+        do: [
+          'hold kv-commit from c1',
+          'move 30 ann bob',
+          WAIT_FOR_C2,
+          'c2: begin as B',
+          'c2: get ann',
+          // The commit is held as long as in the lesson, whenever c2 starts.
+          'wait until {now >= op(5).started + 1100}',
+          'release all',
+          `wait until {${ALL_DONE} && locks().length == 0}`,
+          'c2: get ann',
+          `wait until {${ALL_DONE}}`,
+        ],
+      },
     },
   ],
 });

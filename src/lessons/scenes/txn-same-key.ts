@@ -1,7 +1,7 @@
 // Two clients write the same key: the second one has to start over, so no update is lost.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { BANK, TWO_REGIONS } from './accounts.ts';
+import { ACCOUNTS, ALL_DONE, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
 
 export const txnSameKey = defineScene({
   format: 'loom/1',
@@ -9,11 +9,13 @@ export const txnSameKey = defineScene({
   title: 'What if two clients write the same key?',
   minutes: 4,
   seed: 3,
-  ...BANK,
+  ...RACE_IN_BANK,
   script: [
     {
-      ...TWO_REGIONS,
-      say: 'ann and bob have 100 each. This time the money goes out as cash, so the total will fall.',
+      ...ACCOUNTS,
+      highlight: ['key:ann'],
+      title: 'One account, two clients.',
+      say: 'The account [ann](key:ann) has 100. The clients c1 and c2 each want to withdraw 30 in cash, so 40 should be left.',
     },
     {
       id: 'both-read',
@@ -21,16 +23,18 @@ export const txnSameKey = defineScene({
       until: 'op(6).ended && op(8).ended',
       within: '5s',
       expect: ["op(6).value == '100'", "op(8).value == '100'"],
-      highlight: ['client:c1', 'client:c2'],
-      say: 'Two clients want to withdraw 30 from ann. Both read 100, so both will write 70.',
+      highlight: ['mark:reads'],
+      title: 'Both read 100.',
+      say: 'Each client begins a transaction and [reads 100](mark:reads). Neither knows of the other, so both will write 70.',
     },
     {
       id: 'first',
       do: ['c1: put ann 70', 'c1: commit'],
       until: "txn('A').phase == 'done'",
       within: '5s',
-      highlight: ['client:c1', 'key:ann'],
-      say: 'c1 is faster. Its transaction A is committed, and ann has 70.',
+      highlight: ['key:ann'],
+      title: 'c1 commits first.',
+      say: 'c1 is faster. It locks [ann](key:ann) and commits, so the account has 70.',
     },
     {
       id: 'second',
@@ -41,7 +45,7 @@ export const txnSameKey = defineScene({
             id: 'lost',
             text: 'ann has 70',
             note: 'One withdrawal is forgotten',
-            why: 'That would be a lost update: the clients took 60, but the balance fell by only 30. The store notices that ann changed after B began.',
+            why: 'That would be a lost update: the clients took 60, but the balance fell by only 30. The store [notices](mark:refused) that ann changed after c2 began.',
             world: {
               name: 'ann keeps 70',
               script: [
@@ -51,8 +55,9 @@ export const txnSameKey = defineScene({
                   until: "txn('B').phase == 'done'",
                   within: '10s',
                   expect: ["versions('ann').at(0).value == '70'"],
+                  highlight: ['key:ann'],
                   title: 'One withdrawal is forgotten.',
-                  say: 'Both clients took 30, and ann lost only 30. Neither of them got an error.',
+                  say: 'Both clients took 30, and [ann](key:ann) lost only 30. Neither of them got an error.',
                 },
               ],
             },
@@ -66,9 +71,9 @@ export const txnSameKey = defineScene({
       until: 'op(12).ended',
       within: '10s',
       expect: ['!op(12).ok', 'locks().length == 0'],
-      highlight: ['client:c2', 'key:ann'],
+      highlight: ['mark:refused'],
       title: 'c2 is rejected.',
-      say: 'ann changed after B began, so what B read is out of date. B leaves no trace.',
+      say: 'ann changed after c2 began, so the 100 that c2 read is out of date. Its [check fails](mark:refused), and it leaves no trace.',
     },
     {
       id: 'again',
@@ -76,8 +81,23 @@ export const txnSameKey = defineScene({
       until: "txn('C').phase == 'done'",
       within: '10s',
       expect: ["op(14).value == '70'", "versions('ann').at(0).value == '40'"],
-      highlight: ['client:c2', 'txn:C'],
-      say: 'So c2 starts over: it reads 70 and writes 40. Now both withdrawals count, and 60 has left the bank.',
+      highlight: ['mark:read', 'key:ann'],
+      title: 'c2 starts over, and both count.',
+      say: 'This time c2 [reads 70](mark:read) and writes 40. Now both withdrawals count, and [ann](key:ann) has lost 60.',
+      try: {
+        say: 'Drag c2’s start to the right. How late must it begin to get through at its first attempt?',
+        from: 'both-read',
+        handles: [startOfC2(0)],
+        // Only a transfer starts over by itself, so each client's cash goes to a wallet of its own.
+        do: [
+          ...linesOf('c1', ['begin as setup2', 'put wallet1 0', 'put wallet2 0', 'commit']),
+          `wait until {${ALL_DONE}}`,
+          'c1: move 30 ann wallet1',
+          WAIT_FOR_C2,
+          'c2: move 30 ann wallet2',
+          `wait until {${ALL_DONE}}`,
+        ],
+      },
     },
   ],
 });

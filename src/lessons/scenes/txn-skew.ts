@@ -1,9 +1,9 @@
 // Write skew: two transactions that are right alone are wrong together. A lock on what was read is the remedy.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { ALL_DONE, linesOf, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
 
 const READ_BOTH = ['get amy', 'get ben'];
-const by = (client: string, lines: readonly string[]) => lines.map((line) => `${client}: ${line}`);
 
 export const txnSkew = defineScene({
   format: 'loom/1',
@@ -17,7 +17,8 @@ export const txnSkew = defineScene({
     config: { 'network.jitter': 0, 'disk.fsync-jitter': 0 },
     accounts: ['amy', 'ben'],
   },
-  picture: 'bank',
+  picture: 'race',
+  show: ['keys'],
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [
     {
@@ -25,16 +26,19 @@ export const txnSkew = defineScene({
       do: ['begin as setup', 'put amy on', 'put ben on', 'commit'],
       until: "txn('setup').phase == 'done' && quiet()",
       within: '15s',
-      say: 'Amy and Ben are doctors, and both are on duty. The hospital’s rule is that at least one of them must stay.',
+      highlight: ['key:amy', 'key:ben'],
+      title: 'One doctor must stay on duty.',
+      say: '[Amy](key:amy) and [Ben](key:ben) are doctors, and both are on duty. The hospital’s rule is that at least one of them must stay.',
     },
     {
       id: 'both-look',
-      do: [...by('c1', ['begin as A', ...READ_BOTH]), ...by('c2', ['begin as B', ...READ_BOTH])],
+      do: [...linesOf('c1', ['begin as A', ...READ_BOTH]), ...linesOf('c2', ['begin as B', ...READ_BOTH])],
       until: 'op(7).ended && op(10).ended',
       within: '5s',
       expect: ["op(7).value == 'on' && op(9).value == 'on'"],
-      highlight: ['client:c1', 'client:c2'],
-      say: 'Both want to go home. Each checks first: the other one is on duty, so it is fine to leave.',
+      highlight: ['mark:reads'],
+      title: 'Each sees the other on duty.',
+      say: 'Both want to go home. Amy uses c1, and Ben uses c2. Each [reads](mark:reads) that the other one is on duty, so it seems fine to leave.',
     },
     {
       id: 'nobody',
@@ -46,7 +50,7 @@ export const txnSkew = defineScene({
             id: 'one',
             text: 'One of them',
             note: 'The second transaction fails',
-            why: 'A transaction fails if a key that it writes has changed. These two write different keys, so neither sees a conflict.',
+            why: 'A transaction fails if a key that it writes has changed. One writes [amy](key:amy) and the other [ben](key:ben), so neither sees a conflict.',
           },
         ],
         answer:
@@ -58,14 +62,27 @@ export const txnSkew = defineScene({
       within: '10s',
       highlight: ['key:amy', 'key:ben'],
       title: 'Nobody.',
-      say: 'Each transaction was correct on its own. This is called write skew, and TiKV’s isolation allows it.',
+      say: 'One wrote [amy](key:amy) and the other [ben](key:ben), so no check failed. Each transaction was correct on its own. This is called write skew, and TiKV’s isolation allows it.',
+      try: {
+        say: 'This time Ben only looks. Drag c2’s start: how late must he look to see that Amy has left?',
+        from: 'both-look',
+        handles: [startOfC2(0)],
+        do: [
+          ...linesOf('c1', ['begin as A', ...READ_BOTH, 'put amy off', 'commit']),
+          WAIT_FOR_C2,
+          ...linesOf('c2', ['begin as B', ...READ_BOTH]),
+          `wait until {${ALL_DONE}}`,
+        ],
+      },
     },
     {
       id: 'again',
-      do: [...by('c1', ['begin as reset', 'put amy on', 'put ben on', 'commit'])],
+      do: [...linesOf('c1', ['begin as reset', 'put amy on', 'put ben on', 'commit'])],
       until: "txn('reset').phase == 'done'",
       within: '10s',
-      say: 'Both come back. Next time each also locks what it has read.',
+      highlight: ['key:amy', 'key:ben'],
+      title: 'Both come back.',
+      say: '[Amy](key:amy) and [Ben](key:ben) are on duty again. This time each also locks what it has read.',
     },
     {
       id: 'remedy',
@@ -75,7 +92,7 @@ export const txnSkew = defineScene({
           {
             id: 'nobody',
             text: 'Nobody, again',
-            why: 'Now both transactions touch both keys, so they conflict, and one of them fails.',
+            why: 'Now both transactions touch both keys, so they conflict, and one of them [fails](mark:refused).',
           },
           { id: 'one', text: 'One of them' },
         ],
@@ -84,20 +101,20 @@ export const txnSkew = defineScene({
         rule: 'A read that must stay true is locked, as if it were written.',
       },
       do: [
-        ...by('c1', ['begin as C', ...READ_BOTH]),
-        ...by('c2', ['begin as D', ...READ_BOTH]),
-        ...by('c1', ['lock amy ben', 'put amy off', 'commit']),
-        ...by('c2', ['lock amy ben', 'put ben off', 'commit']),
+        ...linesOf('c1', ['begin as C', ...READ_BOTH]),
+        ...linesOf('c2', ['begin as D', ...READ_BOTH]),
+        ...linesOf('c1', ['lock amy ben', 'put amy off', 'commit']),
+        ...linesOf('c2', ['lock amy ben', 'put ben off', 'commit']),
       ],
-      until: "client('c1').open.length == 0 && client('c2').open.length == 0",
+      until: ALL_DONE,
       within: '10s',
       expect: [
         "txn('C').phase == 'failed' || txn('D').phase == 'failed'",
         "['amy', 'ben'].filter(k => versions(k).at(0).value == 'on').length == 1",
       ],
-      highlight: ['key:amy', 'key:ben'],
+      highlight: ['mark:refused'],
       title: 'One of them.',
-      say: 'The locks make the two transactions conflict. One of them fails, so one doctor stays on duty.',
+      say: 'Now both transactions touch both keys, so they conflict. One [check fails](mark:refused), and that doctor stays on duty.',
     },
   ],
 });

@@ -1,7 +1,7 @@
 // The answer to a commit is lost: the client cannot know the outcome, and the primary can.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
+import { ACCOUNTS_APART, RACE_IN_BANK } from './race-setup.ts';
 
 export const txnUnknown = defineScene({
   format: 'loom/1',
@@ -9,23 +9,24 @@ export const txnUnknown = defineScene({
   title: 'What if nobody knows whether it worked?',
   minutes: 4,
   seed: 3,
-  ...BANK,
+  ...RACE_IN_BANK,
+  show: ['keys'],
   cluster: {
-    ...BANK.cluster,
+    ...RACE_IN_BANK.cluster,
     // It gives up soon, so nobody has to wait for it.
-    config: { ...BANK.cluster.config, 'client.rpc-timeout': 500, 'client.max-backoff': 1000 },
+    config: { ...RACE_IN_BANK.cluster.config, 'client.rpc-timeout': 500, 'client.max-backoff': 1000 },
   },
   script: [
-    TWO_REGIONS,
-    SPLIT,
+    ...ACCOUNTS_APART,
     {
       id: 'committing',
       do: ['hold kv-commit from c1', 'c1: move 30 ann bob'],
       until: "txn('A').phase == 'committing'",
       within: '10s',
       bind: { $home: 'region($left).leader' },
-      highlight: ['client:c1', 'store:{{$home}}'],
-      say: 'Both accounts are locked, and c1 asks {{$home}} to commit ann. Next, the link from {{$home}} back to c1 will fail.',
+      highlight: ['lock:ann'],
+      title: 'Only the commit is missing.',
+      say: 'c1 moves 30 from ann to bob, and has locked both. It asks a store to commit the [primary, ann](lock:ann). Next, the link from that store back to c1 will fail.',
     },
     {
       id: 'silence',
@@ -35,12 +36,12 @@ export const txnUnknown = defineScene({
           {
             id: 'ok',
             text: 'It worked',
-            why: 'It did, but c1 cannot know that: a lost commit and a lost answer look the same.',
+            why: 'It did, but c1 [cannot know](mark:unknown) that: a lost commit and a lost answer look the same.',
           },
           {
             id: 'failed',
             text: 'It failed',
-            why: 'That would be wrong: ann is committed. If c1 tried again, it would move 30 twice.',
+            why: 'That would be wrong: ann is committed, and a second transfer would move 30 twice. So c1 reports [“unknown”](mark:unknown).',
           },
           { id: 'undetermined', text: 'It may or may not have worked' },
         ],
@@ -51,9 +52,23 @@ export const txnUnknown = defineScene({
       until: 'op(5).ended',
       within: '60s',
       expect: ["op(5).status == 'undetermined'", "versions('ann').at(0).value == '70'"],
-      highlight: ['client:c1', 'key:ann'],
-      title: 'It does not know.',
-      say: 'A lost commit and a lost answer look the same from here. So c1 reports “unknown”, and does not simply try again.',
+      highlight: ['mark:unknown'],
+      title: 'It may or may not have worked.',
+      say: 'c1 repeats its commit, and every [answer is lost](mark:lost). A lost commit would look the same to c1. So it reports [“unknown”](mark:unknown), and does not start a second transfer.',
+      try: {
+        say: 'Slide the handle to lose the commit instead. What changes for ann, and what changes for c1?',
+        from: 'silence',
+        handles: [
+          {
+            name: '$lost',
+            values: ['commit', 'answer'],
+            start: 'answer',
+            label: ['The commit is lost', 'The answer is lost'],
+            do: ['discard kv-commit from c1', 'link c1 {$home} 30ms loss 100%'],
+          },
+        ],
+        do: ['cut {$home} c1', 'release all', 'wait until {op(5).ended} within 20s'],
+      },
     },
     {
       id: 'asks',
@@ -61,8 +76,9 @@ export const txnUnknown = defineScene({
       until: 'op(8).ended',
       within: '15s',
       expect: ["op(7).value == '70'", "op(8).value == '130'"],
-      highlight: ['client:c2', 'key:ann'],
-      say: 'But the cluster knows. c2 reads ann and finds 70: the transfer went through. A read is the only way to find out.',
+      highlight: ['mark:reads'],
+      title: 'Only a read can tell.',
+      say: 'The cluster knows. c2 [reads 70 and 130](mark:reads), so the transfer went through. A read is the only way to find out.',
     },
   ],
 });

@@ -318,6 +318,16 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
     is: t('Another transaction has changed the key since this one began.'),
     why: t('Committing would overwrite a change that it never saw, so it has to start over.'),
   }),
+  optimistic: () => ({
+    forms: t('optimistic'),
+    is: t('A transaction that works without locks, and checks for conflicts when it commits.'),
+    why: t('It is the faster way if conflicts are rare. After a conflict, it must start over.'),
+  }),
+  pessimistic: () => ({
+    forms: t('pessimistic'),
+    is: t('A transaction that locks a key before it reads or changes it, and waits if it is taken.'),
+    why: t('Nobody can change the key before the commit, so no conflict wastes its work.'),
+  }),
   deadlock: () => ({
     forms: t('deadlock|deadlocks'),
     is: t('Two transactions wait for each other’s locks.'),

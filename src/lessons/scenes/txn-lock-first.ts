@@ -1,0 +1,146 @@
+// Optimistic and pessimistic transactions run the same race. One pays with wasted work, and the other with a wait.
+
+import { defineScene } from '../../scenes/scene-format.ts';
+import { ALL_DONE, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
+
+/** A transaction with such a name begins a new round of the figure. */
+const refill = (name: string): string[] =>
+  linesOf('c1', [`begin as ${name}`, 'put ann 100', 'put bob 100', 'put joe 100', 'commit']);
+
+/** c1 begins its transfer when its refill ends, and this holds a tenth of a second later. */
+const soonAfter = (op: number): string => `op(${op}).ended && now >= op(${op}).at + 100`;
+
+const SETTLED = `${ALL_DONE} && locks().length == 0`;
+
+const round = (name: string, way: string): string[] => [
+  ...refill(name),
+  `wait until {${SETTLED}}`,
+  `c1: move 30 ann bob ${way}`.trim(),
+  WAIT_FOR_C2,
+  `c2: move 30 ann joe ${way}`.trim(),
+  `wait until {${SETTLED}}`,
+];
+
+export const txnLockFirst = defineScene({
+  format: 'loom/1',
+  id: 'txn-lock-first',
+  title: 'Lock first, or check at the end?',
+  minutes: 5,
+  seed: 3,
+  ...RACE_IN_BANK,
+  cluster: { ...RACE_IN_BANK.cluster, accounts: [] },
+  show: ['way'],
+  script: [
+    {
+      id: 'two-clients',
+      // c2 learns where the Region is beforehand, so that only the race sets the clients apart.
+      do: [...refill('setup'), 'c1: move 30 ann bob', 'c2: get ann'],
+      until: soonAfter(5),
+      within: '15s',
+      highlight: ['key:ann'],
+      title: 'Two clients want ann.',
+      say: 'The account [ann](key:ann) has 100, and two clients each take 30 from it. c1 has just begun, and c2 starts 0.1 s later.',
+    },
+    {
+      id: 'checks',
+      ask: {
+        question: 'Both read 100 without a lock. When does c2 learn of the conflict?',
+        options: [
+          {
+            id: 'reading',
+            text: 'When it reads',
+            why: 'When c2 reads, c1 has changed nothing yet. Only the [check](mark:refused) in c2’s commit finds the change, and its work is [thrown away](mark:wasted). This is called optimistic.',
+          },
+          { id: 'committing', text: 'When it commits' },
+          {
+            id: 'never',
+            text: 'Never',
+            why: 'Then ann would end at 70, though 60 was taken. The [check](mark:refused) in c2’s commit prevents that, and its work is [thrown away](mark:wasted). This is called optimistic.',
+          },
+        ],
+        answer: "seen('txn/prewrite-rejected') ? 'committing' : 'never'",
+        rule: 'An optimistic transaction works without locks, and finds a conflict only when it commits.',
+      },
+      do: ['c2: move 30 ann joe'],
+      until: SETTLED,
+      within: '10s',
+      expect: ["versions('ann').at(0).value == '40'"],
+      highlight: ['mark:wasted'],
+      title: 'Only when it commits.',
+      say: 'The commit checks ann and finds that it has changed. So c2’s work is [thrown away](mark:wasted), and it starts over. This is called optimistic: it bets that nobody interferes.',
+    },
+    {
+      id: 'other-way',
+      do: [...refill('reset1'), 'c1: move 30 ann bob pessimistic'],
+      until: soonAfter(13),
+      within: '5s',
+      bind: { $rejected: "count('txn/prewrite-rejected')" },
+      highlight: ['key:ann'],
+      title: 'Now both lock first.',
+      say: 'We put [ann](key:ann) back to 100 and run the same race. This time each client locks the account before it reads.',
+    },
+    {
+      id: 'locks',
+      ask: {
+        question: 'c1 gets the lock first. What does c2 read?',
+        options: [
+          {
+            id: 'old',
+            text: '100',
+            why: 'c2 reads only once it has the lock. It [waits](mark:wait) until c1 has committed, and then [reads 70](mark:read). This is called pessimistic.',
+          },
+          { id: 'new', text: '70' },
+          {
+            id: 'error',
+            text: 'An error',
+            why: 'A lock that is taken is not an error. c2 [waits](mark:wait) until c1 has committed, and then [reads 70](mark:read). This is called pessimistic.',
+          },
+        ],
+        answer: "!client('c2').last.ok ? 'error' : versions('ann').at(0).value == '40' ? 'new' : 'old'",
+        rule: 'A pessimistic lock keeps others from changing a key between the read and the commit, so the work need not be done twice.',
+      },
+      do: ['c2: move 30 ann joe pessimistic'],
+      until: SETTLED,
+      within: '10s',
+      expect: ["seen('txn/lock-wait-started')", "count('txn/prewrite-rejected') == $rejected"],
+      highlight: ['mark:wait', 'mark:read'],
+      title: '70, after a wait.',
+      say: 'c2 [waits](mark:wait) for the lock, and then [reads 70](mark:read). This is called pessimistic. The lock keeps ann from changing until c2 commits, so no conflict can make c2 start over.',
+    },
+    {
+      id: 'twice-or-wait',
+      show: ['compare'],
+      highlight: ['mark:wasted', 'mark:wait'],
+      title: 'Work twice, or wait.',
+      say: 'Both clients take 30 from ann. If c2 checks at the end, its work is [thrown away](mark:wasted). If it locks first, it [waits](mark:wait) for c1, and then reads a value that nobody else can change.',
+      try: {
+        say: 'Drag c2’s start until the clients no longer meet. Which way is faster now?',
+        from: 'twice-or-wait',
+        handles: [startOfC2(0.1)],
+        do: [...round('reset2', ''), ...round('reset3', 'pessimistic')],
+      },
+    },
+    {
+      id: 'no-conflict',
+      show: ['compare'],
+      do: [
+        ...refill('reset2'),
+        'c1: move 30 ann bob',
+        ...refill('reset3'),
+        'c1: move 30 ann bob pessimistic',
+      ],
+      until: SETTLED,
+      within: '10s',
+      highlight: ['mark:time'],
+      title: 'Without a conflict, the lock only costs time.',
+      say: 'Now c1 is alone, and tries both ways. Locking first [takes longer](mark:time): the lock is one more write, and it must reach a majority before the work can begin.',
+    },
+    {
+      id: 'choose',
+      show: ['compare'],
+      highlight: ['lock:ann'],
+      title: 'Lock first if starting over is expensive.',
+      say: 'A pessimistic [lock](lock:ann) is for keys that many clients want, and for work that is costly to repeat. Its price is an extra write, waiting, and possible deadlocks, which the next lesson shows.',
+    },
+  ],
+});

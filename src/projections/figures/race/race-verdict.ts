@@ -1,0 +1,205 @@
+// The verdict of the figure Race: what a round came to, or how two rounds differ.
+
+import { rich, t, type Part } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { listed, seconds, shown } from '../../state/format.ts';
+import type { Hue, Verdict } from '../kit/figure.ts';
+import { finalValues, type Fate, type RaceFacts, type RaceRound } from './race-facts.ts';
+import { pairsWords } from './stage-words.ts';
+
+const said = (parts: readonly Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+
+export function raceVerdict({ rounds }: RaceFacts): Verdict {
+  const newest = rounds.at(-1);
+  if (newest === undefined) return said(rich('No transaction has begun yet.'));
+  const [checks, locks] = (['optimistic', 'pessimistic'] as const).map((wanted) =>
+    rounds.find(({ way }) => way === wanted),
+  );
+  return (checks && locks && comparison(checks, locks)) ?? roundVerdict(newest);
+}
+
+function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
+  if (checks.last === null || locks.last === null) return null;
+  const [first, second] = [checks.outcome.kind, locks.outcome.kind];
+  if (first === 'committed' && second === 'committed')
+    return said(
+      rich(
+        'Without a conflict, a transaction takes <strong>{plain}</strong>, or <strong>{locked}</strong> if it locks first.',
+        {
+          plain: seconds(checks.last.to - checks.last.from),
+          locked: seconds(locks.last.to - locks.last.from),
+        },
+      ),
+      'co',
+      'lo',
+    );
+  const values = pairsWords(finalValues(checks));
+  if (values === '' || values !== pairsWords(finalValues(locks))) return null;
+  if (first === 'wasted' && second === 'waited')
+    return said(
+      rich(
+        'Either way, {values} in the end. The price is <strong>wasted work</strong> or <strong>a wait</strong>.',
+        { values },
+      ),
+      'fa',
+      'lo',
+    );
+  if (first === 'wasted' && second === 'committed')
+    return said(
+      rich('Either way, {values} in the end. Only checking at the end <strong>wastes work</strong>.', {
+        values,
+      }),
+      'fa',
+    );
+  return null;
+}
+
+function roundVerdict(round: RaceRound): Verdict {
+  const { outcome } = round;
+  const values = pairsWords(finalValues(round));
+  const now = values === '' ? '' : t('Now {values}.', { values });
+  switch (outcome.kind) {
+    case 'idle':
+      return said(
+        values === ''
+          ? rich('No transaction has begun yet.')
+          : rich('At the start, {values}.', { values }),
+      );
+    case 'running':
+      return said(rich('No key has changed yet.'));
+    case 'holding': {
+      const locks = outcome.holders.map(([key, client]) =>
+        t('{client}’s lock on {key}', { client, key: shown(key) }),
+      );
+      return said(
+        rich('Other writers must wait for <strong>{locks}</strong>.', { locks: listed(locks) }),
+        'lo',
+      );
+    }
+    case 'unanswered':
+      return said(
+        rich('{client} gets <strong>no answer</strong>, and tries again.', { client: outcome.client }),
+        'lo',
+      );
+    case 'torn':
+      return said(
+        rich('<strong>Only a part</strong> of {client}’s transaction happened. {now}', {
+          client: outcome.client,
+          now,
+        }),
+        'fa',
+      );
+    case 'failed':
+      return said(
+        rich('{client} reports <strong>a failure</strong>. {now}', { client: outcome.client, now }),
+        'fa',
+      );
+    case 'deadlock':
+      return outcome.hasGivenUp
+        ? said(
+            rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
+              client: outcome.client,
+            }),
+            'co',
+          )
+        : said(
+            rich('<strong>Deadlock</strong>: {client} is refused, or it would wait forever.', {
+              client: outcome.client,
+            }),
+            'fa',
+          );
+    case 'waiting':
+      return said(
+        rich('{client} <strong>waits</strong> for the lock on {key}.', {
+          client: outcome.client,
+          key: shown(outcome.key),
+        }),
+        'lo',
+      );
+    case 'died':
+      return afterDeath(outcome.client, outcome.fate, now);
+    case 'unknown':
+      return afterSilence(outcome.client, outcome.fate);
+    case 'wasted':
+      return said(
+        rich('{client} <strong>throws away {time}</strong> of work. {now}', {
+          client: outcome.client,
+          time: seconds(outcome.time),
+          now,
+        }),
+        'fa',
+      );
+    case 'waited':
+      return said(
+        rich('{client} <strong>waits {time}</strong>, and no work is lost. {now}', {
+          client: outcome.client,
+          time: seconds(outcome.time),
+          now,
+        }),
+        'lo',
+      );
+    case 'read':
+      return said(
+        rich('{clients} {count, plural, one {has} other {have}} read <strong>{read}</strong>. {now}', {
+          clients: listed(outcome.clients),
+          count: outcome.clients.length,
+          read: pairsWords(outcome.values.slice(0, 2)),
+          now: pairsWords(outcome.values) === values ? '' : now,
+        }),
+        're',
+      );
+    case 'committed':
+      return said(
+        rich(
+          '{clients} <strong>{count, plural, one {commits} other {commit}}</strong> without a conflict. {now}',
+          { clients: listed(outcome.clients), count: outcome.clients.length, now },
+        ),
+        'co',
+      );
+  }
+}
+
+function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
+  switch (fate) {
+    case 'untouched':
+      return said(rich('{client} died before it locked anything. {now}', { client, now }));
+    case 'locked':
+      return said(rich('{client} is dead, and <strong>a lock remains</strong>.', { client }), 'lo');
+    case 'committed':
+      return said(
+        rich('{client} died <strong>after the commit</strong>, and <strong>a lock remains</strong>.', {
+          client,
+        }),
+        'co',
+        'lo',
+      );
+    case 'undone':
+      return said(
+        rich('{client}’s transaction is <strong>undone</strong>. {now}', { client, now }),
+        'fa',
+      );
+    case 'finished':
+      return said(
+        rich('{client}’s transaction is <strong>complete</strong>. {now}', { client, now }),
+        'co',
+      );
+  }
+}
+
+const afterSilence = (client: NodeId, fate: Fate): Verdict =>
+  fate === 'committed' || fate === 'finished'
+    ? said(
+        rich('{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.', {
+          client,
+        }),
+        'lo',
+        'co',
+      )
+    : said(
+        rich(
+          '{client} <strong>cannot know</strong> that its transaction <strong>is not committed</strong>.',
+          { client },
+        ),
+        'lo',
+        'fa',
+      );

@@ -1,0 +1,108 @@
+// The words on the bars of the figure Race. Each list goes from the longest wording to the shortest.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { listed, series, shown } from '../../state/format.ts';
+import type { Pair, Stage } from './attempts.ts';
+import type { RaceAttempt, Round } from './rounds.ts';
+
+export const valueWords = (value: Bytes | null): string =>
+  value === null ? t('nothing') : shown(value);
+
+/** `ann = 70 and bob = 130`. */
+export const pairsWords = (pairs: readonly Pair[]): string =>
+  listed(
+    pairs.map(([key, value]) => t('{key} = {value}', { key: shown(key), value: valueWords(value) })),
+  );
+
+export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): string[] {
+  const hasLane = (key: Bytes): boolean => round.keys.some((lane) => lane.key === key);
+  const pairs = stage.values.filter(([key]) => hasLane(key));
+  const values = series(pairs.map(([, value]) => valueWords(value)));
+  const keys = series(stage.keys.filter(hasLane).map(shown));
+  // With one key in the picture, a bar need not name it.
+  const named = (long: string): string[] => (round.keys.length > 1 && keys !== '' ? [long] : []);
+  const trouble = troubleWords(stage, attempt, keys);
+  if (trouble !== null) return trouble;
+  switch (stage.does) {
+    case 'begin':
+      return [t('Begin')];
+    case 'read':
+      if (values === '') return [...named(t('Read {what}', { what: keys })), t('Read')];
+      return [
+        ...named(t('Read {what}', { what: pairsWords(pairs) })),
+        t('Read {what}', { what: values }),
+        values,
+      ];
+    case 'meet':
+      return [t('Read finds a lock'), t('Finds a lock'), t('Locked')];
+    case 'ask':
+      return askWords(stage);
+    case 'request':
+      return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
+    case 'wait':
+      return waitWords(stage, round);
+    case 'lock':
+      if (round.keys.length > 1 && keys !== '') return [t('Lock {keys}', { keys }), t('Lock')];
+      if (values === '') return [t('Lock')];
+      return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
+    case 'check':
+      return [t('Check and lock'), t('Check')];
+    case 'write':
+      return [t('Write')];
+    case 'commit':
+      if (values === '' || !attempt.isCommitted) return [t('Commit')];
+      if (round.keys.length > 1)
+        return [t('Commit {what}', { what: pairsWords(pairs) }), t('Commit')];
+      return [t('Commit {what}', { what: values }), t('Commit')];
+    case 'rollback':
+      return [t('Give up'), t('Undo')];
+  }
+}
+
+function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): string[] | null {
+  switch (stage.trouble) {
+    case null:
+      return null;
+    case 'deadlock':
+      return [t('Lock {keys}: refused', { keys }), t('Refused')];
+    case 'late':
+      return [t('Commit refused: timestamp too early'), t('Commit refused'), t('Refused')];
+    case 'silence':
+      if (stage.does === 'commit') return [t('Commit: no answer'), t('No answer')];
+      return [t('Tries again and again: no answer'), t('No answer')];
+    case 'refused': {
+      if (conflict === null) return [t('Fails')];
+      const key = shown(conflict.key);
+      const reason = conflict.hasChanged
+        ? t('Check fails: {key} has changed', { key })
+        : t('Check fails: {key} is locked', { key });
+      return [reason, t('Check fails'), t('Fails')];
+    }
+  }
+}
+
+function askWords({ keys: [primary = ''], answer }: Stage): string[] {
+  const key = shown(primary);
+  const short = [t('Ask {key}', { key }), t('Ask')];
+  if (answer === null || answer === 'unlocked') return short;
+  if (answer === 'committed') return [t('Ask {key}: committed', { key }), ...short];
+  if (answer === 'rolled-back') return [t('Ask {key}: rolled back', { key }), ...short];
+  return [t('Ask {key}: still running', { key }), ...short];
+}
+
+function waitWords({ keys: [key = ''], lockTs }: Stage, { attempts }: Round): string[] {
+  const client = attempts.find(({ startTs }) => startTs === lockTs)?.client;
+  if (client === undefined) return [t('Wait')];
+  return [
+    t('{client} has the lock on {key}', { client, key: shown(key) }),
+    t('{client} has the lock', { client }),
+    t('Wait'),
+  ];
+}
+
+/** A round's heading, and the term for it. */
+export const wayWords = (way: 'optimistic' | 'pessimistic'): [title: string, term: string] =>
+  way === 'optimistic'
+    ? [t('Check at the end'), t('optimistic')]
+    : [t('Lock first'), t('pessimistic')];

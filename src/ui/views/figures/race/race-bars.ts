@@ -1,0 +1,175 @@
+// What the lanes of a round hold: their bars, the frames around them, and the captions below them.
+
+import { textOf } from '../../../../base/bytes.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Stage } from '../../../../projections/figures/race/attempts.ts';
+import { lengthOf, type RaceRound } from '../../../../projections/figures/race/race-facts.ts';
+import type {
+  ClientLane,
+  KeyLane,
+  RaceAttempt,
+} from '../../../../projections/figures/race/rounds.ts';
+import { stageWords } from '../../../../projections/figures/race/stage-words.ts';
+import { seconds } from '../../../../projections/state/format.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import type { Bar } from '../kit/lanes-layout.ts';
+
+type IsMarked = (ref: string) => boolean;
+
+/** Words below a stretch of a client's lane. */
+export interface Note {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly hue: Hue;
+  /** Wordings from the longest to the shortest. */
+  readonly labels: readonly string[];
+  readonly ref: string;
+  readonly isFramed: boolean;
+  readonly isMarked: boolean;
+}
+
+const isRead = ({ does, values }: Stage): boolean =>
+  (does === 'read' || does === 'lock') && values.length > 0;
+
+function refsOf(stage: Stage, { attempts }: RaceRound): string[] {
+  const isNewest = (test: (each: Stage) => boolean): boolean =>
+    attempts
+      .flatMap(({ stages }) => stages.filter(test))
+      .toSorted((a, b) => a.from - b.from)
+      .at(-1) === stage;
+  const marks = {
+    'mark:read': isNewest(isRead),
+    'mark:reads': isRead(stage),
+    'mark:ask': stage.does === 'ask',
+    'mark:prewrite': isNewest(({ does }) => does === 'check' || does === 'write'),
+    'mark:commit': isNewest(({ does }) => does === 'commit'),
+    'mark:refused': stage.trouble !== null && stage.trouble !== 'silence',
+  };
+  return Object.entries(marks).flatMap(([ref, applies]) => (applies ? [ref] : []));
+}
+
+function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar, 'hue' | 'look'> {
+  const { does, trouble } = stage;
+  if (trouble === 'silence' || attempt.isWasted)
+    return { hue: attempt.end === 'failed' || attempt.isWasted ? 'fa' : 'lo', look: 'dashed' };
+  if (trouble !== null) return { hue: 'fa', look: 'soft' };
+  if (does === 'wait') return { hue: 'lo', look: 'wash' };
+  if (does === 'meet' || does === 'ask') return { hue: 'lo', look: 'soft' };
+  if (does === 'commit')
+    return { hue: 'co', look: attempt.isCommitted ? 'soft' : 'dashed' };
+  return isMarked && isRead(stage) ? { hue: 're', look: 'soft' } : { hue: 'cloth', look: 'solid' };
+}
+
+export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarked): Bar[] {
+  const attempts = round.attempts.filter(({ client }) => client === lane.client);
+  const bars = attempts.flatMap((attempt, i) =>
+    attempt.stages.map((stage, k): Bar => {
+      const refs = refsOf(stage, round);
+      return {
+        key: `${i}-${k}`,
+        from: stage.from,
+        to: stage.to ?? round.to,
+        ...lookOf(stage, attempt, refs.some(isMarked)),
+        labels: stageWords(stage, attempt, round),
+        ...(refs.length > 0 && { refs }),
+        isMarked: refs.some(isMarked),
+      };
+    }),
+  );
+  if (lane.diedAt === null) return bars;
+  const dead: Bar = {
+    key: 'dead',
+    from: lane.diedAt,
+    to: Infinity,
+    hue: 'fa',
+    look: 'dashed',
+    labels: [t('{client} is dead', { client: lane.client }), t('Dead')],
+    refs: ['mark:dead'],
+    isMarked: isMarked('mark:dead'),
+  };
+  return [...bars, dead];
+}
+
+export function lockBars({ key, locks }: KeyLane, round: RaceRound, isMarked: IsMarked): Bar[] {
+  const ref = `lock:${textOf(key)}`;
+  return locks.map(({ client, startTs, from, to, expiredAt }, i) => ({
+    key: `${startTs}`,
+    from,
+    to: to ?? round.to,
+    hue: 'lo',
+    look: expiredAt === null ? 'solid' : 'soft',
+    labels: [
+      ...(expiredAt === null
+        ? [t('locked by {client}', { client })]
+        : [t('locked by {client}, now expired', { client }), t('expired')]),
+      client,
+    ],
+    refs: [ref],
+    isMarked: i === locks.length - 1 && isMarked(ref),
+  }));
+}
+
+function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed' | 'isMarked'>[] {
+  const span = { from: attempt.from, to: attempt.to ?? round.to };
+  const time = seconds(lengthOf(attempt, round));
+  if (attempt.isWasted) {
+    const labels = [
+      t('Throws away {time} of work', { time }),
+      t('Wastes {time}', { time }),
+      t('Wasted'),
+    ];
+    return [{ ...span, hue: 'fa', labels, ref: 'mark:wasted' }];
+  }
+  if (attempt.end === 'failed')
+    return [{ ...span, hue: 'fa', labels: [t('Reports “failed”')], ref: 'mark:wasted' }];
+  if (attempt.end === 'undetermined')
+    return [{ ...span, hue: 'lo', labels: [t('Reports “unknown”')], ref: 'mark:unknown' }];
+  return attempt.stages
+    .filter(({ does }) => does === 'wait')
+    .map((stage) => ({
+      from: stage.from,
+      to: stage.to ?? round.to,
+      hue: 'lo',
+      labels: [t('Waits {time}', { time: seconds(lengthOf(stage, round)) }), t('Waits')],
+      ref: 'mark:wait',
+    }));
+}
+
+export function notesOf(
+  { client, losses }: ClientLane,
+  round: RaceRound,
+  { isMarked, isTimed }: { isMarked: IsMarked; isTimed: boolean },
+): Note[] {
+  const attempts = round.attempts.filter((attempt) => attempt.client === client);
+  const frames = attempts.flatMap((attempt) => framesOf(attempt, round));
+  const plain: Omit<Note, 'isFramed' | 'isMarked'>[] = [];
+  const { last, outcome } = round;
+  if (isTimed && last?.client === client) {
+    const label =
+      outcome.kind === 'committed'
+        ? t('takes {time}', { time: seconds(last.to - last.from) })
+        : t('done at {time}', { time: seconds(last.to - round.from) });
+    const from = outcome.kind === 'committed' ? last.from : last.to;
+    plain.push({ from, to: last.to, hue: 'co', labels: [label], ref: 'mark:time' });
+  }
+  const lost = losses.at(-1);
+  if (lost !== undefined) {
+    const run = losses.slice(losses.findLastIndex(({ what }) => what !== lost.what) + 1);
+    const label = t(
+      '{isAnswer, select, true {{count, plural, one {answer lost} other {answers lost}}} other {{count, plural, one {request lost} other {requests lost}}}}',
+      { isAnswer: lost.what === 'answer', count: run.length },
+    );
+    const from = run[0]?.at ?? lost.at;
+    plain.push({ from, to: lost.at, hue: 'fa', labels: [label], ref: 'mark:lost' });
+  }
+  for (const [i, { from, stages }] of attempts.entries()) {
+    const to = stages[0]?.to ?? from;
+    if (attempts[i - 1]?.isWasted === true)
+      plain.push({ from, to, hue: 'fa', labels: [t('starts over')], ref: 'mark:again' });
+  }
+  return [
+    ...frames.map((note) => ({ ...note, isFramed: true, isMarked: isMarked(note.ref) })),
+    ...plain.map((note) => ({ ...note, isFramed: false, isMarked: isMarked(note.ref) })),
+  ];
+}
