@@ -33,7 +33,9 @@ export const ALL_DONE = "client('c1').open.length == 0 && client('c2').open.leng
 /** The handle has a place every tenth of a second. `WAIT_FOR_C2` lets that time pass. */
 export function startOfC2(start: number, latest = 1): HandleSource {
   const values = Array.from({ length: Math.round(latest * 10) + 1 }, (_, tenths) => tenths / 10);
-  const label = values.map((late) => (late === 0 ? 'c2 starts with c1' : `c2 starts ${late} s later`));
+  const label = values.map((late) =>
+    late === 0 ? 'c2 starts with c1' : `c2 starts ${late} s later`,
+  );
   return { name: '$late', on: 'start:c2', values, start, label };
 }
 

@@ -28,7 +28,16 @@ export const txnLockFirst = defineScene({
   minutes: 5,
   seed: 3,
   ...RACE_IN_BANK,
-  cluster: { ...RACE_IN_BANK.cluster, accounts: [] },
+  cluster: {
+    ...RACE_IN_BANK.cluster,
+    // The many versions must not split the Region, or later rounds would be slower than earlier ones.
+    config: {
+      ...RACE_IN_BANK.cluster.config,
+      'coprocessor.region-max-keys': 1000,
+      'coprocessor.region-max-size': 1_000_000,
+    },
+    accounts: [],
+  },
   show: ['way'],
   script: [
     {
@@ -96,7 +105,8 @@ export const txnLockFirst = defineScene({
             why: 'A lock that is taken is not an error. c2 [waits](mark:wait) until c1 has committed, and then [reads 70](mark:read). This is called pessimistic.',
           },
         ],
-        answer: "!client('c2').last.ok ? 'error' : versions('ann').at(0).value == '40' ? 'new' : 'old'",
+        answer:
+          "!client('c2').last.ok ? 'error' : versions('ann').at(0).value == '40' ? 'new' : 'old'",
         rule: 'A pessimistic lock keeps others from changing a key between the read and the commit, so the work need not be done twice.',
       },
       do: ['c2: move 30 ann joe pessimistic'],
@@ -137,7 +147,6 @@ export const txnLockFirst = defineScene({
     },
     {
       id: 'choose',
-      show: ['compare'],
       highlight: ['lock:ann'],
       title: 'Lock first if starting over is expensive.',
       say: 'A pessimistic [lock](lock:ann) is for keys that many clients want, and for work that is costly to repeat. Its price is an extra write, waiting, and possible deadlocks, which the next lesson shows.',

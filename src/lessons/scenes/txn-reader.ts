@@ -66,7 +66,8 @@ export const txnReader = defineScene({
     {
       id: 'still-old',
       ask: {
-        question: 'c1 has committed. c2 reads ann again, in the same transaction. What does it get?',
+        question:
+          'c1 has committed. c2 reads ann again, in the same transaction. What does it get?',
         options: [
           { id: 'old', text: '100', note: 'As before' },
           {

@@ -32,7 +32,10 @@ export const txnSkew = defineScene({
     },
     {
       id: 'both-look',
-      do: [...linesOf('c1', ['begin as A', ...READ_BOTH]), ...linesOf('c2', ['begin as B', ...READ_BOTH])],
+      do: [
+        ...linesOf('c1', ['begin as A', ...READ_BOTH]),
+        ...linesOf('c2', ['begin as B', ...READ_BOTH]),
+      ],
       until: 'op(7).ended && op(10).ended',
       within: '5s',
       expect: ["op(7).value == 'on' && op(9).value == 'on'"],

@@ -14,7 +14,11 @@ export const txnUnknown = defineScene({
   cluster: {
     ...RACE_IN_BANK.cluster,
     // It gives up soon, so nobody has to wait for it.
-    config: { ...RACE_IN_BANK.cluster.config, 'client.rpc-timeout': 500, 'client.max-backoff': 1000 },
+    config: {
+      ...RACE_IN_BANK.cluster.config,
+      'client.rpc-timeout': 500,
+      'client.max-backoff': 1000,
+    },
   },
   script: [
     ...ACCOUNTS_APART,

@@ -325,7 +325,9 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   }),
   pessimistic: () => ({
     forms: t('pessimistic'),
-    is: t('A transaction that locks a key before it reads or changes it, and waits if it is taken.'),
+    is: t(
+      'A transaction that locks a key before it reads or changes it, and waits if it is taken.',
+    ),
     why: t('Nobody can change the key before the commit, so no conflict wastes its work.'),
   }),
   deadlock: () => ({

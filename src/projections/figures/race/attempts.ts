@@ -82,7 +82,13 @@ export function attemptsIn(records: readonly JournalRecord[]): Attempt[] {
   const sessions = new Map<NodeId, Session>();
   for (const { at, id, event } of records) {
     if (event.type === 'client/op-started' && !sessions.has(id.node))
-      sessions.set(id.node, { client: id.node, queue: [], attempt: null, hasDied: false, attempts });
+      sessions.set(id.node, {
+        client: id.node,
+        queue: [],
+        attempt: null,
+        hasDied: false,
+        attempts,
+      });
     if (
       event.type === 'txn/lock-wait-started' ||
       event.type === 'txn/lock-wait-ended' ||
@@ -270,4 +276,3 @@ function followWait(
   const asking = openStage(attempt);
   if (event.type === 'txn/deadlock-found' && asking !== undefined) asking.trouble = 'deadlock';
 }
-

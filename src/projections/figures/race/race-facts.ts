@@ -20,7 +20,7 @@ export type Outcome =
   | { readonly kind: 'died' | 'unknown'; readonly client: NodeId; readonly fate: Fate }
   | { readonly kind: 'wasted' | 'waited'; readonly client: NodeId; readonly time: Micros }
   | { readonly kind: 'read'; readonly clients: readonly NodeId[]; readonly values: readonly Pair[] }
-  | { readonly kind: 'holding'; readonly holders: readonly (readonly [Bytes, NodeId])[] }
+  | { readonly kind: 'holding'; readonly keys: readonly Bytes[] }
   | { readonly kind: 'committed'; readonly clients: readonly NodeId[] };
 
 export interface RaceRound extends Round {
@@ -130,10 +130,10 @@ function resultOf({ attempts, keys }: Round): Outcome {
   }
   const committed = attempts.filter(({ isCommitted }) => isCommitted);
   if (committed.length > 0) return { kind: 'committed', clients: clientsOf(committed) };
-  const holders = keys.flatMap(({ key, locks }) =>
-    locks.filter(({ to }) => to === null).map(({ client }) => [key, client] as const),
-  );
-  return holders.length > 0 ? { kind: 'holding', holders } : { kind: 'running' };
+  const held = keys
+    .filter(({ locks }) => locks.some(({ to }) => to === null))
+    .map(({ key }) => key);
+  return held.length > 0 ? { kind: 'holding', keys: held } : { kind: 'running' };
 }
 
 /** The values that the round leaves. There are none while a key is locked, because a lock may hide a newer one. */

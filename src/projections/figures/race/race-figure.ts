@@ -37,6 +37,8 @@ export const RACE: Figure<RaceFacts> = {
   text: raceText,
   hues: ({ rounds }) =>
     Object.fromEntries(
-      rounds.flatMap(({ keys }) => keys.map(({ key }): [string, Hue] => [`lock:${textOf(key)}`, 'lo'])),
+      rounds.flatMap(({ keys }) =>
+        keys.map(({ key }): [string, Hue] => [`lock:${textOf(key)}`, 'lo']),
+      ),
     ),
 };

@@ -46,10 +46,20 @@ function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
     );
   if (first === 'wasted' && second === 'committed')
     return said(
-      rich('Either way, {values} in the end. Only checking at the end <strong>wastes work</strong>.', {
+      rich(
+        'Either way, {values} in the end. Only checking at the end <strong>wastes work</strong>.',
+        {
+          values,
+        },
+      ),
+      'fa',
+    );
+  if (first === 'committed' && second === 'waited')
+    return said(
+      rich('Either way, {values} in the end. Only locking first causes <strong>a wait</strong>.', {
         values,
       }),
-      'fa',
+      'lo',
     );
   return null;
 }
@@ -67,18 +77,22 @@ function roundVerdict(round: RaceRound): Verdict {
       );
     case 'running':
       return said(rich('No key has changed yet.'));
-    case 'holding': {
-      const locks = outcome.holders.map(([key, client]) =>
-        t('{client}’s lock on {key}', { client, key: shown(key) }),
-      );
+    case 'holding':
       return said(
-        rich('Other writers must wait for <strong>{locks}</strong>.', { locks: listed(locks) }),
+        rich(
+          '{keys} {count, plural, one {is} other {are}} <strong>locked</strong>, so no other transaction can change {count, plural, one {it} other {them}}.',
+          {
+            keys: listed(outcome.keys.map(shown)),
+            count: outcome.keys.length,
+          },
+        ),
         'lo',
       );
-    }
     case 'unanswered':
       return said(
-        rich('{client} gets <strong>no answer</strong>, and tries again.', { client: outcome.client }),
+        rich('{client} gets <strong>no answer</strong>, and tries again.', {
+          client: outcome.client,
+        }),
         'lo',
       );
     case 'torn':
@@ -140,12 +154,15 @@ function roundVerdict(round: RaceRound): Verdict {
       );
     case 'read':
       return said(
-        rich('{clients} {count, plural, one {has} other {have}} read <strong>{read}</strong>. {now}', {
-          clients: listed(outcome.clients),
-          count: outcome.clients.length,
-          read: pairsWords(outcome.values.slice(0, 2)),
-          now: pairsWords(outcome.values) === values ? '' : now,
-        }),
+        rich(
+          '{clients} {count, plural, one {has} other {have}} read <strong>{read}</strong>. {now}',
+          {
+            clients: listed(outcome.clients),
+            count: outcome.clients.length,
+            read: pairsWords(outcome.values.slice(0, 2)),
+            now: pairsWords(outcome.values) === values ? '' : now,
+          },
+        ),
         're',
       );
     case 'committed':
@@ -167,9 +184,12 @@ function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
       return said(rich('{client} is dead, and <strong>a lock remains</strong>.', { client }), 'lo');
     case 'committed':
       return said(
-        rich('{client} died <strong>after the commit</strong>, and <strong>a lock remains</strong>.', {
-          client,
-        }),
+        rich(
+          '{client} died <strong>after the commit</strong>, and <strong>a lock remains</strong>.',
+          {
+            client,
+          },
+        ),
         'co',
         'lo',
       );
@@ -189,9 +209,12 @@ function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
 const afterSilence = (client: NodeId, fate: Fate): Verdict =>
   fate === 'committed' || fate === 'finished'
     ? said(
-        rich('{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.', {
-          client,
-        }),
+        rich(
+          '{client} <strong>cannot know</strong> that its transaction <strong>is committed</strong>.',
+          {
+            client,
+          },
+        ),
         'lo',
         'co',
       )

@@ -12,7 +12,9 @@ export const valueWords = (value: Bytes | null): string =>
 /** `ann = 70 and bob = 130`. */
 export const pairsWords = (pairs: readonly Pair[]): string =>
   listed(
-    pairs.map(([key, value]) => t('{key} = {value}', { key: shown(key), value: valueWords(value) })),
+    pairs.map(([key, value]) =>
+      t('{key} = {value}', { key: shown(key), value: valueWords(value) }),
+    ),
   );
 
 export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): string[] {

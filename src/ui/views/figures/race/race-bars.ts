@@ -56,8 +56,7 @@ function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar
   if (trouble !== null) return { hue: 'fa', look: 'soft' };
   if (does === 'wait') return { hue: 'lo', look: 'wash' };
   if (does === 'meet' || does === 'ask') return { hue: 'lo', look: 'soft' };
-  if (does === 'commit')
-    return { hue: 'co', look: attempt.isCommitted ? 'soft' : 'dashed' };
+  if (does === 'commit') return { hue: 'co', look: attempt.isCommitted ? 'soft' : 'dashed' };
   return isMarked && isRead(stage) ? { hue: 're', look: 'soft' } : { hue: 'cloth', look: 'solid' };
 }
 
@@ -150,7 +149,8 @@ export function notesOf(
       outcome.kind === 'committed'
         ? t('takes {time}', { time: seconds(last.to - last.from) })
         : t('done at {time}', { time: seconds(last.to - round.from) });
-    const from = outcome.kind === 'committed' ? last.from : last.to;
+    const from =
+      outcome.kind === 'committed' ? last.from : (attempts.at(-1)?.stages.at(-1)?.from ?? last.to);
     plain.push({ from, to: last.to, hue: 'co', labels: [label], ref: 'mark:time' });
   }
   const lost = losses.at(-1);

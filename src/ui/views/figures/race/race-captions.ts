@@ -79,7 +79,11 @@ export function withCaptions(lane: PlacedLane, notes: readonly Note[], room: Roo
   const bars = lane.bars.map((bar) => {
     const isRepeated = noteOfBar(bar, room) !== null;
     const isKept = bar.label?.isInside === true || (bar.label && !isRepeated && isFree(bar.label));
-    return isKept === true ? bar : { ...bar, label: null };
+    if (isKept !== true || bar.label === null) return { ...bar, label: null };
+    // Neighboring bars look calmer if their type differs by little.
+    const size =
+      bar.isMarked === true ? bar.label.size : Math.min(bar.label.size, leastType(room.narrow) + 1);
+    return { ...bar, label: { ...bar.label, size } };
   });
   return { lane: { ...lane, bars }, captions };
 }
@@ -96,8 +100,11 @@ function captionOf(
   );
   // A caption keeps below the labels of short bars if the gap has room for both.
   const low = (size: number): number => top + Math.min(small + 9, lane.gap - size - 10) + size / 2;
-  const high = (size: number): number => top + size / 2 + 5;
-  const rows = isFramed || isMarked ? [low, high] : [high, low];
+  const high = (size: number): number => top + size / 2 + Math.min(8, lane.gap - size - 4);
+  const isCrowded = lane.bars.some(
+    ({ label, isMarked: isLarge }) => label?.isInside === false && isLarge !== true,
+  );
+  const rows = isCrowded && (isFramed || isMarked) ? [low, high] : [high, low];
   const choices = sizes.flatMap((size) =>
     note.labels.flatMap((text) =>
       rows.flatMap((row) => {
@@ -116,7 +123,8 @@ function captionOf(
   const inside = free.find((words) => 2 * (halfOf(words) + SPACE) <= right - left);
   const words = (isFramed ? inside : undefined) ?? free[0] ?? null;
   const y = lane.y - lane.height / 2 - FRAME;
-  const bottom = inside === undefined ? top + FRAME : inside.y + inside.size / 2 + 5;
+  const bottom =
+    inside === undefined ? top + FRAME : Math.min(inside.y + inside.size / 2 + 10, top + lane.gap);
   const frame = { x: left - 2, y, width: Math.max(6, right - left + 2), height: bottom - y };
   return { words, frame: isFramed ? frame : null, hue, refs: [note.ref], isMarked };
 }

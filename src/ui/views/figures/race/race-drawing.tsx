@@ -53,7 +53,7 @@ export function RaceDrawing(props: DrawingProps<RaceFacts>) {
             ))}
             <Lanes layout={lanes} />
             {captions.map((caption, k) => (
-              <CaptionWords key={k} caption={caption} />
+              <Outlined key={k} caption={caption} />
             ))}
             <Thing refs={['mark:lost']}>
               {losses.map((point, k) => (
@@ -73,23 +73,41 @@ export function RaceDrawing(props: DrawingProps<RaceFacts>) {
   );
 }
 
-function Frame({ caption: { frame, hue, refs, isMarked } }: { caption: Caption }) {
+function Frame({ caption: { frame, hue, refs } }: { caption: Caption }) {
   if (frame === null) return null;
   return (
     <Thing refs={refs}>
-      <Tile {...frame} hue={hue} look="soft" radius={8} isMarked={isMarked} />
+      <Tile {...frame} hue={hue} look="wash" radius={8} />
     </Thing>
   );
 }
 
-function CaptionWords({ caption: { words, hue, refs, isMarked } }: { caption: Caption }) {
-  if (words === null) return null;
-  const { text, ...place } = words;
+/** A frame's outline lies above the bars, so that its neighbors do not cover it. */
+function Outlined({ caption: { frame, words, hue, refs, isMarked } }: { caption: Caption }) {
   return (
     <Thing refs={refs}>
-        <Label {...place} weight={isMarked ? 700 : 600} anchor="middle" hue={hue} ink="hue">
-          {text}
+      {frame !== null && (
+        <rect
+          className="race-frame-line"
+          {...frame}
+          rx={8}
+          data-hue={hue}
+          strokeWidth={isMarked ? 3 : 1.5}
+        />
+      )}
+      {words !== null && (
+        <Label
+          x={words.x}
+          y={words.y}
+          size={words.size}
+          weight={isMarked ? 700 : 600}
+          anchor="middle"
+          hue={hue}
+          ink="hue"
+        >
+          {words.text}
         </Label>
+      )}
     </Thing>
   );
 }

@@ -8,7 +8,13 @@ import { shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Point } from '../../../kit/geometry.ts';
 import { leastType, type DrawingProps } from '../kit/drawing.ts';
-import { axisEnd, layOutLanes, type Bar, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
+import {
+  axisEnd,
+  layOutLanes,
+  type Bar,
+  type Lane,
+  type LanesLayout,
+} from '../kit/lanes-layout.ts';
 import { clientBars, lockBars, notesOf, type Note } from './race-bars.ts';
 import {
   lineAround,
@@ -54,10 +60,10 @@ const HEIGHTS = {
   key: [19, 48],
   keyGap: [8, 26],
   /** Below a client's lane, for the labels of its short bars. */
-  labels: [16, 32],
+  labels: [16, 38],
   /** The same, if the lane may have captions too. */
-  captions: [26, 78],
-  axis: [44, 64],
+  captions: [26, 70],
+  axis: [44, 76],
 } as const;
 
 type Heights = Record<keyof typeof HEIGHTS, number>;
@@ -80,26 +86,21 @@ function rowsOf(round: RaceRound, { facts, isMarked }: Props): Row[] {
   return [...clients.slice(0, 1), ...round.keys.map((key) => ({ key })), ...clients.slice(1)];
 }
 
-/** A round that is alone keeps room for captions below both of two clients, so that its lanes never move. */
-function gapOf(row: Row, rows: readonly Row[], isAlone: boolean): keyof Heights {
+/** The last lane keeps room for captions, so that the axis does not jump when the first one appears. */
+function gapOf(row: Row, rows: readonly Row[]): keyof Heights {
   if ('key' in row) return 'keyGap';
-  const isLast = row === rows.at(-1);
   const hasNotes = rows.some((each) => 'notes' in each && each.notes.length > 0);
-  if (isAlone) return rows.length <= 4 || row.notes.length > 0 || isLast ? 'captions' : 'labels';
-  return row.notes.length > 0 || (isLast && !hasNotes) ? 'captions' : 'labels';
+  return row.notes.length > 0 || (row === rows.at(-1) && !hasNotes) ? 'captions' : 'labels';
 }
 
 export function layOutRace(props: Props): { rounds: RoundLayout[]; height: number } {
   const { facts, room, narrow } = props;
-  const isAlone = facts.rounds.length === 1;
   const plans = facts.rounds.map((round) => ({ round, rows: rowsOf(round, props) }));
   const needed = (heights: Heights): number =>
     plans
       .flatMap(({ rows }) => [
         heights.title + heights.axis,
-        ...rows.map(
-          (row) => heights['key' in row ? 'key' : 'client'] + heights[gapOf(row, rows, isAlone)],
-        ),
+        ...rows.map((row) => heights['key' in row ? 'key' : 'client'] + heights[gapOf(row, rows)]),
       ])
       .reduce((sum, height) => sum + height, 0);
   const [least = 0, most = 1] = [0, 1].map((share) => needed(heightsAt(share, narrow)));
@@ -187,7 +188,7 @@ function layOutRound(
     nameWidth: narrow ? 48 : 92,
     lanes: rows.map((row) => {
       const lane = laneOf(row, round, placing);
-      const gap = heights[gapOf(row, rows, props.facts.rounds.length === 1)];
+      const gap = heights[gapOf(row, rows)];
       return { ...lane, gap, bars: lane.bars.map(onAxis) };
     }),
   });
@@ -203,7 +204,12 @@ function layOutRound(
     if ('key' in row) {
       const values = valuesAlong(lane, row.key, room);
       keys.push({ ref: lane.key, y: lane.y, pieces: lineAround(values, room), values });
-      return { ...lane, bars: lane.bars.map((bar) => (bar.label?.isInside === true ? bar : { ...bar, label: null })) };
+      return {
+        ...lane,
+        bars: lane.bars.map((bar) =>
+          bar.label?.isInside === true ? bar : { ...bar, label: null },
+        ),
+      };
     }
     const y = lane.y - lane.height / 2 - 1;
     for (const { at } of row.client.losses)

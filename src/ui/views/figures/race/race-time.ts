@@ -15,7 +15,10 @@ const LONGEST: Micros = 1_000_000;
 const CUT_TO: Micros = 500_000;
 
 export function cutsOf({ from, to, attempts, keys }: Round): Stretch[] {
-  const spans = [...attempts.flatMap(({ stages }) => stages), ...keys.flatMap(({ locks }) => locks)];
+  const spans = [
+    ...attempts.flatMap(({ stages }) => stages),
+    ...keys.flatMap(({ locks }) => locks),
+  ];
   const instants = [from, to, ...spans.flatMap((span) => [span.from, span.to ?? to])];
   return pairs(instants.filter((at) => at >= from).toSorted((a, b) => a - b))
     .filter(([before, after]) => after - before > LONGEST)
