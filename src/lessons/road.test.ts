@@ -56,5 +56,5 @@ test('keywords belong to items that exist', () => {
   for (const [family, byId] of Object.entries(KEYWORDS))
     expect(idsOf(family as Family)).toEqual(expect.arrayContaining(Object.keys(byId)));
   const found = ITEMS.filter((item) => keywordsOf(item).includes('pessimistic'));
-  expect(found.map(({ id }) => id)).toContain('txn-deadlock');
+  expect(found.map(({ id }) => id)).toContain('txn-lock-first');
 });

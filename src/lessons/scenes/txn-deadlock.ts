@@ -87,9 +87,9 @@ export const txnDeadlock = defineScene({
       until: 'op(9).ended',
       within: '10s',
       expect: ['op(9).ok', "lock('bob').txn == 'A'"],
-      highlight: ['lock:bob'],
+      highlight: ['mark:wait'],
       title: 'c2 gives up, and c1 goes on.',
-      say: 'c2 releases bob, so c1 [gets the lock](lock:bob). c2 can start over. Clients that always lock their keys in the same order never deadlock.',
+      say: 'c2 releases bob, so [c1’s wait](mark:wait) ends, and it gets the lock. c2 can start over. Clients that always lock their keys in the same order never deadlock.',
     },
   ],
 });

@@ -164,6 +164,8 @@ function start(session: Session, at: Micros): void {
   else if (attempt === null) return;
   else if (request?.type === 'txn-get') open(attempt, at, { does: 'read', keys: [request.key] });
   else if (request?.type === 'txn-scan') open(attempt, at, { does: 'read' });
+  else if (request?.type === 'lock' && attempt.isPessimistic)
+    open(attempt, at, { does: 'lock', keys: request.keys });
   else if (request?.type === 'rollback') open(attempt, at, { does: 'rollback' });
 }
 

@@ -16,7 +16,7 @@ export const RACE: Figure<RaceFacts> = {
   },
   marks: {
     read: { hue: 're', about: () => t('The newest read') },
-    reads: { hue: 're', about: () => t('Every read') },
+    reads: { hue: 're', about: () => t('Every read of a transaction that has written nothing') },
     ask: { hue: 'lo', about: () => t('A reader’s question to the primary of a lock') },
     prewrite: { hue: 'ink', about: () => t('The newest prewrite') },
     commit: { hue: 'co', about: () => t('The newest commit') },

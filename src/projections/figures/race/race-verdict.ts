@@ -21,11 +21,12 @@ export function raceVerdict({ rounds }: RaceFacts): Verdict {
 function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
   if (checks.last === null || locks.last === null) return null;
   const [first, second] = [checks.outcome.kind, locks.outcome.kind];
-  if (first === 'committed' && second === 'committed')
+  if (first === 'committed' && second === 'committed' && checks.last.client === locks.last.client)
     return said(
       rich(
-        'Without a conflict, a transaction takes <strong>{plain}</strong>, or <strong>{locked}</strong> if it locks first.',
+        '{client} takes <strong>{plain}</strong> if it checks at the end, and <strong>{locked}</strong> if it locks first.',
         {
+          client: locks.last.client,
           plain: seconds(checks.last.to - checks.last.from),
           locked: seconds(locks.last.to - locks.last.from),
         },

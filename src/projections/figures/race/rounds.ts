@@ -182,7 +182,7 @@ function keyLane(world: World, key: Bytes, { from, limit, now }: Span): KeyLane 
     txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
   );
   const locks = rows.flatMap(({ txn, row: { lockedAt, endedAt, expiresAt } }): HeldLock[] => {
-    if (isSetup(txn) || lockedAt === null || lockedAt >= limit || (endedAt ?? now) < from)
+    if (isSetup(txn) || lockedAt === null || lockedAt >= limit || (endedAt ?? Infinity) <= from)
       return [];
     const expiredAt = expiresAt !== null && expiresAt <= (endedAt ?? now) ? expiresAt : null;
     return [{ client: txn.client, startTs: txn.startTs, from: lockedAt, to: endedAt, expiredAt }];

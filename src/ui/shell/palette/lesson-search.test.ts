@@ -9,7 +9,7 @@ const index = new TextIndex(lessons);
 const found = (query: string): string[] => index.search(query).map(({ item }) => item.id);
 
 test.each([
-  ['pessimistic', 'txn-deadlock'],
+  ['pessimistic', 'txn-lock-first'],
   ['majority of four', 'two-stores'],
   ['majority of 4', 'two-stores'],
   ['deadlock', 'txn-deadlock'],

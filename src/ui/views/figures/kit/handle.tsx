@@ -132,7 +132,9 @@ export function Track({ held, width, narrow }: { held: Held; width: number; narr
   const widest = Math.max(
     ...held.values.map((value) => handleSize(held.label(value), narrow).width),
   );
-  const length = Math.max(60, Math.min(width - widest - 4, 90 * (held.values.length - 1)));
+  // The pill must not cover the stop at the other end, even if there are only two.
+  const wanted = Math.max(widest / 2 + 60, 90 * (held.values.length - 1));
+  const length = Math.max(60, Math.min(width - widest - 4, wanted));
   const xOf = (i: number): number =>
     (width - length) / 2 + (length * i) / Math.max(1, held.values.length - 1);
   const y = TRACK / 2;

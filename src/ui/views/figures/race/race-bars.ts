@@ -32,7 +32,7 @@ export interface Note {
 const isRead = ({ does, values }: Stage): boolean =>
   (does === 'read' || does === 'lock') && values.length > 0;
 
-function refsOf(stage: Stage, { attempts }: RaceRound): string[] {
+function refsOf(stage: Stage, { writes }: RaceAttempt, { attempts }: RaceRound): string[] {
   const isNewest = (test: (each: Stage) => boolean): boolean =>
     attempts
       .flatMap(({ stages }) => stages.filter(test))
@@ -40,7 +40,7 @@ function refsOf(stage: Stage, { attempts }: RaceRound): string[] {
       .at(-1) === stage;
   const marks = {
     'mark:read': isNewest(isRead),
-    'mark:reads': isRead(stage),
+    'mark:reads': isRead(stage) && writes.length === 0,
     'mark:ask': stage.does === 'ask',
     'mark:prewrite': isNewest(({ does }) => does === 'check' || does === 'write'),
     'mark:commit': isNewest(({ does }) => does === 'commit'),
@@ -64,7 +64,7 @@ export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarke
   const attempts = round.attempts.filter(({ client }) => client === lane.client);
   const bars = attempts.flatMap((attempt, i) =>
     attempt.stages.map((stage, k): Bar => {
-      const refs = refsOf(stage, round);
+      const refs = refsOf(stage, attempt, round);
       return {
         key: `${i}-${k}`,
         from: stage.from,
@@ -101,7 +101,7 @@ export function lockBars({ key, locks }: KeyLane, round: RaceRound, isMarked: Is
     labels: [
       ...(expiredAt === null
         ? [t('locked by {client}', { client })]
-        : [t('locked by {client}, now expired', { client }), t('expired')]),
+        : [t('locked by {client}, expired', { client }), t('expired')]),
       client,
     ],
     refs: [ref],

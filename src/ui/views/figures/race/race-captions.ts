@@ -160,3 +160,18 @@ export function lineAround(values: readonly Words[], { left, right }: Room): [nu
     .map((start, i): [number, number] => [start, ends[i] ?? right])
     .filter(([start, end]) => end - start > SPACE);
 }
+
+const PADLOCK = 20;
+
+/** A lock's label stays inside its bar, behind a padlock if the bar is solid and has room for one. */
+export function withPadlocks(locks: readonly PlacedBar[]) {
+  const padlocks: number[] = [];
+  const bars = locks.map((bar): PlacedBar => {
+    const { label, box, look } = bar;
+    if (label?.isInside !== true) return { ...bar, label: null };
+    if (look !== 'solid' || 2 * halfOf(label) + PADLOCK + 2 * SPACE > box.width) return bar;
+    padlocks.push(label.x - halfOf(label) - 1);
+    return { ...bar, label: { ...label, x: label.x + PADLOCK / 2 } };
+  });
+  return { bars, padlocks };
+}

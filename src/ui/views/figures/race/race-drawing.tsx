@@ -6,6 +6,7 @@ import type { RaceFacts } from '../../../../projections/figures/race/race-facts.
 import { wayWords } from '../../../../projections/figures/race/stage-words.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
+import { PATHS } from '../../../kit/icon.tsx';
 import { textWidth } from '../../../kit/text-width.ts';
 import { leastType, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';
@@ -52,6 +53,17 @@ export function RaceDrawing(props: DrawingProps<RaceFacts>) {
               <KeyValues key={line.ref} line={line} />
             ))}
             <Lanes layout={lanes} />
+            {keys.flatMap(({ y, padlocks }) =>
+              padlocks.map((x) => (
+                <path
+                  key={`${x} ${y}`}
+                  className="race-padlock"
+                  d={PATHS.lock}
+                  data-hue="lo"
+                  transform={`translate(${x - 8} ${y - 8})`}
+                />
+              )),
+            )}
             {captions.map((caption, k) => (
               <Outlined key={k} caption={caption} />
             ))}
@@ -168,7 +180,7 @@ function RoundAxis(props: { layout: RoundLayout; pill: Held | undefined; within:
       );
     const size = leastType(narrow);
     const time = duration(to - from);
-    const label = [t('{time} pass', { time }), time].find(
+    const label = [t('{time} go by', { time }), time].find(
       (text) => textWidth(text, size) + 12 <= right - left,
     );
     const isCovered = right > taken[0] && left < taken[1];

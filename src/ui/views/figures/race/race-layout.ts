@@ -20,6 +20,7 @@ import {
   lineAround,
   valuesAlong,
   withCaptions,
+  withPadlocks,
   type Caption,
   type Room,
   type Value,
@@ -31,6 +32,8 @@ export interface KeyLine {
   readonly y: number;
   readonly pieces: readonly (readonly [number, number])[];
   readonly values: readonly Value[];
+  /** The middles of the padlocks that stand before the locks' labels. */
+  readonly padlocks: readonly number[];
 }
 
 export interface RoundLayout {
@@ -56,8 +59,8 @@ type Row = { readonly client: ClientLane; readonly notes: Note[] } | { readonly 
 /** Each height goes from its least to its most as the room grows. */
 const HEIGHTS = {
   title: [24, 56],
-  client: [24, 68],
-  key: [19, 48],
+  client: [24, 76],
+  key: [19, 56],
   keyGap: [8, 26],
   /** Below a client's lane, for the labels of its short bars. */
   labels: [16, 38],
@@ -203,13 +206,9 @@ function layOutRound(
     if (row === undefined) return lane;
     if ('key' in row) {
       const values = valuesAlong(lane, row.key, room);
-      keys.push({ ref: lane.key, y: lane.y, pieces: lineAround(values, room), values });
-      return {
-        ...lane,
-        bars: lane.bars.map((bar) =>
-          bar.label?.isInside === true ? bar : { ...bar, label: null },
-        ),
-      };
+      const { bars, padlocks } = withPadlocks(lane.bars);
+      keys.push({ ref: lane.key, y: lane.y, pieces: lineAround(values, room), values, padlocks });
+      return { ...lane, bars };
     }
     const y = lane.y - lane.height / 2 - 1;
     for (const { at } of row.client.losses)
