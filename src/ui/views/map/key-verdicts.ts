@@ -70,7 +70,7 @@ export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): V
   if (cache.length === 0) return verdict(rich('{client} knows no Region yet.', { client }));
   return verdict(
     rich(
-      '{client} knows <strong>{known} of {all, plural, one {# Region} other {# Regions}}</strong>, and its map is right.',
+      '{client} knows <strong>{all, plural, one {the only Region} other {{known} of # Regions}}</strong>, and its map is right.',
       { client, known: cache.length, all: regions.length },
     ),
     'co',
