@@ -27,6 +27,7 @@ import { preVote } from './scenes/pre-vote.ts';
 import { splitVote } from './scenes/split-vote.ts';
 import { staleRead } from './scenes/stale-read.ts';
 import { storeJoins } from './scenes/store-joins.ts';
+import { mergeFails } from './scenes/merge-fails.ts';
 import { twoBecomeOne } from './scenes/two-become-one.ts';
 import { twoStores } from './scenes/two-stores.ts';
 import { removed } from './scenes/removed.ts';
@@ -96,6 +97,7 @@ const SOURCES: readonly SceneSource[] = [
   storeJoins,
   threeZones,
   twoBecomeOne,
+  mergeFails,
   twoLeaders,
   twoOfThreeLost,
   twoStores,

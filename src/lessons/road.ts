@@ -67,7 +67,7 @@ export const CHAPTERS: readonly Chapter[] = [
     about: () => t('One sorted map, cut into ranges.'),
     stops: ['one-map', 'first-split'],
     deeper: {
-      lesson: ['range-or-hash', 'split-under-a-write', 'merge'],
+      lesson: ['range-or-hash', 'split-under-a-write', 'merge', 'merge-fails'],
       story: ['story-region'],
     },
   },
@@ -131,6 +131,7 @@ const AFTER_STOP: ReadonlyMap<string, number> = new Map([
   ['three-zones', 9],
   ['split-under-a-write', 9],
   ['merge', 9],
+  ['merge-fails', 9],
   ['story-region', 9],
   ['first-program', 12],
 ]);

@@ -1,0 +1,142 @@
+// A merge whose target splits first. The frozen source can never join it, so a majority of its replicas roll the merge back.
+
+import { defineScene } from '../../scenes/scene-format.ts';
+
+const SETTLED = 'ops().every(o => o.ended) && regions().every(r => r.leader != null)';
+
+export const mergeFails = defineScene({
+  format: 'loom/1',
+  id: 'merge-fails',
+  title: 'What if a merge cannot finish?',
+  minutes: 5,
+  seed: 2,
+  cluster: {
+    stores: 3,
+    clients: 2,
+    config: {
+      'network.jitter': 0,
+      'disk.fsync-jitter': 0,
+      'schedule.leader-schedule-limit': 0,
+      'schedule.region-schedule-limit': 0,
+      'schedule.hot-region-schedule-limit': 0,
+      // These limits make the first step's seven keys split at joe.
+      'coprocessor.region-split-keys': 3,
+      'coprocessor.region-max-keys': 6,
+    },
+  },
+  picture: 'merge',
+  script: [
+    {
+      id: 'epoch',
+      do: ['c2: batch-put ann 100 bob 70 eve 55 joe 30 kim 25 pam 60 tom 80'],
+      until: `regions().length == 2 && ${SETTLED} && quiet()`,
+      bind: { $source: "key('bob').region", $epoch: "region('r1').version" },
+      expect: ["key('eve').region == $source", "key('joe').region == 1"],
+      highlight: ['mark:changed'],
+      title: 'Every split raises a Region’s epoch.',
+      say: 'Keys run down, and time runs right. Region 1 has just split at joe, so it is now at [epoch {{$epoch}}](mark:changed). Next we try to merge the two parts again.',
+    },
+    {
+      id: 'order',
+      do: ['config set region-max-keys 24', 'merge r{{$source}} r1'],
+      until: "seen('raftstore/order-received', e => e.order == 'merge')",
+      highlight: ['mark:source', 'mark:epoch'],
+      title: 'PD orders a merge.',
+      say: '[Region {{$source}}](mark:source), the source, is to join Region 1, the target. The order names the target as it is now, at [epoch {{$epoch}}](mark:epoch).',
+    },
+    {
+      id: 'freeze',
+      do: ['c1: put bob 71', 'split-at-leader r1 pam'],
+      until: "seen('raftstore/request-refused', e => e.region == $source)",
+      expect: ["seen('raftstore/merge-prepared')", "region('r1').version == $epoch"],
+      highlight: ['mark:freeze'],
+      title: 'The source freezes.',
+      say: 'Region {{$source}} records the target’s epoch and [freezes](mark:freeze). It [rejects](mark:rejection) c1’s write.',
+    },
+    {
+      id: 'owner',
+      ask: {
+        question: 'Before it can take over, Region 1 splits at pam. Who gets the frozen keys?',
+        options: [
+          {
+            id: 'target',
+            text: 'Region 1',
+            why: 'After the split, Region 1 begins at pam and is no longer a neighbor. The keys were promised to Region 1 at epoch {{$epoch}}, but it is at [epoch {{$changed}}](mark:changed).',
+          },
+          {
+            id: 'new',
+            text: 'The new Region beside them',
+            why: 'It is the neighbor now, but no log promises it these keys. They may go only to Region 1 at epoch {{$epoch}}, and that is at [epoch {{$changed}}](mark:changed).',
+          },
+          { id: 'neither', text: 'Neither' },
+        ],
+        answer:
+          "key('bob').region == $source ? 'neither' : key('bob').region == 1 ? 'target' : 'new'",
+        rule: 'A frozen Region can join only the target that it recorded, at that very epoch.',
+      },
+      until: "seen('raftstore/merge-doubted')",
+      bind: { $changed: "region('r1').version", $neighbor: "key('joe').region" },
+      expect: ["count('raftstore/merge-doubted') == 1", '$changed > $epoch'],
+      highlight: ['mark:changed'],
+      title: 'Neither.',
+      say: 'The keys were promised to Region 1 at epoch {{$epoch}}. The split took it to [epoch {{$changed}}](mark:changed), and epochs never go back.',
+    },
+    {
+      id: 'majority',
+      ask: {
+        question: 'One frozen replica has seen the new epoch. Is that enough to roll back?',
+        options: [
+          {
+            id: 'yes',
+            text: 'Yes',
+            why: 'A store that missed a successful merge also finds the target changed. So one replica can be wrong, and the leader waits until [a majority has asked](mark:ballots).',
+          },
+          { id: 'no', text: 'No' },
+        ],
+        answer: "count('raftstore/merge-doubted') > 1 ? 'no' : 'yes'",
+        rule: 'A merge is rolled back only if a majority of the source’s replicas ask for it.',
+      },
+      until: "seen('raftstore/admin-proposed', e => e.command == 'rollback-merge')",
+      show: ['ballots'],
+      highlight: ['mark:ballots'],
+      title: 'No, it takes a majority.',
+      say: 'One replica can be wrong: a store that missed a successful merge also finds the target changed. So the leader waits until [at least two of three have asked](mark:ballots).',
+    },
+    {
+      id: 'thaw',
+      until: `count('raftstore/merge-rolled-back') == 3 && ${SETTLED}`,
+      expect: ["key('bob').region == $source", "key('bob').value == '71'"],
+      highlight: ['mark:freeze', 'mark:changed'],
+      title: 'The target changed, so the freeze ends.',
+      say: 'Region {{$source}} [froze](mark:freeze) to join Region 1 at epoch {{$epoch}}, but found [epoch {{$changed}}](mark:changed). Its leader rolls the merge back with a log entry, and c1’s write goes through.',
+      try: {
+        say: 'Drag the split to the right. When does the merge go through?',
+        from: 'freeze',
+        handles: [
+          {
+            name: '$late',
+            on: 'split:pam',
+            values: [0, 10, 20, 30, 40, 50, 60, 70, 80],
+            start: 0,
+            label: 'Split at pam',
+          },
+        ],
+        do: [
+          'c1: put bob 71',
+          'wait {{$late}}ms',
+          'split-at-leader r1 pam',
+          `wait until {${SETTLED} && count('raftstore/merge-rolled-back') + count('raftstore/region-merged') == 3} within 2s`,
+        ],
+      },
+    },
+    {
+      id: 'again',
+      do: ['merge r{{$source}} r{{$neighbor}}'],
+      until: "count('raftstore/region-merged') == 3",
+      expect: ["key('bob').region == $neighbor", "key('bob').value == '71'"],
+      highlight: ['mark:merged'],
+      title: 'With a steady target, the merge wins.',
+      say: 'We order a new merge, and no split gets in first. [Region {{$neighbor}}](mark:merged) takes the keys over. Whether a merge succeeds or fails, no key ever has two owners.',
+    },
+  ],
+});
