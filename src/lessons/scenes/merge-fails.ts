@@ -29,7 +29,7 @@ export const mergeFails = defineScene({
     {
       id: 'epoch',
       do: ['c2: batch-put ann 100 bob 70 eve 55 joe 30 kim 25 pam 60 tom 80'],
-      until: `regions().length == 2 && ${SETTLED} && quiet()`,
+      until: `regions().length == 2 && ${SETTLED} && quiet() && now >= 4000`,
       bind: { $source: "key('bob').region", $epoch: "region('r1').version" },
       expect: ["key('eve').region == $source", "key('joe').region == 1"],
       highlight: ['mark:changed'],
@@ -38,7 +38,7 @@ export const mergeFails = defineScene({
     },
     {
       id: 'order',
-      do: ['config set region-max-keys 24', 'merge r{{$source}} r1'],
+      do: ['config set region-max-keys 24', 'merge r1001 r1'],
       until: "seen('raftstore/order-received', e => e.order == 'merge')",
       highlight: ['mark:source', 'mark:epoch'],
       title: 'PD orders a merge.',
@@ -131,7 +131,7 @@ export const mergeFails = defineScene({
     },
     {
       id: 'again',
-      do: ['merge r{{$source}} r{{$neighbor}}'],
+      do: ['merge r1001 r1005'],
       until: "count('raftstore/region-merged') == 3",
       expect: ["key('bob').region == $neighbor", "key('bob').value == '71'"],
       highlight: ['mark:merged'],

@@ -53,7 +53,6 @@ export const twoBecomeOne = defineScene({
       ],
       until: '3s',
       expect: ['regions().length == 4', "region('r1005').keys == 2", "region('r1009').keys == 2"],
-      bind: { $before: 'now' },
       picture: 'regions',
       highlight: ['region:r1005', 'region:r1009'],
       title: 'Small Regions cost as much as large ones.',
@@ -62,7 +61,8 @@ export const twoBecomeOne = defineScene({
     {
       id: 'line-up',
       do: ['config set max-merge-region-keys 3'],
-      until: "seen('pd/operator-step-finished', e => e.regionId == 1005 && e.step == 3 && e.at > $before)",
+      // Moving a replica takes PD four steps, and this is the lesson's second move.
+      until: "count('pd/operator-step-finished', e => e.regionId == 1005 && e.step == 3) == 2",
       expect: ["seen('raftstore/snapshot-installed', e => e.node == 's3' && e.region == 1005)"],
       picture: 'regions',
       highlight: ['store:s3', 'store:s4'],
@@ -101,7 +101,7 @@ export const twoBecomeOne = defineScene({
         rule: 'The source of a merge is frozen from PrepareMerge on.',
       },
       do: ['put gus 2'],
-      until: "seen('raftstore/request-refused', e => e.region == 1005)",
+      until: "seen('raftstore/request-refused', e => e.error.type == 'ProposalInMergingMode')",
       within: '2s',
       expect: ["seen('raftstore/merge-prepared')", "!seen('raftstore/region-merged')"],
       highlight: ['mark:freeze', 'mark:rejection'],

@@ -14,6 +14,8 @@ export const txnSplit = defineScene({
   script: [
     {
       ...TWO_REGIONS,
+      // c2 opens the accounts, so that c1 has no old address from before the first split.
+      do: (TWO_REGIONS.do ?? []).map((line) => `c2: ${line}`),
       highlight: ['key:ann', 'key:bob'],
       title: 'Two accounts start in one Region.',
       say: '[ann](key:ann) and [bob](key:bob) have 100 each. The total is 200, and no transfer may change it.',
@@ -74,8 +76,8 @@ export const txnSplit = defineScene({
           {
             name: '$late',
             on: 'split:b',
-            values: [0, 70, 140, 210, 280, 350, 420, 490, 560, 630],
-            start: 490,
+            values: [0, 50, 100, 150, 200, 250, 300, 350, 400, 450, 500, 550, 600],
+            start: 550,
             label: 'Split at b',
           },
         ],
@@ -84,7 +86,7 @@ export const txnSplit = defineScene({
           'c1: move 30 ann bob',
           'wait {{$late}}ms',
           'split b --txn',
-          "wait until {now >= $began + 800} within 1s",
+          'wait until {now >= $began + 860} within 1s',
           'release all',
           'wait until {op(5).ended} within 3s',
         ],

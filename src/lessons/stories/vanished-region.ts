@@ -113,7 +113,7 @@ export const vanishedRegion: TrueStory = {
               label: 'c1 reads',
             },
           ],
-          do: ['wait {{$late}}ms', 'c1: get ann', 'wait until {op(4).ended} within 500ms'],
+          do: ['wait {{$late}}ms', 'c1: get ann', 'wait until {op(4).ended} within 1s'],
         },
       },
       {

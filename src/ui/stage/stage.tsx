@@ -112,7 +112,7 @@ function Shown(props: ArrangedProps) {
     return (
       <>
         <Unroll key="weave" view="weave" region={region} />
-        <WeaveView {...size} hasSwitch />
+        <WeaveView {...size} />
       </>
     );
   return (

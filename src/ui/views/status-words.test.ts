@@ -1,12 +1,13 @@
 // What the views say about a leader that is out, and about a Region that is merging, on the real engine.
 
 import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
 import { leaderOf } from '../../projections/cluster/questions.ts';
 import { mapRegions } from '../../projections/cluster/region-map.ts';
+import { mergePhases } from '../../projections/pd/merge-words.ts';
 import { leadWords } from '../../projections/status/lead-words.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { bankRegions } from './bank/bank-cells.ts';
-import { mergeLanes } from './merge/merge-model.ts';
 import { cellModel, sightOf } from './weave/cell-model.ts';
 import { weaveShape } from './weave/weave-shape.ts';
 
@@ -38,12 +39,10 @@ test.each([
 test('the phase Freeze of a merge lasts exactly as long as its source is frozen', async () => {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ['wait 3s', 'split m', 'wait 2s', 'merge r1001 r1', 'wait 2s']);
-  const [phases, source] = mergeLanes(lab.world, lab.world.at)?.lanes ?? [];
-  expect(phases?.stretches.map(({ words }) => words)).toEqual([
-    '1. Line up',
-    '2. Freeze',
-    '3. Take over',
+  const mark = must(lab.world.timeline.merges.at(-1), 'a merge');
+  expect(mergePhases(lab.world, mark)).toMatchObject([
+    { name: 'Line up', to: mark.frozenAt },
+    { name: 'Freeze', from: mark.frozenAt, to: mark.mergedAt },
+    { name: 'Take over', from: mark.mergedAt },
   ]);
-  const { from, to } = phases?.stretches[1] ?? {};
-  expect(source?.stretches.filter(({ look }) => look === 'waits')).toMatchObject([{ from, to }]);
 });

@@ -127,7 +127,9 @@ function sharesOf(counts: readonly number[]): number[] {
 /** The keys that clients use come first, if a range has more keys than rows. */
 function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): KeyRow[] {
   const room = keys.length > share ? share - 1 : share;
-  const kept = new Set([...new Set([...used.filter((key) => keys.includes(key)), ...keys])].slice(0, room));
+  const kept = new Set(
+    [...new Set([...used.filter((key) => keys.includes(key)), ...keys])].slice(0, room),
+  );
   const named = keys.filter((key) => kept.has(key)).map((key) => ({ key: shown(key), count: 1 }));
   const rest = kept.size < share ? [{ key: null, count: keys.length - kept.size }] : [];
   return [...named, ...rest].map((row, i) => ({ ...row, isFirst: i === 0 }));
@@ -158,7 +160,8 @@ export function groundOf(run: FigureRun, ask: FigureAsk, window: Window, used: r
     const isOwn = ({ startKey }: { startKey: Bytes }) => holds(region, startKey);
     const led = termSpans(world, region.id).findLast(
       ({ leaderFrom, leaderTo }) =>
-        (leaderFrom ?? Infinity) <= (to ?? now) && (leaderTo ?? Infinity) > (to === null ? now : from),
+        (leaderFrom ?? Infinity) <= (to ?? now) &&
+        (leaderTo ?? Infinity) > (to === null ? now : from),
     );
     const box = {
       region: region.id,

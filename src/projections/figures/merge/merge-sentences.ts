@@ -16,9 +16,16 @@ function mergeVerdict(subject: MergeSubject): Verdict {
   const late = stores.filter(({ hasMerged }) => !hasMerged).map(({ store }) => store);
   switch (subject.state) {
     case 'lining-up':
-      return said(rich('PD is moving Region {source} to the stores of Region {target}.', { source, target }));
+      return said(
+        rich('PD is moving Region {source} to the stores of Region {target}.', { source, target }),
+      );
     case 'ordered':
-      return said(rich('Region {source} is to join Region {target}. Neither is frozen yet.', { source, target }));
+      return said(
+        rich('Region {source} is to join Region {target}. Neither is frozen yet.', {
+          source,
+          target,
+        }),
+      );
     case 'given-up':
       return said(rich('PD gave up the merge before Region {source} froze.', { source }));
     case 'rolled-back':
@@ -74,7 +81,8 @@ function errandVerdict(errand: Errand): Verdict {
       }),
       'co',
     );
-  if (errand.isRead) return said(rich('{client} <strong>got its answer</strong>.', { client }), 'co');
+  if (errand.isRead)
+    return said(rich('{client} <strong>got its answer</strong>.', { client }), 'co');
   return said(
     rich(
       '{count, plural, =0 {{client}’s write is <strong>saved</strong> without a rejection.} one {{client}’s write is <strong>saved</strong> after # rejection.} other {{client}’s write is <strong>saved</strong> after # rejections.}}',

@@ -36,8 +36,8 @@ export interface WeaveViewProps {
   readonly height: number;
 }
 
-export const WeaveView = memo(function WeaveView(props: WeaveViewProps & { hasSwitch: boolean }) {
-  const { width, hasSwitch } = props;
+export const WeaveView = memo(function WeaveView(props: WeaveViewProps) {
+  const { width } = props;
   const shape = useModel(weaveShape);
   const height = useHeight(shape, props);
   const threads = useModel(threadCount);
@@ -48,7 +48,7 @@ export const WeaveView = memo(function WeaveView(props: WeaveViewProps & { hasSw
   const aimedWith = useAimedLoss()?.tool;
   const tool = useViewer((viewer) => viewer.tool) ?? aimedWith;
   const shows = useViewer((viewer) => viewer.weaveShows);
-  if (hasSwitch && shows === 'transactions')
+  if (shows === 'transactions')
     return (
       <div className="weave">
         <WeaveHead shape={shape} hasSwitch />
@@ -62,7 +62,7 @@ export const WeaveView = memo(function WeaveView(props: WeaveViewProps & { hasSw
       data-quiet={threaded && focus === null}
       data-pointing={threaded && pointed !== null}
     >
-      <WeaveHead shape={shape} hasSwitch={hasSwitch} />
+      <WeaveHead shape={shape} hasSwitch />
       <WeaveUnder layout={layout} width={width} height={height} />
       <SeamGround shape={shape} layout={layout} width={width} height={height} />
       <Canvases layout={layout} focus={focus} width={width} height={height} />

@@ -38,7 +38,12 @@ function tallyOf({ facts: { subject, show }, isSecret }: MergeProps, box: Placed
   }
   if (box.origin !== 'merged' || !show.includes('stores')) return null;
   const tiles = stores.map(({ store, hasMerged }) => ({ store, isDone: hasMerged }));
-  return { kind: 'stores', tiles, about: t('Stores that have merged:'), brief: t('Merged on:') } as const;
+  return {
+    kind: 'stores',
+    tiles,
+    about: t('Stores that have merged:'),
+    brief: t('Merged on:'),
+  } as const;
 }
 
 /** Each stack comes with the tally in all its sizes, before any comes without it. */
@@ -77,7 +82,12 @@ function frozenStacks({ facts, narrow, isSecret }: MergeProps, box: PlacedBox): 
   const promise =
     merge === null || isSecret
       ? []
-      : [t('They can go only to Region {target} at epoch {epoch}.', { target: merge.target, epoch: merge.epoch })];
+      : [
+          t('They can go only to Region {target} at epoch {epoch}.', {
+            target: merge.target,
+            epoch: merge.epoch,
+          }),
+        ];
   const notes = [...(isUnserved ? [[...nobody, ...promise]] : []), nobody, []];
   const sizes = sizesOf(narrow, box.isMarked);
   const stacksOf = (some: readonly number[]) =>
@@ -114,5 +124,7 @@ export function epochStacks({ facts, narrow, isMarked }: MergeProps, box: Placed
   const ref = isChanged ? 'mark:changed' : 'mark:epoch';
   const text = t('epoch {epoch}', { epoch: box.epoch });
   const hue = isChanged ? 'fa' : 'ink';
-  return sizesOf(narrow, isMarked(ref)).map((size) => [{ text, size, weight: 700, hue, refs: [ref] }]);
+  return sizesOf(narrow, isMarked(ref)).map((size) => [
+    { text, size, weight: 700, hue, refs: [ref] },
+  ]);
 }

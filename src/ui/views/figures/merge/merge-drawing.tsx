@@ -34,7 +34,13 @@ export function MergeDrawing(props: MergeProps) {
   ));
   return (
     <Sheet width={room.width} height={layout.height} controls={controls}>
-      <Title x={2} y={narrow ? 9 : 14} width={room.width} size={narrow ? 15 : 20} about={aboutWords(props)}>
+      <Title
+        x={2}
+        y={narrow ? 9 : 14}
+        width={room.width}
+        size={narrow ? 15 : 20}
+        about={aboutWords(props)}
+      >
         {MERGE.title()}
       </Title>
       <Lanes layout={keys} />
@@ -76,7 +82,11 @@ function RegionTile({ placed, narrow }: { placed: PlacedBox; narrow: boolean }) 
   );
 }
 
-function StrokeMark({ stroke: { from, to, hue, isDashed = false, badge, refs } }: { stroke: Stroke }) {
+function StrokeMark({
+  stroke: { from, to, hue, isDashed = false, badge, refs },
+}: {
+  stroke: Stroke;
+}) {
   const drawn = (
     <>
       <Arrow from={from} to={to} hue={hue} weight={isDashed ? 1.5 : 2} isDashed={isDashed} />
@@ -119,10 +129,20 @@ function Said({ line, isMarked }: { line: PlacedLine; isMarked: MergeProps['isMa
       {text}
     </Label>
   );
-  return refs.length === 0 ? <g className="merge-said">{label}</g> : <Thing refs={refs}>{label}</Thing>;
+  return refs.length === 0 ? (
+    <g className="merge-said">{label}</g>
+  ) : (
+    <Thing refs={refs}>{label}</Thing>
+  );
 }
 
-function TallyRow({ tally, isMarked }: { tally: Tally & PlacedLine; isMarked: MergeProps['isMarked'] }) {
+function TallyRow({
+  tally,
+  isMarked,
+}: {
+  tally: Tally & PlacedLine;
+  isMarked: MergeProps['isMarked'];
+}) {
   const { kind, tiles, size, box } = tally;
   const { width, height, gap } = tileOf(tally);
   return tiles.map(({ store, isDone }, i) => {
@@ -140,7 +160,15 @@ function TallyRow({ tally, isMarked }: { tally: Tally & PlacedLine; isMarked: Me
     return (
       <Thing key={store} refs={[ref]}>
         <Tile {...tile} hue={hue} look={isDone ? 'soft' : 'dashed'} isMarked={isMarked(ref)} />
-        <Label x={tile.x + width / 2} y={tile.y + height / 2} size={size} weight={600} anchor="middle" hue={hue} ink="hue">
+        <Label
+          x={tile.x + width / 2}
+          y={tile.y + height / 2}
+          size={size}
+          weight={600}
+          anchor="middle"
+          hue={hue}
+          ink="hue"
+        >
           {nodeName(store)}
         </Label>
       </Thing>

@@ -12,7 +12,9 @@ function labelsOf({ request, outcome, attempts }: Errand): string[] {
     const pair = { key: shown(request.key), value: shown(request.value) };
     const isRetried = attempts.some(({ answer }) => answer !== 'accepted');
     return [
-      ...(isRetried ? [t('Writes {key} = {value}, and tries again after each rejection', pair)] : []),
+      ...(isRetried
+        ? [t('Writes {key} = {value}, and tries again after each rejection', pair)]
+        : []),
       t('Writes {key} = {value}', pair),
     ];
   }

@@ -129,7 +129,8 @@ export function layOutMerge(props: MergeProps): MergeLayout {
   const axisY = keys.bottom + (narrow ? 9 : 18);
   const handles = props.handles.map((held): PlacedHandle => {
     const isStart = held.place === 'start';
-    const row = keys.lanes[facts.rows.findIndex(({ key }) => key !== null && key >= (held.of ?? ''))];
+    const row =
+      keys.lanes[facts.rows.findIndex(({ key }) => key !== null && key >= (held.of ?? ''))];
     const y = isStart ? title + strip / 2 - 4 : (row?.card.y ?? keys.bottom) - between;
     const own = clients.lanes.find(({ key }) => key === held.of);
     return {

@@ -96,7 +96,8 @@ export class Placer {
       start(near.y, area.y, area.height, height),
       ...others.flatMap((box) => [box.y + box.height + 1, box.y - 1 - height]),
     ];
-    const away = ({ x, y }: Box) => Math.hypot(x + width / 2 - near.x, 2 * (y + height / 2 - near.y));
+    const away = ({ x, y }: Box) =>
+      Math.hypot(x + width / 2 - near.x, 2 * (y + height / 2 - near.y));
     return xs
       .flatMap((x) => ys.map((y) => ({ x, y, width, height })))
       .filter((box) => within(box, grown(area, 0.01)) && distance(box, near) <= reach)

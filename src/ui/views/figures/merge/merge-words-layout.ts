@@ -2,7 +2,10 @@
 
 import { t } from '../../../../language/translate.ts';
 import type { Attempt } from '../../../../projections/figures/merge/merge-clients.ts';
-import { isSplitAfter, type MergeFacts } from '../../../../projections/figures/merge/merge-facts.ts';
+import {
+  isSplitAfter,
+  type MergeFacts,
+} from '../../../../projections/figures/merge/merge-facts.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { centreOf, grown, type Box, type Point } from '../../../kit/geometry.ts';
@@ -20,7 +23,8 @@ interface Scene {
   readonly placer: Placer;
 }
 
-const around = (point: Point, radius: number): Box => grown({ ...point, width: 0, height: 0 }, radius);
+const around = (point: Point, radius: number): Box =>
+  grown({ ...point, width: 0, height: 0 }, radius);
 
 const upright = (x: number, a: number, b: number): Box => ({
   x: x - 4,
@@ -42,7 +46,10 @@ function reserveMarks({ props: { narrow, room }, layout, marks, placer }: Scene)
     const { x, y } = spot(held.value ?? 0);
     const { width, height } = handleSize(held.label(held.value ?? 0), narrow);
     const left = Math.max(2, Math.min(x - width / 2, room.width - width - 2));
-    placer.reserve({ x: left, y: y - height / 2 - 1, width, height: height + 2 }, upright(x, y, foot));
+    placer.reserve(
+      { x: left, y: y - height / 2 - 1, width, height: height + 2 },
+      upright(x, y, foot),
+    );
   }
 }
 
@@ -92,7 +99,11 @@ function putArrowWords({ props: { facts, narrow }, layout, marks, placer }: Scen
   const head = (text: string): Words => ({ text, size, weight: 600, hue: 'fa' });
   const finds = head(t('The source finds epoch {found}, not {epoch}.', epochs));
   const never: Words = { text: t('This merge can never finish.'), size, hue: 'fa' };
-  const stacks = [[finds, never], [finds], [head(t('Not epoch {epoch}', { epoch: subject.epoch }))]];
+  const stacks = [
+    [finds, never],
+    [finds],
+    [head(t('Not epoch {epoch}', { epoch: subject.epoch }))],
+  ];
   const near = { x: doubt.to.x + 1, y: doubt.to.y };
   placer.put({ stacks, area: grown(doubt.found.box, -4), near, reach: 40 });
 }
@@ -134,7 +145,12 @@ function putBarWords({ props, layout: { clients, ground }, placer }: Scene): voi
       const stacks = sizesOf(props.narrow, isMarked)
         .slice(isMarked ? 1 : -1)
         .map((size): Words[] => [{ text: labels.at(-1) ?? '', size, weight: 600, refs }]);
-      placer.put({ stacks, area, near: { x: box.x + box.width / 2 + 1, y }, reach: box.width / 2 + 24 });
+      placer.put({
+        stacks,
+        area,
+        near: { x: box.x + box.width / 2 + 1, y },
+        reach: box.width / 2 + 24,
+      });
     }
   }
 }
