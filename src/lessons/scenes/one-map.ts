@@ -38,8 +38,8 @@ export const oneMap = defineScene({
       within: '30s',
       bind: { $before: "key('ivy').region", $after: "key('kim').region" },
       highlight: ['region:r{{$before}}', 'region:r{{$after}}'],
-      title: 'Each Region has its own log and leader.',
-      say: '[Region {{$before}}](region:r{{$before}}) ends at joe, and [Region {{$after}}](region:r{{$after}}) starts there. Their numbers are just names, in no order.',
+      title: 'Each Region has its own leader.',
+      say: '[Region {{$before}}](region:r{{$before}}) ends at joe, and [Region {{$after}}](region:r{{$after}}) starts there.',
     },
     {
       id: 'border',
