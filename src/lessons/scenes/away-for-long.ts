@@ -102,9 +102,9 @@ export const awayForLong = defineScene({
         "leader('r1') == $leader",
         'stores().every(s => peer(s.id).persisted >= $new)',
       ],
-      highlight: ['entry:{{$new}}'],
+      highlight: ['key:j'],
       title: 'S3 follows the log again.',
-      say: 'From here on S3 gets log entries again, like any follower. [Entry {{$new}}](entry:{{$new}}) is on all three stores.',
+      say: 'From here on S3 gets log entries again, like any follower. The next write, [j = 10](key:j), reaches all three stores.',
     },
   ],
 });

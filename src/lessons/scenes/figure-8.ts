@@ -79,12 +79,12 @@ export const figure8 = defineScene({
       expect: ["entry('s3', 'r1', $x).term == $first", '$third > $second'],
       highlight: ['store:s1', 'entry:{{$x}}'],
       title: 'S1 leads again and spreads its entry.',
-      say: '[S1](store:s1) is the leader again, now in [term {{$third}}](term:{{$third}}). It copies its old [entry {{$x}}](entry:{{$x}}) to S3 and S4, which are writing it to disk.',
+      say: '[S1](store:s1) is the leader again, now in [term {{$third}}](term:{{$third}}). As a new leader it adds an empty entry. First, though, it copies its old [entry {{$x}}](entry:{{$x}}) to S3 and S4, which are writing it to disk.',
     },
     {
       id: 'on-most',
       ask: {
-        question: 'In a moment ann = 1 will be on four of five disks. Is it safe then?',
+        question: 'Is ann = 1 safe once four disks have it?',
         options: [
           {
             id: 'safe',
@@ -95,7 +95,7 @@ export const figure8 = defineScene({
           { id: 'unsafe', text: 'No', note: 'It could still be erased' },
         ],
         answer: "region('r1').commit >= $x ? 'safe' : 'unsafe'",
-        rule: 'A leader counts disks only for entries of its own term. A new leader writes an empty one first, which commits the older ones too.',
+        rule: 'A leader counts disks only for entries of its own term.',
       },
       do: ['s3', 's4', 's5'].map((store) => `hold MsgAppend from s1 to ${store}`),
       until: "seen('raft/commit-held', e => e.node == 's1')",
@@ -127,7 +127,7 @@ export const figure8 = defineScene({
       highlight: ['entry:s5/{{$x}}', 'mark:rival'],
       show: WITH_WINNERS,
       title: 'The newest last term gets the votes.',
-      say: 'Suppose that S1 dies before it copies entry {{$own}}, and S5 comes back. [S5’s last entry](entry:s5/{{$x}}) is from [term {{$second}}](term:{{$second}}). The logs of S2, S3 and S4 end in [term {{$first}}](term:{{$first}}), so [they would vote for S5](mark:rival).',
+      say: 'S1 dies before it copies entry {{$own}}, and S5 comes back. [S5’s last entry](entry:s5/{{$x}}) is from [term {{$second}}](term:{{$second}}). The logs of S2, S3 and S4 end in [term {{$first}}](term:{{$first}}), so [they would vote for S5](mark:rival).',
     },
     {
       id: 'erased',

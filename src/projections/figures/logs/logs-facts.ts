@@ -45,7 +45,7 @@ export interface LogsFacts {
   /** The verdict is about this entry: a lost write, else the highlighted entry, else the newest write. */
   readonly subject: Fate | null;
   readonly prospects: readonly Prospect[];
-  /** The terms in the columns, the newest first. An entry that a committed one has replaced does not count. */
+  /** The terms that get a violet, the oldest first. */
   readonly terms: readonly number[];
   /** It is null unless the part `client` is shown. */
   readonly writes: readonly ClientWrite[] | null;
@@ -58,6 +58,7 @@ export interface LogsFacts {
 const START = RAFT_INIT_LOG_INDEX + 1;
 const COLUMNS = 5;
 const FEW_COLUMNS = 3;
+const VIOLETS = 3;
 /** A link with this latency is slow enough to explain why a follower is behind. */
 const SLOW: Micros = 300_000;
 
@@ -111,15 +112,19 @@ function newestWrite(group: Group, end: number, writes: readonly ClientWrite[]):
   return subjectAt(group, end, writes);
 }
 
+/** If there are more terms than violets, an entry that a committed one has replaced gives its color up first. */
 function termsIn(columns: readonly Column[]): number[] {
-  const terms = columns.flatMap(({ cells, fate }) =>
+  const shown = columns.flatMap(({ cells, fate }) =>
     cells.flatMap((cell) => {
       if (cell === null || cell.kind === 'compacted') return [];
-      if (cell.kind === 'several') return cell.term ?? [];
-      return fate?.kind === 'committed' && !isSame(cell.entry, fate.entry) ? [] : cell.entry.term;
+      if (cell.kind === 'several')
+        return cell.term === null ? [] : { term: cell.term, counts: true };
+      const counts = fate?.kind !== 'committed' || isSame(cell.entry, fate.entry);
+      return { term: cell.entry.term, counts };
     }),
   );
-  return [...new Set(terms)].toSorted((a, b) => b - a);
+  const ranked = shown.toSorted((a, b) => Number(b.counts) - Number(a.counts) || b.term - a.term);
+  return [...new Set(ranked.map(({ term }) => term))].slice(0, VIOLETS).toSorted((a, b) => a - b);
 }
 
 export function logsFacts(run: FigureRun, { region, show, highlight }: FigureAsk): LogsFacts {

@@ -21,12 +21,7 @@ const CONTENTS: ByType<EntryContent, string, []> = {
     t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
   'delete-range': () => t('delete a range'),
   txn: ({ does }) => does,
-  admin: ({ command }) =>
-    command.startsWith('ChangePeer')
-      ? t('members')
-      : command === 'CompactLog'
-        ? t('compact')
-        : command,
+  admin: ({ command }) => command,
 };
 
 export const contentLabel = ({ content }: Entry): string => byType(CONTENTS, content);
@@ -49,6 +44,14 @@ const HEARD: Readonly<Record<ClientWrite['heard'], () => string>> = {
   unknown: () => t('no answer'),
 };
 
+/** A narrow cell falls back on this word. */
+export const shortHeardLabel = (write: ClientWrite): string =>
+  write.heard === 'confirmed'
+    ? t('done')
+    : write.heard === 'unknown'
+      ? t('unsure')
+      : heardLabel(write);
+
 export const heardLabel = ({ heard }: ClientWrite): string => HEARD[heard]();
 
 const NOTES: Readonly<Record<Fate['kind'], (needed: number) => string>> = {
@@ -66,11 +69,6 @@ export const fateLabel = ({ kind }: Fate, needed: number): string => NOTES[kind]
 
 const TERM_HUES: readonly Hue[] = ['term1', 'term2', 'term3'];
 
-/** The three newest terms get the violets. The oldest of them is the palest, so a new term leaves the others as they are. */
-export const termHue = ({ terms }: LogsFacts, term: number | null): Hue =>
-  TERM_HUES[
-    terms
-      .slice(0, TERM_HUES.length)
-      .toReversed()
-      .indexOf(term ?? -1)
-  ] ?? 'cloth';
+/** The oldest term is the palest, so a second and a third term leave the others as they are. */
+export const termHue = ({ terms }: LogsFacts, term: number): Hue =>
+  TERM_HUES[terms.indexOf(term)] ?? 'cloth';

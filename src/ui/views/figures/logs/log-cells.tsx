@@ -7,6 +7,7 @@ import type { Row } from '../../../../projections/figures/logs/logs-facts.ts';
 import {
   contentLabel,
   heardLabel,
+  shortHeardLabel,
   termHue,
 } from '../../../../projections/figures/logs/logs-labels.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
@@ -82,8 +83,10 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   if (cell.kind === 'several') {
     const { count, term } = cell;
     const main = [t('{count, plural, one {# entry} other {# entries}}', { count })];
-    const note = term === null ? [] : [t('term {term}', { term })];
-    return { hue: termHue(facts, term), look: 'solid', main, note, refs: [`log:${store}`] };
+    const refs = [`log:${store}`];
+    if (term === null) return { hue: 'el', look: 'outline', main, note: [], refs };
+    const note = [t('term {term}', { term })];
+    return { hue: termHue(facts, term), look: 'solid', main, note, refs };
   }
   const { index, term, content } = cell.entry;
   const [what, when] = [contentLabel(cell.entry), t('term {term}', { term })];
@@ -204,7 +207,7 @@ export function ClientRow({ sheet }: { readonly sheet: LogsSheet }) {
             narrow={narrow}
             hue={HEARD_HUES[write.heard]}
             look="outline"
-            main={[heardLabel(write)]}
+            main={[heardLabel(write), shortHeardLabel(write)]}
             note={[contentLabel(write.entry)]}
             refs={[ref]}
             isLarge={false}

@@ -133,7 +133,7 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
 export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
   const { facts, columns, marked, layout } = sheet;
   const { narrow, gap } = layout;
-  return columns.map(({ from, to, fate }, at) => {
+  return columns.map(({ from, to, fate, cells }, at) => {
     const box = boxOver(layout, [at, 0]);
     const names =
       from === to
@@ -142,9 +142,10 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
     const { text, size } = fitted(names, most, box.width + gap - 8, narrow);
     // An outline around every committed entry would single out none.
+    const isOpen = from === facts.subject?.entry.index && fate?.disks.length !== facts.voters;
     const isInQuestion =
-      marked[at] === true ||
-      (from === facts.subject?.entry.index && fate?.disks.length !== facts.voters);
+      (marked[at] === true || (isOpen && facts.rows.every(({ snapshot }) => snapshot === null))) &&
+      cells.every((cell) => cell?.kind !== 'compacted');
     return (
       <g key={from}>
         <Thing refs={[`entry:${from}`]}>

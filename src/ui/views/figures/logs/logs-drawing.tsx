@@ -1,6 +1,7 @@
 // Draws the figure Logs: a row for each replica, and beside the rows whatever the step is about.
 
 import { t } from '../../../../language/translate.ts';
+import type { Column } from '../../../../projections/figures/logs/logs-columns.ts';
 import type { LogsFacts, Row } from '../../../../projections/figures/logs/logs-facts.ts';
 import { statusLabel } from '../../../../projections/figures/logs/logs-labels.ts';
 import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
@@ -11,7 +12,7 @@ import { Sheet, Thing, Title } from '../kit/sheet.tsx';
 import { ClientRow, RowCells } from './log-cells.tsx';
 import { ColumnFrames, CommitBand } from './log-columns.tsx';
 import { CopyHandle, copyOf, DropPlaces, PowerSwitch, type Copy } from './logs-handles.tsx';
-import { boxOver, grown, logsLayout, type Side } from './logs-layout.ts';
+import { areReadable, boxOver, grown, logsLayout, type Side } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 import { LinkBetween } from './marked-link.tsx';
 import { NextWinners } from './next-winners.tsx';
@@ -74,22 +75,40 @@ function sideOf(
   return facts.showsWinners && facts.prospects.length > 0 && !isSecret ? 'winners' : null;
 }
 
-export function LogsDrawing(props: DrawingProps<LogsFacts>) {
-  const { facts, room, narrow, isMarked, isSecret, handles } = props;
-  const { rows, link } = facts;
-  const columns = narrow ? facts.fewColumns : facts.columns;
+function planFor(props: DrawingProps<LogsFacts>, columns: readonly Column[]) {
+  const { facts, room, narrow, isMarked, handles } = props;
+  const { rows, subject, writes } = facts;
   const isAboutSubject = isMarked('mark:majority') || isMarked('mark:lost');
   const marked = columns.map(
     ({ from }) =>
       isMarked(`entry:${from}`) ||
       rows.some(({ store }) => isMarked(`entry:${store}/${from}`)) ||
-      (isAboutSubject && from === facts.subject?.entry.index),
+      (isAboutSubject && from === subject?.entry.index),
   );
   const held = handles.find(({ place }) => place === 'copy');
   const copy = held === undefined ? null : copyOf(facts, columns, held);
   const side = sideOf(props, copy);
-  const hasClient = facts.writes !== null;
-  const layout = logsLayout({ room, narrow, rows: rows.length, marked, side, hasClient });
+  const needs = { room, narrow, rows: rows.length, marked, side, hasClient: writes !== null };
+  return { columns, copy, needs };
+}
+
+/** The figure takes as many columns as stay readable. Beside a link or a handle, a phone has room for only two. */
+function bestPlan(props: DrawingProps<LogsFacts>) {
+  const { columns, fewColumns } = props.facts;
+  const all = planFor(props, columns);
+  if (!props.narrow && areReadable(all.needs)) return all;
+  const few = planFor(props, fewColumns);
+  const { side, marked } = few.needs;
+  const canDrop = (side === 'link' || side === 'copy') && marked[0] === false;
+  return canDrop && !areReadable(few.needs) ? planFor(props, fewColumns.slice(1)) : few;
+}
+
+export function LogsDrawing(props: DrawingProps<LogsFacts>) {
+  const { facts, isMarked, isSecret, handles } = props;
+  const { rows, link } = facts;
+  const { columns, copy, needs } = bestPlan(props);
+  const { marked, side } = needs;
+  const layout = logsLayout(needs);
   const sheet = { facts, columns, marked, layout, isMarked, isSecret };
   const controls = (
     <>

@@ -49,13 +49,15 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
   if (first === undefined) return null;
   const source = boxOver(layout, [copy.column, copy.source]);
   const home = homeOf(sheet, copy);
-  const isBetween = copy.home !== null && source.y < home.y && home.y < first.y;
+  const isBetween = copy.home === copy.source + 1;
+  // The arrow never crosses a row that has the entry already.
+  const end = copy.targets[0] === copy.source + 2 ? first.y : home.y;
   return (
     <>
       {isBetween && (
         <Arrow
           from={{ x: home.x, y: source.y + source.height }}
-          to={{ x: home.x, y: first.y }}
+          to={{ x: home.x, y: end }}
           hue="re"
         />
       )}

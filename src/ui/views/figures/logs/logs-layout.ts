@@ -51,7 +51,7 @@ const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number
   {
     winners: [78, 120, 226],
     link: [84, 110, 170],
-    power: [88, 100, 130],
+    power: [80, 100, 130],
     copy: [78, 90, 170],
   };
 
@@ -89,7 +89,7 @@ function down({ room, narrow, rows, hasClient }: LogsNeeds) {
   const [tab, heading, tag] = isLow ? [20, narrow ? 26 : 32, narrow ? 18 : 22] : [28, 36, 27];
   const foot = narrow ? 28 : 54;
   const client = hasClient ? (isLow ? 50 : 70) : 0;
-  const fixed = title + tab + heading + tag + foot + client + 4;
+  const fixed = title + tab + heading + tag + foot + client + (hasClient ? 8 : 4);
   const pitch = Math.max(
     36,
     Math.min(narrow ? 80 : 124, (room.height - fixed) / Math.max(1, rows)),
@@ -111,6 +111,10 @@ function down({ room, narrow, rows, hasClient }: LogsNeeds) {
     client: { y: bottom + foot + 8, height: Math.max(0, client - 8) },
   };
 }
+
+/** Whether each column is wide enough for an entry such as “ann = 100”. */
+export const areReadable = (needs: LogsNeeds): boolean =>
+  across(needs).columns.every(({ width }) => width >= (needs.narrow ? 66 : 92));
 
 export const logsLayout = (needs: LogsNeeds): LogsLayout => ({
   width: needs.room.width,
