@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { must } from '../../src/base/assert.ts';
 import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
 import { inLanguage } from '../../src/scenes/scene-format.ts';
+import { stretchesOf } from '../../src/scenes/scene-words.ts';
 import { SCENES } from '../../src/lessons/catalogue.ts';
 import { shoot, takesShots } from '../support/shots.ts';
 import { test as base, expect, type Locator, type Page } from '../support/test.ts';
@@ -69,7 +70,9 @@ export class ScenePage {
       script.findLast(({ id }) => step === undefined || id === step),
       `the step ${step}`,
     );
-    for (const words of inLanguage(must(say, 'its sentence')).split(/\{\{.*?\}\}/))
+    const stretches = stretchesOf(inLanguage(must(say, 'its sentence')));
+    const sentence = stretches.map(({ text }) => text).join('');
+    for (const words of sentence.split(/\{\{.*?\}\}/))
       await expect(this.sentence).toContainText(words);
   }
 

@@ -9,13 +9,19 @@ import { LOGS } from '../../projections/figures/logs/logs-figure.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { textOfParts } from '../../projections/wording/line.ts';
-import { playTry, type Move } from '../../scenes/scene-try.ts';
+import type { Move } from '../../scenes/scene-try.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { runLostMajority } from '../../storm/lost-majority.ts';
 import { runSwarmOnce } from '../../storm/swarm-storm.ts';
-import { atEachMove, atEachStep, sceneOf, scenesWith } from '../../testing/harness/figure-runs.ts';
+import {
+  atEachMove,
+  atEachStep,
+  playTry,
+  sceneOf,
+  scenesWith,
+} from '../../testing/harness/figure-runs.ts';
 import type { Shown } from '../../testing/harness/figure-runs.ts';
 import { runAll } from '../../testing/harness/lab-of.ts';
 import { figure8 } from '../scenes/figure-8.ts';

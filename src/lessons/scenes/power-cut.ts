@@ -34,7 +34,7 @@ export const powerCut = defineScene({
       within: '3s',
       bind: { $new: 'peer($leader).lastIndex' },
       expect: ["messages().some(m => m.kind == 'append')"],
-      highlight: ['entry:{{$leader}}/{{$new}}'],
+      highlight: ['entry:{{$new}}', 'mark:memory'],
       title: 'A new write starts in memory.',
       say: 'Now c1 writes bob. {{$leader}} has [entry {{$new}}](entry:{{$new}}) only [in memory](mark:memory), because writing to a disk takes time. The copies for the other stores are still on their way.',
     },
