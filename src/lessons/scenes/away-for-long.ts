@@ -50,8 +50,8 @@ export const awayForLong = defineScene({
       within: '20s',
       bind: { $begins: 'peer($leader).firstIndex' },
       highlight: ['mark:compacted'],
-      title: 'The leader deletes its oldest entries.',
-      say: 'A log must not grow forever. {{$leader}} has waited for S3 for a while, but now it deletes the entries before {{$begins}}: they are [compacted](mark:compacted). The data that they wrote stays.',
+      title: 'A log must not grow forever.',
+      say: '{{$leader}} stops waiting for S3, and deletes its entries before {{$begins}}: they are [compacted](mark:compacted). The data that they wrote stays.',
     },
     {
       id: 'returns',

@@ -78,8 +78,8 @@ export const figure8 = defineScene({
       bind: { $third: "peer('s1').term" },
       expect: ["entry('s3', 'r1', $x).term == $first", '$third > $second'],
       highlight: ['store:s1', 'entry:{{$x}}'],
-      title: 'S1 leads again and spreads its entry.',
-      say: '[S1](store:s1) is the leader again, now in [term {{$third}}](term:{{$third}}). As a new leader it adds an empty entry. First, though, it copies its old [entry {{$x}}](entry:{{$x}}) to S3 and S4, which are writing it to disk.',
+      title: 'The older entry spreads.',
+      say: '[S1](store:s1) wins [term {{$third}}](term:{{$third}}) and adds its empty entry. But first it copies [entry {{$x}}](entry:{{$x}}) to S3 and S4, which are writing it to disk.',
     },
     {
       id: 'on-most',

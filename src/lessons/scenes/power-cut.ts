@@ -35,8 +35,8 @@ export const powerCut = defineScene({
       bind: { $new: 'peer($leader).lastIndex' },
       expect: ["messages().some(m => m.kind == 'append')"],
       highlight: ['entry:{{$new}}', 'mark:memory'],
-      title: 'A new write starts in memory.',
-      say: 'Now c1 writes bob. {{$leader}} has [entry {{$new}}](entry:{{$new}}) only [in memory](mark:memory), because writing to a disk takes time. The copies for the other stores are still on their way.',
+      title: 'Writing to a disk takes time.',
+      say: 'Now c1 writes [bob](entry:{{$new}}). {{$leader}} has it [in memory](mark:memory), and is still writing it to disk. The other copies are on their way.',
     },
     {
       id: 'dark',

@@ -27,8 +27,8 @@ export const whoCanWin = defineScene({
       id: 'cut',
       do: ['cut s1 s3'],
       highlight: ['link:s1-s3'],
-      title: 'S3 is cut off from the leader.',
-      say: 'We cut the [link from S1 to S3](link:s1-s3). From now on, nothing that S1 sends reaches S3.',
+      title: 'One link fails.',
+      say: 'From now on, nothing gets through [from S1 to S3](link:s1-s3).',
     },
     {
       id: 'enough',
@@ -62,7 +62,7 @@ export const whoCanWin = defineScene({
       bind: { $down: 'now' },
       expect: ["peer('s3').lastIndex < peer('s2').lastIndex"],
       highlight: ['entry:{{$joe}}', 'store:s1'],
-      title: 'The leader fails.',
+      title: 'Two different logs are left.',
       say: '[S1](store:s1) has lost power. S3 missed the last write, [joe = 30](entry:{{$joe}}).',
     },
     {

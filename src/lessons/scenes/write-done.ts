@@ -34,7 +34,7 @@ export const writeDone = defineScene({
       highlight: ['link:s1-s3'],
       show: BEFORE_COMMIT,
       title: 'One link slows down.',
-      say: 'The [link from S1 to S3](link:s1-s3) has become very slow. Everything that S1 sends arrives there almost a second late.',
+      say: 'Everything that goes [from S1 to S3](link:s1-s3) now arrives almost a second late.',
     },
     {
       id: 'answered',

@@ -1,6 +1,5 @@
 // Which entries get a column, and what each replica has there. Entries that need no column of their own share one.
 
-import { range } from 'd3';
 import { isAlive } from '../../cluster/questions.ts';
 import { raftFlightsOf } from '../../state/flights.ts';
 import { fatesAt, type Fate, type Group } from './entry-fate.ts';
@@ -35,12 +34,12 @@ export interface Wanted {
 }
 
 /** The indexes at which a column begins, the most telling first. */
-function beginnings({ logs }: Group, { start, end, focus }: Wanted): number[] {
+function beginnings({ logs }: Group, { start, end, focus }: Wanted, most: number): number[] {
   const kept = logs.filter(({ last }) => last > 0);
   const shortest = Math.max(start, Math.min(end, ...kept.map(({ last }) => last)));
   const compacted = Math.max(start, ...kept.map(({ first }) => first));
   const oldest = Math.max(start, Math.min(end, ...kept.map(({ first }) => first)));
-  const newest = range(end, Math.max(oldest, end - 5) - 1, -1);
+  const newest = Array.from({ length: most }, (_, i) => end - i).filter((index) => index >= oldest);
   return [
     ...(focus === null ? [] : [focus, focus + 1]),
     shortest,
@@ -78,14 +77,17 @@ function cellAt(group: Group, log: ReplicaLog, index: number, lost: Entry | null
 
 function cellOver(log: ReplicaLog, from: number, to: number): Cell | null {
   if (to < log.first) return { kind: 'compacted' };
-  const [first, last] = [Math.max(from, log.first), Math.min(to, log.last)];
+  const first = Math.max(from, log.first);
+  const last = Math.min(to, log.last);
   if (last < first) return null;
   const [a, b] = [first, last].map((index) => rememberedAt(log, index)?.term ?? null);
   return { kind: 'several', count: last - first + 1, term: a === b ? (a ?? null) : null };
 }
 
 export function columnsOf(group: Group, wanted: Wanted, most: number): Column[] {
-  const starts = [...new Set(beginnings(group, wanted))].slice(0, most).toSorted((a, b) => a - b);
+  const starts = [...new Set(beginnings(group, wanted, most))]
+    .slice(0, most)
+    .toSorted((a, b) => a - b);
   return starts.map((from, i) => {
     const to = (starts[i + 1] ?? wanted.end + 1) - 1;
     const cells = group.logs.map((log) =>

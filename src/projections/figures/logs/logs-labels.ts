@@ -12,7 +12,7 @@ import type { Fate } from './entry-fate.ts';
 import type { LogsFacts, Row } from './logs-facts.ts';
 import type { Entry } from './replica-logs.ts';
 
-const CONTENTS: ByType<EntryContent, string, []> = {
+const CONTENTS: ByType<EntryContent, string> = {
   empty: () => t('empty'),
   put: ({ key, value }) => writeWords(key, value),
   delete: ({ key }) => t('delete {keys}', { keys: shown(key) }),

@@ -111,7 +111,8 @@ export function logsVerdict(facts: LogsFacts): Verdict {
   const behind = rows.find(({ snapshot }) => snapshot !== null);
   if (behind !== undefined) return snapshotVerdict(behind);
   if (subject !== null && !facts.showsCommit) {
-    const [write, count] = [entryName(subject.entry), subject.disks.length];
+    const write = entryName(subject.entry);
+    const count = subject.disks.length;
     return said(
       'ink',
       rich(
@@ -145,7 +146,8 @@ function rowText({ columns }: LogsFacts, row: Row, at: number): string {
     const cell = column.cells[at] ?? null;
     return cell === null ? [] : [cellText(cell, column)];
   });
-  const [store, status] = [nodeName(row.store), statusLabel(row)];
+  const store = nodeName(row.store);
+  const status = statusLabel(row);
   return cells.length === 0
     ? t('{store} ({status}) has none of the entries shown.', { store, status })
     : t('{store} ({status}): {cells}.', { store, status, cells: series(cells) });
@@ -159,7 +161,8 @@ const prospectText = ({ store, votes, wins }: Prospect): string =>
 
 function linkText({ link }: LogsFacts): string[] {
   if (link === null) return [];
-  const [from, to] = [nodeName(link.from), nodeName(link.to)];
+  const from = nodeName(link.from);
+  const to = nodeName(link.to);
   return [
     link.isCut
       ? t('The link from {from} to {to} is cut.', { from, to })

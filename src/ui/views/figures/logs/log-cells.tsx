@@ -89,7 +89,8 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
     return { hue: termHue(facts, term), look: 'solid', main, note, refs };
   }
   const { index, term, content } = cell.entry;
-  const [what, when] = [contentLabel(cell.entry), t('term {term}', { term })];
+  const what = contentLabel(cell.entry);
+  const when = t('term {term}', { term });
   const [main, note] = facts.stressesTerms ? [when, what] : [what, when];
   const key = content.type === 'put' ? [`key:${content.key}`] : [];
   const refs = [`entry:${store}/${index}`, `entry:${index}`, `term:${term}`, ...key];

@@ -12,7 +12,8 @@ import { boxOver, fitted, grown, runsOf } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
 function Tab({ box, hue, size, children }: { box: Box; hue: Hue; size: number; children: string }) {
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const x = box.x + box.width / 2;
+  const y = box.y + box.height / 2;
   return (
     <>
       <Tile {...box} hue={hue} look="solid" radius={4} />
@@ -91,7 +92,8 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
   const { facts, layout, marked, isSecret } = sheet;
   const { narrow, foot, gap } = layout;
   const box = boxOver(layout, [at, 0]);
-  const [x, room] = [box.x + box.width / 2, box.width + gap - 6];
+  const x = box.x + box.width / 2;
+  const room = box.width + gap - 6;
   const count = fate.disks.length;
   const counts = [
     t('on {count, plural, =0 {no disk} one {# disk} other {# disks}}', { count }),
@@ -131,8 +133,11 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
 }
 
 export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
-  const { facts, columns, marked, layout } = sheet;
+  const { facts, columns, marked, layout, isMarked } = sheet;
   const { narrow, gap } = layout;
+  const isAboutRow = facts.rows.some(
+    ({ store, snapshot }) => snapshot !== null || isMarked(`log:${store}`),
+  );
   return columns.map(({ from, to, fate, cells }, at) => {
     const box = boxOver(layout, [at, 0]);
     const names =
@@ -143,9 +148,8 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
     const { text, size } = fitted(names, most, box.width + gap - 8, narrow);
     // An outline around every committed entry would single out none.
     const isOpen = from === facts.subject?.entry.index && fate?.disks.length !== facts.voters;
-    const isInQuestion =
-      (marked[at] === true || (isOpen && facts.rows.every(({ snapshot }) => snapshot === null))) &&
-      cells.every((cell) => cell?.kind !== 'compacted');
+    const isCompacted = cells.some((cell) => cell?.kind === 'compacted');
+    const isInQuestion = !isCompacted && (marked[at] === true || (isOpen && !isAboutRow));
     return (
       <g key={from}>
         <Thing refs={[`entry:${from}`]}>
@@ -162,7 +166,7 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
         {fate?.hasMajority === true && isInQuestion && (
           <Majority sheet={sheet} at={at} fate={fate} />
         )}
-        {fate !== null && <Foot sheet={sheet} at={at} fate={fate} />}
+        {fate !== null && !isCompacted && <Foot sheet={sheet} at={at} fate={fate} />}
       </g>
     );
   });

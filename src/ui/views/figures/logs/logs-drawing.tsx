@@ -35,7 +35,8 @@ function LogRow({
   copy: Copy | null;
 }) {
   const { layout, columns, isMarked } = sheet;
-  const [store, log] = [`store:${row.store}`, `log:${row.store}`];
+  const store = `store:${row.store}`;
+  const log = `log:${row.store}`;
   const last = columns.findLastIndex(({ from }) => from <= row.last);
   const band = layout.rows[at];
   if (band === undefined) return null;

@@ -123,16 +123,19 @@ export const logsLayout = (needs: LogsNeeds): LogsLayout => ({
   ...down(needs),
 });
 
+const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
+
 /** The box from one column and row to another, both included. */
 export function boxOver(
   { columns, rows }: LogsLayout,
   [left, top]: readonly [column: number, row: number],
   [right, bottom]: readonly [column: number, row: number] = [left, top],
 ): Box {
-  const [a, b, c, d] = [columns[left], columns[right], rows[top], rows[bottom]];
-  if (a === undefined || b === undefined || c === undefined || d === undefined)
-    return { x: 0, y: 0, width: 0, height: 0 };
-  return { x: a.x, y: c.y, width: b.x + b.width - a.x, height: d.y + d.height - c.y };
+  const { x } = columns[left] ?? NOWHERE;
+  const { y } = rows[top] ?? NOWHERE;
+  const column = columns[right] ?? NOWHERE;
+  const row = rows[bottom] ?? NOWHERE;
+  return { x, y, width: column.x + column.width - x, height: row.y + row.height - y };
 }
 
 export const grown = ({ x, y, width, height }: Box, dx: number, dy: number = dx): Box => ({

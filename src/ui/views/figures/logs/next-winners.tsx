@@ -22,7 +22,8 @@ function ballotsOf({ facts: { voters, needed }, layout: { side, narrow } }: Logs
 
 function outcomeWords({ facts }: LogsSheet, { store, votes, wins, keeps }: Prospect): string[] {
   const { subject, voters } = facts;
-  const [name, count] = [nodeName(store), votes.length];
+  const name = nodeName(store);
+  const count = votes.length;
   if (!wins)
     return [
       t('{name} cannot win', { name }),
