@@ -7,7 +7,7 @@ import type { Operation } from '../state/clients.ts';
 type Outcome<Status> = Extract<ClientOutcome, { readonly status: Status }>;
 
 export type OperationStatus =
-  /** It has called no store yet. */
+  /** It needs PD before it can call a store, as a commit does between its two phases. */
   | { readonly kind: 'asking-pd'; readonly wants: 'region' | 'timestamp' }
   | { readonly kind: 'waiting'; readonly store: NodeId }
   /** Its last call failed, and it waits before the next one. */
@@ -26,6 +26,6 @@ export function operationStatus(operation: Operation): OperationStatus {
   if (outcome !== null) return { kind: 'unknown', outcome };
   if (abandoned) return { kind: 'abandoned' };
   if (waiting !== null) return { kind: 'retrying', backoff: waiting };
-  if (to !== null) return { kind: 'waiting', store: to };
+  if (to !== null && pdCall === undefined) return { kind: 'waiting', store: to };
   return { kind: 'asking-pd', wants: pdCall?.wants ?? 'region' };
 }

@@ -90,6 +90,7 @@ function goOn(
   if (event.type === 'client/routed') {
     const { regionId: region, to, cached, attempt: attempts } = event;
     Object.assign(operation, { region, to, cached, attempts, waiting: null, calling: true });
+    delete operation.pdCall;
   } else {
     const { kind, error, waitMs } = event;
     operation.waiting = { kind, error, since: at, until: at + microsOf(waitMs) };
@@ -196,8 +197,10 @@ export function foldCall(
 ): void {
   if (message.type === 'raft') return foldReadIndex(world, from, to, message);
   if (message.type === 'pd-request') return foldPdCall(world, from, message);
-  if ((message.type === 'kv-response' || message.type === 'txn-response') && !message.result.ok)
-    return noteCall(world, to, message.id, { failure: message.result.error });
+  if (message.type === 'kv-response' || message.type === 'txn-response') {
+    const { id, result } = message;
+    return noteCall(world, to, id, result.ok ? { isAnswered: true } : { failure: result.error });
+  }
   if (message.type !== 'kv-request' && message.type !== 'txn-request') return;
   const client = ownEntry(world, own(world, world, 'clients'), from);
   const isCalling = (each: Operation) => each.calling && each.to === to;
@@ -220,13 +223,27 @@ export function foldCall(
   operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
 }
 
+/** Every store that it called has answered, and the answers have arrived. So the operation is about to take its next step. */
+function hasHeardBack(world: World, { client, tries = [], waiting, pdCall }: Operation): boolean {
+  if (tries.length === 0 || waiting !== null || pdCall !== undefined) return false;
+  if (!tries.every(({ isAnswered, failure }) => isAnswered === true || failure)) return false;
+  return !world.flights.some(
+    ({ to, message }) =>
+      to === client &&
+      (message.type === 'kv-response' || message.type === 'txn-response') &&
+      tries.some(({ call }) => call === message.id),
+  );
+}
+
 /** A call to PD does not name its operation, so it goes to the one that can have made it. */
 function foldPdCall(world: World, node: NodeId, { id, call }: PdRequest): void {
   if (call.type !== 'tso' && call.type !== 'get-region') return;
   const wants = call.type === 'tso' ? 'timestamp' : 'region';
-  const asking = world.clients[node]?.open.filter(({ to }) => to === null) ?? [];
+  const open = world.clients[node]?.open ?? [];
+  const asking = open.filter(({ to, pdCall }) => to === null || pdCall !== undefined);
   const caller =
     asking.find(({ pdCall }) => pdCall?.id === id) ??
+    open.find((each) => hasHeardBack(world, each)) ??
     asking.findLast(({ pdCall }) => pdCall === undefined) ??
     asking.find(({ pdCall, waiting }) => waiting !== null && pdCall?.wants === wants) ??
     asking.find(({ pdCall }) => pdCall?.wants !== wants);

@@ -72,6 +72,8 @@ export interface Try {
   readonly cached: boolean;
   /** Any replica may serve it. */
   readonly isReplicaRead: boolean;
+  /** The store has carried it out and sent its answer. */
+  readonly isAnswered?: true;
   readonly failure?:
     | RegionError
     | { readonly type: 'unreachable' }
@@ -97,7 +99,7 @@ export interface Operation {
   readonly calls: readonly number[];
   /** Its newest calls, oldest first. */
   readonly tries?: readonly Try[];
-  /** Its newest call to PD before it reached any store. */
+  /** Its newest call to PD, unless it has chosen a store since. */
   readonly pdCall?: { readonly id: number; readonly wants: 'region' | 'timestamp' };
   /** It has chosen a store, and the call is not sent yet. */
   readonly calling: boolean;

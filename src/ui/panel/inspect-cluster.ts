@@ -82,7 +82,7 @@ function toldWords(operation: Operation): string {
   const status = operationStatus(operation);
   switch (status.kind) {
     case 'asking-pd':
-      return 'waiting';
+      return status.wants === 'timestamp' ? 'waiting for a timestamp' : 'waiting for PD';
     case 'waiting':
       return `waiting for ${nodeName(status.store)}`;
     case 'retrying':

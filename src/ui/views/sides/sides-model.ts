@@ -262,12 +262,13 @@ function idleClient(node: NodeId): SideClient {
 }
 
 function busyClient(operation: Operation, now: Micros): SideClient {
-  const { client: node, request, startedAt, to } = operation;
+  const { client: node, request, startedAt } = operation;
   const does = (verb: string) =>
     request.type === 'put'
       ? `${verb} ${shown(request.key)} = ${shown(request.value)}`
       : requestWords(request);
   const status = operationStatus(operation);
+  const to = status.kind === 'asking-pd' ? null : operation.to;
   switch (status.kind) {
     case 'asking-pd':
     case 'waiting':
