@@ -10,7 +10,9 @@ export const lease = defineScene({
   seed: 9,
   cluster: { stores: 3, clients: 2, config: { 'client.lease-reads': true } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
-  script: [
+  picture: 'timestamps',
+show: ['lanes-only'],
+script: [
     {
       id: 'one',
       do: ['c1: put x 1'],
@@ -18,8 +20,9 @@ export const lease = defineScene({
       within: '10s',
       bind: { $old: "leader('r1')", $term: "region('r1').term" },
       expect: ["$old == 's1'"],
-      highlight: ['store:{{$old}}', 'client:c1'],
-      say: 'x is 1. A follower that hears from its leader votes for nobody else for at least 1 s, unless the leader hands over. So each confirmed write gives {{$old}} a lease: 0.9 s of answering reads alone.',
+      highlight: ['mark:lease', 'store:{{$old}}'],
+      title: 'A lease lets the leader answer alone.',
+      say: 'x is 1. A follower that hears from its leader votes for nobody else for 1 s, unless the leader hands over. So each confirmed write gives [{{$old}}](store:{{$old}}) a [lease](mark:lease): 0.9 s of answering reads alone.',
     },
     {
       id: 'cut',
@@ -41,16 +44,17 @@ export const lease = defineScene({
       until: 'op(2).ended',
       within: '2s',
       expect: ["op(2).value == '1'", "leaders('r1').length == 1"],
-      highlight: ['store:{{$old}}', 'client:c1'],
+      highlight: ['mark:read', 'mark:lease'],
       title: 'Yes, x is 1.',
-      say: '{{$old}} and c1 are cut off. c1 reads x and gets 1 at once: during its lease {{$old}} may answer alone, because the others are still waiting for their election timeouts.',
+      say: '{{$old}} is cut off from the other stores, but c1 [reads 1](mark:read) at once. During its [lease](mark:lease) {{$old}} may answer alone, because the others are still waiting for their election timeouts.',
     },
     {
       id: 'expired',
       until: '1000ms',
       expect: ["leaders('r1').length == 1", "leader('r1') == $old"],
-      highlight: ['store:{{$old}}'],
-      say: 'The lease is over. It is shorter than the election timeout on purpose: it has to end before a new leader can change x, even if clocks run a little unevenly.',
+      highlight: ['mark:no-lease'],
+      title: 'The lease runs out.',
+      say: 'Nobody renewed it, so {{$old}} now [leads without a lease](mark:no-lease). A lease is shorter than the election timeout on purpose: it must end before a new leader can change x, even if clocks run a little unevenly.',
     },
     {
       id: 'silent',
@@ -70,9 +74,12 @@ export const lease = defineScene({
       do: ['c1: get x'],
       until: '150ms',
       expect: ['!op(3).ended', "peer($old).role == 'leader'"],
-      highlight: ['client:c1', 'store:{{$old}}'],
-      title: 'It gets no answer.',
-      say: 'c1 reads x again. Now {{$old}} must first ask a majority whether it is still the leader. It hears nothing, so c1 gets no answer instead of an old value.',
+      highlight: ['mark:read', 'mark:no-lease'],
+      title: 'c1 gets no answer.',
+      say: '[Without a lease](mark:no-lease), {{$old}} must first ask a majority whether it is still the leader. It hears nothing, so c1 gets [no answer](mark:read) instead of a value that may be old.',
+      try: {
+say: 'Drag c1’s read to the left. How late can it start and still get an answer?', from: 'expired', handles: [{
+name: '$late', on: 'time:c1', values: [0, 100, 200, 300, 400, 500, 600, 700, 800, 900, 1000], start: 1000, label: 'c1 reads {{$late}} ms later' }], do: ['wait {{$late}}ms', 'c1: get x', 'wait 150ms'] },
     },
     {
       id: 'elsewhere',
@@ -80,8 +87,9 @@ export const lease = defineScene({
       within: '5s',
       bind: { $new: "leaders('r1').find(l => l != $old)", $next: "region('r1').term" },
       expect: ['$next > $term'],
-      highlight: ['store:{{$new}}'],
-      say: 'The other side elects {{$new}} in term {{$next}}.',
+      highlight: ['mark:lease', 'store:{{$new}}'],
+      title: 'The next lease starts after the last.',
+      say: 'The other side elects [{{$new}}](store:{{$new}}) in term {{$next}}. Its [lease](mark:lease) begins well after {{$old}}’s has ended, so two stores never answer alone at the same time.',
     },
     {
       id: 'two',
@@ -89,8 +97,9 @@ export const lease = defineScene({
       until: 'op(4).ended',
       within: '5s',
       expect: ['op(4).ok', '!op(3).ok'],
-      highlight: ['client:c2', 'store:{{$new}}'],
-      say: 'c2 writes x = 2 through {{$new}}. From now on 1 would be a wrong answer, and no store has given it.',
+      highlight: ['mark:write'],
+      title: 'Only now can x change.',
+      say: 'c2 [writes x = 2](mark:write) through {{$new}}. From now on 1 would be a wrong answer, and no store gives it.',
     },
     {
       id: 'healed',
@@ -98,8 +107,9 @@ export const lease = defineScene({
       until: 'op(5).ended',
       within: '20s',
       expect: ["op(5).value == '2'", "!op(3).ok || op(3).value == '2'"],
-      highlight: ['client:c1'],
-      say: 'The network heals. c1 finds {{$new}} and reads 2. Leases have a known gap, in TiKV too: a late message from an abandoned leadership transfer can elect another store during one.',
+      highlight: ['mark:read'],
+      title: 'c1’s answer is late, but right.',
+      say: 'The network heals. c1 finds {{$new}} and [reads 2](mark:read). Leases have one known gap, in TiKV too: a late message from an abandoned leadership transfer can elect another store during a lease.',
     },
   ],
 });

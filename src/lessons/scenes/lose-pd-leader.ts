@@ -2,6 +2,8 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
+const OFFSETS = [-4500, -4000, -3500, -3000, -2500, -2000, -1000, 0];
+
 export const losePdLeader = defineScene({
   format: 'loom/1',
   id: 'lose-pd-leader',
@@ -9,17 +11,25 @@ export const losePdLeader = defineScene({
   minutes: 6,
   seed: 1,
   cluster: { stores: 3, clients: 2, pds: 3 },
-  picture: 'cards',
+  picture: 'timestamps',
+  show: ['bound'],
   script: [
     {
       id: 'three',
-      do: ['c1: put ann 100', 'c2: begin as A', 'c2: put bob 1', 'c2: commit A'],
+      do: ['skew pd2 -4s', 'c1: put ann 100', 'c2: begin as A', 'c2: put bob 1', 'c2: commit A'],
       until: "op(1).ended && txn('A').phase == 'done'",
       within: '15s',
       expect: ["pdLeader() == 'pd1'"],
-      highlight: ['pd'],
-      title: 'PD is a Raft group too.',
-      say: 'It has three members, and only the leader, PD1, gives out timestamps. The pd-ctl command “member” lists them.',
+      show: [],
+      highlight: ['mark:newest', 'pd'],
+      title: 'PD gives out timestamps that only rise.',
+      say: 'Transactions are put in order by [timestamps](mark:newest), which come from PD, the Placement Driver. PD is a Raft group of [three members](pd), and only its leader gives them out. The pd-ctl command “member” lists the members.',
+    },
+    {
+      id: 'bound',
+      highlight: ['mark:bound'],
+      title: 'PD saves a bound, not each timestamp.',
+      say: 'Saving every timestamp would be slow. So PD’s leader, PD1, saves only [a bound](mark:bound) on a majority of members, and gives out timestamps below it from memory.',
     },
     {
       id: 'kill',
@@ -44,40 +54,49 @@ export const losePdLeader = defineScene({
       do: ['kill pd1', 'c1: put ann 101', 'c2: begin as B'],
       until: 'op(5).ended',
       expect: ['op(5).ok', 'pdLeader() == null'],
-      highlight: ['client:c1', 'client:c2'],
-      title: 'Stores do not need PD to write.',
-      say: 'c1’s write is done. c2 waits for a timestamp, and asks all members who leads.',
+      highlight: ['mark:timestamp', 'mark:write'],
+      title: 'Only the transaction waits.',
+      say: '[c1’s write](mark:write) is done, because a raw write needs no timestamp. c2 [waits for a timestamp](mark:timestamp), and asks all members who leads.',
     },
     {
       id: 'lease',
       until: "seen('pd/lease-awaited')",
       within: '15s',
       expect: ['pdLeader() == null'],
-      highlight: ['pd'],
+      highlight: ['mark:waits-out', 'mark:lease-left'],
       title: 'The winner has to wait.',
-      say: 'The other two have held an election. But they can’t tell a dead PD1 from one that is cut off and still serving, so its lease must run out first.',
+      say: 'PD2 wins the election. But PD1 might only be cut off, and may serve until [its lease](mark:lease-left) ends. PD2 cannot see when that is, so it [waits out a whole lease](mark:waits-out), and a little more.',
     },
     {
       id: 'skip',
       until: 'op(6).ended',
       within: '15s',
       expect: ["txn('B').startTs > txn('A').commitTs", "pdLeader() != 'pd1'"],
-      highlight: ['pd', 'client:c2'],
+      show: ['clock'],
+      highlight: ['mark:jump', 'mark:bound', 'mark:newest'],
       title: 'Timestamps go on, and never back.',
-      say: 'The group had saved a bound that PD1 never passed. The new leader starts above it, whatever its own clock says. c2 has found it and has its timestamp.',
+      say: 'PD2 cannot know which timestamp PD1 gave out last. It knows only the [saved bound](mark:bound), which PD1 never passed. So PD2 [jumps above it](mark:jump), even though we set its clock 4 seconds slow.',
+      try: {
+say: 'Drag PD2’s clock up or down. Can you get a timestamp below the bound?',
+// A clock never runs backward, but PD2's is still far behind at this step. So every offset takes effect at once.
+from: 'skip',
+handles: [{
+name: '$offset', on: 'clock:pd2', values: OFFSETS, start: -4000, label: OFFSETS.map((ms) => ms === 0 ? 'PD2’s clock: right' : `PD2’s clock: ${-ms / 1000} s slow`) }],
+do: ['skew pd2 {{$offset}}ms', 'wait until {op(6).ended} within 5s'] },
     },
     {
       id: 'return',
       do: ['restart pd1'],
       until: '1s',
       expect: ["pdLeader() != 'pd1'"],
-      highlight: ['pd'],
-      say: 'PD1 comes back as a follower. The group can survive one failure again.',
+      highlight: ['pd1'],
+      title: 'PD1 returns as a follower.',
+      say: '[PD1](pd1) restarts and follows PD2. With three members running, the group can survive one failure again.',
     },
     {
       id: 'planned',
       ask: {
-        question: 'Now the leader hands over on request. Does PD1 wait for the lease too?',
+        question: 'Now PD2 hands its leadership to PD1 on request. Does PD1 wait for the lease too?',
         options: [
           {
             id: 'waits',
@@ -91,9 +110,9 @@ export const losePdLeader = defineScene({
       },
       do: ['member leader transfer pd1'],
       until: "pdLeader() == 'pd1'",
-      highlight: ['pd'],
-      title: 'Move the leader before you stop it.',
-      say: 'That took a fraction of a second instead of several. So run “member leader transfer” before you restart the member that leads.',
+      highlight: ['mark:leads', 'pd1'],
+      title: 'No, a planned handover needs no wait.',
+      say: '[PD1 leads](mark:leads) after a fraction of a second, because PD2 gave up its lease. So run “member leader transfer” before you restart the member that leads.',
     },
   ],
 });

@@ -10,7 +10,9 @@ export const staleRead = defineScene({
   seed: 9,
   cluster: { stores: 3, clients: 2, config: { 'client.lease-reads': true } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
-  script: [
+  picture: 'timestamps',
+show: ['lanes-only'],
+script: [
     {
       id: 'one',
       do: ['c1: put x 1'],
@@ -18,15 +20,17 @@ export const staleRead = defineScene({
       within: '10s',
       bind: { $old: "leader('r1')", $term: "region('r1').term" },
       expect: ["$old == 's1'"],
-      highlight: ['store:{{$old}}', 'client:c1'],
-      say: '{{$old}} is the leader in term {{$term}}, x is 1, and every rule holds.',
+      highlight: ['mark:lease', 'store:{{$old}}'],
+      title: 'The leader has a lease.',
+      say: 'x is 1, and [{{$old}}](store:{{$old}}) is the leader. During its [lease](mark:lease) no other store can be elected, so it may answer reads without asking anyone.',
     },
     {
       id: 'broken',
       do: ['mutate raftstore/lease-valid on'],
       until: '50ms',
-      highlight: ['store:{{$old}}'],
-      say: 'Now we break one rule on every store: a leader no longer checks whether its lease is valid. It answers reads for as long as it thinks it is the leader.',
+      highlight: ['mark:lease'],
+      title: 'Now nobody checks the lease.',
+      say: 'We break one rule on every store: a leader no longer checks whether its [lease](mark:lease) has ended. It answers reads for as long as it thinks it is the leader.',
     },
     {
       id: 'cut',
@@ -35,8 +39,9 @@ export const staleRead = defineScene({
       within: '5s',
       bind: { $new: "leaders('r1').find(l => l != $old)", $next: "region('r1').term" },
       expect: ["peer($old).role == 'leader'"],
-      highlight: ['store:{{$old}}', 'store:{{$new}}'],
-      say: '{{$old}} and c1 are cut off, and the others elect {{$new}} in term {{$next}}. Two stores think they are the leader. That alone does no harm.',
+      highlight: ['mark:no-lease', 'store:{{$old}}', 'store:{{$new}}'],
+      title: 'Two stores think that they lead.',
+      say: 'We cut {{$old}} and c1 off, and the others elect [{{$new}}](store:{{$new}}) in term {{$next}}. {{$old}} has not heard of that, and [leads without a lease](mark:no-lease). That alone does no harm.',
     },
     {
       id: 'written',
@@ -44,8 +49,9 @@ export const staleRead = defineScene({
       until: 'op(2).ended',
       within: '5s',
       expect: ['op(2).ok'],
-      highlight: ['client:c2', 'store:{{$new}}'],
-      say: 'c2 writes x = 2 through {{$new}} and gets its confirmation.',
+      highlight: ['mark:write'],
+      title: 'x changes, and the old leader misses it.',
+      say: 'c2 [writes x = 2](mark:write) through {{$new}} and gets its confirmation. On {{$old}}, x is still 1.',
     },
     {
       id: 'stale',
@@ -53,9 +59,12 @@ export const staleRead = defineScene({
       until: 'op(3).ended',
       within: '5s',
       expect: ["op(3).value == '1'"],
-      highlight: ['client:c1', 'store:{{$old}}'],
+      highlight: ['mark:read', 'mark:write'],
       title: 'Without a lease, a leader can return old data.',
-      say: 'c1 asks {{$old}} and gets 1. The write of 2 had ended before this read began, so 1 was out of date. The lease prevents exactly that.',
+      say: 'c1 asks {{$old}} and [gets 1](mark:read). The [write of 2](mark:write) had ended before this read began, so 1 was out of date. Checking the lease prevents exactly that.',
+      try: {
+say: 'Drag c1’s read to the left and right. When is 1 still a correct answer?', from: 'written', handles: [{
+name: '$late', on: 'time:c1', values: [0, 50, 100, 150, 200, 250, 300, 350, 400, 450, 500, 550, 600, 650, 700], start: 250, label: 'c1 reads after {{$late}} ms' }], do: ['c2: put x 2', 'wait {{$late}}ms', 'c1: get x', 'wait until {op(2).ended && op(3).ended} within 400ms'] },
     },
   ],
 });

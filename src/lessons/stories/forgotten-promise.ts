@@ -3,6 +3,7 @@
 import { STILL_PD, type TrueStory } from './true-story.ts';
 
 const GUARD = 'raftstore/vote-after-start';
+const CUTS = ['cut s1 s3', 'cut s3 s1', 'cut c2 s1'];
 
 export const forgottenPromise: TrueStory = {
   guard: GUARD,
@@ -23,31 +24,35 @@ export const forgottenPromise: TrueStory = {
       config: { ...STILL_PD, 'client.lease-reads': true },
     },
     steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
-    script: [
+    picture: 'timestamps',
+show: ['lanes-only', 'unsolved'],
+script: [
       {
         id: 'symptom',
         do: [`mutate ${GUARD} on`, 'c1: put ann 1'],
         until: 'op(1).ended && quiet()',
         bind: { $start: 'now' },
         expect: ["leader('r1') == 's1'"],
-        highlight: ['store:s1'],
-        title: 'A read returns old data.',
-        say: 'A write is confirmed, and a later read misses it. Every clock is right. We start with ann = 1. S1 leads and has a lease: for a short time after a majority has answered it, it may serve reads without asking anyone.',
+        highlight: ['mark:lease', 'store:s1'],
+        title: 'The case: a read returns old data.',
+        say: 'We start with ann = 1, and every clock is right. [S1](store:s1) leads and has a [lease](mark:lease): for a short time after a majority has answered it, it may serve reads without asking anyone.',
       },
       {
         id: 'one-link',
         do: ['cut s1 s2', 'cut s2 s1', 'c2: get ann'],
         until: "now > $start + 1200 && last('raftstore/lease-changed').until > now * 1000 + 800000",
         expect: ["op(2).value == '1'"],
-        highlight: ['store:s1', 'store:s3'],
-        say: 'S2 loses its link to S1. S3 still answers, and two of three are enough: c2 reads ann = 1, and S1 keeps renewing its lease.',
+        highlight: ['mark:cut', 'mark:lease'],
+        title: 'One follower is enough for a lease.',
+        say: 'S1 is [cut off from S2](mark:cut). S3 still answers, and two of three are enough: c2 reads ann = 1, and S1 keeps renewing its [lease](mark:lease).',
       },
       {
         id: 'restart',
-        do: ['cut s1 s3', 'cut s3 s1', 'cut c2 s1', 'kill s3', 'restart s3'],
+        do: [...CUTS, 'kill s3', 'restart s3'],
         until: '70ms',
-        highlight: ['store:s3'],
-        say: 'S3 restarts, and is back at once with its disk intact. From now on only c1 can reach S1.',
+        highlight: ['mark:restart', 'store:s3'],
+        title: 'S3 restarts.',
+        say: '[S3 restarts](mark:restart), and is back at once with its disk intact. From now on only c1 can reach S1.',
       },
       {
         id: 'election',
@@ -55,25 +60,27 @@ export const forgottenPromise: TrueStory = {
         until: "peer('s2').role == 'leader'",
         within: '500ms',
         expect: ["leaders('r1').length == 2"],
-        highlight: ['store:s2', 'store:s3'],
-        say: 'S2 has not heard from a leader for a long time, so it asks for votes. It wins. S1 knows nothing about it.',
+        highlight: ['mark:election', 'store:s2'],
+        title: 'S2 wins an election.',
+        say: '[S2](store:s2) has not heard from a leader for a long time, so it [asks for votes](mark:election). It wins. S1 knows nothing about it.',
       },
       {
         id: 'write',
         do: ['c2: put ann 2'],
         until: 'op(3).ended',
         expect: ['op(3).ok'],
-        highlight: ['client:c2', 'store:s2'],
-        say: 'c2 writes ann = 2 through S2, and gets its confirmation.',
+        highlight: ['mark:write'],
+        title: 'ann changes on the other side.',
+        say: 'c2 [writes ann = 2](mark:write) through S2, and gets its confirmation.',
       },
       {
         id: 'stale',
         do: ['c1: get ann'],
         until: 'op(4).ended',
         expect: ["op(4).value == '1'"],
-        highlight: ['client:c1', 'store:s1'],
+        highlight: ['mark:read', 'mark:write'],
         title: 'c1 reads ann = 1.',
-        say: 'The write of 2 was confirmed before this read began. Look around before you name the cause.',
+        say: 'The [write of 2](mark:write) was confirmed before [this read](mark:read) began. Look around before you name the cause.',
       },
       {
         id: 'cause',
@@ -96,15 +103,20 @@ export const forgottenPromise: TrueStory = {
             "last('raftstore/lease-changed', e => e.node == 's1').until > now * 1000 ? 'early' : 'expired'",
           rule: 'A lease is safe only while the followers that renewed it refuse to vote.',
         },
-        highlight: ['store:s3'],
+        show: ['lanes-only'],
+        highlight: ['mark:vote', 'mark:overlap'],
         title: 'S3 forgot its promise.',
-        say: 'By answering S1, S3 promised not to vote for one election timeout. That promise was only in memory. After the restart S3 voted at once, during S1’s lease.',
+        say: 'By answering S1, S3 promised not to vote for one election timeout. That promise was only in memory. After the restart S3 [voted at once](mark:vote), so there were [two leases](mark:overlap).',
+        try: {
+say: 'Drag S3’s restart to the right. How late must it come for the leases not to overlap?', from: 'restart', handles: [{
+name: '$late', on: 'time:s3', values: [0, 100, 200, 300, 400, 500, 600, 700, 800], start: 0, label: 'S3 restarts after {{$late}} ms' }], do: [...CUTS, 'wait {{$late}}ms', 'kill s3', 'restart s3', 'wait 70ms', 'campaign s2 r1', "wait until {peer('s2').role == 'leader'} within 500ms", 'c2: put ann 2', 'wait until {op(3).ended} within 1s', 'c1: get ann', 'wait until {op(4).ended} within 200ms'] },
       },
       {
         id: 'guard',
-        highlight: ['store:s3'],
+        show: ['lanes-only'],
+        highlight: ['mark:restart', 'mark:lease', 'store:s1'],
         title: 'The guard: wait after a start.',
-        say: 'A store cannot know what it promised before it went down. So TiKV now ignores vote requests for one election timeout after every start.',
+        say: 'A store cannot know what it promised before it went down. So TiKV now ignores vote requests for one election timeout after [every start](mark:restart). By then, [the old lease](mark:lease) has ended.',
       },
     ],
   },

@@ -2,6 +2,7 @@
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import type { Message } from '../../../tikv/node/message.ts';
 import type { World } from '../../state/world.ts';
 
 export interface FigureRun {
@@ -20,4 +21,11 @@ const TRAFFIC: ReadonlySet<LoomEvent['type']> = new Set([
   'disk/durable',
 ]);
 
-export const isDrawnFrom = ({ event }: JournalRecord): boolean => !TRAFFIC.has(event.type);
+/** No other event says when PD's leader renewed its lease, or how long an order to take over was on its way. */
+function isAboutLease(message: Message): boolean {
+  if (message.type === 'raft') return message.message.msgType === 'MsgTimeoutNow';
+  return message.type === 'pd-raft' && (message.message.context ?? '') !== '';
+}
+
+export const isDrawnFrom = ({ event }: JournalRecord): boolean =>
+  !TRAFFIC.has(event.type) || (event.type === 'network/sent' && isAboutLease(event.message));

@@ -1,0 +1,161 @@
+// The chart of the figure Timestamps. Its number line stands upright, so that "above the bound" is above.
+
+import { pairs, scaleLinear, type ScaleLinear } from 'd3';
+import type {
+  Bound,
+  Oracle,
+  Stamp,
+  Takeover,
+} from '../../../../projections/figures/timestamps/oracle.ts';
+import type { TimestampsFacts } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
+import type { HandleValue } from '../../../../scenes/scene-format.ts';
+import type { Box, Point, Segment } from '../../../kit/geometry.ts';
+import type { Held } from '../kit/drawing.ts';
+import { handleSize } from '../kit/handle.tsx';
+
+type Scale = ScaleLinear<number, number>;
+
+export interface ChartAsk {
+  readonly facts: TimestampsFacts;
+  readonly oracle: Oracle;
+  readonly x: Scale;
+  readonly top: number;
+  readonly bottom: number;
+  readonly narrow: boolean;
+  readonly isMarked: (ref: string) => boolean;
+  readonly held: Held | undefined;
+}
+
+export interface Dot extends Point {
+  readonly stamp: Stamp;
+  readonly radius: number;
+  readonly hue: 'ink' | 'co' | 'fa';
+  readonly refs: readonly string[];
+}
+
+export interface Start {
+  readonly takeover: Takeover;
+  /** The new leader's clock, up to the end of the axis. */
+  readonly clock: Segment;
+  /** Its reading when it took over. */
+  readonly ring: Point;
+  /** It leads from that reading to the first timestamp, if they differ. */
+  readonly jump: Segment | null;
+  /** The timestamps that the new leader's first bound allows. */
+  readonly room: Box;
+}
+
+export interface Chart {
+  readonly plot: Box;
+  readonly dots: readonly Dot[];
+  /** The corners of the staircase of bounds. */
+  readonly stairs: readonly Point[];
+  /** The bound that counts: the one that a new leader found, or else the newest. */
+  readonly level: (Segment & { readonly bound: Bound }) | null;
+  readonly start: Start | null;
+  /** It leads from the level of the highest timestamp down to one that went back. */
+  readonly fall: Segment | null;
+  readonly pill: { readonly box: Box; readonly spot: (value: HandleValue) => Point } | null;
+}
+
+/** The highest value leaves this much room above it for its label. */
+const HEADROOM = 34;
+/** The handle holds the clock's line this long before the takeover. */
+const GRIP_MS = 600;
+
+function scaleOf({ facts, oracle, top, bottom, narrow }: ChartAsk, bounds: readonly number[]): Scale {
+  const clock = facts.showsClock && oracle.takeover !== null ? [oracle.takeover.clockMs] : [];
+  const values = [...oracle.stamps.map(({ ms }) => ms), ...bounds, ...clock];
+  const high = Math.max(1000, ...values);
+  const least = Math.min(high, ...values);
+  const low = facts.from === 0 ? 0 : least - Math.max(500, (high - least) / 8);
+  return scaleLinear([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
+}
+
+function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
+  const { oracle, x, narrow, isMarked } = ask;
+  return oracle.stamps.map((stamp, i) => {
+    const isNewest = i === oracle.stamps.length - 1;
+    const refs = isNewest ? ['mark:newest'] : stamp === oracle.earlier ? ['mark:earlier'] : [];
+    const radius = (narrow ? 5 : 7) + (refs.some(isMarked) ? 3 : 0);
+    // One millisecond is less than a pixel, but a timestamp above the bound must be seen above it.
+    const isAbove = level !== null && stamp.ms > level.bound.ms;
+    const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
+    const hue = stamp.isBack ? 'fa' : isNewest ? 'co' : 'ink';
+    return { stamp, x: x(stamp.at), y: Math.min(y(stamp.ms), lowest), radius, hue, refs };
+  });
+}
+
+function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
+  const { takeover, aheadMs } = oracle;
+  if (!facts.showsClock || takeover === null) return null;
+  const { at, clockMs, clockFrom, startMs } = takeover;
+  const [first = 0, last = 0] = x.domain();
+  const rate = at === clockFrom.at ? 0.001 : (clockMs - clockFrom.ms) / (at - clockFrom.at) || 0.001;
+  const reading = (when: number): Point => ({ x: x(when), y: y(clockMs + (when - at) * rate) });
+  const reaches = (ms: number): number => at + (ms - clockMs) / rate;
+  const from = Math.max(clockFrom.at, first, reaches(y.domain()[0] ?? 0));
+  const ring = reading(at);
+  const ceiling = y(startMs + aheadMs);
+  return {
+    takeover,
+    clock: { from: reading(from), to: reading(Math.min(last, reaches(y.invert(top + HEADROOM)))) },
+    ring,
+    jump: startMs > clockMs ? { from: ring, to: { x: ring.x, y: y(startMs) - 22 } } : null,
+    room: { x: ring.x, y: ceiling, width: x(last) - ring.x, height: y(startMs) - ceiling },
+  };
+}
+
+/** Each spot uses the scale that the chart would have with that clock, so the handle stays under the pointer. */
+function pillOf(ask: ChartAsk, start: Start | null): Chart['pill'] {
+  const { held, oracle, narrow, bottom } = ask;
+  if (held === undefined || start === null) return null;
+  const { at, found } = start.takeover;
+  const spot = (value: HandleValue): Point => {
+    const { width, height } = handleSize(held.label(value), narrow);
+    const clockMs = at / 1000 + Number(value);
+    const y = scaleOf(ask, [Math.max(clockMs, found.ms) + oracle.aheadMs]);
+    const widest = Math.max(...held.values.map((each) => handleSize(held.label(each), narrow).width));
+    const middle = Math.min(y(clockMs - GRIP_MS), bottom - height / 2 + 2);
+    return { x: start.ring.x - 12 - Math.max(width, widest) / 2, y: middle };
+  };
+  const value = held.value ?? held.values[0] ?? 0;
+  const { x, y } = spot(value);
+  const { width, height } = handleSize(held.label(value), narrow);
+  return { spot, box: { x: x - width / 2, y: y - height / 2, width, height } };
+}
+
+export function layOutChart(ask: ChartAsk): Chart {
+  const { facts, oracle, x, top, bottom } = ask;
+  const bounds = facts.showsBound ? oracle.bounds : [];
+  const y = scaleOf(ask, bounds.map(({ ms }) => ms));
+  const [left = 0, right = 0] = x.range();
+  const start = startOf(ask, y);
+  const bound = start?.takeover.found ?? bounds.at(-1);
+  const level = bound && {
+    bound,
+    from: { x: x(bound.at), y: y(bound.ms) },
+    to: { x: right, y: y(bound.ms) },
+  };
+  const stairs = bounds.flatMap(({ at, ms }, i) => {
+    const next = bounds[i + 1];
+    return [x(at), next === undefined ? right : x(next.at)].map((each) => ({ x: each, y: y(ms) }));
+  });
+  const dots = dotsOf(ask, y, level ?? null);
+  const newest = dots.at(-1);
+  const fall =
+    newest?.stamp.isBack === true && oracle.earlier !== null
+      ? {
+          from: { x: newest.x, y: Math.max(top, y(oracle.earlier.ms)) },
+          to: { x: newest.x, y: newest.y - newest.radius - 2 },
+        }
+      : null;
+  const plot = { x: left, y: top, width: right - left, height: bottom - top };
+  return { plot, dots, stairs, level: level ?? null, start, fall, pill: pillOf(ask, start) };
+}
+
+/** The lines that no label may cross. */
+export const linesOf = ({ stairs, level, start, fall }: Chart): Segment[] =>
+  [...pairs(stairs, (from, to) => ({ from, to })), level, start?.clock, start?.jump, fall].flatMap(
+    (line) => line ?? [],
+  );

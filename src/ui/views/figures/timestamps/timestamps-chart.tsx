@@ -1,0 +1,79 @@
+// Draws the chart of timestamps: dots, the staircase of bounds, and a new leader's clock.
+
+import { area, line } from 'd3';
+import { hasJumped } from '../../../../projections/figures/timestamps/oracle.ts';
+import type { Point, Segment } from '../../../kit/geometry.ts';
+import { Arrow, Thing, Tile } from '../kit/sheet.tsx';
+import type { Chart, Start } from './chart-layout.ts';
+
+export function Line({ from, to, kind }: Segment & { kind: string }) {
+  return (
+    <line className="timestamps-line" data-kind={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
+  );
+}
+
+const outline = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+);
+
+function Stairs({ chart: { stairs, plot, start } }: { chart: Chart }) {
+  const end = start?.ring.x ?? Infinity;
+  const below = area<Point>(
+    ({ x }) => Math.min(x, end),
+    plot.y + plot.height,
+    ({ y }) => y,
+  );
+  return (
+    <>
+      <path className="timestamps-taken" d={below(stairs) ?? ''} />
+      {start !== null && <Tile {...start.room} hue="co" look="wash" radius={0} />}
+      <path className="timestamps-line" data-kind="stairs" d={outline(stairs) ?? ''} />
+    </>
+  );
+}
+
+function Takeover({ start: { takeover, clock, ring, jump } }: { start: Start }) {
+  const isSafe = takeover.startMs > takeover.found.ms && !hasJumped(takeover);
+  return (
+    <>
+      <Line from={clock.from} to={clock.to} kind="clock" />
+      <Thing refs={['mark:jump']}>
+        {jump !== null && <Arrow {...jump} hue="co" weight={5} />}
+        <circle className="timestamps-ring" data-hue={isSafe ? 'co' : 'fa'} cx={ring.x} cy={ring.y} r={7} />
+      </Thing>
+    </>
+  );
+}
+
+export function TimestampsChart({ chart, isBoundMarked }: { chart: Chart; isBoundMarked: boolean }) {
+  const { plot, dots, level, start, fall } = chart;
+  const foot = { x: plot.x, y: plot.y + plot.height };
+  return (
+    <>
+      <Stairs chart={chart} />
+      <Arrow from={foot} to={plot} hue="ink" weight={1.5} />
+      {dots.map((dot, i) => (
+        <Line key={i} from={{ x: plot.x, y: dot.y }} to={dot} kind="guide" />
+      ))}
+      {level !== null && (
+        <Thing refs={['mark:bound']}>
+          <Line from={level.from} to={level.to} kind={isBoundMarked ? 'marked-bound' : 'bound'} />
+        </Thing>
+      )}
+      {start !== null && <Takeover start={start} />}
+      {fall !== null && (
+        <>
+          <Line from={{ x: plot.x, y: fall.from.y }} to={fall.from} kind="clock" />
+          <Arrow {...fall} hue="fa" weight={3} />
+        </>
+      )}
+      {dots.map(({ x, y, radius, hue, refs }, i) => (
+        <Thing key={i} refs={refs}>
+          <circle className="timestamps-dot" data-hue={hue} cx={plot.x} cy={y} r={3.5} />
+          <circle className="timestamps-dot" data-hue={hue} cx={x} cy={y} r={radius} />
+        </Thing>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,293 @@
+// The lanes of the figure Timestamps: its bars, badges and arrows, and the labels that do not fit their bars.
+
+import type { Hue } from '../../../../projections/figures/kit/figure.ts';
+import type { Deed } from '../../../../projections/figures/timestamps/deeds.ts';
+import {
+  deedHue,
+  deedWords,
+  instantWords,
+  overlapWords,
+  ROLE_WORDS,
+  spanWords,
+} from '../../../../projections/figures/timestamps/lane-words.ts';
+import type { Instant, Span, SpanKind } from '../../../../projections/figures/timestamps/spans.ts';
+import { overlapsOf } from '../../../../projections/figures/timestamps/store-spans.ts';
+import type {
+  Party,
+  TimestampsFacts,
+} from '../../../../projections/figures/timestamps/timestamps-facts.ts';
+import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
+import { overlaps, type Box, type Point, type Segment } from '../../../kit/geometry.ts';
+import type { IconName } from '../../../kit/icon.tsx';
+import { textWidth } from '../../../kit/text-width.ts';
+import { leastType } from '../kit/drawing.ts';
+import { layOutLanes, type Bar, type Lane, type LanesLayout, type PlacedLabel } from '../kit/lanes-layout.ts';
+import type { Named } from '../kit/name-card.tsx';
+import type { Look } from '../kit/sheet.tsx';
+import { around, beside, placeNotes, type Note, type Wish } from './notes-layout.ts';
+
+export interface LanesAsk {
+  readonly facts: TimestampsFacts;
+  readonly parties: readonly Party[];
+  readonly top: number;
+  readonly width: number;
+  /** The height of a lane together with its gap. */
+  readonly pitch: number;
+  readonly to: Micros;
+  readonly narrow: boolean;
+  readonly isMarked: (ref: string) => boolean;
+}
+
+interface PlacedBadge extends Point {
+  readonly key: string;
+  readonly instant: Instant;
+  readonly icon: IconName;
+  readonly hue: Hue;
+  readonly radius: number;
+  readonly refs: readonly string[];
+}
+
+export interface TimestampsLanes {
+  readonly layout: LanesLayout;
+  readonly badges: readonly PlacedBadge[];
+  /** From the store that answered a read to its client. */
+  readonly answers: readonly (Segment & { readonly hue: Hue })[];
+  /** Two stores have a lease at once. */
+  readonly overlap: Box | null;
+  readonly notes: readonly Note[];
+}
+
+const SPANS: Readonly<Record<SpanKind, readonly [Hue, Look]>> = {
+  election: ['el', 'soft'],
+  down: ['cloth', 'wash'],
+  leads: ['ink', 'solid'],
+  'lease-left': ['ink', 'dashed'],
+  'waits-out': ['lo', 'soft'],
+  lease: ['co', 'soft'],
+  'no-lease': ['ink', 'outline'],
+  suspended: ['lo', 'soft'],
+  order: ['el', 'dashed'],
+};
+
+const BADGES: Readonly<Record<Instant['kind'], readonly [Hue, IconName]>> = {
+  died: ['fa', 'close'],
+  restart: ['ink', 'restart'],
+  vote: ['el', 'check'],
+  cut: ['fa', 'cut'],
+};
+
+const LOOKS: Readonly<Record<Party['role'], Named['look']>> = {
+  leader: 'leader',
+  follower: 'plain',
+  candidate: 'candidate',
+  elected: 'candidate',
+  down: 'down',
+  paused: 'down',
+  client: 'client',
+};
+
+function refsOf({ node, role }: Party): string[] {
+  if (isPdNode(node)) return [node, 'pd'];
+  return [role === 'client' ? `client:${node}` : `store:${node}`];
+}
+
+/** A mark names the newest span of its kind. A highlighted store that has one takes precedence. */
+function isNamed({ facts, isMarked }: LanesAsk, span: Span): boolean {
+  const same = facts.spans.filter(({ kind }) => kind === span.kind);
+  const pointedAt = same.filter(({ node }) => isMarked(`store:${node}`));
+  if (pointedAt.length === 0) return span === same.at(-1);
+  return span === pointedAt.findLast(({ node }) => node === span.node);
+}
+
+function spanBar(ask: LanesAsk, span: Span): Bar {
+  const { kind, from, to } = span;
+  const [hue, look] = SPANS[kind];
+  const refs = isNamed(ask, span) ? [`mark:${kind}`] : [];
+  const isMarked = refs.some(ask.isMarked);
+  return { key: `${kind}/${from}`, from, to, hue, look, labels: spanWords(span), refs, isMarked };
+}
+
+/** A client's wait for a timestamp is only worth a bar if it takes longer than this, or is the last thing that it did. */
+const BRIEF: Micros = 250_000;
+
+function deedBars(ask: LanesAsk, client: string): Bar[] {
+  const { deeds } = ask.facts;
+  const own = deeds
+    .filter((deed) => deed.client === client)
+    .filter(
+      ({ kind, from, to }, i, all) =>
+        kind !== 'timestamp' || to - from > BRIEF || i === all.length - 1,
+    );
+  // Operations that ran side by side and came to the same end share a bar.
+  const isTwin = (a: Deed, b: Deed | undefined): boolean =>
+    b !== undefined && b.from < a.to && deedWords(a)[0] === deedWords(b)[0];
+  return own.flatMap((deed, i): Bar[] => {
+    const [before, next] = [own[i - 1], own[i + 1]];
+    if (isTwin(deed, next)) return [];
+    const from = before !== undefined && isTwin(before, deed) ? before.from : deed.from;
+    const isNewest = deed === deeds.findLast(({ kind }) => kind === deed.kind);
+    const refs = isNewest && deed.kind !== 'other' ? [`mark:${deed.kind}`] : [];
+    const isMarked = refs.some(ask.isMarked);
+    const isPast = next !== undefined && !isMarked && deed.missed === null;
+    return [
+      {
+        key: `op/${deed.op}`,
+        from,
+        to: Math.min(deed.to, next?.from ?? Infinity),
+        hue: isPast ? 'cloth' : deedHue(deed),
+        look: deed.state === 'ok' && deed.kind !== 'timestamp' && isMarked ? 'solid' : 'soft',
+        labels: deedWords(deed),
+        refs,
+        isMarked,
+      },
+    ];
+  });
+}
+
+function laneOf(ask: LanesAsk, party: Party): Lane {
+  const { facts, pitch, isMarked } = ask;
+  const { node, name, role } = party;
+  const refs = refsOf(party);
+  // The lanes of stores have room between them for arrows and labels.
+  const isRoomy = facts.oracle === null && pitch >= 48;
+  const gap = isRoomy ? Math.max(20, pitch * 0.38) : Math.max(5, pitch * 0.17);
+  const height = pitch - gap;
+  const spans = facts.spans.filter((span) => span.node === node);
+  return {
+    key: node,
+    named: { name, status: ROLE_WORDS[role](), look: LOOKS[role], refs },
+    isMarked: refs.some(isMarked),
+    height,
+    barHeight: Math.max(Math.min(height, 24), height * 0.8),
+    gap,
+    bars: role === 'client' ? deedBars(ask, node) : spans.map((span) => spanBar(ask, span)),
+  };
+}
+
+function badgesOf({ facts, narrow, isMarked }: LanesAsk, layout: LanesLayout): PlacedBadge[] {
+  const badges: PlacedBadge[] = [];
+  for (const instant of facts.instants.toReversed()) {
+    const { node, kind, at } = instant;
+    const lane = layout.lanes.find(({ key }) => key === node);
+    if (lane === undefined) continue;
+    const [hue, icon] = BADGES[kind];
+    const refs = badges.some((each) => each.instant.kind === kind) ? [] : [`mark:${kind}`];
+    const radius = (narrow ? 9 : 12) + (refs.some(isMarked) ? 4 : 0);
+    // A cut sits on the edge of the lane, because the leader's bar goes on beneath it.
+    const spot = { x: layout.x(at), y: kind === 'cut' ? lane.card.y : lane.y };
+    const isHidden = badges.some(
+      (other) => Math.hypot(other.x - spot.x, other.y - spot.y) < other.radius + radius - 4,
+    );
+    const isUndone = kind === 'died' && badges.some((other) => isRestartOf(instant, other.instant));
+    if (!isHidden && !isUndone)
+      badges.push({ ...spot, key: `${node}/${kind}/${at}`, instant, icon, hue, radius, refs });
+  }
+  return badges;
+}
+
+const isRestartOf = (death: Instant, { node, kind, at }: Instant): boolean =>
+  node === death.node && kind === 'restart' && at - death.at < BRIEF;
+
+/** An arrow that crossed other lanes would hide their bars, so only neighbors get one. */
+function answersOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): TimestampsLanes['answers'] {
+  return facts.deeds.flatMap((deed) => {
+    const [store, client] = [deed.store, deed.client].map((node) =>
+      lanes.find(({ key }) => key === node),
+    );
+    if (store === undefined || client === undefined || deed.servedAt === null) return [];
+    const isNext = Math.abs(lanes.indexOf(store) - lanes.indexOf(client)) === 1;
+    if (!isNext || deed.state !== 'ok' || client.gap < 16) return [];
+    const reach = (Math.sign(client.y - store.y) * (store.barHeight ?? store.height)) / 2;
+    const from = { x: x(deed.servedAt), y: store.y + reach };
+    const to = { x: x((deed.servedAt + deed.to) / 2), y: client.y - reach * 1.25 };
+    return [{ from, to, hue: deedHue(deed) }];
+  });
+}
+
+function overlapOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): Box | null {
+  const found = overlapsOf(facts.spans).at(-1);
+  if (found === undefined) return null;
+  const { first, second } = found;
+  const [upper, lower] = lanes.filter(({ key }) => key === first.node || key === second.node);
+  if (upper === undefined || lower === undefined) return null;
+  const width = x(Math.min(first.to, second.to)) - x(second.from);
+  return { x: x(second.from), y: upper.y, width, height: lower.y - upper.y };
+}
+
+function wishesOf(ask: LanesAsk, placed: Omit<TimestampsLanes, 'notes'>): Wish[] {
+  const { layout, badges, overlap } = placed;
+  const small = leastType(ask.narrow);
+  const sizesOf = (refs: readonly string[]): number[] =>
+    refs.some(ask.isMarked) ? [...(ask.narrow ? [16] : [24, 20]), small + 2, small] : [small];
+  const bars = layout.lanes.flatMap(({ key, bars: own }) =>
+    own
+      .filter(({ label }) => label === null)
+      .toReversed()
+      .map(({ box, labels, hue, refs = [], ...bar }): Wish => ({
+        key: `${key}/${bar.key}`,
+        texts: labels,
+        sizes: sizesOf(refs),
+        hue,
+        isBold: hue !== 'cloth',
+        refs,
+        spots: beside(box, 'right', 'left', 'below', 'above'),
+      })),
+  );
+  const instants = badges
+    .filter(({ instant }) => instant.kind !== 'died')
+    .map(({ key, instant, hue, refs, radius, x, y }): Wish => {
+      const box = around({ x, y }, radius);
+      const spots =
+        instant.kind === 'cut'
+          ? beside({ ...box, y, height: 0 }, 'above-right', 'above-left')
+          : instant.kind === 'restart'
+            ? beside(box, 'left', 'below', 'right')
+            : beside(box, 'right', 'below', 'left');
+      return { key, texts: instantWords(instant), sizes: sizesOf(refs), hue, isBold: true, refs, spots };
+    });
+  const refs = ['mark:overlap'];
+  const both = (overlap === null ? [] : [overlap]).map((box): Wish => {
+    const middle = { x: box.x, y: box.y + box.height / 2, width: box.width, height: 0 };
+    const spots = (size: { width: number; height: number }) => [
+      { x: box.x + (box.width - size.width) / 2, y: middle.y - size.height / 2 },
+    ];
+    return { key: 'overlap', texts: overlapWords(), sizes: sizesOf(refs), hue: 'fa', isBold: true, refs, spots };
+  });
+  const isFirst = ({ refs: own = [] }: Wish): number => Number(own.some(ask.isMarked));
+  return [...both, ...bars, ...instants].toSorted((a, b) => isFirst(b) - isFirst(a));
+}
+
+export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
+  const { facts, parties, top, width, to, narrow } = ask;
+  const lanes = parties.map((party) => laneOf(ask, party));
+  const nameWidth = narrow ? 62 : 128;
+  const plain = layOutLanes({ left: 0, top, width, narrow, from: facts.from, to, lanes, nameWidth });
+  const badges = badgesOf(ask, plain);
+  const badgeBoxes = badges.map((badge) => around(badge, badge.radius));
+  // A label outside its bar is placed with the others, and so is one that a badge would cover.
+  const layout = {
+    ...plain,
+    lanes: plain.lanes.map((lane) => ({
+      ...lane,
+      bars: lane.bars.map((bar) => {
+        const { label } = bar;
+        const isKept =
+          label?.isInside === true && !badgeBoxes.some((box) => overlaps(box, boxOf(label)));
+        return isKept ? bar : { ...bar, label: null };
+      }),
+    })),
+  };
+  const placed = { layout, badges, answers: answersOf(ask, layout), overlap: overlapOf(ask, layout) };
+  const [left = 0] = layout.x.range();
+  const notes = placeNotes(wishesOf(ask, placed), {
+    area: { x: left, y: top - 2, width: width - left, height: layout.bottom - top + 2 },
+    boxes: [...layout.lanes.flatMap(({ bars }) => bars.map(({ box }) => box)), ...badgeBoxes],
+    lines: placed.answers,
+  });
+  return { ...placed, notes };
+}
+
+function boxOf({ text, x, y, size }: PlacedLabel): Box {
+  const width = textWidth(text, size, true);
+  return { x: x - width / 2, y: y - size * 0.3, width, height: size * 0.6 };
+}

@@ -1,0 +1,73 @@
+// Divides the room of the figure Timestamps among its title, its chart, its axis, its lanes and a handle.
+
+import type {
+  Party,
+  TimestampsFacts,
+} from '../../../../projections/figures/timestamps/timestamps-facts.ts';
+import type { HandleValue } from '../../../../scenes/scene-format.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import type { DrawingProps, Held } from '../kit/drawing.ts';
+import { axisEnd } from '../kit/lanes-layout.ts';
+import { AXIS } from '../kit/lanes.tsx';
+import { layOutChart } from './chart-layout.ts';
+import { chartNotes } from './chart-notes.ts';
+import { layOutTimestampsLanes } from './timestamps-lanes-layout.ts';
+
+type Props = Omit<DrawingProps<TimestampsFacts>, 'isSecret'>;
+
+const LEAST_PITCH = 27;
+const LEAST_CHART = 130;
+const LEAST_SPAN: Micros = 2_000_000;
+/** The axis leaves this much time after a handle's last value, so that it does not grow during a drag. */
+const AFTERMATH: Micros = 1_200_000;
+
+export const instantOfValue = ({ fork }: Held, value: HandleValue): Micros =>
+  fork + Number(value) * 1000;
+
+function partiesOf({ facts, room, isMarked }: Props): Party[] {
+  const { servers, clients, spans, oracle } = facts;
+  // The first client lies next to the first store, which is where lessons begin.
+  if (oracle === null) return [...clients.slice(0, 1), ...servers, ...clients.slice(1)];
+  const isBusy = ({ node }: Party): boolean => spans.some((span) => span.node === node);
+  const hasRoom = room.height >= 560 || isMarked('pd');
+  return [...servers.filter((each) => hasRoom || isBusy(each) || isMarked(each.node)), ...clients];
+}
+
+function endOf({ from, now, spans }: TimestampsFacts, moment: Held | undefined): Micros {
+  const reach = moment?.values.map((value) => instantOfValue(moment, value) + AFTERMATH) ?? [];
+  const last = Math.max(from + LEAST_SPAN, now + (now - from) / 20, ...spans.map(({ to }) => to));
+  return axisEnd(from, Math.max(last, ...reach));
+}
+
+export function layOutTimestamps(props: Props) {
+  const { facts, room, narrow, isMarked, handles } = props;
+  const { oracle } = facts;
+  const parties = partiesOf(props);
+  const moment = handles.find(({ place }) => place === 'time');
+  const clock = handles.find(({ place }) => place === 'clock');
+  const head = narrow ? 24 : 40;
+  const foot = moment === undefined ? 0 : narrow ? 40 : 46;
+  const free = room.height - head - AXIS - 4 - foot;
+  const share = (oracle === null ? free : free * 0.4) / Math.max(1, parties.length);
+  const pitch = Math.max(LEAST_PITCH, Math.min(share, oracle === null ? 112 : 54));
+  const chartHeight = oracle === null ? 0 : Math.max(LEAST_CHART, free - pitch * parties.length);
+  const axis = head + chartHeight;
+  const to = endOf(facts, moment);
+  const { width } = room;
+  const top = axis + AXIS + 4;
+  const lanes = layOutTimestampsLanes({ facts, parties, top, width, pitch, to, narrow, isMarked });
+  const { x, bottom } = lanes.layout;
+  const ask = oracle && { facts, oracle, x, top: head - 4, bottom: axis, narrow, isMarked, held: clock };
+  const chart = ask && layOutChart(ask);
+  return {
+    axis,
+    lanes,
+    chart,
+    chartNotes: ask && chart ? chartNotes(ask, chart) : [],
+    moment,
+    clock,
+    /** The middle of the row in which a handle on a lane runs. */
+    rail: bottom + foot / 2 - 2,
+    height: Math.floor(bottom + foot + 0.01),
+  };
+}
