@@ -11,8 +11,8 @@ export const lease = defineScene({
   cluster: { stores: 3, clients: 2, config: { 'client.lease-reads': true } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   picture: 'timestamps',
-show: ['lanes-only'],
-script: [
+  show: ['lanes-only'],
+  script: [
     {
       id: 'one',
       do: ['c1: put x 1'],
@@ -78,8 +78,19 @@ script: [
       title: 'c1 gets no answer.',
       say: '[Without a lease](mark:no-lease), {{$old}} must first ask a majority whether it is still the leader. It hears nothing, so c1 gets [no answer](mark:read) instead of a value that may be old.',
       try: {
-say: 'Drag c1’s read to the left. How late can it start and still get an answer?', from: 'expired', handles: [{
-name: '$late', on: 'time:c1', values: [0, 100, 200, 300, 400, 500, 600, 700, 800, 900, 1000], start: 1000, label: 'c1 reads {{$late}} ms later' }], do: ['wait {{$late}}ms', 'c1: get x', 'wait 150ms'] },
+        say: 'Drag c1’s read to the left. How late can it start and still get an answer?',
+        from: 'expired',
+        handles: [
+          {
+            name: '$late',
+            on: 'time:c1',
+            values: [0, 100, 200, 300, 400, 500, 600, 700, 800, 900, 1000],
+            start: 1000,
+            label: 'c1 reads {{$late}} ms later',
+          },
+        ],
+        do: ['wait {{$late}}ms', 'c1: get x', 'wait 150ms'],
+      },
     },
     {
       id: 'elsewhere',

@@ -77,12 +77,22 @@ export const losePdLeader = defineScene({
       title: 'Timestamps go on, and never back.',
       say: 'PD2 cannot know which timestamp PD1 gave out last. It knows only the [saved bound](mark:bound), which PD1 never passed. So PD2 [jumps above it](mark:jump), even though we set its clock 4 seconds slow.',
       try: {
-say: 'Drag PD2’s clock up or down. Can you get a timestamp below the bound?',
-// A clock never runs backward, but PD2's is still far behind at this step. So every offset takes effect at once.
-from: 'skip',
-handles: [{
-name: '$offset', on: 'clock:pd2', values: OFFSETS, start: -4000, label: OFFSETS.map((ms) => ms === 0 ? 'PD2’s clock: right' : `PD2’s clock: ${-ms / 1000} s slow`) }],
-do: ['skew pd2 {{$offset}}ms', 'wait until {op(6).ended} within 5s'] },
+        say: 'Drag PD2’s clock up or down. Can you get a timestamp below the bound?',
+        // A clock never runs backward, but PD2's is still far behind at this step. So every offset takes effect at once.
+        from: 'skip',
+        handles: [
+          {
+            name: '$offset',
+            on: 'clock:pd2',
+            values: OFFSETS,
+            start: -4000,
+            label: OFFSETS.map((ms) =>
+              ms === 0 ? 'PD2’s clock: right' : `PD2’s clock: ${-ms / 1000} s slow`,
+            ),
+          },
+        ],
+        do: ['skew pd2 {{$offset}}ms', 'wait until {op(6).ended} within 5s'],
+      },
     },
     {
       id: 'return',
@@ -96,7 +106,8 @@ do: ['skew pd2 {{$offset}}ms', 'wait until {op(6).ended} within 5s'] },
     {
       id: 'planned',
       ask: {
-        question: 'Now PD2 hands its leadership to PD1 on request. Does PD1 wait for the lease too?',
+        question:
+          'Now PD2 hands its leadership to PD1 on request. Does PD1 wait for the lease too?',
         options: [
           {
             id: 'waits',

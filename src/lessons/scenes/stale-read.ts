@@ -11,8 +11,8 @@ export const staleRead = defineScene({
   cluster: { stores: 3, clients: 2, config: { 'client.lease-reads': true } },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   picture: 'timestamps',
-show: ['lanes-only'],
-script: [
+  show: ['lanes-only'],
+  script: [
     {
       id: 'one',
       do: ['c1: put x 1'],
@@ -63,8 +63,24 @@ script: [
       title: 'Without a lease, a leader can return old data.',
       say: 'c1 asks {{$old}} and [gets 1](mark:read). The [write of 2](mark:write) had ended before this read began, so 1 was out of date. Checking the lease prevents exactly that.',
       try: {
-say: 'Drag c1’s read to the left and right. When is 1 still a correct answer?', from: 'written', handles: [{
-name: '$late', on: 'time:c1', values: [0, 50, 100, 150, 200, 250, 300, 350, 400, 450, 500, 550, 600, 650, 700], start: 250, label: 'c1 reads after {{$late}} ms' }], do: ['c2: put x 2', 'wait {{$late}}ms', 'c1: get x', 'wait until {op(2).ended && op(3).ended} within 400ms'] },
+        say: 'Drag c1’s read to the left and right. When is 1 still a correct answer?',
+        from: 'written',
+        handles: [
+          {
+            name: '$late',
+            on: 'time:c1',
+            values: [0, 50, 100, 150, 200, 250, 300, 350, 400, 450, 500, 550, 600, 650, 700],
+            start: 250,
+            label: 'c1 reads after {{$late}} ms',
+          },
+        ],
+        do: [
+          'c2: put x 2',
+          'wait {{$late}}ms',
+          'c1: get x',
+          'wait until {op(2).ended && op(3).ended} within 400ms',
+        ],
+      },
     },
   ],
 });

@@ -25,8 +25,8 @@ export const forgottenPromise: TrueStory = {
     },
     steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
     picture: 'timestamps',
-show: ['lanes-only', 'unsolved'],
-script: [
+    show: ['lanes-only', 'unsolved'],
+    script: [
       {
         id: 'symptom',
         do: [`mutate ${GUARD} on`, 'c1: put ann 1'],
@@ -44,7 +44,7 @@ script: [
         expect: ["op(2).value == '1'"],
         highlight: ['mark:cut', 'mark:lease'],
         title: 'One follower is enough for a lease.',
-        say: 'S1 is [cut off from S2](mark:cut). S3 still answers, and two of three are enough: c2 reads ann = 1, and S1 keeps renewing its [lease](mark:lease).',
+        say: 'S1 is [cut off from S2](mark:cut). S3 still answers S1, and ignores S2’s requests for votes. Two of three are enough: c2 reads ann = 1, and S1 keeps renewing its [lease](mark:lease).',
       },
       {
         id: 'restart',
@@ -108,8 +108,31 @@ script: [
         title: 'S3 forgot its promise.',
         say: 'By answering S1, S3 promised not to vote for one election timeout. That promise was only in memory. After the restart S3 [voted at once](mark:vote), so there were [two leases](mark:overlap).',
         try: {
-say: 'Drag S3’s restart to the right. How late must it come for the leases not to overlap?', from: 'restart', handles: [{
-name: '$late', on: 'time:s3', values: [0, 100, 200, 300, 400, 500, 600, 700, 800], start: 0, label: 'S3 restarts after {{$late}} ms' }], do: [...CUTS, 'wait {{$late}}ms', 'kill s3', 'restart s3', 'wait 70ms', 'campaign s2 r1', "wait until {peer('s2').role == 'leader'} within 500ms", 'c2: put ann 2', 'wait until {op(3).ended} within 1s', 'c1: get ann', 'wait until {op(4).ended} within 200ms'] },
+          say: 'Drag S3’s restart to the right. How late must it come for the leases not to overlap?',
+          from: 'restart',
+          handles: [
+            {
+              name: '$late',
+              on: 'time:s3',
+              values: [0, 100, 200, 300, 400, 500, 600, 700, 800],
+              start: 0,
+              label: 'S3 restarts after {{$late}} ms',
+            },
+          ],
+          do: [
+            ...CUTS,
+            'wait {{$late}}ms',
+            'kill s3',
+            'restart s3',
+            'wait 70ms',
+            'campaign s2 r1',
+            "wait until {peer('s2').role == 'leader'} within 500ms",
+            'c2: put ann 2',
+            'wait until {op(3).ended} within 1s',
+            'c1: get ann',
+            'wait until {op(4).ended} within 200ms',
+          ],
+        },
       },
       {
         id: 'guard',

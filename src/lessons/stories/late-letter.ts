@@ -17,8 +17,8 @@ export const lateLetter: TrueStory = {
     cluster: { stores: 3, clients: 2, config: { ...STILL_PD, 'client.lease-reads': true } },
     steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
     picture: 'timestamps',
-show: ['lanes-only', 'unsolved'],
-script: [
+    show: ['lanes-only', 'unsolved'],
+    script: [
       {
         id: 'symptom',
         do: ['c1: put ann 1'],
@@ -99,8 +99,28 @@ script: [
         title: 'S1’s old order arrived.',
         say: 'S1’s [order to take over](mark:order), MsgTimeoutNow, was delayed, not lost. It makes S2 campaign at once, and lets the others [vote](mark:vote) despite the lease.',
         try: {
-say: 'Drag the late order to the right. How late must it come to do no harm?', from: 'replaced', handles: [{
-name: '$late', on: 'time:s2', values: [0, 100, 200, 300, 400, 500, 600, 700, 800], start: 0, label: 'order held {{$late}} ms longer' }], do: [...CUTS, 'wait {{$late}}ms', 'release all', "wait until {peer('s2').role == 'leader'} within 500ms", 'c2: put ann 3', 'wait until {op(3).ended} within 1s', 'c1: get ann', 'wait until {op(4).ended} within 200ms'] },
+          say: 'Drag the late order to the right. How late must it come to do no harm?',
+          from: 'replaced',
+          handles: [
+            {
+              name: '$late',
+              on: 'time:s2',
+              values: [0, 100, 200, 300, 400, 500, 600, 700, 800],
+              start: 0,
+              label: 'order held {{$late}} ms longer',
+            },
+          ],
+          do: [
+            ...CUTS,
+            'wait {{$late}}ms',
+            'release all',
+            "wait until {peer('s2').role == 'leader'} within 500ms",
+            'c2: put ann 3',
+            'wait until {op(3).ended} within 1s',
+            'c1: get ann',
+            'wait until {op(4).ended} within 200ms',
+          ],
+        },
       },
       {
         id: 'guard',

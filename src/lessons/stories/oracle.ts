@@ -85,8 +85,24 @@ export const oracle: TrueStory = {
         title: 'Its timestamp was too old.',
         say: '[c1’s timestamp](mark:newest) lies below [c2’s commit](mark:earlier). PD1 cleared its timestamp when it resigned, but a background update filled it again. Back in office, PD1 took that value for a current one.',
         try: {
-say: 'Drag the start of c1’s transaction to the right. When does it see the 130?', from: 'stale', handles: [{
-name: '$late', on: 'time:c1', values: [0, 100, 200, 300, 400, 500, 600], start: 0, label: 'c1 begins after {{$late}} ms' }], do: ['wait {{$late}}ms', 'c1: begin as R', 'c1: get ann', 'wait until {op(8).ended} within 2s'] },
+          say: 'Drag the start of c1’s transaction to the right. When does it see the 130?',
+          from: 'stale',
+          handles: [
+            {
+              name: '$late',
+              on: 'time:c1',
+              values: [0, 100, 200, 300, 400, 500, 600],
+              start: 0,
+              label: 'c1 begins after {{$late}} ms',
+            },
+          ],
+          do: [
+            'wait {{$late}}ms',
+            'c1: begin as R',
+            'c1: get ann',
+            'wait until {op(8).ended} within 2s',
+          ],
+        },
       },
       {
         id: 'guard',

@@ -32,7 +32,8 @@ function ofLeases({ deeds, spans, now }: TimestampsFacts): Finding {
     ({ node, kind, to }) =>
       node === read?.store && to >= now && (kind === 'no-lease' || kind === 'suspended'),
   );
-  if (read?.state === 'open' && lapsed !== undefined)
+  const isOvertaken = spans.some(({ kind, from }) => kind === 'lease' && from > (read?.from ?? 0));
+if (read?.state === 'open' && lapsed !== undefined && !isOvertaken)
     return { kind: 'unanswered', read, store: lapsed.node };
   const leases = spans.filter(({ kind, to }) => kind === 'lease' && to > now);
   const left = leases.length === 0 ? 0 : Math.min(...leases.map(({ to }) => to)) - now;

@@ -39,7 +39,7 @@ export function spanWords({ kind, from, to, other = '' }: Span): string[] {
     case 'lease-left':
       return [t('its lease'), t('lease')];
     case 'waits-out':
-      return [t('waits out the lease'), t('waits')];
+      return [t('waits out the lease'), t('waits it out'), t('waits')];
     case 'lease':
       return [t('lease: may answer reads alone'), t('lease')];
     case 'no-lease':
@@ -66,7 +66,8 @@ export function instantWords({ kind, others }: Instant): string[] {
   return [kind === 'died' ? t('dies') : t('restarts')];
 }
 
-export function deedWords(deed: Deed): string[] {
+/** With `isTerse`, the shortest wording of a read or a write has no verb. */
+export function deedWords(deed: Deed, isTerse = false): string[] {
   const { kind, state, pair, request, missed } = deed;
   const time = duration(deed.to - deed.from);
   const operation = requestWords(request);
@@ -76,16 +77,17 @@ export function deedWords(deed: Deed): string[] {
     return state === 'open'
       ? [t('waits for a timestamp'), t('waits')]
       : [t('waits {time} for a timestamp', { time }), t('waits {time}', { time })];
-  if (state === 'open') return [t('{operation}: no answer', { operation }), t('no answer')];
+  if (state === 'open')
+    return kind === 'write' && pair !== null
+      ? [t('is writing {pair}', { pair: pairWords(pair) }), t('is writing')]
+      : [t('{operation}: no answer', { operation }), t('no answer')];
   if (pair === null) return [operation];
   const values = { pair: pairWords(pair) };
-  if (kind === 'read')
-    return [
-      ...(missed === null ? [] : [t('reads {pair}: old data', values)]),
-      t('reads {pair}', values),
-      values.pair,
+  const terse = isTerse ? [values.pair] : [];
+if (kind === 'read') return [ ...(missed === null ? [] : [t('reads {pair}: old data', values)]),
+      t('reads {pair}', values), ...terse,
     ];
-  return [t('writes {pair}', values), values.pair];
+  return [t('writes {pair}', values), ...terse];
 }
 
 export function deedHue({ kind, state, missed }: Deed): Hue {

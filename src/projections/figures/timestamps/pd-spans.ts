@@ -20,7 +20,7 @@ export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros |
     const { msgType, context = '' } = message.message;
     if (msgType === 'MsgHeartbeat' && from === member && !rounds.has(context))
       rounds.set(context, { sentAt, answered: new Set() });
-    if (msgType === 'MsgHeartbeatResp' && to === member && (arrivesAt ?? Infinity) <= at)
+    if (msgType === 'MsgHeartbeatResponse' && to === member && (arrivesAt ?? Infinity) <= at)
       rounds.get(context)?.answered.add(from);
   }
   const newest = [...rounds.values()].findLast(({ answered }) => answered.size >= needed);
@@ -35,7 +35,14 @@ export function pdLeaseEnd(run: FigureRun, member: NodeId, at: Micros): Micros |
 function statesOf({ world, records, now }: FigureRun): Span[] {
   const spans = new SpanList();
   const isGroup = isPdGroup(world);
+  // A wait has a known length, and ends without an event. After it, the member still has to write its key.
+  const waitEnds = new Map<NodeId, Micros>();
+  const endWaits = (at: Micros): void => {
+    for (const [node, end] of waitEnds)
+      if (end <= at && spans.kindOf(node) === 'waits-out') spans.enter(node, null, end);
+  };
   for (const { at, id, event } of records) {
+    endWaits(at);
     switch (event.type) {
       case 'node/booted':
         if (isPdNode(event.node)) spans.enter(event.node, isGroup ? null : 'leads', at);
@@ -50,9 +57,7 @@ function statesOf({ world, records, now }: FigureRun): Span[] {
         break;
       case 'pd/lease-awaited':
         spans.enter(id.node, 'waits-out', at);
-        // The wait has a known length. After it, the member still has to write its key.
-        if (at + event.wait <= now && staysElected(records, id.node, at, at + event.wait))
-          spans.enter(id.node, null, at + event.wait);
+        waitEnds.set(id.node, at + event.wait);
         break;
       case 'pd/became-leader':
         spans.enter(id.node, 'leads', at);
@@ -63,21 +68,8 @@ function statesOf({ world, records, now }: FigureRun): Span[] {
       default:
     }
   }
-  return spans.all(() => now);
-}
-
-function staysElected(
-  records: FigureRun['records'],
-  member: NodeId,
-  from: Micros,
-  to: Micros,
-): boolean {
-  return !records.some(({ at, id, event }) => {
-    if (at <= from || at > to) return false;
-    if (event.type === 'pd/member-changed' || event.type === 'pd/became-leader')
-      return id.node === member;
-    return event.type.startsWith('node/') && 'node' in event && event.node === member;
-  });
+  endWaits(now);
+  return spans.all((node, kind) => (kind === 'waits-out' ? (waitEnds.get(node) ?? now) : now));
 }
 
 /** The spans that end at `since` or later. */

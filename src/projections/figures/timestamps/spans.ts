@@ -60,6 +60,9 @@ export class SpanList {
       ...each,
       to: endOf(node, each.kind),
     }));
-    return [...this.#ended, ...open].toSorted((a, b) => a.from - b.from);
+    const all = [...this.#ended, ...open].toSorted((a, b) => a.from - b.from);
+    // The first election replaces nobody, so it is left out once it has been won.
+    const won = all.find(({ kind }) => kind !== 'election' && kind !== 'down')?.from ?? 0;
+    return all.filter(({ kind, to }) => kind !== 'election' || to > won);
   }
 }

@@ -77,7 +77,9 @@ export function storeSpans(run: FigureRun, region: RegionId): Span[] {
   const states = statesOf(run, region);
   const orders = ordersOf(run, region).filter(
     (order) =>
-      !states.some(({ node, from, to }) => node === order.node && from < order.to && to > order.from),
+      !states.some(
+        ({ node, from, to }) => node === order.node && from < order.to && to > order.from,
+      ),
   );
   return [...states, ...orders].toSorted((a, b) => a.from - b.from);
 }

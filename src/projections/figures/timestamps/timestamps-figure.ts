@@ -14,7 +14,9 @@ export const TIMESTAMPS: Figure<TimestampsFacts> = {
     clock: () => t('The bounds, and the clock of PD’s newest leader when it took over.'),
     'lanes-only': () => t('The Region’s stores and their leases, in place of PD and its chart.'),
     unsolved: () =>
-      t('Leaves out what explains a stale read: votes, late orders, and a timestamp that went back.'),
+      t(
+        'Leaves out what explains a stale read: votes, late orders, and a timestamp that went back.',
+      ),
   },
   marks: {
     newest: { hue: 'co', about: () => t('The newest timestamp.') },
@@ -39,7 +41,8 @@ export const TIMESTAMPS: Figure<TimestampsFacts> = {
   },
   handles: {
     clock: () => t('A member’s clock, as in `clock:pd2`. The values are offsets in milliseconds.'),
-    time: () => t('A moment on a lane, as in `time:c1`. The values are milliseconds after the fork.'),
+    time: () =>
+      t('A moment on a lane, as in `time:c1`. The values are milliseconds after the fork.'),
   },
   facts: timestampsFacts,
   verdict: timestampsVerdict,

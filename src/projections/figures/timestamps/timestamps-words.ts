@@ -68,10 +68,13 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
     case 'read':
       return readVerdict(finding.read);
     case 'stale-read': {
-      const parts = rich('{client} read {pair} after {newer} was confirmed: <strong>old data.</strong>', {
-        ...readValues(finding.read),
-        newer: pairWords(finding.missed),
-      });
+      const parts = rich(
+        '{client} read {pair} after {newer} was confirmed: <strong>old data.</strong>',
+        {
+          ...readValues(finding.read),
+          newer: pairWords(finding.missed),
+        },
+      );
       return { parts, hues: ['fa'] };
     }
     case 'unanswered': {
@@ -88,7 +91,10 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
       const values = { before: commas(finding.before), after: commas(finding.after) };
       const parts =
         finding.kind === 'gap'
-          ? rich('After {before} comes {after}: <strong>a gap, but never a step back.</strong>', values)
+          ? rich(
+              'After {before} comes {after}: <strong>a gap, but never a step back.</strong>',
+              values,
+            )
           : rich('After {before} comes {after}: <strong>a step back in time.</strong>', values);
       return { parts, hues: [finding.kind === 'gap' ? 'co' : 'fa'] };
     }
@@ -146,7 +152,11 @@ function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
 
 export function timestampsText(all: TimestampsFacts, isSecret: boolean): string[] {
   const facts = isSecret ? unsolved(all) : all;
-  const stretch = (node: string, { from, to }: Pick<Deed, 'from' | 'to'>, [what = '']: string[]) => ({
+  const stretch = (
+    node: string,
+    { from, to }: Pick<Deed, 'from' | 'to'>,
+    [what = '']: string[],
+  ) => ({
     at: from,
     line: t('{node}, from {from} to {to}: {what}.', {
       node: nameOf(facts, node),

@@ -54,7 +54,7 @@ export interface Chart {
   readonly level: (Segment & { readonly bound: Bound }) | null;
   readonly start: Start | null;
   /** It leads from the level of the highest timestamp down to one that went back. */
-  readonly fall: Segment | null;
+  readonly fall: (Segment & { readonly ledge: Segment }) | null;
   readonly pill: { readonly box: Box; readonly spot: (value: HandleValue) => Point } | null;
 }
 
@@ -63,10 +63,15 @@ const HEADROOM = 34;
 /** The handle holds the clock's line this long before the takeover. */
 const GRIP_MS = 600;
 
-function scaleOf({ facts, oracle, top, bottom, narrow }: ChartAsk, bounds: readonly number[]): Scale {
+function scaleOf(
+  { facts, oracle, top, bottom, narrow }: ChartAsk,
+  bounds: readonly number[],
+): Scale {
   const clock = facts.showsClock && oracle.takeover !== null ? [oracle.takeover.clockMs] : [];
   const values = [...oracle.stamps.map(({ ms }) => ms), ...bounds, ...clock];
-  const high = Math.max(1000, ...values);
+  const highest = Math.max(1000, ...values);
+  // Without a bound above them, the highest dots need room for their labels.
+  const high = bounds.length > 0 ? highest : highest + (highest - Math.min(highest, ...values)) / 8;
   const least = Math.min(high, ...values);
   const low = facts.from === 0 ? 0 : least - Math.max(500, (high - least) / 8);
   return scaleLinear([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
@@ -91,7 +96,8 @@ function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
   if (!facts.showsClock || takeover === null) return null;
   const { at, clockMs, clockFrom, startMs } = takeover;
   const [first = 0, last = 0] = x.domain();
-  const rate = at === clockFrom.at ? 0.001 : (clockMs - clockFrom.ms) / (at - clockFrom.at) || 0.001;
+  const rate =
+    at === clockFrom.at ? 0.001 : (clockMs - clockFrom.ms) / (at - clockFrom.at) || 0.001;
   const reading = (when: number): Point => ({ x: x(when), y: y(clockMs + (when - at) * rate) });
   const reaches = (ms: number): number => at + (ms - clockMs) / rate;
   const from = Math.max(clockFrom.at, first, reaches(y.domain()[0] ?? 0));
@@ -115,7 +121,9 @@ function pillOf(ask: ChartAsk, start: Start | null): Chart['pill'] {
     const { width, height } = handleSize(held.label(value), narrow);
     const clockMs = at / 1000 + Number(value);
     const y = scaleOf(ask, [Math.max(clockMs, found.ms) + oracle.aheadMs]);
-    const widest = Math.max(...held.values.map((each) => handleSize(held.label(each), narrow).width));
+    const widest = Math.max(
+      ...held.values.map((each) => handleSize(held.label(each), narrow).width),
+    );
     const middle = Math.min(y(clockMs - GRIP_MS), bottom - height / 2 + 2);
     return { x: start.ring.x - 12 - Math.max(width, widest) / 2, y: middle };
   };
@@ -125,10 +133,22 @@ function pillOf(ask: ChartAsk, start: Start | null): Chart['pill'] {
   return { spot, box: { x: x - width / 2, y: y - height / 2, width, height } };
 }
 
+function fallOf(dots: readonly Dot[]): Chart['fall'] {
+  const newest = dots.at(-1);
+  const earlier = dots.find(({ refs }) => refs.includes('mark:earlier'));
+  if (newest?.stamp.isBack !== true || earlier === undefined) return null;
+  const from = { x: newest.x, y: earlier.y };
+  const to = { x: newest.x, y: Math.max(from.y, newest.y - newest.radius - 2) };
+  return { from, to, ledge: { from: earlier, to: from } };
+}
+
 export function layOutChart(ask: ChartAsk): Chart {
   const { facts, oracle, x, top, bottom } = ask;
   const bounds = facts.showsBound ? oracle.bounds : [];
-  const y = scaleOf(ask, bounds.map(({ ms }) => ms));
+  const y = scaleOf(
+    ask,
+    bounds.map(({ ms }) => ms),
+  );
   const [left = 0, right = 0] = x.range();
   const start = startOf(ask, y);
   const bound = start?.takeover.found ?? bounds.at(-1);
@@ -142,20 +162,18 @@ export function layOutChart(ask: ChartAsk): Chart {
     return [x(at), next === undefined ? right : x(next.at)].map((each) => ({ x: each, y: y(ms) }));
   });
   const dots = dotsOf(ask, y, level ?? null);
-  const newest = dots.at(-1);
-  const fall =
-    newest?.stamp.isBack === true && oracle.earlier !== null
-      ? {
-          from: { x: newest.x, y: Math.max(top, y(oracle.earlier.ms)) },
-          to: { x: newest.x, y: newest.y - newest.radius - 2 },
-        }
-      : null;
+  const fall = fallOf(dots);
   const plot = { x: left, y: top, width: right - left, height: bottom - top };
   return { plot, dots, stairs, level: level ?? null, start, fall, pill: pillOf(ask, start) };
 }
 
 /** The lines that no label may cross. */
 export const linesOf = ({ stairs, level, start, fall }: Chart): Segment[] =>
-  [...pairs(stairs, (from, to) => ({ from, to })), level, start?.clock, start?.jump, fall].flatMap(
-    (line) => line ?? [],
-  );
+  [
+    ...pairs(stairs, (from, to) => ({ from, to })),
+    level,
+    start?.clock,
+    start?.jump,
+    fall,
+    fall?.ledge,
+  ].flatMap((line) => line ?? []);

@@ -54,7 +54,10 @@ function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box):
     ? t('Its own clock says {clock}.\nThat would go back in time.', values)
     : t('Its own clock says {clock}.\nThat may be taken.', values);
   const x = ring.x - 16;
-  const heights = [...between(ring.y, room.y + room.height), ...between(plot.y, plot.y + plot.height)];
+  const heights = [
+    ...between(ring.y, room.y + room.height),
+    ...between(plot.y, plot.y + plot.height),
+  ];
   const headline = isJump
     ? [t('{member} jumps above it', values), t('{member} jumps', values)]
     : isBehind
@@ -69,7 +72,10 @@ function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box):
       sizes: [leastType(ask.narrow) + (ask.narrow ? 0 : 1)],
       hue: isJump || isBehind ? 'fa' : 'ink',
       isBold: true,
-      spots: (size) => [...leftOf(x, ...near)(size), ...beside(around(ring, 10), 'below-right')(size)],
+      spots: (size) => [
+        ...leftOf(x, ...near)(size),
+        ...beside(around(ring, 10), 'below-right')(size),
+      ],
     },
     {
       key: 'jump',
@@ -105,13 +111,15 @@ function asides(ask: ChartAsk, { level, start, stairs }: Chart): Wish[] {
   const sizes = [leastType(narrow)];
   const below: Spots = () => [{ x: level.from.x + 12, y: level.from.y + 8 }];
   const [first] = stairs;
-  const habit = t('The leader keeps saving a bound\n{time} ahead of its timestamps', {
+  const habit = t('The leader keeps saving a bound\nup to {time} ahead', {
     time: duration(oracle.aheadMs * 1000),
   });
   const spots: Spots = ({ height }) =>
     [2, 4].flatMap((i) => {
       const step = stairs[i];
-      return step === undefined || first === undefined ? [] : { x: first.x, y: step.y - height - 6 };
+      return step === undefined || first === undefined
+        ? []
+        : { x: first.x, y: step.y - height - 6 };
     });
   if (start === null) return [{ key: 'habit', texts: [habit], sizes, spots }];
   const member = nameOf(facts, start.takeover.member);
@@ -165,7 +173,11 @@ export function chartNotes(ask: ChartAsk, chart: Chart): Note[] {
   ];
   const inPlot = placeNotes(wishes, {
     area: { ...plot, x: plot.x + 6, width: plot.width - 6 },
-    boxes: [...dots.map(dotBox), ...(start ? [around(start.ring, 9)] : []), ...(pill ? [pill.box] : [])],
+    boxes: [
+      ...dots.map(dotBox),
+      ...(start ? [around(start.ring, 9)] : []),
+      ...(pill ? [pill.box] : []),
+    ],
     lines: linesOf(chart),
   });
   const numbers = labeled.map(({ stamp, hue, refs, y }): Wish => ({

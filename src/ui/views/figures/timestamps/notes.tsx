@@ -12,7 +12,7 @@ export function Notes({ notes }: { notes: readonly Note[] }) {
         y={box.y + (i + 0.5) * size * LEADING}
         size={size}
         weight={isBold !== true || i > 0 ? 400 : size > 16 ? 700 : 600}
-        hue={hue}
+        hue={hue ?? 'ink'}
         ink={hue === undefined ? 'muted' : 'hue'}
       >
         {line}

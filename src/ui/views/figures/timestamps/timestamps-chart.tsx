@@ -5,10 +5,19 @@ import { hasJumped } from '../../../../projections/figures/timestamps/oracle.ts'
 import type { Point, Segment } from '../../../kit/geometry.ts';
 import { Arrow, Thing, Tile } from '../kit/sheet.tsx';
 import type { Chart, Start } from './chart-layout.ts';
+import type { Note } from './notes-layout.ts';
+import { Notes } from './notes.tsx';
 
 export function Line({ from, to, kind }: Segment & { kind: string }) {
   return (
-    <line className="timestamps-line" data-kind={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
+    <line
+      className="timestamps-line"
+      data-kind={kind}
+      x1={from.x}
+      y1={from.y}
+      x2={to.x}
+      y2={to.y}
+    />
   );
 }
 
@@ -40,13 +49,31 @@ function Takeover({ start: { takeover, clock, ring, jump } }: { start: Start }) 
       <Line from={clock.from} to={clock.to} kind="clock" />
       <Thing refs={['mark:jump']}>
         {jump !== null && <Arrow {...jump} hue="co" weight={5} />}
-        <circle className="timestamps-ring" data-hue={isSafe ? 'co' : 'fa'} cx={ring.x} cy={ring.y} r={7} />
+        <circle
+          className="timestamps-ring"
+          data-hue={isSafe ? 'co' : 'fa'}
+          cx={ring.x}
+          cy={ring.y}
+          r={7}
+        />
       </Thing>
     </>
   );
 }
 
-export function TimestampsChart({ chart, isBoundMarked }: { chart: Chart; isBoundMarked: boolean }) {
+/** The line from the number line to a dot stops at the first label in its way. */
+function guideTo({ x, y }: Point, left: number, notes: readonly Note[]): Segment {
+  const inWay = notes.filter(({ box }) => box.x > left && box.y < y && y < box.y + box.height);
+  return { from: { x: left, y }, to: { x: Math.min(x, ...inWay.map(({ box }) => box.x - 4)), y } };
+}
+
+interface ChartProps {
+  readonly chart: Chart;
+  readonly notes: readonly Note[];
+  readonly isBoundMarked: boolean;
+}
+
+export function TimestampsChart({ chart, notes, isBoundMarked }: ChartProps) {
   const { plot, dots, level, start, fall } = chart;
   const foot = { x: plot.x, y: plot.y + plot.height };
   return (
@@ -54,7 +81,7 @@ export function TimestampsChart({ chart, isBoundMarked }: { chart: Chart; isBoun
       <Stairs chart={chart} />
       <Arrow from={foot} to={plot} hue="ink" weight={1.5} />
       {dots.map((dot, i) => (
-        <Line key={i} from={{ x: plot.x, y: dot.y }} to={dot} kind="guide" />
+        <Line key={i} {...guideTo(dot, plot.x, notes)} kind="guide" />
       ))}
       {level !== null && (
         <Thing refs={['mark:bound']}>
@@ -64,8 +91,8 @@ export function TimestampsChart({ chart, isBoundMarked }: { chart: Chart; isBoun
       {start !== null && <Takeover start={start} />}
       {fall !== null && (
         <>
-          <Line from={{ x: plot.x, y: fall.from.y }} to={fall.from} kind="clock" />
-          <Arrow {...fall} hue="fa" weight={3} />
+          <Line {...fall.ledge} kind="clock" />
+          <Arrow from={fall.from} to={fall.to} hue="fa" weight={3} />
         </>
       )}
       {dots.map(({ x, y, radius, hue, refs }, i) => (
@@ -74,6 +101,7 @@ export function TimestampsChart({ chart, isBoundMarked }: { chart: Chart; isBoun
           <circle className="timestamps-dot" data-hue={hue} cx={x} cy={y} r={radius} />
         </Thing>
       ))}
+      <Notes notes={notes} />
     </>
   );
 }

@@ -15,7 +15,15 @@ import { Line, TimestampsChart } from './timestamps-chart.tsx';
 import type { TimestampsLanes } from './timestamps-lanes-layout.ts';
 import { instantOfValue, layOutTimestamps } from './timestamps-layout.ts';
 
-function Heading({ facts, width, narrow }: { facts: TimestampsFacts; width: number; narrow: boolean }) {
+function Heading({
+  facts,
+  width,
+  narrow,
+}: {
+  facts: TimestampsFacts;
+  width: number;
+  narrow: boolean;
+}) {
   const about = facts.hidesNewest
     ? t('the newest is hidden')
     : facts.oracle === null
@@ -30,16 +38,34 @@ function Heading({ facts, width, narrow }: { facts: TimestampsFacts; width: numb
   );
 }
 
-function LanesPart({ lanes, isOverlapMarked }: { lanes: TimestampsLanes; isOverlapMarked: boolean }) {
+function LanesPart({
+  lanes,
+  isOverlapMarked,
+}: {
+  lanes: TimestampsLanes;
+  isOverlapMarked: boolean;
+}) {
   const { layout, badges, answers, overlap, notes } = lanes;
   return (
     <>
       {notes.map(({ key, box }) => (
-        <rect key={key} className="timestamps-clearing" {...box} x={box.x - 4} width={box.width + 8} />
+        <rect
+          key={key}
+          className="timestamps-clearing"
+          {...box}
+          x={box.x - 4}
+          width={box.width + 8}
+        />
       ))}
       {overlap !== null && (
         <Thing refs={['mark:overlap']}>
-          <Tile {...overlap} hue="fa" look={isOverlapMarked ? 'soft' : 'wash'} isMarked={isOverlapMarked} radius={0} />
+          <Tile
+            {...overlap}
+            hue="fa"
+            look={isOverlapMarked ? 'soft' : 'wash'}
+            isMarked={isOverlapMarked}
+            radius={0}
+          />
         </Thing>
       )}
       <Lanes layout={layout} />
@@ -89,13 +115,19 @@ export function TimestampsDrawing({ isSecret, ...props }: DrawingProps<Timestamp
   return (
     <Sheet width={room.width} height={height} controls={controls}>
       <Heading facts={facts} width={room.width} narrow={narrow} />
-      {chart !== null && <TimestampsChart chart={chart} isBoundMarked={isMarked('mark:bound')} />}
-      <Notes notes={chartNotes} />
+      {chart !== null && (
+        <TimestampsChart chart={chart} notes={chartNotes} isBoundMarked={isMarked('mark:bound')} />
+      )}
+
       <TimeAxis layout={layout} y={axis} avoid={[now - half - 8, now + half + 8]} />
       <Label x={now} y={axis + 17} size={size} weight={600} anchor="middle">
         {t('now')}
       </Label>
-      <Line from={{ x: x(facts.now), y: axis + 27 }} to={{ x: x(facts.now), y: layout.bottom }} kind="now" />
+      <Line
+        from={{ x: x(facts.now), y: axis + 27 }}
+        to={{ x: x(facts.now), y: layout.bottom }}
+        kind="now"
+      />
       {layout.lanes.map(({ key, y }) => (
         <Line key={key} from={{ x: left, y }} to={{ x: right, y }} kind="lane" />
       ))}

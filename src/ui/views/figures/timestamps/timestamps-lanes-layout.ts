@@ -21,10 +21,16 @@ import { overlaps, type Box, type Point, type Segment } from '../../../kit/geome
 import type { IconName } from '../../../kit/icon.tsx';
 import { textWidth } from '../../../kit/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
-import { layOutLanes, type Bar, type Lane, type LanesLayout, type PlacedLabel } from '../kit/lanes-layout.ts';
+import {
+  layOutLanes,
+  type Bar,
+  type Lane,
+  type LanesLayout,
+  type PlacedLabel,
+} from '../kit/lanes-layout.ts';
 import type { Named } from '../kit/name-card.tsx';
 import type { Look } from '../kit/sheet.tsx';
-import { around, beside, placeNotes, type Note, type Wish } from './notes-layout.ts';
+import { around, beside, placeNotes, type Note, type Spots, type Wish } from './notes-layout.ts';
 
 export interface LanesAsk {
   readonly facts: TimestampsFacts;
@@ -136,7 +142,7 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
         to: Math.min(deed.to, next?.from ?? Infinity),
         hue: isPast ? 'cloth' : deedHue(deed),
         look: deed.state === 'ok' && deed.kind !== 'timestamp' && isMarked ? 'solid' : 'soft',
-        labels: deedWords(deed),
+        labels: deedWords(deed, ask.narrow),
         refs,
         isMarked,
       },
@@ -144,13 +150,15 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
   });
 }
 
+const ROOMY_GAP = 20;
+
 function laneOf(ask: LanesAsk, party: Party): Lane {
   const { facts, pitch, isMarked } = ask;
   const { node, name, role } = party;
   const refs = refsOf(party);
   // The lanes of stores have room between them for arrows and labels.
   const isRoomy = facts.oracle === null && pitch >= 48;
-  const gap = isRoomy ? Math.max(20, pitch * 0.38) : Math.max(5, pitch * 0.17);
+  const gap = isRoomy ? Math.max(ROOMY_GAP, pitch * 0.38) : Math.max(5, pitch * 0.17);
   const height = pitch - gap;
   const spans = facts.spans.filter((span) => span.node === node);
   return {
@@ -196,7 +204,7 @@ function answersOf({ facts }: LanesAsk, { lanes, x }: LanesLayout): TimestampsLa
     );
     if (store === undefined || client === undefined || deed.servedAt === null) return [];
     const isNext = Math.abs(lanes.indexOf(store) - lanes.indexOf(client)) === 1;
-    if (!isNext || deed.state !== 'ok' || client.gap < 16) return [];
+    if (!isNext || deed.state !== 'ok' || client.gap < ROOMY_GAP) return [];
     const reach = (Math.sign(client.y - store.y) * (store.barHeight ?? store.height)) / 2;
     const from = { x: x(deed.servedAt), y: store.y + reach };
     const to = { x: x((deed.servedAt + deed.to) / 2), y: client.y - reach * 1.25 };
@@ -219,7 +227,7 @@ function wishesOf(ask: LanesAsk, placed: Omit<TimestampsLanes, 'notes'>): Wish[]
   const small = leastType(ask.narrow);
   const sizesOf = (refs: readonly string[]): number[] =>
     refs.some(ask.isMarked) ? [...(ask.narrow ? [16] : [24, 20]), small + 2, small] : [small];
-  const bars = layout.lanes.flatMap(({ key, bars: own }) =>
+  const bars = layout.lanes.flatMap(({ key, gap, bars: own }) =>
     own
       .filter(({ label }) => label === null)
       .toReversed()
@@ -230,7 +238,9 @@ function wishesOf(ask: LanesAsk, placed: Omit<TimestampsLanes, 'notes'>): Wish[]
         hue,
         isBold: hue !== 'cloth',
         refs,
-        spots: beside(box, 'right', 'left', 'below', 'above'),
+        // Between close lanes, a label below its bar would seem to belong to the next lane.
+        spots:
+          gap < ROOMY_GAP ? beside(box, 'right', 'left') : beside(box, 'right', 'left', 'below'),
       })),
   );
   const instants = badges
@@ -243,28 +253,56 @@ function wishesOf(ask: LanesAsk, placed: Omit<TimestampsLanes, 'notes'>): Wish[]
           : instant.kind === 'restart'
             ? beside(box, 'left', 'below', 'right')
             : beside(box, 'right', 'below', 'left');
-      return { key, texts: instantWords(instant), sizes: sizesOf(refs), hue, isBold: true, refs, spots };
+      return {
+        key,
+        texts: instantWords(instant),
+        sizes: sizesOf(refs),
+        hue,
+        isBold: true,
+        refs,
+        spots,
+      };
     });
   const refs = ['mark:overlap'];
   const both = (overlap === null ? [] : [overlap]).map((box): Wish => {
-    const middle = { x: box.x, y: box.y + box.height / 2, width: box.width, height: 0 };
-    const spots = (size: { width: number; height: number }) => [
-      { x: box.x + (box.width - size.width) / 2, y: middle.y - size.height / 2 },
+    const spots: Spots = (size) => [
+      ...(size.width + 8 <= box.width ? beside(box, 'inside')(size) : []),
+      ...beside(box, 'right', 'left')(size),
     ];
-    return { key: 'overlap', texts: overlapWords(), sizes: sizesOf(refs), hue: 'fa', isBold: true, refs, spots };
+    return {
+      key: 'overlap',
+      texts: overlapWords(),
+      sizes: sizesOf(refs),
+      hue: 'fa',
+      isBold: true,
+      refs,
+      spots,
+    };
   });
   const isFirst = ({ refs: own = [] }: Wish): number => Number(own.some(ask.isMarked));
   return [...both, ...bars, ...instants].toSorted((a, b) => isFirst(b) - isFirst(a));
 }
 
+/** The label of a marked bar has at least this size, if the figure is wide. */
+const LARGE = 18;
+
 export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
   const { facts, parties, top, width, to, narrow } = ask;
   const lanes = parties.map((party) => laneOf(ask, party));
   const nameWidth = narrow ? 62 : 128;
-  const plain = layOutLanes({ left: 0, top, width, narrow, from: facts.from, to, lanes, nameWidth });
+  const plain = layOutLanes({
+    left: 0,
+    top,
+    width,
+    narrow,
+    from: facts.from,
+    to,
+    lanes,
+    nameWidth,
+  });
   const badges = badgesOf(ask, plain);
   const badgeBoxes = badges.map((badge) => around(badge, badge.radius));
-  // A label outside its bar is placed with the others, and so is one that a badge would cover.
+  // A label is placed with the others if its bar has no room for it, or a badge would cover it.
   const layout = {
     ...plain,
     lanes: plain.lanes.map((lane) => ({
@@ -272,12 +310,17 @@ export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
       bars: lane.bars.map((bar) => {
         const { label } = bar;
         const isKept =
-          label?.isInside === true && !badgeBoxes.some((box) => overlaps(box, boxOf(label)));
+          label?.isInside === true && (narrow || bar.isMarked !== true || label.size >= LARGE) && !badgeBoxes.some((box) => overlaps(box, boxOf(label)));
         return isKept ? bar : { ...bar, label: null };
       }),
     })),
   };
-  const placed = { layout, badges, answers: answersOf(ask, layout), overlap: overlapOf(ask, layout) };
+  const placed = {
+    layout,
+    badges,
+    answers: answersOf(ask, layout),
+    overlap: overlapOf(ask, layout),
+  };
   const [left = 0] = layout.x.range();
   const notes = placeNotes(wishesOf(ask, placed), {
     area: { x: left, y: top - 2, width: width - left, height: layout.bottom - top + 2 },

@@ -49,7 +49,7 @@ export function layOutTimestamps(props: Props) {
   const foot = moment === undefined ? 0 : narrow ? 40 : 46;
   const free = room.height - head - AXIS - 4 - foot;
   const share = (oracle === null ? free : free * 0.4) / Math.max(1, parties.length);
-  const pitch = Math.max(LEAST_PITCH, Math.min(share, oracle === null ? 112 : 54));
+  const pitch = Math.max(LEAST_PITCH, Math.min(share, oracle === null ? 124 : 54));
   const chartHeight = oracle === null ? 0 : Math.max(LEAST_CHART, free - pitch * parties.length);
   const axis = head + chartHeight;
   const to = endOf(facts, moment);
@@ -57,7 +57,16 @@ export function layOutTimestamps(props: Props) {
   const top = axis + AXIS + 4;
   const lanes = layOutTimestampsLanes({ facts, parties, top, width, pitch, to, narrow, isMarked });
   const { x, bottom } = lanes.layout;
-  const ask = oracle && { facts, oracle, x, top: head - 4, bottom: axis, narrow, isMarked, held: clock };
+  const ask = oracle && {
+    facts,
+    oracle,
+    x,
+    top: head - 4,
+    bottom: axis,
+    narrow,
+    isMarked,
+    held: clock,
+  };
   const chart = ask && layOutChart(ask);
   return {
     axis,
