@@ -18,7 +18,9 @@ type Journal = readonly JournalRecord[];
 const msOf = (timestamp: number): number => Math.floor(timestamp / 2 ** 18);
 
 function timestampsOracle(journal: Journal) {
-  const given = journal.flatMap(({ event }) => (event.type === 'pd/tso-given' ? event.timestamp : []));
+  const given = journal.flatMap(({ event }) =>
+    event.type === 'pd/tso-given' ? event.timestamp : [],
+  );
   const [before, after] = [Math.max(...given.slice(0, -1)), given.at(-1) ?? 0];
   return { kind: after > before ? 'gap' : 'step-back', before: msOf(before), after: msOf(after) };
 }
@@ -30,7 +32,9 @@ function readOracle(journal: Journal) {
   );
   if (start?.event.type !== 'client/op-started') throw new Error('Nobody reads.');
   const { op } = start.event;
-  const ends = journal.flatMap(({ n, event }) => (event.type === 'client/op-ended' ? { n, ...event } : []));
+  const ends = journal.flatMap(({ n, event }) =>
+    event.type === 'client/op-ended' ? { n, ...event } : [],
+  );
   const outcome = ends.find((end) => end.op === op)?.outcome;
   if (outcome?.status !== 'ok' || outcome.result.type !== 'get') return { kind: 'unanswered' };
   const confirmed = ends.flatMap(({ n, request, outcome: { status } }) =>
@@ -68,10 +72,12 @@ test.each(scenesWith('timestamps').map((scene) => [scene.id, scene] as const))(
       const facts = TIMESTAMPS.facts(run, ask);
       const expected = facts.oracle === null ? readOracle(journal) : timestampsOracle(journal);
       seen.add(expected.kind);
-      console.log('SEE', where, TIMESTAMPS.verdict(facts).parts.map((p) => p.text).join(''));
       expect(findingOf(facts), where).toMatchObject(expected);
       const holders = facts.spans.filter(({ kind, to }) => kind === 'lease' && to > run.now);
-      expect(holders.map(({ node }) => node), where).toEqual(facts.oracle === null ? holdersOracle(journal, run.now) : []);
+      expect(
+        holders.map(({ node }) => node),
+        where,
+      ).toEqual(facts.oracle === null ? holdersOracle(journal, run.now) : []);
     });
     expect([...seen].toSorted()).toEqual(OUTCOMES[id]);
   },
@@ -79,7 +85,10 @@ test.each(scenesWith('timestamps').map((scene) => [scene.id, scene] as const))(
 
 function expectSound(run: FigureRun, ask: FigureAsk): void {
   const facts = TIMESTAMPS.facts(run, ask);
-  const words = [...TIMESTAMPS.verdict(facts).parts.map(({ text }) => text), ...TIMESTAMPS.text(facts, false)];
+  const words = [
+    ...TIMESTAMPS.verdict(facts).parts.map(({ text }) => text),
+    ...TIMESTAMPS.text(facts, false),
+  ];
   expect(words.join(' ')).not.toMatch(/NaN|undefined|Infinity/);
   expect([...facts.spans, ...facts.deeds].filter(({ from, to }) => !(from <= to))).toEqual([]);
   // No rule is switched off, so the figure must accuse nobody.
@@ -87,20 +96,23 @@ function expectSound(run: FigureRun, ask: FigureAsk): void {
   expect(facts.oracle?.stamps.filter(({ isBack }) => isBack) ?? []).toEqual([]);
 }
 
-test.each(STORMS)('a storm of $kind never confuses the figure', async (plan) => {
-  const { recording } = await runStorm(plan);
-  const world = newWorld();
-  const records: JournalRecord[] = [];
-  await replay(recording, {
-    hosts: memoryHosts(),
-    onRecords(more) {
-      for (const record of more) {
-        foldRecord(world, record);
-        if (isDrawnFrom(record)) records.push(record);
-        if (record.n % 499 !== 0) continue;
-        for (const show of [['clock'], ['lanes-only']])
-          expectSound({ world, records, now: record.at }, { region: 1, show, highlight: [] });
-      }
-    },
-  });
-});
+test.each(['messages', 'regions', 'leases', 'bank'] as const)(
+  'a storm of %s never confuses the figure',
+  async (profile) => {
+    const { recording } = await runStorm({ seed: 5, stores: 5, clients: 2, profile, seconds: 8 });
+    const world = newWorld();
+    const records: JournalRecord[] = [];
+    await replay(recording, {
+      hosts: memoryHosts(),
+      onRecords(more) {
+        for (const record of more) {
+          foldRecord(world, record);
+          if (isDrawnFrom(record)) records.push(record);
+          if (record.n % 499 !== 0) continue;
+          for (const show of [['clock'], ['lanes-only']])
+            expectSound({ world, records, now: record.at }, { region: 1, show, highlight: [] });
+        }
+      },
+    });
+  },
+);

@@ -2,8 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import type { FigureRun } from '../../projections/figures/kit/run.ts';
-import { isDrawnFrom } from '../../projections/figures/kit/run.ts';
+import { isDrawnFrom, type FigureRun } from '../../projections/figures/kit/run.ts';
 import { pdLeaseEnd } from '../../projections/figures/timestamps/pd-spans.ts';
 import type { TimestampsFacts } from '../../projections/figures/timestamps/timestamps-facts.ts';
 import { TIMESTAMPS } from '../../projections/figures/timestamps/timestamps-figure.ts';
@@ -19,7 +18,10 @@ const verdictOf = (facts: TimestampsFacts): string =>
     .replaceAll('\u00A0', ' ');
 
 async function stepsOf(id: string): Promise<(step: string) => TimestampsFacts> {
-  const scene = must(scenesWith('timestamps').find((each) => each.id === id), 'the scene');
+  const scene = must(
+    scenesWith('timestamps').find((each) => each.id === id),
+    'the scene',
+  );
   const all = new Map<string, TimestampsFacts>();
   await atEachStep(scene, 'timestamps', ({ where, run, ask }) => {
     all.set(where, TIMESTAMPS.facts(run, ask));
@@ -30,7 +32,11 @@ async function stepsOf(id: string): Promise<(step: string) => TimestampsFacts> {
 async function runOf(pds: number, lines: readonly string[]): Promise<FigureRun> {
   const records: JournalRecord[] = [];
   const settings = { 'pd.members': pds };
-  const lab = await labOf(1, { settings }, (more) => void records.push(...more.filter(isDrawnFrom)));
+  const lab = await labOf(
+    1,
+    { settings },
+    (more) => void records.push(...more.filter(isDrawnFrom)),
+  );
   await runAll(lab, lines);
   return { world: lab.world, records, now: lab.conductor.now };
 }
@@ -82,16 +88,29 @@ test('a late order gives two stores a lease, and is hidden until the question is
   expect(TIMESTAMPS.text(at('stale'), false).join(' ')).not.toMatch(/take over|votes for/);
 });
 
-test.each([3, 5])('of %i members, a leader that is cut off stops when its derived lease ends', async (pds) => {
-  const run = await runOf(pds, ['wait 700ms', 'isolate pd1', "wait until {seen('pd/stepped-down')}"]);
-  const { at, event } = must(run.records.find((each) => each.event.type === 'pd/stepped-down'), 'the end');
-  expect(event).toMatchObject({ why: 'lease-expired' });
-  expect(pdLeaseEnd(run, 'pd1', at)).toBe(at);
-});
+test.each([3, 5])(
+  'of %i members, a leader that is cut off stops when its derived lease ends',
+  async (pds) => {
+    const run = await runOf(pds, [
+      'wait 700ms',
+      'isolate pd1',
+      "wait until {seen('pd/stepped-down')}",
+    ]);
+    const { at, event } = must(
+      run.records.find((each) => each.event.type === 'pd/stepped-down'),
+      'the end',
+    );
+    expect(event).toMatchObject({ why: 'lease-expired' });
+    expect(pdLeaseEnd(run, 'pd1', at)).toBe(at);
+  },
+);
 
-test.each([[[]], [['clock']], [['lanes-only']]])('an empty cluster has a figure with %j', (show) => {
-  const run = { world: newWorld(), records: [], now: 0 };
-  const facts = TIMESTAMPS.facts(run, { region: 1, show, highlight: [] });
-  expect(verdictOf(facts)).toMatch(/^(?:PD has no leader|No store has a lease)/);
-  expect(TIMESTAMPS.text(facts, false)).toEqual(['Nothing has happened yet.']);
-});
+test.each([[[]], [['clock']], [['lanes-only']]])(
+  'an empty cluster has a figure with %j',
+  (show) => {
+    const run = { world: newWorld(), records: [], now: 0 };
+    const facts = TIMESTAMPS.facts(run, { region: 1, show, highlight: [] });
+    expect(verdictOf(facts)).toMatch(/^(?:PD has no leader|No store has a lease)/);
+    expect(TIMESTAMPS.text(facts, false)).toEqual(['Nothing has happened yet.']);
+  },
+);

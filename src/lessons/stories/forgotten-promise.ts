@@ -108,7 +108,7 @@ export const forgottenPromise: TrueStory = {
         title: 'S3 forgot its promise.',
         say: 'By answering S1, S3 promised not to vote for one election timeout. That promise was only in memory. After the restart S3 [voted at once](mark:vote), so there were [two leases](mark:overlap).',
         try: {
-          say: 'Drag S3’s restart to the right. How late must it come for the leases not to overlap?',
+          say: 'Drag S3’s restart to the right. How late must it come for c1 not to get old data?',
           from: 'restart',
           handles: [
             {

@@ -5,7 +5,7 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { operationStatus, type OperationStatus } from '../../clients/operation-status.ts';
 import { isWrite } from '../../fold/fold-clients.ts';
-import type { ClientState, Operation } from '../../state/clients.ts';
+import { ENDED_KEPT, type ClientState, type Operation } from '../../state/clients.ts';
 import type { FigureRun } from '../kit/run.ts';
 
 export interface Pair {
@@ -36,6 +36,8 @@ export interface Deed {
 
 interface Write extends Pair {
   readonly isTxn: boolean;
+  /** A transfer that has not been confirmed may have written any balance. */
+  readonly isAnyValue: boolean;
   readonly from: Micros;
   /** It is infinite unless the write was confirmed, because it may still happen. */
   readonly to: Micros;
@@ -116,24 +118,40 @@ function writesOf({ operation, from, pairs }: Turn): Write[] {
   if (!isWrite(request) || outcome?.status === 'failed') return [];
   const to = outcome?.status === 'ok' ? (endedAt ?? Infinity) : Infinity;
   const isTxn = request.type === 'commit' || request.type === 'move';
-  return pairs.map((pair) => ({ ...pair, isTxn, from, to }));
+  const isAnyValue = request.type === 'move' && pairs.length === 0;
+  const written = isAnyValue
+    ? [request.from, request.to].map((key) => ({ key, value: null }))
+    : pairs;
+  return written.map((pair) => ({ ...pair, isTxn, isAnyValue, from, to }));
 }
 
 /** A read is only called stale if every known write of its value had been replaced before it began. */
-function missedBy({ operation, asOf, pairs }: Turn, writes: readonly Write[]): Pair | null {
+function missedBy(
+  { operation, asOf, pairs }: Turn,
+  writes: readonly Write[],
+  known: Micros,
+): Pair | null {
   const [read] = pairs;
   if (read === undefined || read.value === null) return null;
   const isTxn = operation.request.type === 'txn-get';
   const ofKey = writes.filter((write) => write.key === read.key && write.isTxn === isTxn);
   const sources = ofKey.filter(
-    ({ value, from }) => value === read.value && from <= (operation.endedAt ?? Infinity),
+    ({ value, isAnyValue, from }) =>
+      (isAnyValue || value === read.value) && from <= (operation.endedAt ?? Infinity),
   );
   if (sources.length === 0) return null;
-  const written = Math.max(...sources.map(({ to }) => to));
+  const written = Math.max(known, ...sources.map(({ to }) => to));
   const [newest] = ofKey
     .filter(({ from, to }) => from >= written && to <= asOf)
     .toSorted((a, b) => b.to - a.to);
   return newest === undefined ? null : { key: newest.key, value: newest.value };
+}
+
+/** The world forgets a client's oldest operations, and keeps none of an outside program. */
+function knownSince({ clients, program }: FigureRun['world']): Micros {
+  if (program !== undefined) return Infinity;
+  const full = Object.values(clients).filter(({ ended }) => ended.length >= ENDED_KEPT);
+  return Math.max(0, ...full.map(({ ended }) => ended[0]?.endedAt ?? 0));
 }
 
 function kindOf(operation: Operation): Deed['kind'] {
@@ -155,6 +173,7 @@ export function deedsOf({ world, records, now }: FigureRun, since: Micros): Deed
       servings.set(`${event.client}#${event.request}`, at);
   const turns = Object.values(world.clients).map(turnsOf);
   const writes = turns.flat().flatMap(writesOf);
+  const known = knownSince(world);
   return turns
     .flatMap((own) => own.slice(-PER_CLIENT))
     .filter(({ operation }) => (operation.endedAt ?? now) >= since)
@@ -175,7 +194,7 @@ export function deedsOf({ world, records, now }: FigureRun, since: Micros): Deed
         store: status.kind === 'waiting' ? status.store : (served?.store ?? null),
         servedAt: servings.get(`${client}#${calls.at(-1)}`) ?? null,
         isLocal: served?.path === 'local',
-        missed: kind === 'read' ? missedBy(turn, writes) : null,
+        missed: kind === 'read' ? missedBy(turn, writes, known) : null,
       };
     })
     .toSorted((a, b) => a.from - b.from || a.op - b.op);

@@ -7,9 +7,10 @@ import type { TimestampsFacts } from './timestamps-facts.ts';
 
 export type Finding =
   | { readonly kind: 'stale-read'; readonly read: Deed; readonly missed: Pair }
-  | { readonly kind: 'read'; readonly read: Deed }
-  /** The store that the client waits for leads without a lease. */
-  | { readonly kind: 'unanswered'; readonly read: Deed; readonly store: NodeId }
+  /** `rival` is another value of the key, whose write was still under way when the read began. */
+  | { readonly kind: 'read'; readonly read: Deed; readonly rival: Pair | null }
+  /** `store` is the one that the client waits for, if it leads without a lease. */
+  | { readonly kind: 'unanswered'; readonly read: Deed; readonly store: NodeId | null }
   | { readonly kind: 'leases'; readonly holders: readonly NodeId[]; readonly left: Micros }
   | { readonly kind: 'step-back' | 'gap'; readonly before: number; readonly after: number }
   | { readonly kind: 'no-leader'; readonly waiting: NodeId | null }
@@ -19,6 +20,14 @@ export type Finding =
 /** A read stays news for this long. */
 const NEWS: Micros = 600_000;
 
+function rivalOf(read: Deed, deeds: readonly Deed[]): Pair | null {
+  const rival = deeds.findLast(
+    ({ kind, pair, from, to }) =>
+      kind === 'write' && pair?.key === read.pair?.key && from <= read.from && to > read.from,
+  );
+  return rival?.pair?.value === read.pair?.value ? null : (rival?.pair ?? null);
+}
+
 function ofLeases({ deeds, spans, now }: TimestampsFacts): Finding {
   const read = deeds.findLast(({ kind }) => kind === 'read');
   const isReplaced = deeds.some(
@@ -26,15 +35,15 @@ function ofLeases({ deeds, spans, now }: TimestampsFacts): Finding {
   );
   if (read?.state === 'ok' && !isReplaced && now - read.to <= NEWS)
     return read.missed === null
-      ? { kind: 'read', read }
+      ? { kind: 'read', read, rival: rivalOf(read, deeds) }
       : { kind: 'stale-read', read, missed: read.missed };
   const lapsed = spans.find(
     ({ node, kind, to }) =>
       node === read?.store && to >= now && (kind === 'no-lease' || kind === 'suspended'),
   );
   const isOvertaken = spans.some(({ kind, from }) => kind === 'lease' && from > (read?.from ?? 0));
-if (read?.state === 'open' && lapsed !== undefined && !isOvertaken)
-    return { kind: 'unanswered', read, store: lapsed.node };
+  if (read?.state === 'open' && !isOvertaken)
+    return { kind: 'unanswered', read, store: lapsed?.node ?? null };
   const leases = spans.filter(({ kind, to }) => kind === 'lease' && to > now);
   const left = leases.length === 0 ? 0 : Math.min(...leases.map(({ to }) => to)) - now;
   return { kind: 'leases', holders: leases.map(({ node }) => node), left };

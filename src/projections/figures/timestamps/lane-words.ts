@@ -84,8 +84,11 @@ export function deedWords(deed: Deed, isTerse = false): string[] {
   if (pair === null) return [operation];
   const values = { pair: pairWords(pair) };
   const terse = isTerse ? [values.pair] : [];
-if (kind === 'read') return [ ...(missed === null ? [] : [t('reads {pair}: old data', values)]),
-      t('reads {pair}', values), ...terse,
+  if (kind === 'read')
+    return [
+      ...(missed === null ? [] : [t('reads {pair}: old data', values)]),
+      t('reads {pair}', values),
+      ...terse,
     ];
   return [t('writes {pair}', values), ...terse];
 }

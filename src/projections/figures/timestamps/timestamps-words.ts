@@ -15,7 +15,15 @@ const readValues = ({ client, pair }: Deed) => ({
   pair: pair === null ? '' : pairWords(pair),
 });
 
-function readVerdict(read: Deed): Verdict {
+function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Verdict {
+  if (rival !== null) {
+    const values = { ...readValues(read), rival: pairWords(rival) };
+    const parts = rich(
+      '{client} read {pair}. <strong>That is correct:</strong> {rival} was not confirmed when the read began.',
+      values,
+    );
+    return { parts, hues: ['co'] };
+  }
   const { store, isLocal } = read;
   const parts =
     isLocal && store !== null
@@ -25,6 +33,17 @@ function readVerdict(read: Deed): Verdict {
         })
       : rich('{client} read <strong>{pair}.</strong>', readValues(read));
   return { parts, hues: ['co'] };
+}
+
+function unansweredVerdict(client: string, store: string | null): Verdict {
+  const parts =
+    store === null
+      ? rich('<strong>{client} has no answer yet.</strong>', { client })
+      : rich('{store} has no lease, so <strong>{client} has no answer yet.</strong>', {
+          store: nodeName(store),
+          client,
+        });
+  return { parts, hues: ['lo'] };
 }
 
 function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>): Verdict {
@@ -66,7 +85,7 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
   const finding = findingOf(facts);
   switch (finding.kind) {
     case 'read':
-      return readVerdict(finding.read);
+      return readVerdict(finding);
     case 'stale-read': {
       const parts = rich(
         '{client} read {pair} after {newer} was confirmed: <strong>old data.</strong>',
@@ -77,13 +96,8 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
       );
       return { parts, hues: ['fa'] };
     }
-    case 'unanswered': {
-      const parts = rich('{store} has no lease, so <strong>{client} has no answer yet.</strong>', {
-        store: nodeName(finding.store),
-        client: finding.read.client,
-      });
-      return { parts, hues: ['lo'] };
-    }
+    case 'unanswered':
+      return unansweredVerdict(finding.read.client, finding.store);
     case 'leases':
       return leasesVerdict(finding);
     case 'step-back':

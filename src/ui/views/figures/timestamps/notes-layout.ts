@@ -38,7 +38,15 @@ export interface Note extends Omit<Wish, 'texts' | 'sizes' | 'spots'> {
 export const LEADING = 1.25;
 const APART = 7;
 
-type Side = 'inside' | 'right' | 'left' | 'above' | 'below' | 'above-left' | 'above-right' | 'below-right';
+type Side =
+  | 'inside'
+  | 'right'
+  | 'left'
+  | 'above'
+  | 'below'
+  | 'above-left'
+  | 'above-right'
+  | 'below-right';
 
 /** The spots on these sides of a box. */
 export const beside =
@@ -50,7 +58,7 @@ export const beside =
     const middle = box.y + (box.height - height) / 2;
     const spots: Record<Side, Point> = {
       inside: { x: centre, y: middle },
-right: { x: right, y: middle },
+      right: { x: right, y: middle },
       left: { x: left, y: middle },
       above: { x: centre, y: above },
       below: { x: centre, y: below },

@@ -310,7 +310,9 @@ export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
       bars: lane.bars.map((bar) => {
         const { label } = bar;
         const isKept =
-          label?.isInside === true && (narrow || bar.isMarked !== true || label.size >= LARGE) && !badgeBoxes.some((box) => overlaps(box, boxOf(label)));
+          label?.isInside === true &&
+          (narrow || bar.isMarked !== true || label.size >= LARGE) &&
+          !badgeBoxes.some((box) => overlaps(box, boxOf(label)));
         return isKept ? bar : { ...bar, label: null };
       }),
     })),
