@@ -21,7 +21,8 @@ function timestampsOracle(journal: Journal) {
   const given = journal.flatMap(({ event }) =>
     event.type === 'pd/tso-given' ? event.timestamp : [],
   );
-  const [before, after] = [Math.max(...given.slice(0, -1)), given.at(-1) ?? 0];
+  const before = Math.max(...given.slice(0, -1));
+  const after = given.at(-1) ?? 0;
   return { kind: after > before ? 'gap' : 'step-back', before: msOf(before), after: msOf(after) };
 }
 

@@ -22,7 +22,7 @@ export const lease = defineScene({
       expect: ["$old == 's1'"],
       highlight: ['mark:lease', 'store:{{$old}}'],
       title: 'A lease lets the leader answer alone.',
-      say: 'x is 1. A follower that hears from its leader votes for nobody else for 1 s, unless the leader hands over. So each confirmed write gives [{{$old}}](store:{{$old}}) a [lease](mark:lease): 0.9 s of answering reads alone.',
+      say: 'x is 1. After hearing from [{{$old}}](store:{{$old}}), followers elect nobody else for 1 s, unless it hands over. So each confirmed write gives it a [lease](mark:lease) of 0.9 s.',
     },
     {
       id: 'cut',
@@ -54,7 +54,7 @@ export const lease = defineScene({
       expect: ["leaders('r1').length == 1", "leader('r1') == $old"],
       highlight: ['mark:no-lease'],
       title: 'The lease runs out.',
-      say: 'Nobody renewed it, so {{$old}} now [leads without a lease](mark:no-lease). A lease is shorter than the election timeout on purpose: it must end before a new leader can change x, even if clocks run a little unevenly.',
+      say: 'No follower could renew it, so {{$old}} now [leads without a lease](mark:no-lease). Nobody else has been elected yet.',
     },
     {
       id: 'silent',
@@ -100,7 +100,7 @@ export const lease = defineScene({
       expect: ['$next > $term'],
       highlight: ['mark:lease', 'store:{{$new}}'],
       title: 'The next lease starts after the last.',
-      say: 'The other side elects [{{$new}}](store:{{$new}}) in term {{$next}}. Its [lease](mark:lease) begins well after {{$old}}’s has ended, so two stores never answer alone at the same time.',
+      say: 'The other side elects [{{$new}}](store:{{$new}}) in term {{$next}}. Its [lease](mark:lease) begins after {{$old}}’s has ended. That is why a lease is shorter than the election timeout: it must end first, even if clocks run a little unevenly.',
     },
     {
       id: 'two',

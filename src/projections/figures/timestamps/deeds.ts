@@ -93,14 +93,18 @@ function pairsOf({ request, outcome }: Operation): Pair[] {
 /** The operations that have had their turn. A commit stands for the writes that were buffered before it. */
 function turnsOf({ ended, open }: ClientState): Turn[] {
   const turns: Turn[] = [];
-  let [free, begun] = [0, 0];
+  let free = 0;
+  let begun = 0;
   let buffered: Pair[] = [];
   for (const operation of [...ended, ...open].toSorted((a, b) => a.op - b.op)) {
     const { request, startedAt, endedAt } = operation;
     const isInTurn = IN_TURN.test(request.type);
     const from = isInTurn ? Math.max(startedAt, Math.min(free, endedAt ?? free)) : startedAt;
     if (isInTurn) free = endedAt ?? Infinity;
-    if (request.type === 'begin') [begun, buffered] = [request.at === undefined ? from : 0, []];
+    if (request.type === 'begin') {
+      begun = request.at === undefined ? from : 0;
+      buffered = [];
+    }
     if (BUFFERED.test(request.type)) {
       const pairs = pairsOf(operation);
       buffered = [...buffered.filter(({ key }) => key !== pairs[0]?.key), ...pairs];

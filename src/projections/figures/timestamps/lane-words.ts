@@ -47,10 +47,10 @@ export function spanWords({ kind, from, to, other = '' }: Span): string[] {
     case 'suspended':
       return [t('lease suspended for a transfer'), t('lease suspended'), t('suspended')];
     case 'order': {
-      const values = { store: nodeName(other), time: duration(to - from) };
+      const store = nodeName(other);
       return [
-        t('{store}’s “take over now” travels for {time}', values),
-        t('{store}’s “take over now”', { store: values.store }),
+        t('{store}’s “take over now” travels for {time}', { store, time: duration(to - from) }),
+        t('{store}’s “take over now”', { store }),
         t('order'),
       ];
     }
@@ -82,15 +82,15 @@ export function deedWords(deed: Deed, isTerse = false): string[] {
       ? [t('is writing {pair}', { pair: pairWords(pair) }), t('is writing')]
       : [t('{operation}: no answer', { operation }), t('no answer')];
   if (pair === null) return [operation];
-  const values = { pair: pairWords(pair) };
-  const terse = isTerse ? [values.pair] : [];
+  const words = pairWords(pair);
+  const terse = isTerse ? [words] : [];
   if (kind === 'read')
     return [
-      ...(missed === null ? [] : [t('reads {pair}: old data', values)]),
-      t('reads {pair}', values),
+      ...(missed === null ? [] : [t('reads {pair}: old data', { pair: words })]),
+      t('reads {pair}', { pair: words }),
       ...terse,
     ];
-  return [t('writes {pair}', values), ...terse];
+  return [t('writes {pair}', { pair: words }), ...terse];
 }
 
 export function deedHue({ kind, state, missed }: Deed): Hue {

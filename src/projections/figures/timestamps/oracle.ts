@@ -55,7 +55,8 @@ function clockAt({ records }: FigureRun, member: NodeId, at: Micros) {
 }
 
 function takeoverAt(run: FigureRun, bounds: readonly Bound[], index: number): Takeover | null {
-  const [last, first] = [bounds[index - 1], bounds[index]];
+  const last = bounds[index - 1];
+  const first = bounds[index];
   if (last === undefined || first === undefined) return null;
   const startMs = first.ms - run.world.settings['pd.lease'];
   // The last bound may have been lost with its writer. Then the successor starts just above an older one.

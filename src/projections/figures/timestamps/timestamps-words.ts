@@ -10,28 +10,27 @@ import { deedWords, instantWords, nameOf, pairWords, spanWords } from './lane-wo
 import { hasJumped } from './oracle.ts';
 import { unsolved, type TimestampsFacts } from './timestamps-facts.ts';
 
-const readValues = ({ client, pair }: Deed) => ({
-  client,
-  pair: pair === null ? '' : pairWords(pair),
-});
+const valueRead = ({ pair }: Deed): string => (pair === null ? '' : pairWords(pair));
 
 function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Verdict {
+  const { client, store, isLocal } = read;
+  const pair = valueRead(read);
   if (rival !== null) {
-    const values = { ...readValues(read), rival: pairWords(rival) };
     const parts = rich(
       '{client} read {pair}. <strong>That is correct:</strong> {rival} was not confirmed when the read began.',
-      values,
+      { client, pair, rival: pairWords(rival) },
     );
     return { parts, hues: ['co'] };
   }
-  const { store, isLocal } = read;
+
   const parts =
     isLocal && store !== null
       ? rich('{client} read {pair}, and <strong>{store} answered alone.</strong>', {
-          ...readValues(read),
+          client,
+          pair,
           store: nodeName(store),
         })
-      : rich('{client} read <strong>{pair}.</strong>', readValues(read));
+      : rich('{client} read <strong>{pair}.</strong>', { client, pair });
   return { parts, hues: ['co'] };
 }
 
@@ -90,7 +89,8 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
       const parts = rich(
         '{client} read {pair} after {newer} was confirmed: <strong>old data.</strong>',
         {
-          ...readValues(finding.read),
+          client: finding.read.client,
+          pair: valueRead(finding.read),
           newer: pairWords(finding.missed),
         },
       );
@@ -102,14 +102,18 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
       return leasesVerdict(finding);
     case 'step-back':
     case 'gap': {
-      const values = { before: commas(finding.before), after: commas(finding.after) };
+      const before = commas(finding.before);
+      const after = commas(finding.after);
       const parts =
         finding.kind === 'gap'
-          ? rich(
-              'After {before} comes {after}: <strong>a gap, but never a step back.</strong>',
-              values,
-            )
-          : rich('After {before} comes {after}: <strong>a step back in time.</strong>', values);
+          ? rich('After {before} comes {after}: <strong>a gap, but never a step back.</strong>', {
+              before,
+              after,
+            })
+          : rich('After {before} comes {after}: <strong>a step back in time.</strong>', {
+              before,
+              after,
+            });
       return { parts, hues: [finding.kind === 'gap' ? 'co' : 'fa'] };
     }
     case 'no-leader':
@@ -153,14 +157,16 @@ function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
   }));
   const { takeover } = oracle;
   if (!showsClock || takeover === null) return [...stamps, ...bounds];
-  const values = {
-    member: nameOf(facts, takeover.member),
-    clock: commas(takeover.clockMs),
-    start: commas(takeover.startMs),
-  };
+  const member = nameOf(facts, takeover.member);
+  const clock = commas(takeover.clockMs);
+  const start = commas(takeover.startMs);
   const line = hasJumped(takeover)
-    ? t('{member}’s clock said {clock}, so it jumped above the saved bound, to {start}.', values)
-    : t('{member}’s clock said {clock}, and it began at {start}.', values);
+    ? t('{member}’s clock said {clock}, so it jumped above the saved bound, to {start}.', {
+        member,
+        clock,
+        start,
+      })
+    : t('{member}’s clock said {clock}, and it began at {start}.', { member, clock, start });
   return [{ at: takeover.at, line }, ...stamps, ...bounds];
 }
 

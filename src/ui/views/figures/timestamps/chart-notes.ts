@@ -22,10 +22,10 @@ const dotBox = (dot: Dot): Box => around(dot, dot.radius);
 
 function valueWish(ask: ChartAsk, dot: Dot): Wish {
   const { stamp, hue, refs } = dot;
-  const values = { ms: commas(stamp.ms), node: nodeName(stamp.to) };
+  const ms = commas(stamp.ms);
   return {
     key: `value/${stamp.at}/${stamp.to}`,
-    texts: [t('{ms} to {node}', values), values.ms],
+    texts: [t('{ms} to {node}', { ms, node: nodeName(stamp.to) }), ms],
     sizes: sizesOf(ask, refs),
     hue,
     isBold: true,
@@ -45,24 +45,25 @@ const between = (from: number, to: number): number[] =>
 
 function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box): Wish[] {
   const { facts, oracle } = ask;
-  const values = { member: nameOf(facts, takeover.member), clock: commas(takeover.clockMs) };
+  const member = nameOf(facts, takeover.member);
+  const clock = commas(takeover.clockMs);
   const isJump = hasJumped(takeover);
   const isBehind = takeover.startMs <= takeover.found.ms;
   const wasGiven = oracle.stamps.some(({ at, ms }) => at < takeover.at && ms >= takeover.clockMs);
-  const says = t('Its clock says {clock}.', values);
+  const says = t('Its clock says {clock}.', { clock });
   const danger = wasGiven
-    ? t('Its own clock says {clock}.\nThat would go back in time.', values)
-    : t('Its own clock says {clock}.\nThat may be taken.', values);
+    ? t('Its own clock says {clock}.\nThat would go back in time.', { clock })
+    : t('Its own clock says {clock}.\nThat may be taken.', { clock });
   const x = ring.x - 16;
   const heights = [
     ...between(ring.y, room.y + room.height),
     ...between(plot.y, plot.y + plot.height),
   ];
   const headline = isJump
-    ? [t('{member} jumps above it', values), t('{member} jumps', values)]
+    ? [t('{member} jumps above it', { member }), t('{member} jumps', { member })]
     : isBehind
-      ? [t('{member} starts below it', values)]
-      : [t('{member} needs no jump', values)];
+      ? [t('{member} starts below it', { member })]
+      : [t('{member} needs no jump', { member })];
   const refs = ['mark:jump'];
   const near = [0, -10, -20, -30].map((lift) => ring.y + lift);
   return [
@@ -90,11 +91,11 @@ function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box):
 }
 
 function boundWish(ask: ChartAsk, { from, bound }: NonNullable<Chart['level']>): Wish {
-  const values = { ms: commas(bound.ms) };
+  const ms = commas(bound.ms);
   const refs = ['mark:bound'];
   return {
     key: 'bound',
-    texts: [t('Saved bound: {ms}', values), t('Bound: {ms}', values)],
+    texts: [t('Saved bound: {ms}', { ms }), t('Bound: {ms}', { ms })],
     sizes: sizesOf(ask, refs),
     hue: 'ink',
     isBold: true,

@@ -128,7 +128,8 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
   const isTwin = (a: Deed, b: Deed | undefined): boolean =>
     b !== undefined && b.from < a.to && deedWords(a)[0] === deedWords(b)[0];
   return own.flatMap((deed, i): Bar[] => {
-    const [before, next] = [own[i - 1], own[i + 1]];
+    const before = own[i - 1];
+    const next = own[i + 1];
     if (isTwin(deed, next)) return [];
     const from = before !== undefined && isTwin(before, deed) ? before.from : deed.from;
     const isNewest = deed === deeds.findLast(({ kind }) => kind === deed.kind);
