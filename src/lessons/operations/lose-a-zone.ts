@@ -13,11 +13,14 @@ export const loseAZone = defineScene({
   minutes: 6,
   seed: 1,
   cluster: { stores: 4, config: { ...SMALL_REGIONS, 'schedule.region-schedule-limit': 0 } },
+  picture: 'majority',
+  show: ['at-risk', 'all-stores', 'zones', 'voters'],
   script: [
     {
       ...THREE_REGIONS,
+      highlight: ['mark:voters'],
       title: 'Zone z1 will lose power tonight.',
-      say: 'The cluster spans three zones, so it should survive that. But PD knows where a store is only from its label.',
+      say: 'You run four stores in three zones, which are separate data centers. Each Region has [three voters](mark:voters), and needs two. PD, which places them, knows where a store is only from its label.',
     },
     {
       id: 'briefing',
@@ -28,7 +31,9 @@ export const loseAZone = defineScene({
         'store label s4 zone=z3',
       ],
       until: '200ms',
-      say: 'S1 and S2 are in z1, S3 in z2, and S4 in z3. “store” shows what PD believes, “store label” corrects it, and “region” shows where the replicas are.',
+      highlight: ['store:s1', 'store:s2'],
+      title: 'Are the labels true?',
+      say: '[S1](store:s1) and [S2](store:s2) are really in z1, S3 in z2, and S4 in z3. The cards and “store” show the labels that PD believes. “store label” corrects one, and “region” shows where the replicas are.',
     },
   ],
   challenge: {

@@ -1,6 +1,7 @@
 // A store dies for good: PD waits, treats it as lost, and has its replicas created on another store.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { powerOf, thenWrite } from './store-power.ts';
 
 export const storeDies = defineScene({
   format: 'loom/1',
@@ -17,14 +18,18 @@ export const storeDies = defineScene({
     },
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  picture: 'majority',
+  show: ['all-stores', 'values', 'region', 'voters', 'pd'],
   script: [
     {
       id: 'written',
       do: ['put ann 1', 'put zoe 1'],
       until: "ops().every(o => o.ended) && leader('r1') == 's1'",
       within: '10s',
-      highlight: ['store:s1', 'client:c1'],
-      say: 'c1 wrote ann and zoe. PD keeps three replicas of every Region, and there are four stores.',
+      show: ['all-stores', 'values', 'region', 'voters'],
+      highlight: ['mark:voters'],
+      title: 'Four stores, three replicas.',
+      say: 'c1 wrote ann and zoe. PD keeps [three replicas](mark:voters) of every Region, so one of the four stores has none.',
     },
     {
       id: 'three-copies',
@@ -37,8 +42,10 @@ export const storeDies = defineScene({
         "store('s3').regions.length == 2",
         "store('s4').regions.length == 0",
       ],
+      show: ['all-stores', 'values', 'region', 'voters'],
       highlight: ['store:s3', 'store:s4'],
-      say: 'There are two Regions, each with replicas on S1, S2 and S3. S4 is empty.',
+      title: 'Both Regions depend on S3.',
+      say: 'The Region splits, and we follow the half with zoe. Both halves have replicas on S1, S2 and [S3](store:s3). [S4](store:s4) is empty.',
     },
     {
       id: 'silent',
@@ -50,7 +57,7 @@ export const storeDies = defineScene({
             id: 'copies',
             text: 'It makes new copies',
             note: 'On S4',
-            why: 'Copying is expensive, and most stores are back soon. PD waits before it gives up on a store.',
+            why: 'Copying is expensive, and most stores are back soon. [PD](pd) waits before it gives up on a store.',
           },
         ],
         answer: "operators().length == 0 ? 'nothing' : 'copies'",
@@ -61,8 +68,8 @@ export const storeDies = defineScene({
       within: '10s',
       expect: ['op(3).ok', 'operators().length == 0'],
       highlight: ['store:s3', 'pd'],
-      title: 'Nothing.',
-      say: 'S3 dies and does not come back. The other two go on. PD marks S3 as Disconnected but moves nothing yet, because most stores come back.',
+      title: 'Nothing, at first.',
+      say: '[S3](store:s3) dies and does not come back. The other two go on. [PD](pd) marks S3 as Disconnected but moves nothing yet, because most stores come back.',
     },
     {
       id: 'given-up',
@@ -76,15 +83,17 @@ export const storeDies = defineScene({
         "operators().every(o => o.reason == 'store-down')",
         "store('s4').regions.length == 0",
       ],
-      highlight: ['pd', 'store:s3'],
-      say: 'PD has not heard from S3 for {{$seconds}} seconds, longer than max-store-down-time. It now treats S3 as lost and orders new replicas on S4.',
+      highlight: ['pd'],
+      title: 'PD gives up on S3.',
+      say: '[PD](pd) has not heard from S3 for {{$seconds}} seconds, longer than its setting max-store-down-time allows. It now treats S3 as lost and orders new replicas on S4.',
     },
     {
       id: 'copied',
       until: "seen('raft/snapshot-restored', e => e.node == 's4')",
       within: '20s',
-      highlight: ['store:s4', 'message:snapshot'],
-      say: 'The Region’s leader sends the new replica a snapshot. S3 is not needed for that: the other two have everything it had.',
+      highlight: ['store:s4'],
+      title: 'The survivors supply the data.',
+      say: 'The leader sends [S4](store:s4) a snapshot, a copy of all the Region’s data. S3 is not needed for that: the other two have everything it had.',
     },
     {
       id: 'whole',
@@ -95,8 +104,9 @@ export const storeDies = defineScene({
         "store('s4').regions.length == 2",
         "regions().every(r => last('raftstore/region-changed', e => e.region == r.id).to.peers.every(p => p.storeId != 3 && p.role == 'Voter'))",
       ],
-      highlight: ['store:s1', 'store:s2', 'store:s4'],
-      say: 'Both Regions have three replicas again, on S1, S2 and S4. The dead store is no longer a member of any Region.',
+      highlight: ['mark:voters'],
+      title: 'There is one to spare again.',
+      say: 'Both Regions have [three replicas](mark:voters) again, on S1, S2 and S4. The dead store is no longer a member of any Region.',
     },
     {
       id: 'next',
@@ -104,8 +114,12 @@ export const storeDies = defineScene({
       until: 'ops().every(o => o.ended)',
       within: '10s',
       expect: ['ops().every(o => o.ok)', "regions().every(r => r.leader == 's1')"],
-      highlight: ['store:s2', 'client:c1'],
-      say: 'Now S2 dies as well. Without S4 only one replica of three would be up. With it there are two, a majority, so c1 can still write ann and zoe.',
+      show: ['all-stores', 'values', 'region', 'saved'],
+      highlight: ['mark:saved', 'store:s2'],
+      title: 'The repair pays off at the next failure.',
+      say: 'Now [S2](store:s2) dies as well. Without the repair, only one replica of three would be up. With it, [S1 and S4](mark:saved) are a majority, so c1 can still write.',
+      try: {
+ say: 'Click a store to switch it off or on. Switch off S4, and restart S3. Can S3 take its place?', handles: powerOf('s1', 's2', 's3', 's4'), do: thenWrite('zoe') },
     },
   ],
 });

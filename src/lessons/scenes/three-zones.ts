@@ -1,6 +1,7 @@
 // Three zones: PD puts one replica in each, a write waits for the nearest other zone, and one zone fails.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { powerOf, thenWrite } from './store-power.ts';
 
 /** Milliseconds between stores, one way. */
 const DISTANCES: readonly (readonly [string, string, number])[] = [
@@ -39,6 +40,8 @@ export const threeZones = defineScene({
     },
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }, ...LINKS],
+  picture: 'majority',
+  show: ['all-stores', 'zones', 'delays', 'values', 'saved'],
   script: [
     {
       id: 'distances',
@@ -51,8 +54,10 @@ export const threeZones = defineScene({
         "link('s1', 's3').latency == 20",
         "link('s1', 's5').latency == 80",
       ],
-      highlight: ['store:s1', 'store:s2', 'store:s3'],
-      say: 'Five stores in three places. S1 and S2 are side by side, S3 and S4 are 20 ms away, S5 is 80 ms from all others. Two of three replicas share one place.',
+      show: ['all-stores', 'zones', 'delays', 'values', 'voters'],
+      highlight: ['store:s1', 'store:s2'],
+      title: 'Two of three replicas share one place.',
+      say: 'Five stores stand in three places, called zones. [S1](store:s1) and [S2](store:s2) are side by side, S3 and S4 are 20 ms away, and S5 is 80 ms away. One power cut could take two replicas.',
     },
     {
       id: 'labels',
@@ -70,8 +75,10 @@ export const threeZones = defineScene({
         $to: "'s' + last('pd/operator-created').operator.reason.to",
       },
       expect: ["operators().every(o => o.desc == 'move-to-better-location')", "$to == 's5'"],
-      highlight: ['pd', 'store:{{$from}}', 'store:{{$to}}'],
-      say: 'PD did not know that. Labels now tell it which store is in which zone, and PD orders a move at once: from {{$from}} to {{$to}}, whose zone has no replica.',
+      show: ['all-stores', 'zones', 'delays', 'values', 'voters', 'pd'],
+      highlight: ['pd', 'store:{{$to}}'],
+      title: 'Labels tell PD where the stores are.',
+      say: 'We label each store with its zone. [PD](pd) at once orders a move from {{$from}} to [{{$to}}](store:{{$to}}), whose zone has no replica.',
     },
     {
       id: 'spread',
@@ -82,8 +89,10 @@ export const threeZones = defineScene({
         "leader('r1') == 's1'",
         "region('r1').stores.every(s => ['s1', 's3', 's5'].includes(s))",
       ],
-      highlight: ['store:s1', 'store:s3', 'store:s5'],
-      say: 'Each zone now has one replica: on S1, S3 and S5. No zone holds a majority, so the Region survives the loss of any one zone.',
+      show: ['all-stores', 'zones', 'delays', 'values', 'voters'],
+      highlight: ['mark:voters'],
+      title: 'Each zone has one replica.',
+      say: 'The [three replicas](mark:voters) are now on S1, S3 and S5. No zone holds a majority, so the Region survives the loss of any one zone.',
     },
     {
       id: 'nearest',
@@ -95,7 +104,7 @@ export const threeZones = defineScene({
             id: 'far',
             text: 'About 170 ms',
             note: 'To S5 and back',
-            why: 'S1 and S3 are a majority of three. So S1 does not have to wait for S5.',
+            why: '[S1 and S3](mark:saved) are a majority of three. So S1 does not have to wait for S5.',
           },
         ],
         answer: "$near < 80 ? 'near' : 'far'",
@@ -106,9 +115,9 @@ export const threeZones = defineScene({
       within: '10s',
       bind: { $near: COMMITTED_AFTER },
       expect: ['op(2).ok', '$near >= 40 && $near < 80'],
-      highlight: ['link:s1-s3', 'store:s1'],
+      highlight: ['mark:saved'],
       title: 'About {{$near}} ms.',
-      say: 'A write is committed {{$near}} ms after S1 receives it: 20 ms to zone z2, a disk write, 20 ms back. S1 and S3 are a majority, so S1 does not wait for S5.',
+      say: 'The write goes 20 ms to zone z2, onto a disk, and 20 ms back. [S1 and S3](mark:saved) are a majority, so S1 commits it without waiting for S5.',
     },
     {
       id: 'zone-lost',
@@ -117,16 +126,18 @@ export const threeZones = defineScene({
       within: '10s',
       bind: { $far: COMMITTED_AFTER },
       expect: ['op(3).ok', "leader('r1') == 's1'", '$far >= 160'],
-      highlight: ['link:s1-s5', 'store:s3', 'store:s4'],
-      say: 'Zone z2 loses power. S1 stays the leader, but writes are slower: the nearest other replica is now 80 ms away, and a write takes {{$far}} ms.',
+      highlight: ['mark:saved'],
+      title: 'Without the near zone, writes slow down.',
+      say: 'Zone z2 loses power. S1 stays the leader, but [its nearest majority](mark:saved) now includes S5, which is 80 ms away. A write takes {{$far}} ms.',
     },
     {
       id: 'zone-back',
       do: ['restart s3', 'restart s4'],
       until: "store('s3').up && peer('s3').persisted == region('r1').lastIndex",
       within: '20s',
-      highlight: ['store:s3', 'log:s3'],
-      say: 'Zone z2 has power again, and S3 gets the entries that it missed.',
+      highlight: ['store:s3'],
+      title: 'The near zone catches up.',
+      say: 'Zone z2 has power again, and [S3](store:s3) gets the write that it missed.',
     },
     {
       id: 'near-again',
@@ -135,8 +146,11 @@ export const threeZones = defineScene({
       within: '10s',
       bind: { $again: COMMITTED_AFTER },
       expect: ['op(4).ok', '$again >= 40 && $again < 80'],
-      highlight: ['link:s1-s3', 'store:s1'],
-      say: 'A write takes {{$again}} ms. Replication costs a round trip to the nearest other zone, not to the farthest.',
+      highlight: ['mark:saved'],
+      title: 'A write waits for the nearest majority.',
+      say: 'With [S1 and S3](mark:saved), a write takes {{$again}} ms again. Replication costs a round trip to the nearest other zone, not to the farthest.',
+      try: {
+ say: 'Click a store to switch it off or on. Which failure slows a write, and which costs nothing?', handles: powerOf('s1', 's2', 's3', 's4', 's5'), do: thenWrite('ann') },
     },
   ],
 });

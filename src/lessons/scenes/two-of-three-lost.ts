@@ -1,6 +1,7 @@
 // Two of three stores fail: the Region is unavailable, but not lost. One store brings it back.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { powerOf, thenWrite } from './store-power.ts';
 
 export const twoOfThreeLost = defineScene({
   format: 'loom/1',
@@ -10,6 +11,8 @@ export const twoOfThreeLost = defineScene({
   seed: 13,
   cluster: { stores: 3 },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  picture: 'majority',
+  show: ['values', 'voters', 'client', 'region'],
   script: [
     {
       id: 'whole',
@@ -18,8 +21,9 @@ export const twoOfThreeLost = defineScene({
       within: '10s',
       bind: { $entry: "region('r1').commit", $term: "region('r1').term" },
       expect: ['op(1).ok', "leader('r1') == 's1'"],
-      highlight: ['store:s1', 'entry:{{$entry}}'],
-      say: 'Three stores, three replicas. S1 is the leader in term {{$term}}, and ann is on all three disks.',
+      highlight: ['mark:voters'],
+      title: 'Three stores keep ann.',
+      say: 'This Region has three replicas, and S1 is the leader in term {{$term}}. Every decision needs [two of the three](mark:voters).',
     },
     {
       id: 'two-die',
@@ -28,8 +32,9 @@ export const twoOfThreeLost = defineScene({
       within: '2s',
       bind: { $new: "peer('s1').persisted" },
       expect: ["peer('s1').commit == $entry", '!op(2).ended', "leader('r1') == 's1'"],
-      highlight: ['store:s2', 'store:s3', 'entry:{{$new}}'],
-      say: 'S2 and S3 lose power. S1 still accepts a write, but entry {{$new}} is on only one disk of three, so S1 cannot commit it.',
+      highlight: ['mark:open', 'store:s2', 'store:s3'],
+      title: 'Two stores lose power.',
+      say: '[S2](store:s2) and [S3](store:s3) lose power. S1 still accepts [ann = 2](mark:open), but one disk of three cannot commit it.',
     },
     {
       id: 'steps-down',
@@ -40,7 +45,7 @@ export const twoOfThreeLost = defineScene({
             id: 'yes',
             text: 'Yes',
             note: 'Nobody else can',
-            why: 'S1 cannot know that. The others might be alive, with newer data and a new leader.',
+            why: '[S1](store:s1) cannot know that it has all the data. The others might be alive, with newer data and a new leader.',
           },
           { id: 'no', text: 'No' },
         ],
@@ -50,9 +55,9 @@ export const twoOfThreeLost = defineScene({
       until: "leader('r1') == null",
       within: '5s',
       expect: ["store('s1').up", "key('ann').value == '1'", '!op(2).ok'],
-      highlight: ['store:s1', 'region:r1'],
-      title: 'No.',
-      say: 'No majority answers, so S1 steps down. The Region is unavailable: all its data is still there, but no store may serve it.',
+      highlight: ['store:s1'],
+      title: 'No, not without a majority.',
+      say: 'No majority answers, so [S1](store:s1) steps down. The Region is unavailable: all its data is still there, but no store may serve it.',
     },
     {
       id: 'waits',
@@ -65,18 +70,20 @@ export const twoOfThreeLost = defineScene({
         "peer('s1').term == $term",
         "count('raft/became-pre-candidate', e => e.node == 's1') > 1",
       ],
-      highlight: ['store:s1', 'client:c1'],
-      say: 'S1 keeps asking whether it could win, and its term stays {{$term}}. c1 gets no answer, because no answer is better than an old value.',
+      highlight: ['client:c1'],
+      title: 'No answer is better than an old one.',
+      say: 'S1 keeps asking whether it could win an election, and nobody replies. For all it knows, the others have newer data. So [c1](client:c1) has to wait.',
     },
     {
       id: 'one-returns',
       do: ['restart s2'],
       until: "leader('r1') != null",
       within: '20s',
-      bind: { $next: "region('r1').term" },
       expect: ["leader('r1') == 's1'", "peer('s2').lastIndex < $new", "!store('s3').up"],
-      highlight: ['store:s1', 'store:s2'],
-      say: 'S2 is back, and two of three are a majority. Only S1 can win term {{$next}}: its log is longer, so S1 would never vote for S2.',
+      show: ['values', 'elected', 'client', 'region'],
+      highlight: ['mark:elected'],
+      title: 'One returning store is enough.',
+      say: 'S2 is back, and two of three are a majority. [They elect S1](mark:elected). S2 could not have won: its log is shorter, so S1 would never vote for it.',
     },
     {
       id: 'serves',
@@ -84,8 +91,12 @@ export const twoOfThreeLost = defineScene({
       within: '20s',
       bind: { $value: 'op(3).value' },
       expect: ["$value == '2'", "op(2).status == 'undetermined'", 'peer("s1").commit >= $new'],
-      highlight: ['entry:{{$new}}', 'client:c1'],
-      say: 'Entry {{$new}} is committed after all; c1 had only heard “outcome unknown”. Now c1 reads {{$value}}. Nothing was lost, although S3 is still down.',
+      show: ['values', 'saved', 'client', 'region'],
+      highlight: ['mark:saved'],
+      title: 'Nothing was lost, because a store came back.',
+      say: '[Two stores save](mark:saved) the waiting write, and c1 reads {{$value}}. Had both disks been gone for good, only an unsafe recovery could have helped, and that can lose writes.',
+      try: {
+ say: 'Click a store to switch it off or on. Does it matter which two are up?', handles: powerOf('s1', 's2', 's3'), do: thenWrite('ann') },
     },
   ],
 });

@@ -1,6 +1,7 @@
 // Why a cluster of two stores tolerates no failure: its majority is both of them.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { powerOf, replicasUpTo, thenWrite } from './store-power.ts';
 
 export const twoStores = defineScene({
   format: 'loom/1',
@@ -10,6 +11,8 @@ export const twoStores = defineScene({
   seed: 6,
   cluster: { stores: 2 },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms' } }],
+  picture: 'majority',
+  show: ['values', 'voters', 'client'],
   script: [
     {
       id: 'both',
@@ -18,8 +21,10 @@ export const twoStores = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $entry: "region('r1').commit" },
       expect: ['op(1).ok', "$leader == 's1'"],
-      highlight: ['store:{{$leader}}', 'entry:{{$entry}}'],
-      say: 'Two stores, and each has all the data. {{$leader}} is the leader, and c1 wrote ann.',
+      show: ['values', 'client'],
+      highlight: ['store:s1', 'store:s2'],
+      title: 'Two stores keep ann.',
+      say: '[S1](store:s1) is the leader and [S2](store:s2) follows it. c1 wrote ann = 1, and both have it on disk.',
     },
     {
       id: 'one-dies',
@@ -31,7 +36,7 @@ export const twoStores = defineScene({
             id: 'yes',
             text: 'Yes',
             note: 'The other one has all the data',
-            why: 'It has the data, but a majority of two is two. Alone it cannot know whether the other one is dead or only cut off.',
+            why: 'It has the data, but [a majority of two](mark:voters) is two. Alone it cannot know whether the other one is dead or only cut off. So [ann = 2](mark:open) is not committed.',
           },
         ],
         answer: "peer($leader).commit == $entry ? 'no' : 'yes'",
@@ -42,17 +47,18 @@ export const twoStores = defineScene({
       within: '2s',
       bind: { $new: 'peer($leader).persisted' },
       expect: ['peer($leader).commit == $entry', '!op(2).ended'],
-      highlight: ['entry:{{$new}}'],
-      title: 'No.',
-      say: 'The other store dies. {{$leader}} still accepts a write, but a majority of two is two: entry {{$new}} is on only one disk, so it is not committed.',
+      highlight: ['mark:voters', 'mark:open'],
+      title: 'No, a majority of two is two.',
+      say: 'S2 dies. S1 still accepts [ann = 2](mark:open), but cannot commit it. [A majority](mark:voters) is more than half, and one of two is only half.',
     },
     {
       id: 'gives-up',
       until: "leader('r1') == null",
       within: '5s',
       expect: ['store($leader).up', '!op(2).ok'],
-      highlight: ['store:{{$leader}}'],
-      say: 'No majority answers, so {{$leader}} steps down. It is healthy and has all the data, but it may not serve any.',
+      highlight: ['store:s1'],
+      title: 'The survivor steps down.',
+      say: 'No majority answers, so [S1](store:s1) stops leading. It cannot tell a dead store from a broken cable. If each store went on alone, they would soon disagree.',
     },
     {
       id: 'nobody',
@@ -63,8 +69,9 @@ export const twoStores = defineScene({
         '!op(3).ok',
         "count('raft/became-pre-candidate', e => e.node == $leader) > 2",
       ],
-      highlight: ['store:{{$leader}}', 'client:c1'],
-      say: '{{$leader}} keeps asking whether it could win, and has one vote of the two it needs. c1 cannot read either: one dead store has stopped everything.',
+      highlight: ['client:c1'],
+      title: 'Even reads stop.',
+      say: 'S1 keeps asking for votes, and has one of the two that it needs. Without a leader, [c1](client:c1) cannot read either. One dead store has stopped everything.',
     },
     {
       id: 'back',
@@ -73,8 +80,22 @@ export const twoStores = defineScene({
       within: '20s',
       bind: { $value: 'op(3).value' },
       expect: ["$value == '2'", "op(2).status == 'undetermined'", 'peer($leader).commit >= $new'],
-      highlight: ['entry:{{$new}}', 'client:c1'],
-      say: 'With both stores up there is a majority again. Entry {{$new}} is committed after all, and c1 reads {{$value}}. With a third store, the first failure would have stopped nothing.',
+      show: ['values', 'saved', 'client'],
+      highlight: ['mark:saved'],
+      title: 'It takes both stores to go on.',
+      say: 'S2 is back, so there is a majority and a leader again. [Both save](mark:saved) the waiting write after all, and c1 reads {{$value}}. Two stores keep data safe, but either one can stop the service.',
+    },
+    {
+      id: 'third',
+      do: ['join s3', 'config set max-replicas 3'],
+      until: "region('r1').voters.length == 3 && quiet()",
+      expect: ["leader('r1') != null"],
+      show: ['values', 'voters', 'stacks'],
+      highlight: ['mark:voters', 'mark:spare'],
+      title: 'With three stores, one may fail.',
+      say: 'We add S3 with a third copy of the data, a third replica. [A majority](mark:voters) is still two, so now there is [one to spare](mark:spare).',
+      try: {
+ say: 'Click a store to switch it off or on, or drag the number of replicas. When do writes stop?', handles: [...powerOf('s1', 's2', 's3'), replicasUpTo(3, 3)], do: thenWrite('ann') },
     },
   ],
 });

@@ -1,6 +1,7 @@
 // A rescue edits each survivor's list of members beside the log, and a change in one survivor's log undoes the edit.
 
 import { STILL_PD, type TrueStory } from './true-story.ts';
+import { powerOf, thenWrite } from '../scenes/store-power.ts';
 
 const GUARD = 'raftstore/recover-through-log';
 const DIFFERS = "seen('raftstore/hash-verified', e => e.hash != e.leaderHash)";
@@ -20,13 +21,16 @@ export const twoLists: TrueStory = {
       config: { ...STILL_PD, 'replication.max-replicas': 3, 'schedule.replica-schedule-limit': 0 },
     },
     steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+    picture: 'majority',
+    show: ['all-stores', 'region', 'values', 'lists'],
     script: [
       {
         id: 'open',
         do: [`mutate ${GUARD} on`, 'put ann 100'],
         until: "leader('r1') == 's1' && op(1).ended && quiet()",
+        highlight: ['mark:voters'],
         title: 'Equal logs, unequal replicas.',
-        say: 'After a rescue, two replicas have applied the same entries and still differ. We begin with a Region on S1, S2 and S3.',
+        say: 'That is the bug report: after a rescue, two replicas have applied the same entries and still differ. We begin with one Region and [three voters](mark:voters), on S1, S2 and S3.',
       },
       {
         id: 'add',
@@ -34,43 +38,53 @@ export const twoLists: TrueStory = {
         until:
           "peer('s3').lastIndex == peer('s1').lastIndex && peer('s3').lastIndex > peer('s3').commit",
         bind: { $change: "peer('s3').lastIndex" },
-        highlight: ['log:s3'],
-        say: 'S1 proposes to add S4 as a fourth voter. S3 has that change in its log as entry {{$change}}.',
+        highlight: ['store:s3', 'store:s4'],
+        title: 'S4 is about to join.',
+        say: 'S1 proposes to add [S4](store:s4) as a fourth voter. [S3](store:s3) has that change in its log as entry {{$change}}, but may apply it only once it is committed.',
       },
       {
         id: 'behind',
         do: ['cut s1 s3', 'cut s2 s3'],
         until: '500ms',
         expect: ["peer('s2').applied >= $change", "peer('s3').applied < $change"],
-        highlight: ['store:s2', 'store:s3'],
-        say: 'S3 loses touch before it hears that the change is committed. S2 hears it, and applies it.',
+        highlight: ['mark:voters', 'mark:old-voters'],
+        title: 'S3 falls one step behind.',
+        say: 'S2 hears that the change is committed, and applies it: it lists [four voters](mark:voters). S3 loses touch just before that, and still lists [three](mark:old-voters).',
       },
       {
         id: 'lost',
         do: ['destroy s1', 'destroy s4'],
         until: "store('s1').pd != 'Up' && store('s4').pd != 'Up'",
-        say: 'S1 and S4 are lost with their disks. Two of four voters are not a majority, so the Region is stopped.',
+        show: ['all-stores', 'region', 'values', 'voters'],
+        highlight: ['store:s1', 'store:s4'],
+        title: 'Two stores are lost for good.',
+        say: '[S1](store:s1) and [S4](store:s4) are lost with their disks. Two of four voters are not a majority, so the Region is stopped.',
       },
       {
         id: 'rescue',
         do: ['unsafe remove-failed-stores s1,s4'],
         until: '3s',
         highlight: ['store:s2', 'store:s3'],
-        say: 'An operator rescues it in the old way: each survivor strikes S1 and S4 from its own list of members.',
+        title: 'The survivors edit their lists.',
+        say: 'An operator rescues the Region in the old way: [S2](store:s2) and [S3](store:s3) each strike S1 and S4 from their own list of members.',
       },
       {
         id: 'back',
         do: ['heal'],
         until: "leader('r1') != null && peer('s3').applied > $change && quiet()",
-        say: 'The survivors reach each other again, and elect a leader. All looks well.',
+        show: ['all-stores', 'region', 'values', 'elected'],
+        highlight: ['mark:elected'],
+        title: 'All looks well.',
+        say: 'The survivors reach each other again, and [elect a leader](mark:elected).',
       },
       {
         id: 'check',
         do: ['consistency-check r1'],
         until: DIFFERS,
+        show: ['all-stores', 'region'],
         highlight: ['store:s2', 'store:s3'],
         title: 'The consistency check fails.',
-        say: 'Both survivors hashed their members and data at the same entry, and the hashes differ. Look around before you name the cause.',
+        say: '[S2](store:s2) and [S3](store:s3) hashed their members and data at the same entry, and the hashes differ. Look around before you name the cause.',
       },
       {
         id: 'cause',
@@ -80,26 +94,29 @@ export const twoLists: TrueStory = {
             {
               id: 'data',
               text: 'The value of ann',
-              why: 'Both applied that write long before. But S3 applied the change that adds S4 only after the rescue, so S4 is on its list again.',
+              why: 'Both applied that write long before. But S3 applied the change that adds S4 only after the rescue, so S4 is on [its list](mark:voters) again.',
             },
             { id: 'members', text: 'Whether S4 is a member' },
             {
               id: 'log',
               text: 'An entry of the log',
-              why: 'Their logs are equal. The rescue is in neither log, and it came after the change that adds S4 on S2, but before it on S3.',
+              why: 'Their logs are equal. The rescue is in neither log, and it came after the change that adds S4 on S2, but before it on [S3](store:s3).',
             },
           ],
           answer: `${DIFFERS} && entry('s2', 'r1', $change).term == entry('s3', 'r1', $change).term ? 'members' : 'log'`,
           rule: 'Replicas stay equal only if every change reaches them through the log, in one order.',
         },
-        highlight: ['log:s3'],
+        highlight: ['mark:voters', 'mark:old-voters'],
         title: 'S3 added S4 again.',
-        say: 'S2 added S4 and then struck it. S3 had nothing to strike yet, and added S4 afterward, when it applied entry {{$change}}.',
+        say: 'S2 added S4 and then struck it, so it lists [two voters](mark:old-voters). S3 had nothing to strike yet, and added S4 afterward, when it applied entry {{$change}}. It lists [three](mark:voters).',
+        try: {
+ say: 'Click a survivor to switch it off or on. Is the other one a majority of its own list?', handles: powerOf('s2', 's3'), do: thenWrite('ann') },
       },
       {
         id: 'guard',
+        highlight: ['store:s2', 'store:s3'],
         title: 'The guard: go through the log.',
-        say: 'Today’s online recovery edits no list. It forces one survivor to lead, and that leader demotes the lost voters with an ordinary entry, behind all earlier ones.',
+        say: 'Today’s online recovery edits no list. It forces one survivor to lead, and that leader demotes the lost voters with an ordinary entry. [S2](store:s2) and [S3](store:s3) would apply all changes in the same order.',
       },
     ],
   },

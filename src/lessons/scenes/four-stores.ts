@@ -1,0 +1,145 @@
+// Why an even number of replicas gains nothing: a majority of four is three, because any two majorities must overlap.
+
+import { defineScene } from '../../scenes/scene-format.ts';
+import { powerOf, replicasUpTo, thenWrite } from './store-power.ts';
+
+const POWER = powerOf('s1', 's2', 's3', 's4', 's5', 's6', 's7');
+
+export const fourStores = defineScene({
+  format: 'loom/1',
+  id: 'four-stores',
+  title: 'Why are four stores no safer than three?',
+  minutes: 5,
+  seed: 1,
+  cluster: {
+    stores: 7,
+    // PD must neither replace a dead store nor move a replica while the learner looks at it.
+    config: {
+      'replication.max-replicas': 3,
+      'pd.max-store-down-time': 3_600_000,
+      'schedule.leader-schedule-limit': 0,
+      'schedule.region-schedule-limit': 0,
+    },
+  },
+  steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  picture: 'majority',
+  show: ['values', 'saved', 'client'],
+  script: [
+    {
+      id: 'three',
+      do: ['put ann 100'],
+      until: 'op(1).ok && quiet()',
+      expect: ["leader('r1') == 's1'", "region('r1').voters.length == 3"],
+      show: ['values', 'voters', 'client'],
+      highlight: ['mark:voters'],
+      title: 'Three stores keep ann.',
+      say: 'Each has a full copy, called a replica. A write needs [a majority](mark:voters), which means more than half: two of the three.',
+    },
+    {
+      id: 'one-fails',
+      do: ['kill s3', 'put ann 90'],
+      until: 'op(2).ok',
+      highlight: ['mark:saved', 'store:s3'],
+      title: 'One may fail.',
+      say: '[S3](store:s3) dies, and c1 writes again. The other two [save the write](mark:saved), so it succeeds. A second failure would stop all writes.',
+    },
+    {
+      id: 'fourth',
+      do: ['restart s3', 'config set max-replicas 4'],
+      until:
+        "region('r1').voters.join(' ') == 's1 s2 s3 s4' && peer('s3').applied == region('r1').commit && quiet()",
+      within: '60s',
+      show: ['values', 'client'],
+      highlight: ['store:s4'],
+      title: 'We add a fourth replica.',
+      say: 'S3 is back, and [S4](store:s4) gets a fourth replica.',
+    },
+    {
+      id: 'half',
+      ask: {
+        question: 'S3 and S4 die. Can c1 write?',
+        options: [
+          {
+            id: 'yes',
+            text: 'Yes',
+            note: 'Half are left',
+            why: 'Half is not enough. S3 and S4 might only be cut off, and could claim the same. Both halves would then write different values. So [ann = 80](mark:open) is not committed.',
+          },
+          { id: 'no', text: 'No' },
+        ],
+        answer: "op(3).ok ? 'yes' : 'no'",
+        rule: 'A majority is more than half, so a majority of four is three.',
+      },
+      do: ['kill s3', 'kill s4', 'put ann 80'],
+      until: "op(3).ended && leader('r1') == null",
+      expect: ["op(3).status == 'undetermined'", "key('ann').value == '90'"],
+      show: ['values', 'voters', 'client'],
+      highlight: ['mark:voters', 'mark:open'],
+      title: 'No, two of four is not a majority.',
+      say: 'S1 and S2 have [ann = 80](mark:open), but cannot commit it: [a majority of four](mark:voters) is three. Two failures stop four stores, just as they stop three.',
+    },
+    {
+      id: 'missed',
+      do: ['restart s3', 'restart s4', 'cut s1 s4', 'set-timer s1 1000ms s2 1900ms', 'put ann 70'],
+      until:
+        "op(4).ok && peer('s2').applied == region('r1').commit && peer('s3').applied == region('r1').commit",
+      expect: ["leader('r1') == 's1'", "peer('s4').lastIndex < peer('s3').lastIndex"],
+      highlight: ['mark:saved', 'store:s4'],
+      title: 'S4 misses a write.',
+      say: 'Both are back, but [S4](store:s4) cannot hear S1. It misses ann = 70, which the other three [save](mark:saved).',
+    },
+    {
+      id: 'overlap',
+      ask: {
+        question: 'Now S1 dies. Can the next leader lack that write?',
+        options: [
+          {
+            id: 'yes',
+            text: 'Yes',
+            note: 'S4 could win',
+            why: 'S4 would need three votes, and three stores [saved the write](mark:saved). Some store is [in both](mark:both) groups, and it refuses a candidate whose log is behind. So they [elected S2](mark:elected).',
+          },
+          { id: 'no', text: 'No' },
+        ],
+        answer: "peer(leader('r1')).lastIndex > peer('s4').lastIndex ? 'no' : 'yes'",
+        rule: 'Any two majorities share a store, so every leader has every committed write.',
+      },
+      do: ['kill s1', 'heal', 'set-timer s2 1100ms s3 1900ms s4 1900ms'],
+      until: "leader('r1') == 's2'",
+      show: ['values', 'saved', 'elected', 'stacks'],
+      highlight: ['mark:saved', 'mark:elected', 'mark:both'],
+      title: 'No, two majorities always overlap.',
+      say: 'Three stores [saved the write](mark:saved). Then S1 died, and three [elected S2](mark:elected). Some store has to be [in both](mark:both) groups. Two pairs could miss each other, so a majority of four is three.',
+      try: {
+        say: 'Click a store to switch it off or on, or drag the number of replicas. When do writes stop?',
+        handles: [...POWER, replicasUpTo(7, 4)],
+        do: thenWrite('ann'),
+      },
+    },
+    {
+      id: 'fifth',
+      do: ['restart s1', 'config set max-replicas 5'],
+      until:
+        "region('r1').voters.join(' ') == 's1 s2 s3 s4 s5' && peer('s1').applied == region('r1').commit && quiet()",
+      within: '60s',
+      show: ['values', 'voters', 'stacks'],
+      highlight: ['mark:voters', 'mark:spare'],
+      title: 'Of five, two may fail.',
+      say: 'S1 is back, and we add a fifth replica. [A majority of five](mark:voters) is still three, so now there are [two to spare](mark:spare).',
+    },
+    {
+      id: 'five',
+      do: ['kill s3', 'kill s4', 'put ann 60'],
+      until: 'op(5).ok',
+      show: ['values', 'saved', 'stacks'],
+      highlight: ['mark:saved', 'mark:spare'],
+      title: 'Add replicas two at a time.',
+      say: 'S3 and S4 die again, and this time three stores [save the write](mark:saved). An even number of replicas is one more copy, but only the next odd number has one more [to spare](mark:spare).',
+      try: {
+        say: 'Drag the number of replicas, and click stores to switch them off or on. How many replicas does it take to survive three failures?',
+        handles: [...POWER, replicasUpTo(7, 5)],
+        do: thenWrite('ann'),
+      },
+    },
+  ],
+});

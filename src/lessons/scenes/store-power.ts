@@ -1,0 +1,43 @@
+// The handles of the figure Majority: each store's power, and the number of replicas. After each move, c1 tries a write.
+
+import type { HandleSource, TrySource } from '../../scenes/scene-format.ts';
+
+/** Without a majority nothing will happen, so no wait goes on for it. */
+const STOPPED =
+  "region('r1').voters.filter(s => store(s).up).length * 2 <= region('r1').voters.length";
+
+/** A click on one of these stores kills or restarts it. */
+export const powerOf = (...stores: string[]): HandleSource[] =>
+  stores.map((store) => ({
+    name: `$${store}`,
+    on: `power:${store}`,
+    values: ['kill', 'restart'],
+    label: ['Off', 'On'],
+    do: [`{{$${store}}} ${store}`],
+  }));
+
+/** A wish that was not met is taken back, or it would come true later, when the learner no longer expects it. */
+export function replicasUpTo(most: number, start: number): HandleSource {
+  const values = Array.from({ length: most }, (_, i) => i + 1);
+  return {
+    name: '$replicas',
+    on: 'replicas',
+    values,
+    start,
+    label: values.map((count) => (count === 1 ? '1 replica' : `${count} replicas`)),
+    do: [
+      'config set max-replicas {{$replicas}}',
+      `wait until {operators().length == 0 && region('r1').voters.length == $replicas || ${STOPPED}} within 15s`,
+      "config set max-replicas {region('r1').voters.length}",
+    ],
+  };
+}
+
+/** Earlier writes end first, so that the newest one is also the last in the log. Each write has a value of its own. */
+export const thenWrite = (key: string): NonNullable<TrySource['do']> => [
+  `wait until {leader('r1') != null && client('c1').open.length == 0 || ${STOPPED}} within 10s`,
+  'wait 400ms',
+  `put ${key} {ops().length + 1}`,
+  `wait until {client('c1').last.ended || ${STOPPED} && leader('r1') == null} within 10s`,
+  'wait 200ms',
+];

@@ -1,0 +1,117 @@
+// What the card of each store says in the figure Majority.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros, NodeId, PeerId, RegionId } from '../../../tikv/ids.ts';
+import type { StoreState } from '../../../tikv/pd/message.ts';
+import { commitOf, isAlive, leaderOf, storesOf } from '../../cluster/questions.ts';
+import { canTalk } from '../../cluster/reach.ts';
+import { mapped } from '../../cluster/region-map.ts';
+import { storeStatus } from '../../cluster/store-status.ts';
+import { lastIndexOf } from '../../raft/entry.ts';
+import { standingOf, type Standing } from '../../raft/replica-status.ts';
+import { hasEntry } from '../../raft/writes.ts';
+import type { Replica } from '../../state/raft.ts';
+import { linkKey, type StableWorld, type World } from '../../state/world.ts';
+import type { FigureRun } from '../kit/run.ts';
+import type { Put } from './majority-groups.ts';
+
+/** A store's newest value of the key. An `open` one is not committed, and a `missed` one lacks the last committed write. */
+export interface Copy {
+  readonly value: Bytes | null;
+  readonly state: 'current' | 'open' | 'missed';
+}
+
+export interface StoreCard {
+  readonly store: NodeId;
+  /** A `vacant` store has no replica, and one with a `tombstone` has deleted it. */
+  readonly standing: Standing | 'destroyed' | 'vacant' | 'tombstone';
+  readonly isCutOff: boolean;
+  /** It is the leader, if that is out of this store's reach although others are not. */
+  readonly cannotReach: NodeId | null;
+  readonly peer: PeerId | null;
+  readonly copy: Copy | null;
+  readonly zone: string | null;
+  /** A message from the leader takes this long. */
+  readonly delay: Micros | null;
+  readonly atPd: StoreState | null;
+}
+
+const infoOf = ({ pd }: StableWorld, store: NodeId) =>
+  Object.values(pd.stores).find(({ node }) => node === store);
+
+export const zoneOf = (world: StableWorld, store: NodeId): string | null =>
+  infoOf(world, store)?.labels.find(({ key }) => key === 'zone')?.value ?? null;
+
+function copyOf(world: World, replica: Replica, key: Bytes, committed: Put | null): Copy {
+  const last = lastIndexOf(world, replica);
+  const own = replica.log.entries.findLast(
+    ({ index, content }) => index <= last && content.type === 'put' && content.key === key,
+  );
+  const wanted = committed?.key === key ? committed : null;
+  if (own?.content.type === 'put') {
+    const isOpen =
+      own.index > commitOf(world, replica.region) ||
+      (own.index === wanted?.index ? own.term !== wanted.term : own.index > (wanted?.index ?? last));
+    if (isOpen && hasEntry(world, replica, own) !== 'yes')
+      return { value: own.content.value, state: 'open' };
+    const isBehind = wanted !== null && own.index < wanted.index;
+    return { value: own.content.value, state: isBehind ? 'missed' : 'current' };
+  }
+  // A snapshot brings a value without its entry.
+  if (wanted === null || replica.applied >= wanted.index)
+    return { value: wanted?.value ?? null, state: 'current' };
+  return { value: null, state: 'missed' };
+}
+
+function standingWithout({ world, records }: FigureRun, region: RegionId, store: NodeId) {
+  if (!isAlive(world, store)) return 'down';
+  const hasDeleted = records.some(
+    ({ id, event }) =>
+      event.type === 'raftstore/peer-destroyed' &&
+      event.region === region &&
+      event.reason !== 'unused' &&
+      id.node === store,
+  );
+  return hasDeleted ? 'tombstone' : 'vacant';
+}
+
+interface CardsAsk {
+  readonly region: RegionId;
+  /** The stores without a replica get a card too. */
+  readonly hasAll: boolean;
+  readonly key: Bytes | null;
+  readonly committed: Put | null;
+}
+
+export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: CardsAsk): StoreCard[] {
+  const { world } = run;
+  const described = world.regions[region]?.region;
+  const members = described === undefined ? null : mapped(described).stores;
+  const leader = leaderOf(world, region)?.store ?? null;
+  const isShown = (store: NodeId): boolean =>
+    hasAll ||
+    (members?.includes(store) ?? true) ||
+    world.replicas[store]?.[region]?.role === 'leader';
+  return storesOf(world)
+    .filter(isShown)
+    .map((store) => {
+      const { kind } = storeStatus(world, store);
+      const replica = kind === 'destroyed' ? undefined : world.replicas[store]?.[region];
+      const standing =
+        replica === undefined ? standingWithout(run, region, store) : standingOf(world, replica);
+      const isLed = leader !== null && leader !== store;
+      const isApart = isLed && kind === 'running' && !canTalk(world, leader, store);
+      const hasCopy = replica?.initialized === true && key !== null;
+      return {
+        store,
+        standing: kind === 'destroyed' ? kind : standing,
+        isCutOff: kind === 'cut-off',
+        cannotReach: isApart ? leader : null,
+        peer: replica?.peer ?? null,
+        copy: hasCopy ? copyOf(world, replica, key, committed) : null,
+        zone: zoneOf(world, store),
+        delay: isLed ? (world.links[linkKey(leader, store)]?.latency ?? null) : null,
+        atPd: infoOf(world, store)?.state ?? null,
+      };
+    });
+}
