@@ -2,6 +2,7 @@ import { expect, test } from './scene-page.ts';
 
 const STORIES = [
   'two-stores',
+  'four-stores',
   'lease',
   'stale-read',
   'disruptive',

@@ -19,6 +19,7 @@ import { elect } from './scenes/elect.ts';
 import { figure8 } from './scenes/figure-8.ts';
 import { firstProgram } from './scenes/first-program.ts';
 import { firstSplit } from './scenes/first-split.ts';
+import { fourStores } from './scenes/four-stores.ts';
 import { lease } from './scenes/lease.ts';
 import { loseTheLeader } from './scenes/lose-the-leader.ts';
 import { partition } from './scenes/partition.ts';
@@ -73,6 +74,7 @@ const SOURCES: readonly SceneSource[] = [
   firstSplit,
   followerRead,
   forceSnapshot,
+  fourStores,
   hotRegion,
   keepThePromise,
   lease,

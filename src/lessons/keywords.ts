@@ -22,8 +22,9 @@ const SCENES: ById = {
   'force-snapshot': 'InstallSnapshot, log compaction',
   'case-lost-write': 'durability, fsync, data loss',
   'lose-a-write': 'durability, data loss, safety',
-  'two-stores':
-    'quorum, majority of four, four stores, even number, odd number, replication factor, fault tolerance',
+  'two-stores': 'quorum, majority of two, replication factor, fault tolerance',
+  'four-stores':
+    'majority of four, even number, odd number, quorum intersection, max-replicas, five replicas',
   partition: 'network partition, split brain, CAP theorem, quorum, minority',
   lease: 'leader lease, lease read, linearizability, stale read',
   'stale-read': 'stale read, linearizability, consistency',

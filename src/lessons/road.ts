@@ -49,6 +49,7 @@ export const CHAPTERS: readonly Chapter[] = [
     stops: ['two-stores', 'partition'],
     deeper: {
       lesson: [
+        'four-stores',
         'lease',
         'stale-read',
         'new-leader-read',

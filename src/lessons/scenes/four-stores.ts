@@ -80,7 +80,7 @@ export const fourStores = defineScene({
     },
     {
       id: 'missed',
-      do: ['restart s3', 'restart s4', 'cut s1 s4', 'set-timer s1 1000ms s2 1900ms', 'put ann 70'],
+      do: ['restart s3', 'restart s4', 'cut s1 s4', 'set-timer s1 1300ms s2 1900ms', 'put ann 70'],
       until:
         "op(4).ok && peer('s2').applied == region('r1').commit && peer('s3').applied == region('r1').commit",
       expect: ["leader('r1') == 's1'", "peer('s4').lastIndex < peer('s3').lastIndex"],

@@ -93,9 +93,19 @@ export const removed = defineScene({
       title: 'The news that it was removed.',
       say: 'The network heals, and [S3](store:s3) asks for votes with its old epoch. The others answer that it was removed, so S3 deletes its replica.',
       try: {
-say: 'Click S3 to cut its link or to mend it. Does it find out while it is cut off?', from: 'asks',
-handles: [{ name: '$link', on: 'link:s3', values: ['isolate', 'heal'], start: 'heal', label: ['Cut off', 'Connected'] }],
-do: ['{{$link}} s3', "wait until {peer('s3') == null} within 5s"] },
+        say: 'Click S3 to cut its link or to mend it. Does it find out while it is cut off?',
+        from: 'asks',
+        handles: [
+          {
+            name: '$link',
+            on: 'link:s3',
+            values: ['isolate', 'heal'],
+            start: 'heal',
+            label: ['Cut off', 'Connected'],
+          },
+        ],
+        do: ['{{$link}} s3', "wait until {peer('s3') == null} within 5s"],
+      },
     },
     {
       id: 'undisturbed',

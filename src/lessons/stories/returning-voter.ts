@@ -110,9 +110,25 @@ export const returningVoter: TrueStory = {
         title: 'S3 created the old voter again.',
         say: 'A store keeps one tombstone per Region. The learner knew no members, so its empty tombstone replaced the voter’s. When S1 asked for peer {{$voter}} from [its old list](mark:old-voters), nothing told [S3](store:s3) that it was dead.',
         try: {
-say: 'Drag S1’s late request to before the learner’s tombstone. Does the old voter still come back?', from: 'buried',
-handles: [{ name: '$late', values: [0, 1], start: 1, label: ['Before the tombstone', 'After the tombstone'] }],
-do: ['discard snapshot-chunk', 'release all', "wait until {$late == 0 || count('raftstore/peer-destroyed') >= 2} within 60s", 'heal', 'partition s1,s3|s2,s4', "wait until {leaders('r1').length == 2} within 3s"] },
+          say: 'Drag S1’s late request to before the learner’s tombstone. Does the old voter still come back?',
+          from: 'buried',
+          handles: [
+            {
+              name: '$late',
+              values: [0, 1],
+              start: 1,
+              label: ['Before the tombstone', 'After the tombstone'],
+            },
+          ],
+          do: [
+            'discard snapshot-chunk',
+            'release all',
+            "wait until {$late == 0 || count('raftstore/peer-destroyed') >= 2} within 60s",
+            'heal',
+            'partition s1,s3|s2,s4',
+            "wait until {leaders('r1').length == 2} within 3s",
+          ],
+        },
       },
       {
         id: 'guard',

@@ -110,7 +110,10 @@ export const twoLists: TrueStory = {
         title: 'S3 added S4 again.',
         say: 'S2 added S4 and then struck it, so it lists [two voters](mark:old-voters). S3 had nothing to strike yet, and added S4 afterward, when it applied entry {{$change}}. It lists [three](mark:voters).',
         try: {
- say: 'Click a survivor to switch it off or on. Is the other one a majority of its own list?', handles: powerOf('s2', 's3'), do: thenWrite('ann') },
+          say: 'Click a survivor to switch it off or on. Is the other one a majority of its own list?',
+          handles: powerOf('s2', 's3'),
+          do: thenWrite('ann'),
+        },
       },
       {
         id: 'guard',

@@ -51,7 +51,9 @@ function copyOf(world: World, replica: Replica, key: Bytes, committed: Put | nul
   if (own?.content.type === 'put') {
     const isOpen =
       own.index > commitOf(world, replica.region) ||
-      (own.index === wanted?.index ? own.term !== wanted.term : own.index > (wanted?.index ?? last));
+      (own.index === wanted?.index
+        ? own.term !== wanted.term
+        : own.index > (wanted?.index ?? last));
     if (isOpen && hasEntry(world, replica, own) !== 'yes')
       return { value: own.content.value, state: 'open' };
     const isBehind = wanted !== null && own.index < wanted.index;

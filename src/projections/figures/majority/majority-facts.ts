@@ -97,7 +97,7 @@ function moveOf({ pd }: World, region: RegionId): MajorityFacts['move'] {
 function commandsIn({ world, records }: FigureRun) {
   const given = records.flatMap(({ event }) => (event.type === 'command/given' ? [event] : []));
   const wishIn = ({ command }: (typeof given)[number]): number[] =>
-    command.type === 'set' && command.name === 'replication.max-replicas'
+    command.type === 'config-set' && command.name === 'replication.max-replicas'
       ? [Number(command.value)]
       : [];
   const asked = given.findLast(({ op }) => op !== null);

@@ -36,8 +36,10 @@ export const MAJORITY: Figure<MajorityFacts> = {
     spare: { hue: 'co', about: () => t('the replicas to spare, in the stacks') },
   },
   handles: {
-    power: () => t('a store’s power button, as in `power:s1`, with the values `kill` and `restart`'),
-    link: () => t('a store’s network button, as in `link:s1`, with the values `isolate` and `heal`'),
+    power: () =>
+      t('a store’s power button, as in `power:s1`, with the values `kill` and `restart`'),
+    link: () =>
+      t('a store’s network button, as in `link:s1`, with the values `isolate` and `heal`'),
     replicas: () => t('the slider below the stacks, with numbers of replicas as its values'),
   },
   facts: majorityFacts,

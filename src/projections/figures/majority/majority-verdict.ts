@@ -45,7 +45,11 @@ function marginVerdict(count: Count, write: Request | null): Verdict {
     return judged(up, both, spare < 0 ? 'fa' : 'lo');
   }
   if (spare < 0)
-    return judged(up, t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }), 'fa');
+    return judged(
+      up,
+      t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
+      'fa',
+    );
   if (spare === 0) {
     const stops = t('{isWhole, select, true {Any} other {One more}} failure stops all writes.', {
       isWhole,
@@ -92,7 +96,9 @@ export function majorityVerdict(facts: MajorityFacts): Verdict {
     const many = t('There are {lists} lists of voters.', { lists: counted(lists.length) });
     return judged(many, t('Each store goes by its own.'), 'lo');
   }
-  const isLabeled = cards.every(({ store, zone }) => zone !== null || !count.voters.includes(store));
+  const isLabeled = cards.every(
+    ({ store, zone }) => zone !== null || !count.voters.includes(store),
+  );
   const isCalm = write === null && count.working === count.voters.length && count.sets.length === 1;
   return shows(facts, 'zones') && isLabeled && isCalm
     ? zoneVerdict(count)

@@ -74,7 +74,10 @@ export function headingOf(facts: MajorityFacts): { title: string; about: string 
   const title = t('Region {region}', { region });
   if (facts.count === null) return null;
   if (shows(facts, 'at-risk'))
-    return { title, about: t('most at risk, of {regions, plural, one {# Region} other {# Regions}}', { regions }) };
+    return {
+      title,
+      about: t('most at risk, of {regions, plural, one {# Region} other {# Regions}}', { regions }),
+    };
   if (shows(facts, 'delays')) return { title, about: t('with each delay from the leader') };
   if (regions > 1) return { title, about: t('one of {regions} Regions', { regions }) };
   return shows(facts, 'region') ? { title, about: '' } : null;
@@ -93,7 +96,9 @@ function cardSentence(facts: MajorityFacts, card: StoreCard): string {
     statusWord(card),
     ...placeLines(facts, card),
     shows(facts, 'peers') && card.peer !== null ? t('peer {peer}', { peer: card.peer }) : '',
-    value === null ? '' : t('{key} = {value}', { key: shown(facts.key ?? ''), value: shown(value) }),
+    value === null
+      ? ''
+      : t('{key} = {value}', { key: shown(facts.key ?? ''), value: shown(value) }),
     remarkOf(facts, card)?.text ?? '',
   ];
   return t('{who}: {what}.', { who: nodeName(card.store), what: series(details.filter(Boolean)) });

@@ -10,8 +10,10 @@ const found = (query: string): string[] => index.search(query).map(({ item }) =>
 
 test.each([
   ['pessimistic', 'txn-lock-first'],
-  ['majority of four', 'two-stores'],
-  ['majority of 4', 'two-stores'],
+  ['majority of four', 'four-stores'],
+  ['majority of 4', 'four-stores'],
+  ['even', 'four-stores'],
+  ['odd', 'four-stores'],
   ['deadlock', 'txn-deadlock'],
   ['find the lesson on deadlocks', 'txn-deadlock'],
   ['dedlock', 'txn-deadlock'],

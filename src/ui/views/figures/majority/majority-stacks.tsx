@@ -49,7 +49,15 @@ function Legend({ x, y, narrow }: { x: number; y: number; narrow: boolean }) {
       </Label>
       {kinds.map(({ hue, words }, i) => (
         <g key={hue} transform={`translate(${x} ${y + first + i * apart})`}>
-          <Tile x={0} y={-size / 2} width={size + 4} height={size} hue={hue} look="solid" radius={3} />
+          <Tile
+            x={0}
+            y={-size / 2}
+            width={size + 4}
+            height={size}
+            hue={hue}
+            look="solid"
+            radius={3}
+          />
           <Label x={size + 10} y={0} size={size} ink="muted">
             {words}
           </Label>
@@ -122,7 +130,10 @@ export function Stacks(props: StacksProps & { isMarked: boolean; held: Held | un
             <Label
               x={middle(replicas)}
               y={numbers}
-              size={(narrow ? 14 : 20) + (isPaired(replicas) ? (isMarked ? 10 : 6) / (narrow ? 2 : 1) : 0)}
+              size={
+                (narrow ? 14 : 20) +
+                (isPaired(replicas) ? (isMarked ? 10 : 6) / (narrow ? 2 : 1) : 0)
+              }
               weight={isPaired(replicas) ? 700 : 500}
               anchor="middle"
               hue={spareOf(replicas) > 0 ? 'co' : 'cloth'}
