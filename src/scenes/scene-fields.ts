@@ -78,6 +78,8 @@ const trial: Says<TrySource> = {
       'the `id` of this step or an earlier one. Each move plays the lesson again, with `do` in place of that step and those after it. Leave it out, and each move goes on from the last',
     ),
   handles: () => t('what the student can move'),
+  bind: () =>
+    t('values for the console lines. Each is worked out again before every line that has its name'),
   do: () => t('console lines for each move. They may `wait`, and a wait that runs out is no error'),
 };
 

@@ -167,6 +167,8 @@ export interface TrySource {
   /** Each move plays the scene again, with `do` in place of this step and those after it. Without it, moves add up. */
   readonly from?: string;
   readonly handles: readonly HandleSource[];
+  /** Each is worked out again before every line that has its name. */
+  readonly bind?: Readonly<Record<string, string>>;
   /** These console lines may wait, and `{{$name}}` in them is a handle's value. */
   readonly do?: readonly string[];
 }

@@ -161,6 +161,11 @@ function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Pr
   const words = check.apart();
   const lines = atFork.apart();
   for (const { name } of tried.handles) for (const each of [words, lines]) each.bind(name);
+  for (const [name, expression] of Object.entries(tried.bind ?? {})) {
+    const message = lines.expression(expression);
+    if (message !== null) return at([...path, 'bind', name], message);
+    lines.bind(name);
+  }
   const firsts = Object.fromEntries(
     tried.handles.map(({ name, values }) => [name, values[0] ?? '']),
   );

@@ -217,6 +217,10 @@ const handle = v.strictObject({
   do: lines,
 });
 
+const bindings = v.record(bound, line, () =>
+  t("must have names and values, such as '{ $term: … }'"),
+);
+
 const trial = v.strictObject({
   say: words(160),
   from: v.exactOptional(slug),
@@ -225,6 +229,7 @@ const trial = v.strictObject({
     v.minLength(1, () => t('is empty. A try needs a handle')),
     v.maxLength(HANDLES_MAX, () => t('has more than {most} handles', { most: HANDLES_MAX })),
   ),
+  bind: v.exactOptional(bindings),
   do: lines,
 });
 
@@ -236,10 +241,7 @@ const plain = {
     null,
   ),
   within: v.optional(duration, '30s'),
-  bind: v.optional(
-    v.record(bound, line, () => t("must have names and values, such as '{ $term: … }'")),
-    {},
-  ),
+  bind: v.optional(bindings, {}),
   expect: lines,
   highlight: lines,
   title: v.optional(v.nullable(words(80)), null),

@@ -7,7 +7,7 @@ import type { FigureRun } from '../projections/figures/kit/run.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { HandleValue, Scene, Try } from './scene-format.ts';
 import type { SceneLab } from './scene-run.ts';
-import { plainText } from './scene-words.ts';
+import { boundNames, plainText } from './scene-words.ts';
 
 /** The learner has put the handle with this name on this value. */
 export interface Move {
@@ -51,6 +51,13 @@ export async function playMoves(
     for (const { name, value } of round) await set(name, value);
     const moved = round.flatMap(({ name }) => tried.handles.filter((each) => each.name === name));
     for (const line of [...moved.flatMap((handle) => handle.do), ...tried.do]) {
+      for (const name of boundNames(line)) {
+        const expression = tried.bind?.[name];
+        if (expression === undefined) continue;
+        const found = await lab.evaluate(expression);
+        if (!found.ok) return found.reason;
+        await set(name, found.value);
+      }
       const answer = await lab.run(plainText(line, values));
       // A wait that runs out is an outcome: the learner has kept the thing from happening.
       if (!answer.ok && answer.kind !== 'timed-out') return answer.reason;

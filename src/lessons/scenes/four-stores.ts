@@ -113,7 +113,7 @@ export const fourStores = defineScene({
       try: {
         say: 'Click a store to switch it off or on, or drag the number of replicas. When do writes stop?',
         handles: [...POWER, replicasUpTo(7, 4)],
-        do: thenWrite('ann'),
+        ...thenWrite('ann'),
       },
     },
     {
@@ -138,7 +138,7 @@ export const fourStores = defineScene({
       try: {
         say: 'Drag the number of replicas, and click stores to switch them off or on. How many replicas does it take to survive three failures?',
         handles: [...POWER, replicasUpTo(7, 5)],
-        do: thenWrite('ann'),
+        ...thenWrite('ann'),
       },
     },
   ],

@@ -18,7 +18,7 @@ export const removed = defineScene({
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   picture: 'majority',
-  show: ['all-stores', 'values', 'region', 'lists'],
+  show: ['all-stores', 'values', 'region', 'lists', 'tombstones'],
   script: [
     {
       id: 'members',
@@ -64,8 +64,8 @@ export const removed = defineScene({
         '$now > $epoch',
       ],
       highlight: ['mark:voters', 'mark:old-voters'],
-      title: 'S3 does not know that it is out.',
-      say: '[The new list](mark:voters) has no S3, and the Region’s epoch counts the change: its conf_ver went from {{$epoch}} to {{$now}}. S3 still has [the old list](mark:old-voters).',
+      title: 'S3 is no longer a member.',
+      say: '[The new list](mark:voters) has raised the Region’s epoch: its conf_ver went from {{$epoch}} to {{$now}}. S3 still has [the old list](mark:old-voters).',
     },
     {
       id: 'asks',
@@ -118,7 +118,7 @@ export const removed = defineScene({
         "region('r1').term == $term",
         "store('s3').regions.length == 0",
       ],
-      show: ['all-stores', 'values', 'region', 'saved'],
+      show: ['all-stores', 'values', 'region', 'saved', 'tombstones'],
       highlight: ['store:s3', 'mark:saved'],
       title: 'The Region is not disturbed.',
       say: 'S1 is still the leader in term {{$term}}, and [the next write](mark:saved) succeeds. [S3](store:s3) keeps a tombstone, a note that its replica is gone, so that a late message cannot bring it back.',

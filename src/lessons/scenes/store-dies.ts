@@ -121,7 +121,7 @@ export const storeDies = defineScene({
       try: {
         say: 'Click a store to switch it off or on. Switch off S4, and restart S3. Can S3 take its place?',
         handles: powerOf('s1', 's2', 's3', 's4'),
-        do: thenWrite('zoe'),
+        ...thenWrite('zoe'),
       },
     },
   ],

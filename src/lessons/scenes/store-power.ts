@@ -28,16 +28,19 @@ export function replicasUpTo(most: number, start: number): HandleSource {
     do: [
       'config set max-replicas {{$replicas}}',
       `wait until {operators().length == 0 && region('r1').voters.length == $replicas || ${STOPPED}} within 15s`,
-      "config set max-replicas {region('r1').voters.length}",
+      'config set max-replicas {{$voters}}',
     ],
   };
 }
 
 /** Earlier writes end first, so that the newest one is also the last in the log. Each write has a value of its own. */
-export const thenWrite = (key: string): NonNullable<TrySource['do']> => [
-  `wait until {leader('r1') != null && client('c1').open.length == 0 || ${STOPPED}} within 10s`,
-  'wait 400ms',
-  `put ${key} {ops().length + 1}`,
-  `wait until {client('c1').last.ended || ${STOPPED} && leader('r1') == null} within 10s`,
-  'wait 200ms',
-];
+export const thenWrite = (key: string): Pick<TrySource, 'bind' | 'do'> => ({
+  bind: { $voters: "region('r1').voters.length", $fresh: 'ops().length + 1' },
+  do: [
+    `wait until {leader('r1') != null && client('c1').open.length == 0 || ${STOPPED}} within 10s`,
+    'wait 400ms',
+    `put ${key} {{$fresh}}`,
+    `wait until {client('c1').last.ended || ${STOPPED} && leader('r1') == null} within 10s`,
+    'wait 200ms',
+  ],
+});

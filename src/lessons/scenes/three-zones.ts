@@ -152,7 +152,7 @@ export const threeZones = defineScene({
       try: {
         say: 'Click a store to switch it off or on. Which failure slows a write, and which costs nothing?',
         handles: powerOf('s1', 's2', 's3', 's4', 's5'),
-        do: thenWrite('ann'),
+        ...thenWrite('ann'),
       },
     },
   ],

@@ -98,7 +98,7 @@ export const twoOfThreeLost = defineScene({
       try: {
         say: 'Click a store to switch it off or on. Does it matter which two are up?',
         handles: powerOf('s1', 's2', 's3'),
-        do: thenWrite('ann'),
+        ...thenWrite('ann'),
       },
     },
   ],

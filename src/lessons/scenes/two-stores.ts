@@ -97,7 +97,7 @@ export const twoStores = defineScene({
       try: {
         say: 'Click a store to switch it off or on, or drag the number of replicas. When do writes stop?',
         handles: [...powerOf('s1', 's2', 's3'), replicasUpTo(3, 3)],
-        do: thenWrite('ann'),
+        ...thenWrite('ann'),
       },
     },
   ],

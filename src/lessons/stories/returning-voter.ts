@@ -23,7 +23,7 @@ export const returningVoter: TrueStory = {
     },
     steer: [{ electionTimeout: { s2: '1100ms', s1: '1900ms', s3: '1900ms' } }],
     picture: 'majority',
-    show: ['all-stores', 'region', 'lists', 'peers'],
+    show: ['all-stores', 'region', 'lists', 'peers', 'tombstones'],
     script: [
       {
         id: 'symptom',
@@ -66,7 +66,7 @@ export const returningVoter: TrueStory = {
         until: '500ms',
         highlight: ['store:s3'],
         title: 'The plan changes.',
-        say: 'The learner on [S3](store:s3) is removed before it has any data. It does not know that yet.',
+        say: 'The learner on [S3](store:s3) is removed before it has any data.',
       },
       {
         id: 'buried',
@@ -74,8 +74,8 @@ export const returningVoter: TrueStory = {
         until: "count('raftstore/peer-destroyed') >= 2",
         within: '60s',
         highlight: ['store:s3'],
-        title: 'The learner is deleted too.',
-        say: 'The learner finds out that it is no longer a member. [S3](store:s3) deletes it, and writes a tombstone again.',
+        title: 'S3 has written a second tombstone.',
+        say: 'The learner was deleted like the voter before it, and left a tombstone too. [S3](store:s3) has no replica now, but S1 still lists it as a voter.',
       },
       {
         id: 'two-leaders',
@@ -111,7 +111,7 @@ export const returningVoter: TrueStory = {
         say: 'A store keeps one tombstone per Region. The learner knew no members, so its empty tombstone replaced the voter’s. When S1 asked for peer {{$voter}} from [its old list](mark:old-voters), nothing told [S3](store:s3) that it was dead.',
         try: {
           say: 'Drag S1’s late request to before the learner’s tombstone. Does the old voter still come back?',
-          from: 'buried',
+          from: 'again',
           handles: [
             {
               name: '$late',
@@ -121,9 +121,10 @@ export const returningVoter: TrueStory = {
             },
           ],
           do: [
+            'remove-peer r1 s3',
+            'wait until {$late == 0} within 500ms',
             'discard snapshot-chunk',
             'release all',
-            "wait until {$late == 0 || count('raftstore/peer-destroyed') >= 2} within 60s",
             'heal',
             'partition s1,s3|s2,s4',
             "wait until {leaders('r1').length == 2} within 3s",
@@ -134,7 +135,7 @@ export const returningVoter: TrueStory = {
         id: 'guard',
         highlight: ['store:s3'],
         title: 'The guard: sign the tombstone.',
-        say: 'In TiKV even an empty tombstone now names its peer. Peer ids only grow, so a message for that id or an older one creates nothing. [S3](store:s3) would have stayed empty.',
+        say: 'In TiKV even an empty tombstone now names its peer. Peer ids only grow, so a message for that id or an older one creates nothing. [S3](store:s3) would not have created the old voter again.',
       },
     ],
   },

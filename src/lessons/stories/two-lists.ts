@@ -64,14 +64,15 @@ export const twoLists: TrueStory = {
         id: 'rescue',
         do: ['unsafe remove-failed-stores s1,s4'],
         until: '3s',
+        show: ['all-stores', 'region', 'values'],
         highlight: ['store:s2', 'store:s3'],
-        title: 'The survivors edit their lists.',
-        say: 'An operator rescues the Region in the old way: [S2](store:s2) and [S3](store:s3) each strike S1 and S4 from their own list of members.',
+        title: 'An operator edits the members by hand.',
+        say: 'This is the old way to rescue a Region. [S2](store:s2) and [S3](store:s3) get the same order: if your list of members has lost its majority, strike S1 and S4 from it.',
       },
       {
         id: 'back',
         do: ['heal'],
-        until: "leader('r1') != null && peer('s3').applied > $change && quiet()",
+        until: "leader('r1') == 's2' && peer('s3').applied > $change && quiet()",
         show: ['all-stores', 'region', 'values', 'elected'],
         highlight: ['mark:elected'],
         title: 'All looks well.',
@@ -94,7 +95,7 @@ export const twoLists: TrueStory = {
             {
               id: 'data',
               text: 'The value of ann',
-              why: 'Both applied that write long before. But S3 applied the change that adds S4 only after the rescue, so S4 is on [its list](mark:voters) again.',
+              why: 'Both applied that write long before. But S3 applied the change that adds S4 only after the rescue, so S4 is on [its list](mark:old-voters).',
             },
             { id: 'members', text: 'Whether S4 is a member' },
             {
@@ -107,12 +108,12 @@ export const twoLists: TrueStory = {
           rule: 'Replicas stay equal only if every change reaches them through the log, in one order.',
         },
         highlight: ['mark:voters', 'mark:old-voters'],
-        title: 'S3 added S4 again.',
-        say: 'S2 added S4 and then struck it, so it lists [two voters](mark:old-voters). S3 had nothing to strike yet, and added S4 afterward, when it applied entry {{$change}}. It lists [three](mark:voters).',
+        title: 'S3 added S4 after the rescue.',
+        say: 'S2 added S4, and then struck S1 and S4: it lists [two voters](mark:voters). S3 still had two of three, so it struck nothing. Then it applied entry {{$change}}, and now lists [four](mark:old-voters).',
         try: {
           say: 'Click a survivor to switch it off or on. Is the other one a majority of its own list?',
           handles: powerOf('s2', 's3'),
-          do: thenWrite('ann'),
+          ...thenWrite('ann'),
         },
       },
       {

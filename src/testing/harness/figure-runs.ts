@@ -100,6 +100,7 @@ export async function atEachMove(
   scene: Scene,
   name: FigureName,
   look: (shown: Shown & { moves: readonly Move[]; refused: string | null }) => Promise<void> | void,
+  positions: (tried: Try) => Move[][] = movesOf,
 ): Promise<void> {
   const { steps } = await playScene(scene);
   for (const [i, step] of scene.script.entries()) {
@@ -107,7 +108,7 @@ export async function atEachMove(
     const done = steps[i];
     const ask = askOf(partsOf(scene, step), done?.ok === true ? done.highlight : [], 1);
     const player = await startTry(scene, i);
-    for (const moves of movesOf(step.try)) {
+    for (const moves of positions(step.try)) {
       const where = `${scene.id}/${step.id} ${moves.map((m) => `${m.name}=${m.value}`).join(' ')}`;
       const { lab, tried } = await playFrom(player, moves);
       const journal: JournalRecord[] = [];

@@ -3,7 +3,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../tikv/ids.ts';
 import type { StoreState } from '../../../tikv/pd/message.ts';
-import { commitOf, isAlive, leaderOf, storesOf } from '../../cluster/questions.ts';
+import { isAlive, leaderOf, storesOf } from '../../cluster/questions.ts';
 import { canTalk } from '../../cluster/reach.ts';
 import { mapped } from '../../cluster/region-map.ts';
 import { storeStatus } from '../../cluster/store-status.ts';
@@ -42,27 +42,44 @@ const infoOf = ({ pd }: StableWorld, store: NodeId) =>
 export const zoneOf = (world: StableWorld, store: NodeId): string | null =>
   infoOf(world, store)?.labels.find(({ key }) => key === 'zone')?.value ?? null;
 
-function copyOf(world: World, replica: Replica, key: Bytes, committed: Put | null): Copy {
+/** A snapshot or a compaction leaves a value without its entry, so the journal tells which write was applied last. */
+function appliedValue(
+  { records }: FigureRun,
+  { region, applied }: Replica,
+  key: Bytes,
+): Bytes | null {
+  const terms = new Map<number, number>();
+  let newest: { index: number; value: Bytes } | null = null;
+  for (const { event } of records.toReversed()) {
+    if (event.type === 'raftstore/applied' && event.region === region)
+      terms.set(event.index, event.term);
+    if (event.type !== 'raftstore/entries-taken' || event.region !== region) continue;
+    for (const { index, term, content } of event.entries) {
+      if (content.type !== 'put' || content.key !== key || terms.get(index) !== term) continue;
+      if (index <= applied && index > (newest?.index ?? 0))
+        newest = { index, value: content.value };
+    }
+  }
+  return newest?.value ?? null;
+}
+
+function copyOf(run: FigureRun, replica: Replica, key: Bytes, committed: Put | null): Copy {
+  const { world } = run;
   const last = lastIndexOf(world, replica);
   const own = replica.log.entries.findLast(
     ({ index, content }) => index <= last && content.type === 'put' && content.key === key,
   );
   const wanted = committed?.key === key ? committed : null;
   if (own?.content.type === 'put') {
-    const isOpen =
-      own.index > commitOf(world, replica.region) ||
-      (own.index === wanted?.index
-        ? own.term !== wanted.term
-        : own.index > (wanted?.index ?? last));
-    if (isOpen && hasEntry(world, replica, own) !== 'yes')
-      return { value: own.content.value, state: 'open' };
-    const isBehind = wanted !== null && own.index < wanted.index;
-    return { value: own.content.value, state: isBehind ? 'missed' : 'current' };
+    const { value } = own.content;
+    const isWanted = own.index === wanted?.index && own.term === wanted.term;
+    if (isWanted) return { value, state: 'current' };
+    if (own.index < (wanted?.index ?? 0)) return { value, state: 'missed' };
+    return { value, state: hasEntry(world, replica, own) === 'yes' ? 'current' : 'open' };
   }
-  // A snapshot brings a value without its entry.
-  if (wanted === null || replica.applied >= wanted.index)
-    return { value: wanted?.value ?? null, state: 'current' };
-  return { value: null, state: 'missed' };
+  if (wanted !== null && replica.applied >= wanted.index)
+    return { value: wanted.value, state: 'current' };
+  return { value: appliedValue(run, replica, key), state: wanted === null ? 'current' : 'missed' };
 }
 
 function standingWithout({ world, records }: FigureRun, region: RegionId, store: NodeId) {
@@ -110,7 +127,7 @@ export function cardsOf(run: FigureRun, { region, hasAll, key, committed }: Card
         isCutOff: kind === 'cut-off',
         cannotReach: isApart ? leader : null,
         peer: replica?.peer ?? null,
-        copy: hasCopy ? copyOf(world, replica, key, committed) : null,
+        copy: hasCopy ? copyOf(run, replica, key, committed) : null,
         zone: zoneOf(world, store),
         delay: isLed ? (world.links[linkKey(leader, store)]?.latency ?? null) : null,
         atPd: infoOf(world, store)?.state ?? null,

@@ -2,7 +2,7 @@
 
 import { group, least } from 'd3';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { canDecide, membersIn, replicasOf } from '../../cluster/questions.ts';
+import { canDecide, leaderOf, membersIn, replicasOf } from '../../cluster/questions.ts';
 import { storeOfPeer } from '../../cluster/region.ts';
 import { mapped, mapRegions, type MappedRegion } from '../../cluster/region-map.ts';
 import { canServe } from '../../cluster/store-status.ts';
@@ -25,7 +25,14 @@ export interface Count {
   readonly weakZone: { readonly zone: string; readonly voters: number } | null;
 }
 
-export function countOf(world: StableWorld, region: MappedRegion): Count {
+/** Replicas can disagree about the members at one epoch, after a rescue by hand. The leader's list then decides. */
+function asLed(world: StableWorld, region: MappedRegion): MappedRegion {
+  const led = leaderOf(world, region.id)?.described ?? null;
+  return led?.epoch.confVer === region.region.epoch.confVer ? mapped(led) : region;
+}
+
+export function countOf(world: StableWorld, newest: MappedRegion): Count {
+  const region = asLed(world, newest);
   const { voters, working, hasMajority } = availabilityOf(world, region);
   const sets = majoritiesOf(membersIn(world, region.id)).map(({ voters: peers, needed }) => ({
     stores: peers.flatMap((peer) => storeOfPeer(region.region, peer) ?? []).toSorted(),

@@ -4,7 +4,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { operationStatus } from '../../clients/operation-status.ts';
 import { leadersOf, operation, storesOf } from '../../cluster/questions.ts';
-import { mapRegions } from '../../cluster/region-map.ts';
+import { mapRegions, regionAt } from '../../cluster/region-map.ts';
 import { operatorOn } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import type { FigureAsk } from '../kit/figure.ts';
@@ -25,13 +25,14 @@ export type MajorityPart =
   | 'zones'
   | 'delays'
   | 'peers'
+  | 'tombstones'
   | 'pd'
   | 'region'
   | 'at-risk';
 
 const USUAL_PARTS: readonly MajorityPart[] = ['values', 'saved', 'elected'];
 
-/** The newest `put` or `get` that a client was given. */
+/** The newest `put` or `get` that a client was given, if its key is in this Region. */
 export interface Request {
   readonly client: NodeId;
   readonly type: 'put' | 'get';
@@ -70,16 +71,21 @@ export interface MajorityFacts {
 export const shows = ({ parts }: Pick<MajorityFacts, 'parts'>, part: MajorityPart): boolean =>
   parts.includes(part);
 
-function requestOf(world: World, op: number | null, isFresh: boolean): Request | null {
+function requestOf(
+  world: World,
+  region: RegionId,
+  op: number | null,
+  isFresh: boolean,
+): Request | null {
   const found = op === null ? null : operation(world, op);
   if (found === null) return null;
   const { request, client, outcome } = found;
   if (request.type !== 'put' && request.type !== 'get') return null;
   const { kind } = operationStatus(found);
+  if (kind === 'abandoned' || regionAt(mapRegions(world), request.key) !== region) return null;
   const status = kind === 'ok' || kind === 'failed' || kind === 'unknown' ? kind : 'open';
   const read = outcome?.status === 'ok' && outcome.result.type === 'get' ? outcome.result : null;
   const value = request.type === 'put' ? request.value : (read?.value ?? null);
-  if (kind === 'abandoned') return null;
   return { client, type: request.type, key: request.key, value, status, isFresh };
 }
 
@@ -94,7 +100,7 @@ function moveOf({ pd }: World, region: RegionId): MajorityFacts['move'] {
   return from === null && to === null ? null : { from, to };
 }
 
-function commandsIn({ world, records }: FigureRun) {
+function commandsIn({ world, records }: FigureRun, region: RegionId) {
   const given = records.flatMap(({ event }) => (event.type === 'command/given' ? [event] : []));
   const wishIn = ({ command }: (typeof given)[number]): number[] =>
     command.type === 'config-set' && command.name === 'replication.max-replicas'
@@ -103,7 +109,7 @@ function commandsIn({ world, records }: FigureRun) {
   const asked = given.findLast(({ op }) => op !== null);
   const done = given.findLast(({ op }) => op === null);
   return {
-    request: requestOf(world, asked?.op ?? null, asked === given.at(-1)),
+    request: requestOf(world, region, asked?.op ?? null, asked === given.at(-1)),
     wishes: given.flatMap(wishIn).slice(-2),
     isWishLast: done !== undefined && wishIn(done).length > 0,
   };
@@ -132,7 +138,7 @@ export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
   const committed = lastPut(world, region, true);
   const key = lastPut(world, region, false)?.key ?? null;
   const count = mapped === undefined ? null : countOf(world, mapped);
-  const { request, wishes, isWishLast } = commandsIn(run);
+  const { request, wishes, isWishLast } = commandsIn(run, region);
   const isUnmet = wishes.some((wish) => wish !== count?.voters.length);
   return {
     parts,

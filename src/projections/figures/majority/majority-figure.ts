@@ -18,6 +18,7 @@ const PARTS: Readonly<Record<MajorityPart, () => string>> = {
   zones: () => t('each store’s zone label'),
   delays: () => t('each store’s delay from the leader, and how long the last write took'),
   peers: () => t('the peer id of each replica'),
+  tombstones: () => t('which stores have deleted a replica'),
   pd: () => t('which replica PD moves, and which stores it misses'),
   region: () => t('the Region’s name, even if it is the only one'),
   'at-risk': () => t('the Region that is closest to losing its majority'),

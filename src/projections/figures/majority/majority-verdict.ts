@@ -12,17 +12,21 @@ const judged = (state: string, judgment: string, hue: Hue): Verdict => ({
   hues: [hue],
 });
 
-function upSentence({ working, voters, isTorn }: Count, write: Request | null): string {
-  const values = {
-    count: working,
-    working: working === 0 ? t('None') : capital(counted(working)),
-    all: counted(voters.length),
-    isTorn,
-  };
-  const up = t(
-    '{working} of {all} {count, plural, =0 {is} one {is} other {are}} {isTorn, select, true {up and in touch} other {up}}',
-    values,
+function upClause({ working, voters, isTorn }: Count): string {
+  const all = counted(voters.length);
+  if (working === voters.length)
+    return t(
+      '{working, plural, one {The only replica is up} =2 {Both are up} other {All {all} are up}}',
+      { working, all },
+    );
+  return t(
+    '{count, plural, =0 {None of {all} is} one {One of {all} is} other {{working} of {all} are}} {isTorn, select, true {up and connected} other {up}}',
+    { count: working, working: capital(counted(working)), all, isTorn },
   );
+}
+
+function upSentence(count: Count, write: Request | null): string {
+  const up = upClause(count);
   if (write === null) return t('{up}.', { up });
   return t(
     '{up}, and {status, select, ok {{client} wrote {key} = {value}} other {{client}’s write is not confirmed}}.',
@@ -41,7 +45,7 @@ function marginVerdict(count: Count, write: Request | null): Verdict {
   const up = upSentence(count, write);
   const isWhole = working === voters.length;
   if (sets.length > 1) {
-    const both = t('A write needs a majority of the old voters and of the new.');
+    const both = t('A write needs both majorities.');
     return judged(up, both, spare < 0 ? 'fa' : 'lo');
   }
   if (spare < 0)

@@ -15,10 +15,10 @@ export interface Remark {
 }
 
 /** Early lessons have not met the pre-vote, so a store that asks for any kind of vote is a candidate here. */
-export function statusWord({ standing }: StoreCard): string {
+export function statusWord(facts: MajorityFacts, { standing }: StoreCard): string {
   if (standing === 'destroyed') return t('lost');
-  if (standing === 'vacant') return t('no replica');
-  if (standing === 'tombstone') return t('tombstone');
+  if (standing === 'tombstone' && shows(facts, 'tombstones')) return t('tombstone');
+  if (standing === 'tombstone' || standing === 'vacant') return t('no replica');
   return standingWord(standing === 'pre-candidate' ? 'candidate' : standing);
 }
 
@@ -33,7 +33,7 @@ export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
   if (cannotReach !== null && facts.leaders.length === 1)
     return { text: t('no link to {leader}', { leader: nodeName(cannotReach) }), hue: 'fa' };
   const hasMissed = shows(facts, 'values') && copy?.state === 'missed';
-  return hasMissed ? { text: t('missed the write'), hue: 'cloth' } : null;
+  return hasMissed ? { text: t('lacks the write'), hue: 'cloth' } : null;
 }
 
 /** Where a store is, in one line for each part that asks. An empty line keeps the cards alike. */
@@ -93,7 +93,7 @@ export const stackSizes = ({ stores }: MajorityFacts): number[] =>
 function cardSentence(facts: MajorityFacts, card: StoreCard): string {
   const value = shows(facts, 'values') ? (card.copy?.value ?? null) : null;
   const details = [
-    statusWord(card),
+    statusWord(facts, card),
     ...placeLines(facts, card),
     shows(facts, 'peers') && card.peer !== null ? t('peer {peer}', { peer: card.peer }) : '',
     value === null

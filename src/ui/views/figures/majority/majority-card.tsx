@@ -71,8 +71,8 @@ function ValueTile({ facts, card, rows, isMarked }: CardProps) {
 }
 
 /** Words that do not fit are left out, since the card's look and the text form say the same. */
-function Status({ card, box, rows, nameSize }: CardProps & { nameSize: number }) {
-  const status = statusWord(card);
+function Status({ facts, card, box, rows, nameSize }: CardProps & { nameSize: number }) {
+  const status = statusWord(facts, card);
   const isBeside = rows.status === null;
   const x = rows.pad + (isBeside ? textWidth(nodeName(card.store), nameSize, true) + 7 : 0);
   const room = (isBeside ? rows.button.x - rows.button.radius : box.width) - x - 1;

@@ -116,7 +116,10 @@ function layoutAt(room: Size, contents: Contents, narrow: boolean, zoom: number)
   const stacks = contents.hasStacks
     ? Math.max(least, Math.min(most, room.height - own - space))
     : 0;
-  const needed = Math.ceil(own + (contents.hasStacks ? space + stacks : 0));
+  const apart = contents.hasStacks
+    ? Math.max(space, Math.min(2.5 * space, room.height - own - stacks))
+    : 0;
+  const needed = Math.ceil(own + apart + stacks);
   const top = Math.max(0, (room.height - needed) / 2) + 2;
   const y = top + head + band + margin;
   return {
@@ -134,7 +137,7 @@ function layoutAt(room: Size, contents: Contents, narrow: boolean, zoom: number)
       width: span,
       height: remark,
     })),
-    stacks: { x: 0, y: top + own + space - 2, width: room.width, height: stacks },
+    stacks: { x: 0, y: top + own + apart - 2, width: room.width, height: stacks },
   };
 }
 

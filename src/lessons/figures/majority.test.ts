@@ -1,0 +1,97 @@
+// The figure Majority shows the numbers of its lessons, and tells the truth when a rule is off or nothing exists.
+
+import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import type { MajorityFacts } from '../../projections/figures/majority/majority-facts.ts';
+import { MAJORITY } from '../../projections/figures/majority/majority-figure.ts';
+import { outlinesOf } from '../../projections/figures/majority/majority-outlines.ts';
+import { newWorld } from '../../projections/state/world.ts';
+import type { SceneSource } from '../../scenes/scene-format.ts';
+import { atEachStep, playTry, sceneOf } from '../../testing/harness/figure-runs.ts';
+import { fourStores } from '../scenes/four-stores.ts';
+import { twoStores } from '../scenes/two-stores.ts';
+
+const ASK = { region: 1, show: [], highlight: [] };
+
+const verdictOf = (facts: MajorityFacts): string =>
+  MAJORITY.verdict(facts)
+    .parts.map(({ text }) => text)
+    .join('');
+
+async function stepsOf(source: SceneSource): Promise<(step: string) => MajorityFacts> {
+  const found = new Map<string, MajorityFacts>();
+  await atEachStep(sceneOf(source), 'majority', ({ where, run, ask }) => {
+    found.set(where, MAJORITY.facts(run, ask));
+  });
+  return (step) => must(found.get(`${source.id}/${step}`), step);
+}
+
+test('of four stores, two are in both majorities, and one more failure stops all writes', async () => {
+  const at = await stepsOf(fourStores);
+  const overlap = at('overlap');
+  expect(outlinesOf(overlap).map(({ label, stores }) => [label, stores.join(' ')])).toEqual([
+    ['These three saved ann = 70', 's1 s2 s3'],
+    ['These three elected S2', 's2 s3 s4'],
+  ]);
+  expect(overlap.both).toEqual(['s2', 's3']);
+  expect(overlap.cards.map(({ copy }) => copy?.value)).toEqual(['70', '70', '70', '90']);
+  expect(['three', 'half', 'overlap', 'fifth'].map((step) => verdictOf(at(step)))).toEqual([
+    'All three are up, and c1 wrote ann = 100. One may fail.',
+    'Two of four are up, and c1’s write is not confirmed. A majority is three.',
+    'Three of four are up. One more failure stops all writes.',
+    'All five are up. Two may fail.',
+  ]);
+  expect(MAJORITY.text(overlap, false).join(' ')).toMatch(/in both groups.*4 replicas survive 1/);
+  expect(MAJORITY.text(overlap, true).join(' ')).not.toMatch(/surviv/);
+});
+
+test('without a majority the members stay as they are, also after it has returned', async () => {
+  const scene = sceneOf(twoStores);
+  const blocked = [
+    { name: '$s2', value: 'kill' },
+    { name: '$s3', value: 'kill' },
+    { name: '$replicas', value: 1 },
+  ];
+  const after = async (moves: typeof blocked): Promise<string> => {
+    const { tried } = await playTry(scene, scene.script.length - 1, moves);
+    return verdictOf(MAJORITY.facts(tried.run, ASK));
+  };
+  expect(await after(blocked)).toBe(
+    'One of three is up. Changing the members needs a majority too.',
+  );
+  expect(await after([...blocked, { name: '$s2', value: 'restart' }])).toMatch(
+    /^Two of three are up, and c1 wrote ann = \d+\. One more/,
+  );
+});
+
+test('a leader that commits alone makes two groups that do not overlap', async () => {
+  const at = await stepsOf({
+    format: 'loom/1',
+    id: 'alone',
+    title: 'Alone',
+    seed: 1,
+    cluster: { stores: 3 },
+    picture: 'majority',
+    steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+    script: [
+      { id: 'led', do: ['put ann 1'], until: 'op(1).ok && quiet()', say: 'Led.' },
+      {
+        id: 'saved',
+        do: ['mutate  on', 'cut s1 s2', 'cut s1 s3', 'put ann 2'],
+        until: 'op(2).ok',
+        say: 'Saved.',
+      },
+      { id: 'lost', do: ['kill s1'], until: "leader('r1') != null", say: 'Lost.' },
+    ],
+  });
+  expect(at('lost').saved?.stores).toEqual(['s1']);
+  expect(verdictOf(at('lost'))).toBe(
+    'No store is in both groups. The new leader can lack the write.',
+  );
+});
+
+test('an empty cluster has no cards and no majority to speak of', () => {
+  const facts = MAJORITY.facts({ world: newWorld(), records: [], now: 0 }, ASK);
+  expect([facts.cards, MAJORITY.text(facts, false)]).toEqual([[], []]);
+  expect(verdictOf(facts)).toBe('No store has a replica yet.');
+});
