@@ -19,15 +19,21 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 /** What the journal alone says about one Region. */
 function oracle(journal: readonly JournalRecord[], region: number) {
   const down = new Set<string>();
+  const lost = new Set<string>();
   const lists = new Map<string, Region>();
-  let [isCut, leader, newestOp, isConfirmed] = [false, '', 0, false];
+  let isCut = false;
+  let leader = '';
+  let newestOp = 0;
+  let isConfirmed = false;
   for (const { id, event } of journal) {
+    if (event.type === 'node/destroyed') lost.add(event.node);
     if (event.type === 'node/killed' || event.type === 'node/destroyed') down.add(event.node);
     else if (event.type === 'node/booted') down.delete(event.node);
     else if (event.type === 'command/given') {
       if (['cut', 'isolate', 'partition'].includes(event.command.type)) isCut = true;
       if (event.command.type === 'heal') isCut = false;
-      if (event.op !== null) [newestOp, isConfirmed] = [event.op, false];
+      newestOp = event.op ?? newestOp;
+      isConfirmed &&= event.op === null;
     } else if (event.type === 'client/op-ended' && event.op === newestOp)
       isConfirmed = event.outcome.status === 'ok';
     else if (event.type === 'raftstore/peer-started' && event.region.id === region)
@@ -37,8 +43,10 @@ function oracle(journal: readonly JournalRecord[], region: number) {
     else if (event.type === 'raftstore/snapshot-installed') lists.set(id.node, event.to);
     else if (event.type === 'raft/became-leader') leader = id.node;
   }
-  const [newest] = [lists.get(leader) ?? [], ...lists.values()]
-    .flat()
+  const [newest] = [...lists]
+    .filter(([store]) => !lost.has(store))
+    .toSorted(([a], [b]) => Number(b === leader) - Number(a === leader))
+    .map(([, list]) => list)
     .toSorted((a, b) => b.epoch.confVer - a.epoch.confVer);
   const peers = newest?.peers.filter(({ role }) => role !== 'Learner') ?? [];
   const voters = peers.map(({ storeId }) => `s${storeId}`).toSorted();

@@ -77,7 +77,7 @@ test('a leader that commits alone makes two groups that do not overlap', async (
       { id: 'led', do: ['put ann 1'], until: 'op(1).ok && quiet()', say: 'Led.' },
       {
         id: 'saved',
-        do: ['mutate  on', 'cut s1 s2', 'cut s1 s3', 'put ann 2'],
+        do: ['mutate raft/commit-quorum on', 'cut s1 s2', 'cut s1 s3', 'put ann 2'],
         until: 'op(2).ok',
         say: 'Saved.',
       },

@@ -11,7 +11,7 @@ import { lastIndexOf } from '../../raft/entry.ts';
 import { standingOf, type Standing } from '../../raft/replica-status.ts';
 import { hasEntry } from '../../raft/writes.ts';
 import type { Replica } from '../../state/raft.ts';
-import { linkKey, type StableWorld, type World } from '../../state/world.ts';
+import { linkKey, type StableWorld } from '../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 import type { Put } from './majority-groups.ts';
 

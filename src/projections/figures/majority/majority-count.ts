@@ -1,6 +1,5 @@
 // The arithmetic of a Region's voters: how many work, how many more may fail, and who disagrees about the list.
 
-import { group, least } from 'd3';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { canDecide, leaderOf, membersIn, replicasOf } from '../../cluster/questions.ts';
 import { storeOfPeer } from '../../cluster/region.ts';
@@ -60,13 +59,16 @@ export function countOf(world: StableWorld, newest: MappedRegion): Count {
   };
 }
 
-/** It has the fewest voters to spare. Among equals, it is the first that depends on one zone. */
-export const regionAtRisk = untilChange((world): { readonly region: MappedRegion | undefined } => ({
-  region: least(mapRegions(world), (region: MappedRegion) => {
-    const { spare, weakZone } = countOf(world, region);
-    return spare - (weakZone === null ? 0 : 0.5);
-  }),
-}));
+/** The first has the fewest voters to spare. Among equals, those that depend on one zone come first. */
+export const regionsByRisk = untilChange((world): MappedRegion[] =>
+  mapRegions(world)
+    .map((region) => {
+      const { spare, weakZone } = countOf(world, region);
+      return { region, spare, isWeak: weakZone !== null };
+    })
+    .toSorted((a, b) => a.spare - b.spare || Number(b.isWeak) - Number(a.isWeak))
+    .map(({ region }) => region),
+);
 
 export interface MemberList {
   readonly voters: readonly NodeId[];
@@ -85,8 +87,10 @@ export function listsOf(world: World, region: RegionId): MemberList[] {
     )
     .filter(({ voters }) => voters.length > 0)
     .toSorted((a, b) => b.age - a.age);
-  return [...group(known, ({ voters }) => voters.join()).values()].map((same) => ({
-    voters: same[0]?.voters ?? [],
-    holders: same.map(({ store }) => store).toSorted(),
-  }));
+  const lists = new Map<string, MemberList>();
+  for (const { store, voters } of known) {
+    const holders = [...(lists.get(voters.join())?.holders ?? []), store].toSorted();
+    lists.set(voters.join(), { voters, holders });
+  }
+  return [...lists.values()];
 }

@@ -10,7 +10,7 @@ import type { World } from '../../state/world.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
 import { cardsOf, type StoreCard } from './majority-cards.ts';
-import { countOf, listsOf, regionAtRisk, type Count, type MemberList } from './majority-count.ts';
+import { countOf, listsOf, regionsByRisk, type Count, type MemberList } from './majority-count.ts';
 import { electedOf, lastPut, savedOf, type Elected, type Saved } from './majority-groups.ts';
 
 export type MajorityPart =
@@ -132,7 +132,7 @@ export function majorityFacts(run: FigureRun, ask: FigureAsk): MajorityFacts {
   const parts = ask.show.length === 0 ? USUAL_PARTS : ask.show;
   const regions = mapRegions(world);
   const mapped = shows({ parts }, 'at-risk')
-    ? regionAtRisk(world).region
+    ? regionsByRisk(world)[0]
     : (regions.find(({ id }) => id === ask.region) ?? regions[0]);
   const region = mapped?.id ?? ask.region;
   const committed = lastPut(world, region, true);

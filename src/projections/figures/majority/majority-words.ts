@@ -62,7 +62,8 @@ export function requestRemark({ type, status, ...request }: Request): Remark {
 
 export function moveRemark({ move }: MajorityFacts): Remark {
   if (move === null) return { text: t('Moves no replica'), hue: 'cloth' };
-  const [from, to] = [nodeName(move.from ?? ''), nodeName(move.to ?? '')];
+  const from = nodeName(move.from ?? '');
+  const to = nodeName(move.to ?? '');
   if (move.from === null) return { text: t('Adds a replica on {to}', { to }), hue: 're' };
   if (move.to === null) return { text: t('Removes the replica on {from}', { from }), hue: 're' };
   return { text: t('Moves a replica from {from} to {to}', { from, to }), hue: 're' };

@@ -69,7 +69,8 @@ function GroupOutline(props: Placed & { outline: Outline; isLower: boolean }) {
 function Bracket({ facts, room, layout, narrow }: Placed) {
   const { cards, margin, bracket, rows } = layout;
   const runs = runsOf(cards, placesOf(facts, overlapOf(facts) ?? []));
-  const [from, to] = [runs[0]?.[0], runs.at(-1)?.[1]];
+  const from = runs[0]?.[0];
+  const to = runs.at(-1)?.[1];
   if (from === undefined || to === undefined) return null;
   const words = t('In both, so the write survives');
   const size = narrow ? 13 : 18;

@@ -55,7 +55,8 @@ const WIDE_CARD = 186;
 const SLIM_CARD = 72;
 
 function rowsOf(width: number, contents: Contents, narrow: boolean, zoom: number): CardRows {
-  const [isWide, isSlim] = [width >= WIDE_CARD, width < SLIM_CARD];
+  const isWide = width >= WIDE_CARD;
+  const isSlim = width < SLIM_CARD;
   const pad = isSlim ? 3 : narrow || width < 130 ? 6 : 14;
   const type = leastType(narrow) + (zoom > 1 && width > 150 ? 2 : 0);
   const line = type + 3;
@@ -194,11 +195,13 @@ export function outlineShape(layout: MajorityLayout, ask: OutlineAsk) {
   // The lower outline is a little tighter, so that the two never share an edge.
   const side = isLower ? margin * 0.55 : margin;
   const teeth = runsOf(cards, inside).map(([from, to]) => [from - side, to + side] as const);
-  const [first, last] = [teeth[0]?.[0] ?? 0, teeth.at(-1)?.[1] ?? 0];
+  const first = teeth[0]?.[0] ?? 0;
+  const last = teeth.at(-1)?.[1] ?? 0;
   const inset = Math.max(8, margin);
   const length = Math.min(within - 4, Math.max(last - first, labelWidth + 2 * inset));
   const from = Math.max(2, Math.min(isLower ? last - length : first, within - 2 - length));
-  const [left, right] = [Math.min(from, first), Math.max(from + length, last)];
+  const left = Math.min(from, first);
+  const right = Math.max(from + length, last);
   const [outer, inner, tip] = isLower
     ? [bottom + margin + bracket + band, bottom + margin + 4, top - side]
     : [top - margin - band, top - margin - 2, bottom + margin];
