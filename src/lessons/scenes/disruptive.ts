@@ -21,6 +21,7 @@ export const disruptive = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $term: "region('r1').term" },
       expect: ["$leader != 's3'"],
+      show: ['store-terms', 'client', 'no-ballots'],
       highlight: ['mark:terms'],
       title: 'All three stores share one term.',
       say: '{{$leader}} is the leader in [term {{$term}}](mark:terms). For this lesson we have switched off one of TiKV’s safeguards. So a store whose timer runs out raises its term at once.',
@@ -44,7 +45,7 @@ export const disruptive = defineScene({
       expect: ["leader('r1') == $leader", 'op(1).ok'],
       highlight: ['mark:terms'],
       title: 'S3’s term runs away.',
-      say: 'S3 tries again and again, and is in [term {{$high}}](mark:terms) by now. The others notice nothing, and ann is written without it.',
+      say: 'Each failed attempt adds one, and S3 is in [term {{$high}}](mark:terms) by now. The others notice nothing, and ann is written without it.',
     },
     {
       id: 'healed',

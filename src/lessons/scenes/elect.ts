@@ -16,11 +16,12 @@ export const elect = defineScene({
   script: [
     {
       id: 'nobody-leads',
+      bind: { $old: "peer('s1').term" },
       expect: ["leader('r1') == null"],
-      picture: 'cards',
+      show: ['plain', 'only-stores'],
       highlight: ['store:s1', 'store:s2', 'store:s3'],
       title: 'Three computers need one leader.',
-      say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) are computers, called stores. Each will keep a copy of the same data. To keep the copies alike, one store must decide the order of all changes. There is no leader yet.',
+      say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) are computers, called stores. Each keeps a copy of the same data. To keep the copies alike, one store must decide the order of all changes. There is no leader yet.',
     },
     {
       id: 'timers',
@@ -28,12 +29,12 @@ export const elect = defineScene({
       expect: ["stores().every(s => peer(s.id).role == 'follower')"],
       highlight: ['mark:timers'],
       title: 'Each store sets a timer.',
-      say: 'Each store sets [a timer](mark:timers) to a random length, and waits to hear from a leader. None will call, because there is none.',
+      say: 'It waits to hear from a leader until [its timer](mark:timers) runs out. The lengths are random, so they differ.',
     },
     {
       id: 'silence',
       ask: {
-        question: 'S1’s timer runs out first. Is S1 the leader then?',
+        question: 'S1’s timer will run out first. Does that make S1 the leader?',
         options: [
           {
             id: 'at-once',
@@ -48,7 +49,6 @@ export const elect = defineScene({
       until: "stores().some(s => peer(s.id).role == 'pre-candidate')",
       bind: {
         $first: "stores().find(s => peer(s.id).role == 'pre-candidate').id",
-        $old: "peer('s1').term",
       },
       expect: ["leader('r1') == null", "$first == 's1'"],
       highlight: ['mark:first'],
@@ -79,7 +79,7 @@ export const elect = defineScene({
       expect: ["messages().filter(m => m.kind == 'vote').length == 2"],
       highlight: ['mark:requests'],
       title: '{{$first}} asks the other two.',
-      say: '{{$first}} has sent [a request](mark:requests) to S2 and to S3. Neither has voted in term {{$term}} yet.',
+      say: '[Its requests](mark:requests) are on their way. S2 and S3 still have their votes for term {{$term}}.',
     },
     {
       id: 'leads',
@@ -112,7 +112,7 @@ export const elect = defineScene({
         ],
         do: [
           'set-timer s1 {{$s1}}ms s2 {{$s2}}ms s3 {{$s3}}ms',
-          "wait until {region('r1').term > 5} within 3s",
+          "wait until {region('r1').term > $old} within 3s",
           "wait until {leader('r1') != null} within 200ms",
         ],
       },
@@ -124,7 +124,7 @@ export const elect = defineScene({
         'stores().every(s => peer(s.id).leader == $first)',
         "count('raft/became-candidate') == 1",
       ],
-      show: ['plain', 'heartbeats'],
+      show: ['plain', 'heartbeats', 'no-ballots'],
       highlight: ['mark:heartbeats'],
       title: 'Heartbeats keep the peace.',
       say: '{{$first}} now sends a steady stream of short messages, called [heartbeats](mark:heartbeats). Each one restarts a timer before it can run out. So S2 and S3 remain followers, and nobody calls another election.',

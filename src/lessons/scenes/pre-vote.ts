@@ -21,6 +21,7 @@ export const preVote = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $term: "region('r1').term" },
       expect: ["$leader != 's3'"],
+      show: ['store-terms', 'client', 'no-ballots'],
       highlight: ['mark:terms'],
       title: 'Ask first, then raise the term.',
       say: '{{$leader}} is the leader in [term {{$term}}](mark:terms). TiKV has a safeguard called PreVote: before a store raises its term, it asks the others whether it could win. That trial is a pre-vote.',

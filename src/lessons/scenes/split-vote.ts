@@ -46,7 +46,7 @@ export const splitVote = defineScene({
       expect: ["count('raft/voted', e => e.granted && e.term == $term) == 0"],
       highlight: ['mark:refusals'],
       title: 'Every answer is no.',
-      say: 'The requests arrive, and [each is refused](mark:refusals). No store can take its vote back.',
+      say: 'Each request that arrives [is refused](mark:refusals), because no store can take its vote back.',
     },
     {
       id: 'no-winner',
@@ -61,7 +61,7 @@ export const splitVote = defineScene({
           },
           {
             id: 's3',
-            text: 'S3, which has the highest number',
+            text: 'S3, the highest number',
             why: 'Only votes count, not store numbers. With one vote each, nobody reaches [a majority](mark:majority) in this term.',
           },
         ],
@@ -83,8 +83,8 @@ export const splitVote = defineScene({
       until: '400ms',
       expect: ['stores().every(s => peer(s.id).term == $term)'],
       highlight: ['term:{{$term}}'],
-      title: 'They wait, and try again.',
-      say: '[Term {{$term}}](term:{{$term}}) is spent, so the stores wait and try again. In the next term, each could vote for itself once more.',
+      title: 'The stores start over.',
+      say: '[Term {{$term}}](term:{{$term}}) is spent, so they wait. In the next term, each could vote for itself once more.',
     },
     {
       id: 'elected',
@@ -94,7 +94,7 @@ export const splitVote = defineScene({
           { id: 'chance', text: 'Chance' },
           {
             id: 'never',
-            text: 'Nothing: a person has to step in',
+            text: 'A person has to step in',
             why: 'Each store draws a new random timeout. Sooner or later [one is clearly first](mark:first), and the others still have their votes to give.',
           },
         ],

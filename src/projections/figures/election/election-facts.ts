@@ -112,7 +112,8 @@ function episodeOf(all: readonly Round[], spans: Map<NodeId, Span[]>, cuts: read
     const former = led < 0 || stopped === undefined ? null : { store, until: stopped.from };
     const cut = cuts.find(({ from }) => won !== undefined && from >= won.to);
     const troubles = [former?.until, cut?.from].filter((at) => at !== undefined);
-    return { rounds: all.slice(won === undefined ? 0 : all.indexOf(won) + 1), former, troubles };
+    const rounds = all.slice(won === undefined ? 0 : all.indexOf(won) + 1);
+    return { rounds, former, troubles, since: won?.to ?? 0 };
   };
   const elections = all.filter(isElection);
   const since = aftermath(elections.at(-1));
@@ -142,7 +143,7 @@ export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
     ...troubles.map((at) => at - LEAD_IN),
     ...rounds.map((round) => round.from - LEAD_IN),
   ];
-  const from = Math.max(0, starts.length === 0 ? now - TAIL : Math.min(...starts));
+  const from = Math.max(episode.since, starts.length === 0 ? now - TAIL : Math.min(...starts));
   const changes = [...rounds.map((round) => round.to), ...troubles, from];
   const heals = cuts.map((cut) => cut.to ?? from);
   const to = Math.min(now, Math.max(...changes, ...heals) + TAIL);
@@ -160,7 +161,7 @@ export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
     })),
     cuts: cuts.filter((cut) => cut.from <= to && (cut.to ?? now) >= from),
     rounds,
-    opened: openedOf(rounds, show.includes('plain')),
+    opened: show.includes('no-ballots') ? [] : openedOf(rounds, show.includes('plain')),
     firsts: timersOf(rounds.at(-1), spans),
     leaders,
     former: episode.former,

@@ -10,6 +10,8 @@ export const ELECTION: Figure<ElectionFacts> = {
   parts: {
     plain: () => t('Leaves out pre-votes that succeed, and does not name those that fail'),
     'no-terms': () => t('Leaves the term out of each round’s title'),
+    'no-ballots': () => t('Leaves out the stacks of ballots'),
+    'only-stores': () => t('Only the stores, for a step that has not introduced timers'),
     'store-terms': () => t('The term that each store is in'),
     heartbeats: () => t('The leader’s messages, which reset the timers'),
     client: () => t('A lane for the first client’s requests'),
@@ -18,7 +20,7 @@ export const ELECTION: Figure<ElectionFacts> = {
     timers: { hue: 'cloth', about: () => t('The timers that are running') },
     first: { hue: 'el', about: () => t('The timer that ran out and began the newest round') },
     ballots: { hue: 'el', about: () => t('The votes counted in the newest round') },
-    requests: { hue: 'cloth', about: () => t('The voters that have not answered') },
+    requests: { hue: 'cloth', about: () => t('The requests for votes that are on their way') },
     refusals: { hue: 'fa', about: () => t('The votes that were refused') },
     majority: { hue: 'el', about: () => t('The line that a stack must reach') },
     leader: { hue: 'ink', about: () => t('The leader’s card') },

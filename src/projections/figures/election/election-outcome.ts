@@ -7,7 +7,7 @@ import { countOf, isOpen, winnersOf, type Candidacy, type Round } from './vote-r
 export type Outcome =
   | { readonly kind: 'empty' | 'no-majority' | 'waiting' | 'tied' }
   | { readonly kind: 'rivals' | 'asking'; readonly stores: readonly NodeId[] }
-  | { readonly kind: 'refused' | 'undisturbed'; readonly store: NodeId }
+  | { readonly kind: 'refused' | 'deposed' | 'undisturbed'; readonly store: NodeId }
   | {
       readonly kind: 'counting' | 'elected';
       readonly store: NodeId;
@@ -34,9 +34,14 @@ const tallyOf = (candidacy: Candidacy) => ({
 const isTie = (round: Round): boolean =>
   !round.isPre && round.candidacies.length > 1 && winnersOf(round).length === 0;
 
-function withoutLeader({ rounds, hasMajority }: ElectionFacts): Outcome {
+function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): Outcome {
   if (!hasMajority) return { kind: 'no-majority' };
   const round = rounds.at(-1);
+  const isStillUp = stores.some(
+    ({ store, standing }) => store === former?.store && standing === 'follower',
+  );
+  if (former !== null && isStillUp && former.until > (round?.from ?? 0))
+    return { kind: 'deposed', store: former.store };
   const [first, second] = round?.candidacies ?? [];
   if (round === undefined || first === undefined) return { kind: 'waiting' };
   if (isOpen(round)) {

@@ -14,7 +14,14 @@ export const showsMajority = (facts: ElectionFacts, round: Round, isSecret: bool
   facts.highlight.includes('mark:majority') ||
   (!isSecret && (!isOpen(round) || facts.highlight.length === 0));
 
-const ORDER: readonly Vote['state'][] = ['counted', 'on-its-way', 'uncounted', 'refused', 'silent'];
+const ORDER: readonly Vote['state'][] = [
+  'counted',
+  'on-its-way',
+  'uncounted',
+  'refused',
+  'asked',
+  'silent',
+];
 
 /** The ballots of one stack, from the bottom up. A voter's own stack already shows that it voted for itself. */
 export function ballotsOf(facts: ElectionFacts, round: Round, { votes }: Candidacy): Vote[] {
@@ -26,9 +33,8 @@ export function ballotsOf(facts: ElectionFacts, round: Round, { votes }: Candida
       const isRival = round.candidacies.some(({ store }) => store === voter);
       return !isRival || refusal?.kind === 'old-log' || isPointed('mark:refusals');
     }
-    return (
-      state !== 'silent' || isAlone || isPointed('mark:requests') || isPointed('mark:refusals')
-    );
+    const isOpenEnded = state === 'asked' || state === 'silent';
+    return !isOpenEnded || isAlone || isPointed('mark:requests') || isPointed('mark:refusals');
   };
   return votes.filter(isShown).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
 }

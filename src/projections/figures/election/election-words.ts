@@ -49,6 +49,11 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
         }),
         'el',
       );
+    case 'deposed':
+      return said(
+        rich('<strong>{store} has stepped down</strong>, so nobody leads.', { store }),
+        'fa',
+      );
     case 'tied':
       return said(rich('<strong>The vote is split</strong>, so nobody leads.'), 'fa');
     case 'refused':
@@ -95,12 +100,11 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
 }
 
 /** Wordings from the longest to the shortest. The strong part is the result. */
-export function roundTitles(round: Round, facts: ElectionFacts, isSecret: boolean): Part[][] {
+export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
   const { term, candidacies } = round;
   const winners = winnersOf(round);
   const named = winners.length > 0 ? winners : candidacies.map(({ store }) => store).toSorted();
   const names = { stores: nodeNames(named), count: named.length };
-  const isUndecided = isOpen(round) || (isSecret && round === facts.rounds.at(-1));
   const short = rich('{isPre, select, true {Pre-vote} other {Term {term}}}', {
     isPre: round.isPre,
     term,
@@ -114,7 +118,7 @@ export function roundTitles(round: Round, facts: ElectionFacts, isSecret: boolea
     ? t('{stores} could win', { stores: names.stores })
     : t('{stores} {count, plural, one {wins} other {win}}', names);
   const lost = t('{count, plural, one {{stores} loses} other {nobody wins}}', names);
-  const result = isUndecided ? asks : winners.length > 0 ? won : lost;
+  const result = isOpen(round) ? asks : winners.length > 0 ? won : lost;
   if (isUnnamed) return [rich('<strong>{result}</strong>', { result })];
   const long = rich(
     '{isPre, select, true {Pre-vote} other {Term {term}}}: <strong>{result}</strong>',
@@ -162,6 +166,8 @@ export function ballotWords(vote: Vote, round: Round): string[] {
         : [t('{voter}’s, not counted', { voter }), voter];
     case 'refused':
       return [...refusalWords(voter, vote), voter];
+    case 'asked':
+      return [t('request to {voter}', { voter }), t('{voter}?', { voter })];
     case 'silent':
       return [t('{voter}: no answer', { voter }), t('{voter}?', { voter })];
   }
@@ -173,10 +179,9 @@ export const majorityWords = (needed: number): string[] => [
 ];
 
 export function statusWord({ standing, knowsLeader }: Elector, { show }: ElectionFacts): string {
-  if (!show.includes('plain'))
-    return standing === 'pre-candidate' ? t('asking') : standingWord(standing);
   if (standing === 'pre-candidate') return t('asking');
-  return standing === 'follower' && !knowsLeader ? t('waiting') : standingWord(standing);
+  const isIdle = standing === 'follower' && !knowsLeader && show.includes('plain');
+  return isIdle ? t('waiting') : standingWord(standing);
 }
 
 function storeLines(elector: Elector, facts: ElectionFacts, isSecret: boolean): string[] {
@@ -207,7 +212,7 @@ function storeLines(elector: Elector, facts: ElectionFacts, isSecret: boolean): 
 }
 
 function roundLines(round: Round, facts: ElectionFacts, isSecret: boolean): string[] {
-  const [title = []] = roundTitles(round, facts, isSecret);
+  const [title = []] = roundTitles(round, facts);
   const { needed } = round;
   return [
     t('{title}.', { title: title.map(({ text }) => text).join('') }),

@@ -27,8 +27,8 @@ export interface Vote {
   readonly voter: NodeId;
   /** When the voter decided. Null if the request has not reached it. */
   at: Micros | null;
-  /** An `uncounted` vote was given, but it was lost or came after the result. */
-  state: 'counted' | 'on-its-way' | 'uncounted' | 'refused' | 'silent';
+  /** An `uncounted` vote was lost or came after the result. A voter is `asked` while the request travels to it. */
+  state: 'counted' | 'on-its-way' | 'uncounted' | 'refused' | 'asked' | 'silent';
   refusal: Refusal | null;
 }
 
@@ -170,21 +170,33 @@ function receive(
 
 /** A vote that was given is on its way while it is being written to the voter's disk, and while it travels. */
 function markTravelers({ world, region, newest }: Tally, now: Micros): void {
-  for (const { round, candidacy } of [...newest.values()].flat())
-    for (const vote of candidacy.votes) {
-      if (vote.state !== 'uncounted') continue;
-      const replica = world.replicas[vote.voter]?.[region];
-      const isWriting =
-        replica?.term === round.term && (world.nodes[vote.voter]?.hardStateWrite ?? null) !== null;
-      const isFlying = raftFlightsOf(world, region).some(
-        ({ kind, from, to, term }) =>
-          kind === (round.isPre ? 'pre-vote-answer' : 'vote-answer') &&
-          from === vote.voter &&
-          to === candidacy.store &&
-          term === round.term,
+  for (const { round, candidacy } of [...newest.values()].flat()) {
+    const request = round.isPre ? 'pre-vote' : 'vote';
+    const isFlying = (kind: string, from: NodeId, to: NodeId): boolean =>
+      raftFlightsOf(world, region).some(
+        (each) =>
+          each.kind === kind &&
+          each.from === from &&
+          each.to === to &&
+          each.term === round.term &&
+          each.doomed === null,
       );
-      if (isWriting || isFlying || vote.at === now) vote.state = 'on-its-way';
+    for (const vote of candidacy.votes) {
+      const { voter, state } = vote;
+      if (
+        state === 'silent' &&
+        world.nodes[voter]?.status === 'up' &&
+        isFlying(request, candidacy.store, voter)
+      )
+        vote.state = 'asked';
+      if (state !== 'uncounted') continue;
+      const isWriting =
+        world.replicas[voter]?.[region]?.term === round.term &&
+        (world.nodes[voter]?.hardStateWrite ?? null) !== null;
+      if (isWriting || vote.at === now || isFlying(`${request}-answer`, voter, candidacy.store))
+        vote.state = 'on-its-way';
     }
+  }
 }
 
 /** Oldest first. */

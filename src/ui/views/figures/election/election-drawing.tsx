@@ -11,6 +11,7 @@ import { layOutElection, type ElectionLayout } from './election-layout.ts';
 import { layOutOverlay, type Overlay } from './overlay-layout.ts';
 import { RoundBand, RoundPanel } from './round-panel.tsx';
 import { layOutPanels } from './stacks-layout.ts';
+import { StoreRow } from './store-row.tsx';
 
 function StoreTerms({
   facts,
@@ -113,7 +114,7 @@ function OnLanes({ narrow, isMarked, overlay }: ElectionProps & { overlay: Overl
   );
 }
 
-export function ElectionDrawing(props: ElectionProps) {
+function TimersAndBallots(props: ElectionProps) {
   const { facts, room, narrow, isMarked } = props;
   const layout = layOutElection(props);
   const overlay = layOutOverlay(props, layout);
@@ -157,5 +158,13 @@ export function ElectionDrawing(props: ElectionProps) {
         <RoundPanel key={panel.box.x} panel={panel} isMarked={isMarked} />
       ))}
     </Sheet>
+  );
+}
+
+export function ElectionDrawing(props: ElectionProps) {
+  return props.facts.show.includes('only-stores') ? (
+    <StoreRow {...props} />
+  ) : (
+    <TimersAndBallots {...props} />
   );
 }

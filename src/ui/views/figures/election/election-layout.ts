@@ -106,7 +106,7 @@ function endOf({ facts }: ElectionProps, grips: readonly Grip[], deadlines: read
   return axisEnd(facts.from, last + (last - facts.from) * 0.03);
 }
 
-function namedOf(elector: Elector, { facts }: ElectionProps): Named {
+export function namedOf(elector: Elector, { facts }: ElectionProps): Named {
   const { store, standing } = elector;
   const isLeader = standing === 'leader';
   const look = asksForVotes(standing) ? 'candidate' : standing === 'down' ? 'down' : 'plain';

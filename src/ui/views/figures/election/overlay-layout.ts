@@ -1,7 +1,6 @@
 // What lies on the lanes of the figure Election, and where the bars' labels still have room beside it.
 
 import { t } from '../../../../language/translate.ts';
-import { isOpen } from '../../../../projections/figures/election/vote-rounds.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -60,10 +59,9 @@ function requestsOf({ facts }: ElectionProps, layout: ElectionLayout): Overlay['
   const [candidacy, rival] = round?.candidacies ?? [];
   const from = laneOf(layout, candidacy?.store ?? '');
   if (!round || !candidacy || rival || !from || facts.show.includes('heartbeats')) return [];
-  const isCutOff = facts.cuts.some(({ store, to }) => store === from.key && to === null);
-  return candidacy.votes.flatMap(({ voter, at }) => {
+  return candidacy.votes.flatMap(({ voter, at, state }) => {
     const to = laneOf(layout, voter);
-    const isUnheard = at === null && (!isOpen(round) || isCutOff);
+    const isUnheard = at === null && state !== 'asked';
     if (to === undefined || to === from || isUnheard) return [];
     const ends = [x(candidacy.at), x(at ?? Math.min(facts.to, candidacy.at + 40_000))] as const;
     return [{ ...between(from, to, ends), isDashed: at === null }];

@@ -21,6 +21,7 @@ const STATES = {
   'on-its-way': 'on-its-way',
   uncounted: 'on-its-way',
   refused: 'refused',
+  asked: 'missing',
   silent: 'missing',
 } as const;
 
@@ -28,7 +29,7 @@ function StackedBallot({ ballot }: { ballot: PlacedBallot }) {
   const { vote, box, words, mark, isMarked } = ballot;
   const hue = vote.state === 'refused' ? 'fa' : 'el';
   const drawn =
-    isMarked && vote.state !== 'silent' ? (
+    isMarked && vote.state !== 'asked' ? (
       <>
         <Tile {...box} hue={hue} look="solid" />
         {words !== null && (

@@ -11,11 +11,7 @@ import {
   majorityWords,
   roundTitles,
 } from '../../../../projections/figures/election/election-words.ts';
-import {
-  winnersOf,
-  type Round,
-  type Vote,
-} from '../../../../projections/figures/election/vote-rounds.ts';
+import type { Round, Vote } from '../../../../projections/figures/election/vote-rounds.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import { overlaps, type Box, type Point } from '../../../kit/geometry.ts';
 import { textWidth } from '../../../kit/text-width.ts';
@@ -61,7 +57,8 @@ const MARKS: Readonly<Record<Vote['state'], string | null>> = {
   'on-its-way': null,
   uncounted: null,
   refused: 'mark:refusals',
-  silent: 'mark:requests',
+  asked: 'mark:requests',
+  silent: null,
 };
 
 /** The longest wording that fits the box, in the largest type that it allows. */
@@ -152,7 +149,7 @@ function captionOf({ candidacies }: Round, stores: number): string {
 }
 
 export function layOutPanels(props: ElectionProps, layout: ElectionLayout): Panel[] {
-  const { facts, room, narrow, isSecret, isMarked } = props;
+  const { facts, room, narrow, isMarked } = props;
   const { stacks: all, slots, lanesTop, axisY } = layout;
   const small = leastType(narrow);
   const gap = narrow ? 8 : 24;
@@ -192,7 +189,7 @@ export function layOutPanels(props: ElectionProps, layout: ElectionLayout): Pane
       small + 2,
       small,
     ];
-    const title = roundTitles(round, facts, isSecret)
+    const title = roundTitles(round, facts)
       .flatMap((parts) => sizes.map((size) => ({ parts, size })))
       .find(({ parts, size }) => {
         const whole = parts.map((part) => part.text).join('');
@@ -220,10 +217,7 @@ export function layOutPanels(props: ElectionProps, layout: ElectionLayout): Pane
           x: inner.x,
           y: box.y + head / 2 + (narrow ? 0 : 3),
         },
-        stacks:
-          isSecret && winnersOf(round).length > 0
-            ? stacks.map((each) => ({ ...each, hasWon: false }))
-            : stacks,
+        stacks,
         majority: majorityOf(props, round, line, stacks),
       },
     ];
