@@ -4,9 +4,10 @@ test('three stores elect a leader', async ({ scene }) => {
   await scene.open('elect');
   await expect(scene.sentence).toContainText('no leader yet');
   await scene.next();
+  await scene.next();
   await expect(scene.sentence).toContainText('it acts first');
-  await expect(scene.page.getByRole('button', { name: /^S1, pre-candidate/ })).toBeVisible();
+  await expect(scene.verdict).toHaveText('Nobody leads, and S1 is asking.');
   await scene.toTheEnd();
-  await expect(scene.page.getByRole('button', { name: /^S1, leader/ })).toBeVisible();
+  await expect(scene.verdict).toHaveText('S1 leads. It won with 2 of 3 votes.');
   expect(await scene.hash()).toBe(scene.golden.hash);
 });

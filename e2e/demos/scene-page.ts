@@ -15,12 +15,15 @@ export class ScenePage {
   readonly page: Page;
   /** The sentence under the picture. */
   readonly sentence: Locator;
+  /** What the picture says is true now. */
+  readonly verdict: Locator;
   #id = '';
   #shots = 0;
 
   constructor(page: Page) {
     this.page = page;
     this.sentence = page.locator('.lesson-words');
+    this.verdict = page.locator('.picture-verdict');
   }
 
   /** Opens the page at the scene, by its link; it is played up to this step. */

@@ -66,6 +66,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['versions-seek', { read: '70 25 nothing', collect: 'two three four' }],
   ['who-can-win', { enough: 'yes no', elected: 's2 s3 neither', 'caught-up': 'gets-it stays' }],
   ['write-done', { answered: 'two one three', safe: 'no yes' }],
+  ['elect', { 'runs-out': 'not-yet at-once', leads: 'one two' }],
 ];
 
 /** Oldest first; empty if no built-in lesson with this id asks anything. */

@@ -101,7 +101,7 @@ export const disruptive = defineScene({
       within: '15s',
       expect: ['op(2).ok'],
       highlight: ['mark:request'],
-      title: 'The client waited for nothing.',
+      title: 'A needless election made the client wait.',
       say: 'No data was in danger, but [c1’s write](mark:request) had to wait for a leader. The safeguard that prevents this is called PreVote, and it has a lesson of its own.',
       try: {
         say: 'Drag the moment at which S3 returns. How long can it be away without harm?',

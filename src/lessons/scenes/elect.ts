@@ -32,7 +32,7 @@ export const elect = defineScene({
       say: 'It waits to hear from a leader until [its timer](mark:timers) runs out. The lengths are random, so they differ.',
     },
     {
-      id: 'silence',
+      id: 'runs-out',
       ask: {
         question: 'S1’s timer will run out first. Does that make S1 the leader?',
         options: [
@@ -68,7 +68,7 @@ export const elect = defineScene({
       id: 'five',
       bind: { $index: "peer('s2').lastIndex" },
       expect: ["peer('s2').term == $old", '$index == $old'],
-      show: ['plain', 'store-terms'],
+      show: ['plain', 'store-terms', 'no-ballots'],
       highlight: ['mark:terms'],
       title: 'Why {{$term}}? Counting starts at {{$old}}.',
       say: 'TiKV starts [the terms](mark:terms) at {{$old}}, and likewise its log, the numbered list of changes. A store that joins later starts at 0. So it is always behind, and is sent a full copy of the data.',
@@ -101,7 +101,7 @@ export const elect = defineScene({
       expect: ["leader('r1') == $first", "region('r1').term == $term", "leaders('r1').length == 1"],
       highlight: ['mark:majority', 'mark:ballots'],
       title: 'One more is enough.',
-      say: '[Two of three votes](mark:majority) are more than half: a majority. Each store votes once, so no rival can get two as well. The winner need not wait for the third.',
+      say: '[Two of three votes](mark:majority) are more than half: a majority. Each store votes once, so no rival can get two as well.',
       try: {
         say: 'Drag the ends of the timers. Can you make S3 the leader?',
         from: 'timers',

@@ -45,7 +45,7 @@ export interface Round {
   /** The term that the winner would lead. */
   readonly term: number;
   readonly from: Micros;
-  /** The instant of the last thing that happened in it. */
+  /** The instant at which it was won, or else of the last thing that happened in it. */
   to: Micros;
   /** Null while the voters change, because two majorities must agree then. */
   readonly needed: number | null;
@@ -111,7 +111,7 @@ function stand(
     .map((voter): Vote => ({ voter, at: null, state: 'silent', refusal: null }));
   const candidacy: Candidacy = { store, at, votes, outcome: 'open' };
   round.candidacies.push(candidacy);
-  round.to = at;
+  if (isOpen(round)) round.to = at;
   const other = newest.get(store)?.filter((each) => each.round.isPre !== isPre) ?? [];
   newest.set(store, [...other, { round, candidacy }]);
 }
@@ -156,7 +156,7 @@ function receive(
   const voter = storeOf(tally, event.from);
   const vote = last?.candidacy.votes.find((each) => each.voter === voter);
   if (last === undefined || vote === undefined || vote.state === 'counted') return;
-  last.round.to = at;
+  if (isOpen(last.round)) last.round.to = at;
   vote.at ??= at;
   if (!event.granted) {
     vote.state = 'refused';

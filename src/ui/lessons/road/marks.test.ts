@@ -25,8 +25,8 @@ const note = (id: string, from: Earned, family: Family = 'scene'): string =>
 
 test.each<[string, Partial<Progress>, string]>([
   ['elect', {}, '3 min'],
-  ['elect', answered('silence'), '3 min'],
-  ['elect', answered('silence', 'leads'), 'Seen'],
+  ['elect', answered('runs-out'), '3 min'],
+  ['elect', answered('runs-out', 'leads'), 'Seen'],
   ['elect', { missed: { elect: 1 } }, '3 min'],
   ['elect', { ...seen('elect'), missed: { elect: 1 } }, 'Seen, one answer missed'],
   ['elect', { ...seen('elect'), missed: { elect: 0 } }, 'Answered correctly'],

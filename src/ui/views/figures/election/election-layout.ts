@@ -1,5 +1,6 @@
 // How the figure Election shares its room among the lanes, the axis and the stacks of ballots.
 
+import { sum } from 'd3';
 import type { Elector } from '../../../../projections/figures/election/election-facts.ts';
 import {
   ballotsOf,
@@ -12,7 +13,7 @@ import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../kit/geometry.ts';
-import type { Held } from '../kit/drawing.ts';
+import { leastType, type Held } from '../kit/drawing.ts';
 import { axisEnd, layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
 import { AXIS } from '../kit/lanes.tsx';
 import type { Named } from '../kit/name-card.tsx';
@@ -153,7 +154,12 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       ...round.candidacies.map((candidacy) => ballotsOf(facts, round, candidacy).length),
     ]),
   );
-  const heights = heightsOf(props, slots, returns.length * returnRow(narrow));
+  // Below a lane go the handle for its store's return, or else the words for its cut.
+  const rowBelow = ({ store }: Elector): number => {
+    if (returns.includes(store)) return returnRow(narrow);
+    return facts.cuts.some((cut) => cut.store === store) ? leastType(narrow) + 2 : 0;
+  };
+  const heights = heightsOf(props, slots, sum(facts.stores, rowBelow));
   const { lane, gap, title, total } = heights;
   const spare = Math.max(0, room.height - 2 - title - total);
   const lanesTop = title + heights.head + spare * 0.35;
@@ -166,7 +172,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
       isMarked: named.refs.some(isMarked),
       height: lane,
       barHeight: Math.max(narrow ? 20 : 26, lane * 0.56),
-      gap: gap + (returns.includes(elector.store) ? returnRow(narrow) : 0),
+      gap: gap + rowBelow(elector),
       bars: storeBars(elector, props),
     };
   });

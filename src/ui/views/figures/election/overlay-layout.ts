@@ -96,9 +96,9 @@ function cutsOf({ facts, narrow }: ElectionProps, layout: ElectionLayout): Overl
     if (lane === undefined) return [];
     const width = Math.max(4, x(to ?? facts.to) - x(from));
     const box = { x: x(from), y: lane.card.y - 2, width, height: lane.height + 4 };
-    const margin = (box.height - (lane.barHeight ?? 0)) / 2;
-    const fits = margin >= size + 1 && textWidth(t('cut off'), size, true) + 16 <= width;
-    return [{ box, label: fits ? { x: box.x + 8, y: box.y + margin / 2 + 1 } : null }];
+    const isHeld = layout.grips.some((grip) => grip.store === store && grip.held.place === 'heal');
+    const fits = !isHeld && textWidth(t('cut off'), size, true) <= width;
+    return [{ box, label: fits ? { x: box.x, y: box.y + box.height + size / 2 + 3 } : null }];
   });
 }
 
