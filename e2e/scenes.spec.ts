@@ -30,8 +30,8 @@ const asFastAsItGoes = (page: Page): Promise<void> =>
 
 const hash = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
 
-async function openElect(page: Page, query = ''): Promise<void> {
-  await page.goto(`/?scene=elect${query}`);
+async function openLesson(page: Page, id: string, step = 1): Promise<void> {
+  await page.goto(`/?scene=${id}&step=${step}`);
   await expect(page.locator('.lesson')).toBeVisible();
 }
 
@@ -64,7 +64,7 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
 });
 
 test('Back is the earlier moment exactly, and a remote turns the pages', async ({ page }) => {
-  await openElect(page, '&step=3');
+  await openLesson(page, 'elect', 3);
   await standing(page, 3);
   await asFastAsItGoes(page);
   const third = await hash(page);
@@ -82,7 +82,7 @@ test('Back is the earlier moment exactly, and a remote turns the pages', async (
 });
 
 test('what is pressed while a step runs is haste, and changes nothing of it', async ({ page }) => {
-  await openElect(page);
+  await openLesson(page, 'split-vote');
   await standing(page, 1);
   await next(page).click();
   const hurry = page.getByRole('button', { name: 'Speed up' });
@@ -94,14 +94,14 @@ test('what is pressed while a step runs is haste, and changes nothing of it', as
   expect(await next(page).boundingBox()).toEqual(place);
   expect(y + height).toBeLessThanOrEqual(place!.y);
   const hurried = await hash(page);
-  await openElect(page, '&step=2');
+  await openLesson(page, 'split-vote', 2);
   await standing(page, 2);
   expect(await hash(page)).toBe(hurried);
 });
 
 test('who touches the cluster is told, and can go back to the step', async ({ page }) => {
-  await openElect(page, '&step=6');
-  await standing(page, 6);
+  await openLesson(page, 'lose-the-leader', 2);
+  await standing(page, 2);
   const before = await hash(page);
   await page.getByRole('button', { name: /^S2, follower/ }).click();
   await page.getByRole('toolbar', { name: 'Actions for S2' }).waitFor();
@@ -112,19 +112,19 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson')).not.toContainText('You are exploring');
-  await standing(page, 6);
+  await standing(page, 2);
   expect(await hash(page)).toBe(before);
 
   // Past the page: noticed at the next step.
   await run(page, 'kill s3');
   await next(page).click();
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
-  await standing(page, 6);
+  await standing(page, 2);
 });
 
 test('in a scene the console opens, time may pass, and no Next is lost', async ({ page }) => {
-  await openElect(page, '&step=3');
-  await standing(page, 3);
+  await openLesson(page, 'split-vote');
+  await standing(page, 1);
   await page.getByRole('button', { name: 'Workbench' }).click();
   await expect(page.locator('.bench')).toBeVisible();
   // A hovered link must not be red like a link that is cut.
@@ -155,13 +155,13 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await expect.poll(() => page.evaluate(() => window.lab.now())).toBeGreaterThan(before);
   await expect(page.locator('.lesson')).not.toContainText('You are exploring');
   await page.keyboard.press('PageDown');
-  await standing(page, 4);
-  const fourth = await hash(page);
+  await standing(page, 2);
+  const second = await hash(page);
   await page.keyboard.press('PageUp');
-  await standing(page, 3);
+  await standing(page, 1);
   await page.keyboard.press('PageDown');
-  await standing(page, 4);
-  expect(await hash(page)).toBe(fourth);
+  await standing(page, 2);
+  expect(await hash(page)).toBe(second);
   // Press Next the moment it appears, after a slow step.
   await page.evaluate(() => window.lab.run('speed 20ms'));
   await next(page).click();
@@ -176,7 +176,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
     const options = { subtree: true, childList: true, characterData: true };
     look.observe(document.querySelector('.lesson') ?? document.body, options);
   });
-  // The sixth step asks first.
+  // The fifth step asks first.
   await expect(page.locator('.lesson-show')).toBeVisible({ timeout: 60_000 });
 });
 
@@ -281,10 +281,10 @@ test('a link to a scene that does not exist says which there are', async ({ page
 });
 
 test('it can be heard, and nothing is too small or too wide', async ({ page }) => {
-  await openElect(page, '&step=7');
+  await openLesson(page, 'elect', 7);
   await standing(page, 7);
   await expect(page.getByRole('region', { name: /^Lesson: / }).getByRole('status')).toContainText(
-    'an empty entry first',
+    'more than half: a majority',
   );
   expect(await axeFindings(page)).toEqual([]);
   expect(await smallTexts(page)).toEqual([]);
@@ -302,7 +302,7 @@ const PLAIN = new Set(
   election ends every flight for from get go gone granted has have held hold id idle in is it its keeps key keys knew last leads led
   lines link links lost memory ms needs new no not nothing now of ok old on once only others own part point put quiet read reads
   refused replace request retry reading rejected requests routes second since still stores takes that the their there this time to too took up
-  voted wait waiting waits was what why will with write writes writing yet you zero`
+  voted wait waiting waits was what why will with write writes writing yet you zero alone each right runs timer way win wins`
     .split(/\s+/)
     .filter((word) => word !== ''),
 );
@@ -318,7 +318,7 @@ test.describe('on a phone', () => {
   test.use(pixel);
 
   test('by touch, without scrolling', async ({ page }) => {
-    await openElect(page);
+    await openLesson(page, 'elect');
     await standing(page, 1);
     await asFastAsItGoes(page);
     for (const answer of await page.locator('.answer, .big-button').all())

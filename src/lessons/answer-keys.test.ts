@@ -14,7 +14,10 @@ import { answerKeysOf, KEY_ROWS } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 
 /** How many rows each release had, and their digest. Add to this list; never change an entry. */
-const RELEASED = [[50, '4e6e181c']] as const;
+const RELEASED = [
+  [50, '4e6e181c'],
+  [51, 'fc4b0d54'],
+] as const;
 
 test('every released revision of a lesson is still there to grade by', () => {
   const digestOfRows = (count: number): string =>

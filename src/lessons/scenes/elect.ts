@@ -29,7 +29,7 @@ export const elect = defineScene({
       expect: ["stores().every(s => peer(s.id).role == 'follower')"],
       highlight: ['mark:timers'],
       title: 'Each store sets a timer.',
-      say: 'It waits to hear from a leader until [its timer](mark:timers) runs out. The lengths are random, so they differ.',
+      say: 'A store waits to hear from a leader until [its timer](mark:timers) runs out. The lengths are random, so they differ.',
     },
     {
       id: 'runs-out',

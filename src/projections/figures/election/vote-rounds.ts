@@ -61,8 +61,8 @@ export const isOpen = (round: Round): boolean =>
 export const countOf = ({ votes }: Candidacy): number =>
   votes.filter(({ state }) => state === 'counted').length;
 
-/** Pre-votes change no term, so only their closeness in time makes them one round. */
-const TOGETHER: Micros = 200_000;
+/** Stores that ask within this time ask together. Nothing else makes pre-votes one round, because they change no term. */
+export const TOGETHER: Micros = 200_000;
 
 interface Tally {
   readonly world: World;

@@ -223,7 +223,9 @@ function Rule({ text }: { text: string }) {
   return (
     <Box className="lesson-rule">
       <Label>The rule</Label>
-      <Terms>{text}</Terms>
+      <span>
+        <Terms>{text}</Terms>
+      </span>
     </Box>
   );
 }

@@ -39,9 +39,7 @@ function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks 
     if (!isMarked('mark:first'))
       return { ...plain, labels: [t('waits {time}', { time }), time], refs };
     const labels =
-      facts.firsts.length > 1
-        ? [t('Ends at {time}', { time }), time]
-        : [t('Ends first'), t('First')];
+      facts.firsts.length > 1 ? [t('waits {time}', { time }), time] : [t('Ends first'), t('First')];
     return { hue: 'el', look: 'solid', labels, refs, isMarked: true };
   }
   if (wait.end === 'ran-out') return { ...plain, labels: [t('waits {time}', { time }), time] };

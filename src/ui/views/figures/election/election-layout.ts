@@ -123,7 +123,8 @@ export function namedOf(elector: Elector, { facts }: ElectionProps): Named {
 function heightsOf(props: ElectionProps, slots: number, extra: number) {
   const { facts, room, narrow } = props;
   const count = Math.max(1, facts.stores.length);
-  const hasStacks = facts.opened.length > 0;
+  // The lanes stay where they are when a drag makes the only round disappear.
+  const hasStacks = facts.opened.length > 0 || props.handles.length > 0;
   const at = (part: number) => {
     const between = (least: number, most: number): number => least + (most - least) * part;
     const lane = narrow ? between(28, hasStacks ? 54 : 70) : between(36, hasStacks ? 72 : 104);
@@ -148,7 +149,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const deadlines = deadlinesOf(props, grips);
   const returns = grips.filter(({ held }) => held.place === 'heal').map(({ store }) => store);
   const slots = Math.max(
-    0,
+    grips.length > 0 ? facts.stores.length : 0,
     ...facts.opened.flatMap((round) => [
       Math.min((round.needed ?? 0) + 1, round.candidacies[0]?.votes.length ?? 0),
       ...round.candidacies.map((candidacy) => ballotsOf(facts, round, candidacy).length),

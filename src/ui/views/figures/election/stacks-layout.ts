@@ -11,8 +11,12 @@ import {
   majorityWords,
   roundTitles,
 } from '../../../../projections/figures/election/election-words.ts';
-import type { Round, Vote } from '../../../../projections/figures/election/vote-rounds.ts';
-import { nodeName } from '../../../../projections/state/format.ts';
+import {
+  TOGETHER,
+  type Round,
+  type Vote,
+} from '../../../../projections/figures/election/vote-rounds.ts';
+import { nodeName, nodeNames } from '../../../../projections/state/format.ts';
 import { overlaps, type Box, type Point } from '../../../kit/geometry.ts';
 import { textWidth } from '../../../kit/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
@@ -142,9 +146,11 @@ function majorityOf(props: ElectionProps, round: Round, line: Box, stacks: reado
   return { line, words: words ?? null };
 }
 
-function captionOf({ candidacies }: Round, stores: number): string {
+function captionOf({ candidacies, from }: Round, stores: number): string {
   const count = candidacies.length;
   if (count === 1) return t('{store} alone', { store: nodeName(candidacies[0]?.store ?? '') });
+  if (candidacies.some(({ at }) => at - from > TOGETHER))
+    return nodeNames(candidacies.map(({ store }) => store).toSorted());
   return count === stores ? t('all at once') : t('{count} at once', { count });
 }
 
