@@ -3,6 +3,7 @@
 
 import { devices, expect, test, type Page } from './support/test.ts';
 import { termsOf } from '../src/projections/wording/terms.ts';
+import { showView } from './support/bench.ts';
 import { frames, openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { backToCluster, openCourse, openDoor } from './support/road.ts';
@@ -127,6 +128,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await standing(page, 1);
   await page.getByRole('button', { name: 'Workbench' }).click();
   await expect(page.locator('.bench')).toBeVisible();
+  await showView(page, 'Ring');
   // A hovered link must not be red like a link that is cut.
   const lane = page.locator('[data-link=s2-s3] .lane-hit');
   const red = await page.evaluate(() => {
