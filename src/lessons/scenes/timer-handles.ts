@@ -1,17 +1,19 @@
 // The handles that the lessons on elections share.
 
-import { range } from 'd3';
 import type { HandleSource } from '../../scenes/scene-format.ts';
+
+const stepsOf = (first: number, last: number, step: number): number[] =>
+  Array.from({ length: (last - first) / step + 1 }, (_, i) => first + i * step);
 
 const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
 /** The end of a store's timer, from 1 s to `longest` in steps of one tick. Its value is bound to the store's name, as in `$s1`. */
 export function timerHandle(store: string, start: number, longest = 1900): HandleSource {
-  const values = range(1000, longest + 1, 100);
+  const values = stepsOf(1000, longest, 100);
   return { name: `$${store}`, on: `timer:${store}`, values, start, label: values.map(inSeconds) };
 }
 
-const RETURNS = range(400, 4401, 400);
+const RETURNS = stepsOf(400, 4400, 400);
 
 /** S3 is cut off for `$away` milliseconds. It misses one write, and the client tries another once S3 is back. */
 export const RETURN_OF_S3 = {
