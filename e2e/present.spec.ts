@@ -132,7 +132,9 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
     await standing(page);
     await checkWall(page);
   }
-  await expect(page.locator('[data-figure=logs] li').nth(4)).toHaveText(/^S5 .*entry 11 of term 7/);
+  await expect(page.locator('[data-figure=logs] ul')).toContainText(
+    'S5 (down): entry 10 of term 6 (bob = 70), entry 11 of term 7',
+  );
   await openLoom(page, `?${fast}&bank`);
   await expect(page.locator('.present-words')).toContainText('Two accounts');
   await openLoom(page, `?${fast}`);

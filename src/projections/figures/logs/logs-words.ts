@@ -136,21 +136,29 @@ function cellText(cell: Cell, { from, to }: Column): string {
   if (cell.kind === 'several') return t('{count} of {entries}', { count: cell.count, entries });
   const { kind, entry } = cell;
   return t(
-    '{entries} of term {term} ({content}, {kind, select, disk {on disk} memory {only in memory} gone {lost from memory} coming {on its way} held {held on its way} other {lost with the disk}})',
+    '{entries} of term {term} ({kind, select, disk {{content}} memory {{content}, only in memory} gone {{content}, lost from memory} coming {{content}, on its way} held {{content}, held back} other {{content}, lost with the disk}})',
     { entries, term: entry.term, content: contentLabel(entry), kind },
   );
 }
 
-function rowText({ columns }: LogsFacts, row: Row, at: number): string {
-  const cells = columns.flatMap((column) => {
-    const cell = column.cells[at] ?? null;
-    return cell === null ? [] : [cellText(cell, column)];
-  });
-  const store = nodeName(row.store);
-  const status = statusLabel(row);
-  return cells.length === 0
-    ? t('{store} ({status}) has none of the entries shown.', { store, status })
-    : t('{store} ({status}): {cells}.', { store, status, cells: series(cells) });
+/** Stores with equal rows share a sentence, so that a listener hears only the differences. */
+function rowsText({ rows, columns }: LogsFacts): string[] {
+  const groups = new Map<string, string[]>();
+  for (const [at, row] of rows.entries()) {
+    const cells = series(
+      columns.flatMap((column) => {
+        const cell = column.cells[at] ?? null;
+        return cell === null ? [] : [cellText(cell, column)];
+      }),
+    );
+    const name = t('{store} ({status})', { store: nodeName(row.store), status: statusLabel(row) });
+    groups.set(cells, [...(groups.get(cells) ?? []), name]);
+  }
+  return [...groups].map(([cells, names]) =>
+    cells === ''
+      ? t('{stores}: none of the entries shown.', { stores: listed(names) })
+      : t('{stores}: {cells}.', { stores: listed(names), cells }),
+  );
 }
 
 const prospectText = ({ store, votes, wins }: Prospect): string =>
@@ -175,9 +183,9 @@ function linkText({ link }: LogsFacts): string[] {
 }
 
 export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
-  const { rows, columns, commit, writes, prospects, showsWinners } = facts;
+  const { columns, commit, writes, prospects, showsWinners } = facts;
   return [
-    ...rows.map((row, at) => rowText(facts, row, at)),
+    ...rowsText(facts),
     ...(columns.length > 0 && facts.showsCommit
       ? [t('The commit index is {commit}.', { commit })]
       : []),

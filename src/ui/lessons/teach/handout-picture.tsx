@@ -1,6 +1,6 @@
 // The cluster on paper: each store with what it has, the accounts, or the keys. The same models as on the wall, without color.
 
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { isKeyPicture, type Scene } from '../../../scenes/scene-format.ts';
 import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
@@ -23,7 +23,7 @@ export function HandoutPicture({ question, scene }: { question: HandoutQuestion;
     return (
       <ul className="paper-picture">
         <li>
-          <Lines lines={figure} />
+          <span>{paragraph(figure)}</span>
         </li>
       </ul>
     );
