@@ -28,9 +28,10 @@ export const hotRegion = defineScene({
       until: "op(1).ended && leader('r1') == 's1'",
       within: '10s',
       expect: ['op(1).ok', "store('s4').regions.length == 0"],
-      highlight: ['region:r1', 'store:s4'],
+      picture: 'cards',
+      highlight: ['store:s4'],
       title: 'One Region, and a store to spare.',
-      say: '[Region 1](region:r1) has three replicas, and [S4](store:s4) is empty. PD’s other balancing is off here, so only load can make it move anything.',
+      say: 'Region 1 has three replicas, and [S4](store:s4) is empty. PD’s other balancing is off here, so only load can make it move anything.',
     },
     {
       id: 'three',

@@ -63,17 +63,18 @@ function followPointer(): () => void {
     own = lit;
   };
   addEventListener('pointerover', onOver);
-  return () => removeEventListener('pointerover', onOver);
+  return () => {
+    removeEventListener('pointerover', onOver);
+    // A chip that goes away under the pointer never hears that the pointer left it.
+    useMarks.setState({ lit: null });
+  };
 }
 
 export function SceneMarks() {
   const highlight = useScene(highlightShown);
   const lit = useMarks((marks) => marks.lit);
-  const hasMarks = highlight.length > 0;
-  useEffect(() => (hasMarks ? followPointer() : undefined), [hasMarks]);
-  // A chip that goes away under the pointer never hears that the pointer left it.
-  useEffect(() => () => useMarks.setState({ lit: null }), [highlight]);
-  if (!hasMarks) return null;
+  useEffect(() => (highlight.length > 0 ? followPointer() : undefined), [highlight]);
+  if (highlight.length === 0) return null;
   const rules = [...highlight.map((ref) => styleOf(ref, MARKED)), styleOf(lit ?? '', LIT)];
   return <style data-highlight={highlight.join(' ')}>{`@layer fits { ${rules.join(' ')} }`}</style>;
 }
