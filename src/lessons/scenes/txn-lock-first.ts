@@ -48,7 +48,7 @@ export const txnLockFirst = defineScene({
       within: '15s',
       highlight: ['key:ann'],
       title: 'Two clients want ann.',
-      say: 'The account [ann](key:ann) has 100, and two clients each take 30 from it. c1 has just begun, and c2 starts 0.1 s later.',
+      say: 'Each takes 30 from the account [ann](key:ann), which has 100. c1 has just begun, and c2 starts 0.1 s later.',
     },
     {
       id: 'checks',
@@ -86,7 +86,7 @@ export const txnLockFirst = defineScene({
       bind: { $rejected: "count('txn/prewrite-rejected')" },
       highlight: ['key:ann'],
       title: 'Now both lock first.',
-      say: 'We put [ann](key:ann) back to 100 and run the same race. This time each client locks the account before it reads.',
+      say: 'We put [ann](key:ann) back to 100 and run the same race. Each client takes the lock before it reads.',
     },
     {
       id: 'locks',

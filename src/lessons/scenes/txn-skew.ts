@@ -41,7 +41,7 @@ export const txnSkew = defineScene({
       expect: ["op(7).value == 'on' && op(9).value == 'on'"],
       highlight: ['mark:reads'],
       title: 'Each sees the other on duty.',
-      say: 'Both want to go home. Amy uses c1, and Ben uses c2. Each [reads](mark:reads) that the other one is on duty, so it seems fine to leave.',
+      say: 'Both want to go home. Amy uses c1, and Ben uses c2. After these [reads](mark:reads), it seems fine to leave.',
     },
     {
       id: 'nobody',
@@ -67,7 +67,7 @@ export const txnSkew = defineScene({
       title: 'Nobody.',
       say: 'One wrote [amy](key:amy) and the other [ben](key:ben), so no check failed. Each transaction was correct on its own. This is called write skew, and TiKV’s isolation allows it.',
       try: {
-        say: 'This time Ben only looks. Drag c2’s start: how late must he look to see that Amy has left?',
+        say: 'Drag c2’s start, and Ben only looks. How late must he look to see that Amy has left?',
         from: 'both-look',
         handles: [startOfC2(0)],
         do: [

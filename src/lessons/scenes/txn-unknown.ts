@@ -3,6 +3,8 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_APART, RACE_IN_BANK } from './race-setup.ts';
 
+const READ_BOTH = ['c2: begin as B', 'c2: get ann', 'c2: get bob'];
+
 export const txnUnknown = defineScene({
   format: 'loom/1',
   id: 'txn-unknown',
@@ -59,8 +61,18 @@ export const txnUnknown = defineScene({
       highlight: ['mark:unknown'],
       title: 'It may or may not have worked.',
       say: 'c1 repeats its commit, and every [answer is lost](mark:lost). A lost commit would look the same to c1. So it reports [“unknown”](mark:unknown), and does not start a second transfer.',
+    },
+    {
+      id: 'asks',
+      do: ['heal', ...READ_BOTH],
+      until: 'op(8).ended',
+      within: '15s',
+      expect: ["op(7).value == '70'", "op(8).value == '130'"],
+      highlight: ['mark:reads'],
+      title: 'Only a read can tell.',
+      say: 'The cluster knows. c2 [reads 70 and 130](mark:reads), so the transfer went through. A read is the only way to find out.',
       try: {
-        say: 'Slide the handle to lose the commit instead. What changes for ann, and what changes for c1?',
+        say: 'Slide the handle to lose the commit instead. What changes for c2, and what for c1?',
         from: 'silence',
         handles: [
           {
@@ -71,18 +83,15 @@ export const txnUnknown = defineScene({
             do: ['discard kv-commit from c1', 'link c1 {$home} 30ms loss 100%'],
           },
         ],
-        do: ['cut {$home} c1', 'release all', 'wait until {op(5).ended} within 20s'],
+        do: [
+          'cut {$home} c1',
+          'release all',
+          'wait until {op(5).ended} within 20s',
+          'heal',
+          ...READ_BOTH,
+          'wait until {op(8).ended}',
+        ],
       },
-    },
-    {
-      id: 'asks',
-      do: ['heal', 'c2: begin as B', 'c2: get ann', 'c2: get bob'],
-      until: 'op(8).ended',
-      within: '15s',
-      expect: ["op(7).value == '70'", "op(8).value == '130'"],
-      highlight: ['mark:reads'],
-      title: 'Only a read can tell.',
-      say: 'The cluster knows. c2 [reads 70 and 130](mark:reads), so the transfer went through. A read is the only way to find out.',
     },
   ],
 });

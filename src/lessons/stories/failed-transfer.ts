@@ -122,6 +122,12 @@ export const failedTransfer: TrueStory = {
         highlight: ['client:c1'],
         title: 'c1 rolled back without knowing.',
         say: 'Its first prewrite had committed the transfer. When [c1](client:c1) regrouped its keys, it forgot that unanswered request, and undid a committed transaction.',
+      },
+      {
+        id: 'guard',
+        highlight: ['mark:wasted'],
+        title: 'The guard: keep the doubt.',
+        say: 'After an unanswered prewrite, the client says “undetermined” instead of [“failed”](mark:wasted), and cleans nothing up. That was added in 2020. Six years later, a second report found retries that still lost the doubt.',
         try: {
           say: 'Slide c2’s start until after c1’s cleanup. Does the total still go wrong?',
           from: 'reader',
@@ -147,12 +153,6 @@ export const failedTransfer: TrueStory = {
             'wait until {op(7).ended}',
           ],
         },
-      },
-      {
-        id: 'guard',
-        highlight: ['mark:wasted'],
-        title: 'The guard: keep the doubt.',
-        say: 'After an unanswered prewrite, the client says “undetermined” instead of [“failed”](mark:wasted), and cleans nothing up. That was added in 2020. Six years later, a second report found retries that still lost the doubt.',
       },
     ],
   },

@@ -11,6 +11,7 @@ export const RACE: Figure<RaceFacts> = {
   title: () => t('Race'),
   parts: {
     keys: () => t('A lane for each key, even if only one client uses it'),
+    expiry: () => t('Which locks have expired'),
     way: () => t('Whether the round checks at the end or locks first, and when it is done'),
     compare: () => t('The two newest rounds, one above the other, each from its own start'),
   },

@@ -32,8 +32,8 @@ export interface HeldLock {
   readonly startTs: number;
   readonly from: Micros;
   readonly to: Micros | null;
-  /** Null unless it outlived its lifetime. */
-  readonly expiredAt: Micros | null;
+  /** It outlived its lifetime, and the figure is asked to show that. */
+  readonly isExpired: boolean;
 }
 
 export interface KeyValue {
@@ -100,7 +100,7 @@ export function roundsOf(run: FigureRun, ask: FigureAsk): Round[] {
 function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Group): Round {
   const attempts = group.attempts.slice(-ATTEMPTS_SHOWN).map((each) => judged(world, each));
   const from = attempts[0]?.from ?? now;
-  const span = { from, limit: group.limit, now };
+  const span = { from, limit: group.limit, now, showsExpiry: ask.show.includes('expiry') };
   const keys = keysShown(attempts, group.setup, ask).map((key) => keyLane(world, key, span));
   const during = records.filter(({ at }) => at >= from && at < group.limit);
   const clients = clientsShown(world, attempts).map((client) => clientLane(client, during));
@@ -175,17 +175,18 @@ interface Span {
   readonly from: Micros;
   readonly limit: Micros;
   readonly now: Micros;
+  readonly showsExpiry: boolean;
 }
 
-function keyLane(world: World, key: Bytes, { from, limit, now }: Span): KeyLane {
+function keyLane(world: World, key: Bytes, { from, limit, now, showsExpiry }: Span): KeyLane {
   const rows = world.transactions.list.flatMap((txn) =>
     txn.keys.filter((row) => row.key === key).map((row) => ({ txn, row })),
   );
   const locks = rows.flatMap(({ txn, row: { lockedAt, endedAt, expiresAt } }): HeldLock[] => {
     if (isSetup(txn) || lockedAt === null || lockedAt >= limit || (endedAt ?? Infinity) <= from)
       return [];
-    const expiredAt = expiresAt !== null && expiresAt <= (endedAt ?? now) ? expiresAt : null;
-    return [{ client: txn.client, startTs: txn.startTs, from: lockedAt, to: endedAt, expiredAt }];
+    const isExpired = showsExpiry && expiresAt !== null && expiresAt <= (endedAt ?? now);
+    return [{ client: txn.client, startTs: txn.startTs, from: lockedAt, to: endedAt, isExpired }];
   });
   let values: KeyValue[] = [];
   const ends = rows.flatMap(({ txn, row }) => endOf(txn, row)).toSorted((a, b) => a.at - b.at);

@@ -33,7 +33,9 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
       if (values === '') return [...named(t('Read {what}', { what: keys })), t('Read')];
       return [
         ...named(t('Read {what}', { what: pairsWords(pairs) })),
-        t('Read {what}', { what: values }),
+        round.keys.length > 1 && pairs.length === 1
+          ? pairsWords(pairs)
+          : t('Read {what}', { what: values }),
         values,
       ];
     case 'meet':

@@ -92,22 +92,24 @@ export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarke
 
 export function lockBars({ key, locks }: KeyLane, round: RaceRound, isMarked: IsMarked): Bar[] {
   const ref = `lock:${textOf(key)}`;
-  return locks.map(({ client, startTs, from, to, expiredAt }, i) => ({
+  return locks.map(({ client, startTs, from, to, isExpired }, i) => ({
     key: `${startTs}`,
     from,
     to: to ?? round.to,
     hue: 'lo',
-    look: expiredAt === null ? 'solid' : 'soft',
+    look: isExpired ? 'soft' : 'solid',
     labels: [
-      ...(expiredAt === null
-        ? [t('locked by {client}', { client })]
-        : [t('locked by {client}, expired', { client }), t('expired')]),
+      ...(isExpired
+        ? [t('locked by {client}, expired', { client }), t('expired')]
+        : [t('locked by {client}', { client })]),
       client,
     ],
     refs: [ref],
     isMarked: i === locks.length - 1 && isMarked(ref),
   }));
 }
+
+const waitLabels = (time: string): string[] => [t('Waits {time}', { time }), time];
 
 function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed' | 'isMarked'>[] {
   const span = { from: attempt.from, to: attempt.to ?? round.to };
@@ -130,7 +132,7 @@ function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed'
       from: stage.from,
       to: stage.to ?? round.to,
       hue: 'lo',
-      labels: [t('Waits {time}', { time: seconds(lengthOf(stage, round)) }), t('Waits')],
+      labels: waitLabels(seconds(lengthOf(stage, round))),
       ref: 'mark:wait',
     }));
 }

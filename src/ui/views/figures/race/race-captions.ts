@@ -124,7 +124,9 @@ function captionOf(
   const words = (isFramed ? inside : undefined) ?? free[0] ?? null;
   const y = lane.y - lane.height / 2 - FRAME;
   const bottom =
-    inside === undefined ? top + FRAME : Math.min(inside.y + inside.size / 2 + 10, top + lane.gap);
+    inside === undefined
+      ? top + FRAME
+      : Math.min(inside.y + inside.size / 2 + 10, top + lane.gap - 2);
   const frame = { x: left - 2, y, width: Math.max(6, right - left + 2), height: bottom - y };
   return { words, frame: isFramed ? frame : null, hue, refs: [note.ref], isMarked };
 }
