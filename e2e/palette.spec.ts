@@ -197,7 +197,7 @@ test('in the course it finds lessons first, and an action leads to the workbench
   await button(page, 'Course').click();
   await page.locator('.palette-field').click();
   await page.keyboard.type('pessimistic');
-  await expect(highlighted(page)).toContainText('What if two clients wait for each other?');
+  await expect(highlighted(page)).toContainText('Lock first, or check at the end?');
   await shoot(page, 'palette-course');
   expect(await axeFindings(page, palette(page))).toEqual([]);
   await page.getByRole('combobox', { name: 'Search' }).fill('pause s1');

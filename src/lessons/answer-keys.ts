@@ -67,6 +67,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['who-can-win', { enough: 'yes no', elected: 's2 s3 neither', 'caught-up': 'gets-it stays' }],
   ['write-done', { answered: 'two one three', safe: 'no yes' }],
   ['elect', { 'runs-out': 'not-yet at-once', leads: 'one two' }],
+  ['txn-lock-first', { checks: 'committing reading never', locks: 'new old error' }],
 ];
 
 /** Oldest first; empty if no built-in lesson with this id asks anything. */

@@ -6,6 +6,7 @@ import { finalValues, type Outcome } from '../../projections/figures/race/race-f
 import { RACE } from '../../projections/figures/race/race-figure.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld } from '../../projections/state/world.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
@@ -27,7 +28,7 @@ function roundsIn(journal: readonly JournalRecord[]): JournalRecord[][] {
       ? [i + 1]
       : [],
   );
-  return starts.map((start, i) => journal.slice(start, starts[i + 1]));
+  return starts.map((start, i) => journal.slice(start, (starts[i + 1] ?? Infinity) - 1));
 }
 
 /** The gravest event of a round, by what the stores wrote and the clients were told. */
@@ -106,13 +107,13 @@ test.each(scenesWith('race').map((scene) => [scene.id, scene] as const))(
   async (id, scene) => {
     const kinds = new Set<string>();
     const verdicts = new Set<string>();
-    await atEachMove(scene, 'race', async (shown) => {
+    await atEachMove(scene, 'race', (shown) => {
       expect(shown.refused, shown.where).toBeNull();
       const found = check(shown);
       for (const kind of found) kinds.add(kind);
       verdicts.add(JSON.stringify(RACE.verdict(RACE.facts(shown.run, shown.ask))));
-      const isTorn = found.includes('torn');
-      expect(await shown.lab.evaluate('broken()'), shown.where).toMatchObject({ value: isTorn });
+      const violations = new InvariantMonitor().observe(shown.journal);
+      expect(violations.length > 0, shown.where).toBe(found.includes('torn'));
     });
     expect([...kinds].toSorted()).toEqual(OUTCOMES[id]);
     expect(verdicts.size).toBeGreaterThan(1);

@@ -1,7 +1,6 @@
 // A client dies halfway, before and after the commit point. The next reader undoes the transfer, or finishes it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { ACCOUNTS_APART, linesOf, RACE_IN_BANK } from './race-setup.ts';
 
 export const txnClientDies = defineScene({
@@ -93,7 +92,13 @@ export const txnClientDies = defineScene({
         handles: [
           {
             name: '$step',
-            values: COMMIT_STEPS,
+            values: [
+              'before-locks',
+              'between-locks',
+              'before-primary-commit',
+              'before-answer',
+              'before-secondary-commit',
+            ],
             start: 'before-secondary-commit',
             label: [
               'Dies before locking',

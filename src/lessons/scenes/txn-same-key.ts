@@ -10,6 +10,8 @@ export const txnSameKey = defineScene({
   minutes: 4,
   seed: 3,
   ...RACE_IN_BANK,
+  // Cash leaves the bank, so it has no total to keep.
+  cluster: { ...RACE_IN_BANK.cluster, accounts: [] },
   script: [
     {
       ...ACCOUNTS,

@@ -20,7 +20,8 @@ export function raceVerdict({ rounds }: RaceFacts): Verdict {
 
 function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
   if (checks.last === null || locks.last === null) return null;
-  const [first, second] = [checks.outcome.kind, locks.outcome.kind];
+  const first = checks.outcome.kind;
+  const second = locks.outcome.kind;
   if (first === 'committed' && second === 'committed' && checks.last.client === locks.last.client)
     return said(
       rich(

@@ -166,7 +166,8 @@ function RoundAxis(props: { layout: RoundLayout; pill: Held | undefined; within:
   const taken = pill === undefined ? ([0, 0] as const) : ([at - 4, at + width + 4] as const);
   const instants = [round.from, ...cuts.flatMap(({ from, to }) => [from, to]), end];
   return pairs(instants).map(([from, to], i) => {
-    const [left, right] = [room.x(from), room.x(to)];
+    const left = room.x(from);
+    const right = room.x(to);
     if (right - left < 1) return null;
     if (i % 2 === 0)
       return (
