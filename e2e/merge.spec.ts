@@ -47,7 +47,6 @@ for (const [name, device] of [
     test.use(device);
     test('the lesson shows two stores merged and one waiting', async ({ page }) => {
       await openStopped(page, '?scene=merge&host=one&storage=memory');
-      const phases = page.getByRole('list', { name: 'Phases of the merge' });
       await expect(async () => {
         const unsure = page.getByRole('button', { name: /Show me/ });
         const title = page.getByRole('heading', { name: /^Each store merges/ });
@@ -55,10 +54,24 @@ for (const [name, device] of [
         else if (!(await title.isVisible())) await page.keyboard.press('PageDown');
         await expect(title).toBeVisible({ timeout: 1500 });
       }).toPass();
-      await expect(phases).toContainText('2 of 3 stores');
+      const figure = page.getByRole('figure', { name: 'Who serves each key?' });
+      await expect(figure.locator('figcaption')).toContainText('S3 has not applied it');
+      await expect(figure.locator('[data-ref^="store:"] [data-look="soft"]')).toHaveCount(2);
+      await expect(figure.locator('[data-ref="store:s3"] [data-look="dashed"]')).toBeVisible();
       if (takesShots) await shootThemes(page, `merge-${name}`);
     });
   });
+
+test('a later split lets the merge go through', async ({ page }) => {
+  await page.goto('/?scene=merge-fails&step=6&host=one&storage=memory');
+  const verdict = page.locator('.figure figcaption');
+  await expect(verdict).toContainText('The merge is rolled back.');
+  const handle = page.getByRole('slider', { name: 'Split at pam' });
+  await handle.press('End');
+  await expect(verdict).toContainText('The merge went through.');
+  await handle.press('Home');
+  await expect(verdict).toContainText('The merge is rolled back.');
+});
 
 test('300 Regions are emptied and merge down to a few under load, across a reload', async ({
   page,

@@ -25,6 +25,7 @@ export const mergeFails = defineScene({
     },
   },
   picture: 'merge',
+  show: ['epochs'],
   script: [
     {
       id: 'epoch',
@@ -97,7 +98,7 @@ export const mergeFails = defineScene({
         rule: 'A merge is rolled back only if a majority of the source’s replicas ask for it.',
       },
       until: "seen('raftstore/admin-proposed', e => e.command == 'rollback-merge')",
-      show: ['ballots'],
+      show: ['epochs', 'ballots'],
       highlight: ['mark:ballots'],
       title: 'No, it takes a majority.',
       say: 'One replica can be wrong: a store that missed a successful merge also finds the target changed. So the leader waits until [at least two of three have asked](mark:ballots).',

@@ -67,7 +67,7 @@ export const twoBecomeOne = defineScene({
       picture: 'regions',
       highlight: ['store:s3', 'store:s4'],
       title: 'First, PD lines the replicas up.',
-      say: 'PD may now merge Regions with up to 3 keys. A store can merge only what it holds, so PD has moved a replica of Region 1005 from [S4](store:s4) to [S3](store:s3).',
+      say: 'PD may now merge Regions with up to 3 keys. A store can merge only what it holds, so PD has given [S3](store:s3) a replica of Region 1005, and will remove the one on [S4](store:s4).',
     },
     {
       id: 'order',

@@ -127,10 +127,10 @@ function sharesOf(counts: readonly number[]): number[] {
 /** The keys that clients use come first, if a range has more keys than rows. */
 function rowsOf(keys: readonly Bytes[], share: number, used: readonly Bytes[]): KeyRow[] {
   const room = keys.length > share ? share - 1 : share;
-  const kept = new Set(
-    [...new Set([...used.filter((key) => keys.includes(key)), ...keys])].slice(0, room),
-  );
-  const named = keys.filter((key) => kept.has(key)).map((key) => ({ key: shown(key), count: 1 }));
+  const places = [...keys.keys()];
+  const wanted = places.filter((i) => used.includes(keys[i] ?? ''));
+  const kept = new Set([...new Set([...wanted, ...places])].slice(0, room));
+  const named = keys.flatMap((key, i) => (kept.has(i) ? [{ key: shown(key), count: 1 }] : []));
   const rest = kept.size < share ? [{ key: null, count: keys.length - kept.size }] : [];
   return [...named, ...rest].map((row, i) => ({ ...row, isFirst: i === 0 }));
 }

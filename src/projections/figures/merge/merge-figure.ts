@@ -8,6 +8,7 @@ import { textOf, verdictOn } from './merge-sentences.ts';
 export const MERGE: Figure<MergeFacts> = {
   title: () => t('Who serves each key?'),
   parts: {
+    epochs: () => t('The target’s epoch, even before a split changes it'),
     ballots: () => t('The frozen replicas that ask for a rollback'),
     stores: () => t('The stores that have applied the merge'),
     leaders: () => t('The leader of each Region'),

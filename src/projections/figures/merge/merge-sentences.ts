@@ -11,7 +11,7 @@ import type { MergeSubject, SplitSubject } from './merge-subject.ts';
 
 const said = (parts: readonly Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
 
-function mergeVerdict(subject: MergeSubject): Verdict {
+function mergeVerdict(subject: MergeSubject, hasBallots: boolean): Verdict {
   const { source, target, doubts, voters, stores } = subject;
   const late = stores.filter(({ hasMerged }) => !hasMerged).map(({ store }) => store);
   switch (subject.state) {
@@ -31,7 +31,7 @@ function mergeVerdict(subject: MergeSubject): Verdict {
     case 'rolled-back':
       return said(rich('The merge is <strong>rolled back</strong>.'), 'ink');
     case 'frozen':
-      return doubts.length === 0
+      return doubts.length === 0 || !hasBallots
         ? said(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lo')
         : said(
             rich(
@@ -92,11 +92,15 @@ function errandVerdict(errand: Errand): Verdict {
   );
 }
 
-export function verdictOn({ subject, errands, breach, boxes }: MergeFacts): Verdict {
+export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts): Verdict {
   if (subject === null)
     return boxes.length === 0
       ? said(rich('There is no Region yet.'))
-      : said(rich('No Region has begun to merge or to split.'));
+      : said(
+          rich('{count, plural, one {One Region serves} other {# Regions serve}} these keys.', {
+            count: boxes.length,
+          }),
+        );
   if (subject.kind === 'merge' && breach !== null)
     return said(
       rich(
@@ -109,7 +113,10 @@ export function verdictOn({ subject, errands, breach, boxes }: MergeFacts): Verd
       ),
       'fa',
     );
-  const first = subject.kind === 'merge' ? mergeVerdict(subject) : splitVerdict(subject);
+  const first =
+    subject.kind === 'merge'
+      ? mergeVerdict(subject, show.includes('ballots'))
+      : splitVerdict(subject);
   const errand = errands.at(-1);
   if (errand === undefined) return first;
   const second = errandVerdict(errand);

@@ -1,6 +1,10 @@
 // What a box of the figure Merge says, in wordings from the fullest to the shortest.
 
 import { t } from '../../../../language/translate.ts';
+import {
+  isSplitAfter,
+  type MergeFacts,
+} from '../../../../projections/figures/merge/merge-facts.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import { leastType } from '../kit/drawing.ts';
 import type { MergeProps, PlacedBox } from './merge-layout.ts';
@@ -12,12 +16,16 @@ export function sizesOf(narrow: boolean, isMarked: boolean): number[] {
   return [...(isMarked ? (narrow ? [22, 17] : [30, 24, 20]) : []), small + 2, small];
 }
 
-function noteOf({ facts: { subject, show } }: MergeProps, box: PlacedBox): string[] {
+const hasEpochs = ({ show, boxes, from }: MergeFacts): boolean =>
+  show.includes('epochs') || boxes.some(isSplitAfter(from));
+
+function noteOf({ facts: { subject, show, from } }: MergeProps, box: PlacedBox): string[] {
   const { origin, region, leader, refs } = box;
   if (show.includes('leaders') && leader !== null)
     return [t('led by {store}', { store: nodeName(leader) })];
   if (refs.includes('mark:source')) return [t('the source'), t('source')];
   if (refs.includes('mark:target')) return [t('the target'), t('target')];
+  if (box.from === from) return [];
   if (origin === 'thawed') return [t('serves the same keys again'), t('serves again')];
   if (origin === 'born') return [t('new, from the split'), t('new')];
   if (origin !== 'merged' || subject?.kind !== 'merge' || subject.target !== region) return [];
@@ -80,7 +88,7 @@ function frozenStacks({ facts, narrow, isSecret }: MergeProps, box: PlacedBox): 
   const isUnserved = merge?.lease === null && breach === null;
   const nobody = isUnserved ? [t('Nobody serves these keys.')] : [];
   const promise =
-    merge === null || isSecret
+    merge === null || isSecret || !hasEpochs(facts)
       ? []
       : [
           t('They can go only to Region {target} at epoch {epoch}.', {
@@ -119,7 +127,7 @@ export function boxStacks(props: MergeProps, box: PlacedBox): Line[][] {
 export function epochStacks({ facts, narrow, isMarked }: MergeProps, box: PlacedBox): Words[][] {
   const { subject } = facts;
   const about = subject?.kind === 'merge' ? subject.target : (subject?.region ?? box.region);
-  if (box.region !== about || box.origin === 'merged') return [];
+  if (box.region !== about || box.origin === 'merged' || !hasEpochs(facts)) return [];
   const isChanged = box.origin === 'split' && box.from > facts.from;
   const ref = isChanged ? 'mark:changed' : 'mark:epoch';
   const text = t('epoch {epoch}', { epoch: box.epoch });

@@ -24,11 +24,6 @@ export function MergeDrawing(props: MergeProps) {
   const layout = layOutMerge(props);
   const marks = marksOf(props, layout);
   const { clients, keys, boxes, handles } = layout;
-  // The labels that do not fit their bars are placed with all other words.
-  const lanes = clients.lanes.map((lane) => ({
-    ...lane,
-    bars: lane.bars.map((bar) => (bar.label?.isInside === true ? bar : { ...bar, label: null })),
-  }));
   const controls = handles.map(({ held, spot }) => (
     <Handle key={held.name} held={held} spot={spot} narrow={narrow} within={room.width} />
   ));
@@ -55,7 +50,7 @@ export function MergeDrawing(props: MergeProps) {
       {[...marks.attempts, marks.order, marks.doubt].map(
         (stroke, i) => stroke !== null && <StrokeMark key={i} stroke={stroke} />,
       )}
-      <Lanes layout={{ ...clients, lanes }} />
+      <Lanes layout={clients} />
       {marks.endings.map((ending, i) => (
         <Badge key={i} {...ending} />
       ))}
@@ -103,8 +98,10 @@ function Axis({ props: { facts, narrow }, layout }: { props: MergeProps; layout:
     <g className="merge-axis">
       <line x1={ground.x} x2={ground.x + ground.width} y1={axisY} y2={axisY} />
       {handles.map(({ held, spot, foot }) => {
-        const { x, y } = spot(held.value ?? 0);
-        return <line key={held.name} className="merge-stem" x1={x} x2={x} y1={y} y2={foot} />;
+        const { y } = spot(held.value ?? 0);
+        return (
+          <line key={held.name} className="merge-stem" x1={foot.x} x2={foot.x} y1={y} y2={foot.y} />
+        );
       })}
       {milestonesOf(facts).map(({ at, name }) => (
         <circle key={name} cx={keys.x(at)} cy={axisY} r={narrow ? 3 : 4} />

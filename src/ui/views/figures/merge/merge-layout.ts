@@ -6,8 +6,10 @@ import type { MergeFacts } from '../../../../projections/figures/merge/merge-fac
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Point } from '../../../kit/geometry.ts';
+import { textWidth } from '../../../kit/text-width.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
-import { layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
+import { handleSize } from '../kit/handle.tsx';
+import { layOutLanes, type Lane, type LanesLayout, type PlacedBar } from '../kit/lanes-layout.ts';
 import { clientLanes } from './merge-lanes.ts';
 
 export type MergeProps = DrawingProps<MergeFacts>;
@@ -21,8 +23,8 @@ export interface PlacedBox extends RegionBox {
 export interface PlacedHandle {
   readonly held: Held;
   readonly spot: (value: HandleValue) => Point;
-  /** A line runs from the handle down to here. */
-  readonly foot: number;
+  /** A line runs from the handle's grip down to the instant that it sets. */
+  readonly foot: Point;
 }
 
 export interface MergeLayout {
@@ -37,13 +39,13 @@ export interface MergeLayout {
 }
 
 const MEASURES = {
-  wide: { title: 44, strip: 48, lane: 44, gap: 54, between: 6, border: 12, name: 92, axis: 66 },
+  wide: { title: 44, strip: 48, lane: 44, gap: 54, between: 8, border: 10, name: 92, axis: 66 },
   low: { title: 34, strip: 44, lane: 36, gap: 40, between: 4, border: 6, name: 92, axis: 56 },
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, between: 3, border: 3, name: 52, axis: 44 },
 };
 
 const ROW_LEAST = 20;
-const ROW_MOST = 190;
+const ROW_MOST = 280;
 
 const instantOf = ({ fork }: Held, value: HandleValue): Micros => fork + 1000 * Number(value);
 
@@ -53,7 +55,8 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const newest = Math.max(from, ...boxes.map((box) => box.from));
   const held = handles.flatMap((each) => each.values.map((value) => instantOf(each, value)));
   const last = Math.max(from + 1, to, ...held);
-  return from + Math.max((last - from) / (narrow ? 0.95 : 0.97), (newest - from) / 0.7);
+  const before = facts.isUnderWay || facts.errands.length > 0 ? 0.7 : 0.55;
+  return from + Math.max((last - from) / (narrow ? 0.95 : 0.97), (newest - from) / before);
 }
 
 function rowName({ key, count, isFirst }: KeyRow, narrow: boolean): string {
@@ -96,6 +99,21 @@ function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] 
   ].filter((ref) => ref !== false);
 }
 
+/** The room for the badge at the end of an operation's bar. */
+export const endingRadius = (narrow: boolean): number => (narrow ? 9 : 14);
+
+/** A label that does not fit before its bar's badge is placed later, with all other words. */
+function withoutOuterLabels(layout: LanesLayout): LanesLayout {
+  const fits = ({ label, box }: PlacedBar): boolean =>
+    label?.isInside === true &&
+    textWidth(label.text, label.size, true) + 2 * endingRadius(layout.narrow) <= box.width;
+  const lanes = layout.lanes.map((lane) => ({
+    ...lane,
+    bars: lane.bars.map((bar) => (fits(bar) ? bar : { ...bar, label: null })),
+  }));
+  return { ...layout, lanes };
+}
+
 export function layOutMerge(props: MergeProps): MergeLayout {
   const { facts, room, narrow, isMarked } = props;
   const measures = MEASURES[narrow ? 'narrow' : room.height < 600 ? 'low' : 'wide'];
@@ -103,12 +121,13 @@ export function layOutMerge(props: MergeProps): MergeLayout {
   const plan = { left: 2, width: room.width - 4, narrow, nameWidth: name };
   const span = { from: facts.from, to: endOf(props) };
   const hasStrip = props.handles.some(({ place }) => place === 'start');
-  const clients = layOutLanes({
+  const laid = layOutLanes({
     ...plan,
     ...span,
     top: title + (hasStrip ? strip : 0),
     lanes: clientLanes(facts.errands, facts.to, { height: lane, gap }, isMarked),
   });
+  const clients = withoutOuterLabels(laid);
   const { x, bottom: top } = clients;
   const gaps = facts.rows.map((_, i) => {
     const next = facts.rows[i + 1];
@@ -129,14 +148,15 @@ export function layOutMerge(props: MergeProps): MergeLayout {
   const axisY = keys.bottom + (narrow ? 9 : 18);
   const handles = props.handles.map((held): PlacedHandle => {
     const isStart = held.place === 'start';
-    const row =
-      keys.lanes[facts.rows.findIndex(({ key }) => key !== null && key >= (held.of ?? ''))];
+    const above = facts.rows.findLastIndex(({ key }) => key !== null && key < (held.of ?? ''));
+    const row = keys.lanes[above + 1];
     const y = isStart ? title + strip / 2 - 4 : (row?.card.y ?? keys.bottom) - between;
     const own = clients.lanes.find(({ key }) => key === held.of);
+    const aside = handleSize(held.label(held.value ?? 0), narrow).width / 2 - (narrow ? 14 : 18);
     return {
       held,
-      spot: (value) => ({ x: x(instantOf(held, value)), y }),
-      foot: isStart ? (own?.card.y ?? top) : axisY,
+      spot: (value) => ({ x: x(instantOf(held, value)) + aside, y }),
+      foot: { x: x(instantOf(held, held.value ?? 0)), y: isStart ? (own?.card.y ?? top) : axisY },
     };
   });
   const ground = { x: left, y: top, width: right - left, height: keys.bottom - top };

@@ -8,7 +8,7 @@ import { nodeName } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { centreOf, type Box, type Point, type Segment } from '../../../kit/geometry.ts';
 import type { IconName } from '../../../kit/icon.tsx';
-import type { MergeLayout, MergeProps, PlacedBox } from './merge-layout.ts';
+import { endingRadius, type MergeLayout, type MergeProps, type PlacedBox } from './merge-layout.ts';
 
 export interface Stroke extends Segment {
   readonly hue: Hue;
@@ -88,7 +88,7 @@ function lockBands({ facts, narrow, isMarked }: MergeProps, { keys }: MergeLayou
 }
 
 function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: Band | null) {
-  const { facts, narrow, isMarked } = props;
+  const { facts, narrow, isSecret, isMarked } = props;
   const { clients, ground } = layout;
   const radius = (narrow ? 8 : 11) + (isMarked('mark:rejection') ? (narrow ? 2 : 5) : 0);
   return clients.lanes.flatMap(({ key, card, gap: height }) => {
@@ -96,7 +96,8 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: Band | nu
     const gap = { x: ground.x, y, width: ground.width, height };
     const own = facts.errands.flatMap((each) => (each.client === key ? each.attempts : []));
     return own.flatMap((attempt): AttemptStroke[] => {
-      if (attempt.at < facts.from) return [];
+      // An arrow for a stale read would either give its cause away or point at the wrong Region.
+      if (attempt.at < facts.from || (isSecret && attempt === facts.breach)) return [];
       const x = clients.x(attempt.at);
       const shared = { attempt, gap, from: { x, y } };
       if (attempt.answer !== 'accepted') {
@@ -159,7 +160,7 @@ export function marksOf(props: MergeProps, layout: MergeLayout): MergeMarks {
     const lane = layout.clients.lanes.find(({ key }) => key === errand.client);
     if (errand.to === null || lane === undefined) return [];
     const [icon, hue] = endingOf(errand, facts.breach);
-    return [{ x: layout.clients.x(errand.to), y: lane.y, icon, hue, radius: narrow ? 9 : 14 }];
+    return [{ x: layout.clients.x(errand.to), y: lane.y, icon, hue, radius: endingRadius(narrow) }];
   });
   return {
     attempts: attemptStrokes(props, layout, lease),

@@ -1,7 +1,7 @@
 // Finds room for words in the figure Merge, whose boxes can have any size and are crossed by arrows.
 
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import { grown, overlaps, within, type Box, type Point } from '../../../kit/geometry.ts';
+import { centreOf, grown, overlaps, within, type Box, type Point } from '../../../kit/geometry.ts';
 import { textWidth } from '../../../kit/text-width.ts';
 import type { Size } from '../../../kit/use-size.ts';
 
@@ -96,8 +96,12 @@ export class Placer {
       start(near.y, area.y, area.height, height),
       ...others.flatMap((box) => [box.y + box.height + 1, box.y - 1 - height]),
     ];
-    const away = ({ x, y }: Box) =>
-      Math.hypot(x + width / 2 - near.x, 2 * (y + height / 2 - near.y));
+    // Words that label a point stand level with it and touch it. Others come as near as their middle can.
+    const away = (box: Box): number => {
+      const { x, y } = centreOf(box);
+      const isBeside = reach > 0 && reach < Infinity;
+      return 2 * Math.abs(y - near.y) + (isBeside ? distance(box, near) : Math.abs(x - near.x));
+    };
     return xs
       .flatMap((x) => ys.map((y) => ({ x, y, width, height })))
       .filter((box) => within(box, grown(area, 0.01)) && distance(box, near) <= reach)

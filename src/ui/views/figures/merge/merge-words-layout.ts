@@ -48,7 +48,7 @@ function reserveMarks({ props: { narrow, room }, layout, marks, placer }: Scene)
     const left = Math.max(2, Math.min(x - width / 2, room.width - width - 2));
     placer.reserve(
       { x: left, y: y - height / 2 - 1, width, height: height + 2 },
-      upright(x, y, foot),
+      upright(foot.x, y, foot.y),
     );
   }
 }
@@ -141,7 +141,7 @@ function putBarWords({ props, layout: { clients, ground }, placer }: Scene): voi
     placer.reserve(...bars.map(({ box }) => box));
     const area = { ...ground, y: card.y, height: card.height };
     for (const { label, labels, box, isMarked = false, refs = [] } of bars) {
-      if (label?.isInside === true) continue;
+      if (label !== null) continue;
       const stacks = sizesOf(props.narrow, isMarked)
         .slice(isMarked ? 1 : -1)
         .map((size): Words[] => [{ text: labels.at(-1) ?? '', size, weight: 600, refs }]);
