@@ -42,13 +42,13 @@ export const txnAsync = defineScene({
       expect: ["lock('ann') != null && lock('bob') != null"],
       highlight: ['lock:ann', 'lock:bob'],
       title: 'c1 dies with both keys locked.',
-      say: 'c1 starts another transfer, of 30. It locks [ann](lock:ann) and [bob](lock:bob), and dies before it can report the outcome.',
+      say: 'Its second transfer, of 30, got as far as the locks on [ann](lock:ann) and [bob](lock:bob).',
     },
     {
       id: 'counts',
       ask: {
         question:
-          'Neither key has a commit record, and c1 is dead. Now c2 reads ann. What becomes of the transfer?',
+          'Neither key has a commit record. Now c2 reads ann. What becomes of the transfer?',
         options: [
           {
             id: 'undone',

@@ -46,9 +46,11 @@ export const txnTimestamps = defineScene({
       within: '5s',
       expect: ["txn('A').commitTs > txn('B').startTs"],
       bind: { $commit: "position(txn('A').commitTs)" },
-      highlight: ['key:ann', 'key:bob'],
+      // The bars of `versions` would answer the question that follows.
+      picture: 'locks',
+      highlight: ['mark:records'],
       title: 'The transfer commits at a second timestamp.',
-      say: 'The transfer started at {{$transfer}}, and the report at {{$report}}. Now the transfer commits at {{$commit}}, which gives [ann](key:ann) and [bob](key:bob) a new version each.',
+      say: 'It started at {{$transfer}}, and the report at {{$report}}. Its [commit records](mark:records) say {{$commit}}.',
     },
     {
       id: 'reads',

@@ -71,9 +71,11 @@ export const changedPast: TrueStory = {
         do: ['release all', 'c2: get bob'],
         until: 'op(8).ended',
         expect: ["op(8).value == '130'"],
-        highlight: ['mark:found'],
+        // The timestamps in `versions` would answer the question that follows.
+        picture: 'bank',
+        highlight: ['client:c2'],
         title: 'c2 counts 230.',
-        say: 'At timestamp {{$snapshot}}, ann had 100. At the same timestamp, c2 now reads [130 for bob](mark:found). Look around before you name the cause.',
+        say: 'At timestamp {{$snapshot}}, ann had 100. At the same timestamp, [c2](client:c2) now reads 130 for bob. Look around before you name the cause.',
       },
       {
         id: 'cause',
@@ -101,10 +103,9 @@ export const changedPast: TrueStory = {
       },
       {
         id: 'guard',
-        picture: 'bank',
-        highlight: ['store:s2'],
+        highlight: ['mark:seek'],
         title: 'The guard: ask PD first.',
-        say: 'A fresh timestamp from PD is above every read so far. In TiKV, a new leader such as [S2](store:s2) fetches one, and refuses async prewrites until it has arrived.',
+        say: 'A fresh timestamp from PD is above every read so far, including [c2’s](mark:seek). A new leader in TiKV fetches one, and refuses async prewrites until it has arrived.',
       },
     ],
   },

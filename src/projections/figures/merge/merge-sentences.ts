@@ -128,18 +128,15 @@ function boxSentence({ rows, from: zero, subject }: MergeFacts, box: RegionBox):
   const own = rows.slice(box.first, box.last + 1);
   const named = own.flatMap(({ key }) => key ?? []);
   const count = own.reduce((sum, row) => sum + row.count, 0);
-  const values = {
-    region: box.region,
-    epoch: box.epoch,
-    keys:
-      count > 0 && count === named.length
-        ? listed(named)
-        : t('{count, plural, =0 {no keys} one {# key} other {# keys}}', { count }),
-  };
+  const { region, epoch } = box;
+  const keys =
+    count > 0 && count === named.length
+      ? listed(named)
+      : t('{count, plural, =0 {no keys} one {# key} other {# keys}}', { count });
   const state =
     box.origin === 'frozen'
-      ? t('Region {region} is frozen with {keys}, at epoch {epoch}.', values)
-      : t('Region {region} has {keys}, at epoch {epoch}.', values);
+      ? t('Region {region} is frozen with {keys}, at epoch {epoch}.', { region, keys, epoch })
+      : t('Region {region} has {keys}, at epoch {epoch}.', { region, keys, epoch });
   if (subject === null) return state;
   const from = box.from === zero ? t('the start') : duration(box.from - zero);
   return box.to === null

@@ -9,13 +9,14 @@ import type { Bar, Lane } from '../kit/lanes-layout.ts';
 
 function labelsOf({ request, outcome, attempts }: Errand): string[] {
   if (request.type === 'put') {
-    const pair = { key: shown(request.key), value: shown(request.value) };
+    const key = shown(request.key);
+    const value = shown(request.value);
     const isRetried = attempts.some(({ answer }) => answer !== 'accepted');
     return [
       ...(isRetried
-        ? [t('Writes {key} = {value}, and tries again after each rejection', pair)]
+        ? [t('Writes {key} = {value}, and tries again after each rejection', { key, value })]
         : []),
-      t('Writes {key} = {value}', pair),
+      t('Writes {key} = {value}', { key, value }),
     ];
   }
   if (request.type !== 'get') return [capital(requestWords(request))];

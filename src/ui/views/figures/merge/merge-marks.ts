@@ -59,16 +59,17 @@ function leaseBand({ facts, narrow, isSecret, isMarked }: MergeProps, layout: Me
   const { x, y, height } = frozen.box;
   const thick = Math.min(height / 2, narrow ? 34 : 60);
   const width = layout.keys.x(subject.lease.until) - x - 4;
-  const names = { store: nodeName(subject.lease.store), source: subject.source };
+  const store = nodeName(subject.lease.store);
+  const { source } = subject;
   return {
     box: { x: x + 2, y: y + height - thick - 6, width, height: thick },
     hue: 'fa',
     refs: ['mark:lease'],
     isMarked: isMarked('mark:lease'),
     labels: [
-      t('{store} still trusts its lease on Region {source}', names),
-      t('{store}’s lease on Region {source}', names),
-      t('{store}’s lease', names),
+      t('{store} still trusts its lease on Region {source}', { store, source }),
+      t('{store}’s lease on Region {source}', { store, source }),
+      t('{store}’s lease', { store }),
     ],
   } satisfies Band;
 }

@@ -66,7 +66,7 @@ function putBands({ props, marks, placer }: Scene): void {
 
 function putBoxes({ props, layout, placer }: Scene): void {
   const inside = ({ x, y, width, height }: Box): Box => {
-    const side = props.narrow || width < 130 ? 4 : 12;
+    const side = props.narrow ? 4 : width < 130 ? 7 : 12;
     const top = props.narrow || height < 90 ? 2 : 9;
     return { x: x + side, y: y + top, width: width - 2 * side, height: height - 2 * top };
   };
@@ -95,15 +95,12 @@ function putArrowWords({ props: { facts, narrow }, layout, marks, placer }: Scen
     placer.put({ stacks, area: grown(source.box, -3), near: order.from, reach: 16 });
   }
   if (doubt === null || doubt.found.epoch === subject.epoch) return;
-  const epochs = { found: doubt.found.epoch, epoch: subject.epoch };
+  const { epoch } = subject;
+  const found = doubt.found.epoch;
   const head = (text: string): Words => ({ text, size, weight: 600, hue: 'fa' });
-  const finds = head(t('The source finds epoch {found}, not {epoch}.', epochs));
+  const finds = head(t('The source finds epoch {found}, not {epoch}.', { found, epoch }));
   const never: Words = { text: t('This merge can never finish.'), size, hue: 'fa' };
-  const stacks = [
-    [finds, never],
-    [finds],
-    [head(t('Not epoch {epoch}', { epoch: subject.epoch }))],
-  ];
+  const stacks = [[finds, never], [finds], [head(t('Not epoch {epoch}', { epoch }))]];
   const near = { x: doubt.to.x + 1, y: doubt.to.y };
   placer.put({ stacks, area: grown(doubt.found.box, -4), near, reach: 40 });
 }
