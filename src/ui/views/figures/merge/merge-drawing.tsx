@@ -82,12 +82,17 @@ function StrokeMark({
 }: {
   stroke: Stroke;
 }) {
-  const drawn = (
-    <>
+  const drawn =
+    badge === undefined ? (
       <Arrow from={from} to={to} hue={hue} weight={isDashed ? 1.5 : 2} isDashed={isDashed} />
-      {badge !== undefined && <Badge {...to} {...badge} hue={hue} />}
-    </>
-  );
+    ) : (
+      <>
+        <g className="figure-arrow" data-hue={hue}>
+          <line x1={from.x} y1={from.y} x2={to.x} y2={to.y} strokeWidth={2} />
+        </g>
+        <Badge {...to} {...badge} hue={hue} />
+      </>
+    );
   return refs.length === 0 ? drawn : <Thing refs={refs}>{drawn}</Thing>;
 }
 

@@ -40,7 +40,7 @@ export interface MergeLayout {
 
 const MEASURES = {
   wide: { title: 44, strip: 48, lane: 44, gap: 54, between: 8, border: 10, name: 92, axis: 66 },
-  low: { title: 34, strip: 44, lane: 36, gap: 40, between: 4, border: 6, name: 92, axis: 56 },
+  low: { title: 34, strip: 44, lane: 36, gap: 40, between: 4, border: 6, name: 92, axis: 66 },
   narrow: { title: 24, strip: 38, lane: 26, gap: 30, between: 3, border: 3, name: 52, axis: 44 },
 };
 
@@ -55,7 +55,8 @@ function endOf({ facts, handles, narrow }: MergeProps): Micros {
   const newest = Math.max(from, ...boxes.map((box) => box.from));
   const held = handles.flatMap((each) => each.values.map((value) => instantOf(each, value)));
   const last = Math.max(from + 1, to, ...held);
-  const before = facts.isUnderWay || facts.errands.length > 0 ? 0.7 : 0.55;
+  const isBusy = facts.isUnderWay || facts.errands.length > 0;
+  const before = isBusy && !facts.show.includes('stores') ? 0.7 : 0.55;
   return from + Math.max((last - from) / (narrow ? 0.95 : 0.97), (newest - from) / before);
 }
 

@@ -82,7 +82,7 @@ function lockBands({ facts, narrow, isMarked }: MergeProps, { keys }: MergeLayou
     const height = Math.min(card.height - 8, (narrow ? 20 : 28) + (isBig ? 12 : 0));
     const x = keys.x(from);
     const width = Math.max(3, keys.x(to ?? Infinity) - x - 6);
-    const box = { x, y: card.y + card.height - height - 4, width, height };
+    const box = { x, y: card.y + 0.7 * (card.height - height), width, height };
     const labels = [t('{key} is locked', { key }), t('locked')];
     return [{ box, hue: 'lo', refs: [`lock:${key}`], isMarked: isBig, labels }];
   });

@@ -66,7 +66,7 @@ function putBands({ props, marks, placer }: Scene): void {
 
 function putBoxes({ props, layout, placer }: Scene): void {
   const inside = ({ x, y, width, height }: Box): Box => {
-    const side = props.narrow ? 4 : width < 130 ? 7 : 12;
+    const side = width < 60 ? 2 : props.narrow ? 4 : width < 130 ? 7 : 12;
     const top = props.narrow || height < 90 ? 2 : 9;
     return { x: x + side, y: y + top, width: width - 2 * side, height: height - 2 * top };
   };
