@@ -66,7 +66,12 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['versions-seek', { read: '70 25 nothing', collect: 'two three four' }],
   ['who-can-win', { enough: 'yes no', elected: 's2 s3 neither', 'caught-up': 'gets-it stays' }],
   ['write-done', { answered: 'two one three', safe: 'no yes' }],
+  // Work on these names its revision.
   ['elect', { 'runs-out': 'not-yet at-once', leads: 'one two' }],
+  ['figure-8', { 'on-most': 'unsafe safe' }],
+  ['four-stores', { half: 'no yes', overlap: 'no yes' }],
+  ['merge-fails', { owner: 'neither target new', majority: 'no yes' }],
+  ['power-cut', { dark: 'ann both none' }],
   ['txn-lock-first', { checks: 'committing reading never', locks: 'new old error' }],
 ];
 
