@@ -28,7 +28,8 @@ function oracle(journal: readonly JournalRecord[]) {
   const votes = new Map<string, number>();
   const stood = new Map<number, number[]>();
   const wins = new Map<number, string>();
-  let [lostAt, vacancy]: (number | null)[] = [null, null];
+  let lostAt: number | null = null;
+  let vacancy: number | null = null;
   for (const { at, id, event } of journal) {
     const stops =
       event.type === 'node/killed'
@@ -46,7 +47,7 @@ function oracle(journal: readonly JournalRecord[]) {
     if (event.type !== 'raft/became-leader') continue;
     leading.set(id.node, event.term);
     wins.set(event.term, id.node);
-    vacancy = lostAt === null || lostAt === undefined ? null : at - lostAt;
+    vacancy = lostAt === null ? null : at - lostAt;
   }
   const [[leader, term] = [null, 0]] = [...leading].toSorted((a, b) => b[1] - a[1]);
   const [tie] = [...stood].find(([each, times]) => times.length > 1 && !wins.has(each)) ?? [0];

@@ -137,7 +137,8 @@ function heightsOf(props: ElectionProps, slots: number, extra: number) {
     const total = head + lanes + AXIS + (hasStacks ? funnel + stacks : 0);
     return { lane, gap, head, client, funnel, stacks, total };
   };
-  const [least, most] = [at(0).total, at(1).total];
+  const least = at(0).total;
+  const most = at(1).total;
   const title = room.height - least < 70 ? 0 : narrow ? 26 : 36;
   const part = Math.max(0, Math.min(1, (room.height - title - 2 - least) / (most - least)));
   return { ...at(part), title };

@@ -144,7 +144,8 @@ const PAD = 7;
 /** The label starts at the left of its bar, and ends before the first thing that lies on the bar. */
 function relabeled(bar: PlacedBar, lane: PlacedLane, taken: readonly Taken[], narrow: boolean) {
   const { box, labels } = bar;
-  let [left, right] = [box.x, box.x + box.width];
+  let left = box.x;
+  let right = box.x + box.width;
   for (const each of taken.filter(({ y }) => y === lane.y).toSorted((a, b) => a.left - b.left)) {
     if (each.right <= left || each.left >= right) continue;
     if (each.left - left > right - each.right) right = each.left;
