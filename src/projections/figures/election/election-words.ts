@@ -104,7 +104,8 @@ export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
   const { term, candidacies } = round;
   const winners = winnersOf(round);
   const named = winners.length > 0 ? winners : candidacies.map(({ store }) => store).toSorted();
-  const names = { stores: nodeNames(named), count: named.length };
+  const stores = nodeNames(named);
+  const count = named.length;
   const short = rich('{isPre, select, true {Pre-vote} other {Term {term}}}', {
     isPre: round.isPre,
     term,
@@ -115,9 +116,9 @@ export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
     count: candidacies.length,
   });
   const won = round.isPre
-    ? t('{stores} could win', { stores: names.stores })
-    : t('{stores} {count, plural, one {wins} other {win}}', names);
-  const lost = t('{count, plural, one {{stores} loses} other {nobody wins}}', names);
+    ? t('{stores} could win', { stores })
+    : t('{stores} {count, plural, one {wins} other {win}}', { stores, count });
+  const lost = t('{count, plural, one {{stores} loses} other {nobody wins}}', { stores, count });
   const result = isOpen(round) ? asks : winners.length > 0 ? won : lost;
   if (isUnnamed) return [rich('<strong>{result}</strong>', { result })];
   const long = rich(
