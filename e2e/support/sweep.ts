@@ -21,13 +21,29 @@ export interface Moment {
   readonly isChallenge: boolean;
 }
 
-/** Each lesson at its last step, and those of the course also at their middle question. Each challenge once it is open. */
+/** For each figure, the lesson that shows the most of it. */
+export const PICTURED = [
+  'figure-8',
+  'split-vote',
+  'four-stores',
+  'lose-pd-leader',
+  'txn-lock-first',
+  'merge-fails',
+];
+
+/**
+ * Each lesson at its last step, those of the course also at their middle question, and the pictured ones at each step that
+ * has handles. Each challenge once it is open.
+ */
 export const MOMENTS: readonly Moment[] = [...SCRIPTED, ...CHALLENGES].flatMap((scene) => {
   const { id, script, challenge } = scene;
   const questions = script.filter(({ ask }) => ask !== undefined).length;
   const isOfTrack = !SCENES.includes(scene) && !CHALLENGES.includes(scene);
   const places = [
     ...(questions > 0 && !isOfTrack ? [`question=${Math.ceil(questions / 2)}`] : []),
+    ...script
+      .slice(0, -1)
+      .flatMap((step, i) => (step.try && PICTURED.includes(id) ? `step=${i + 1}` : [])),
     `step=${script.length}`,
   ];
   return places.map((place) => ({

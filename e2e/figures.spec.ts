@@ -1,0 +1,138 @@
+// The figures in the page: handles by mouse, keys and touch, the way back to the lesson, questions, and the other screens.
+
+import { must } from '../src/base/assert.ts';
+import { SCRIPTED } from '../src/lessons/catalogue.ts';
+import { FIGURE_NAMES } from '../src/projections/figures/names.ts';
+import { playScene } from '../src/scenes/play-scene.ts';
+import { playTry, sceneOf } from '../src/testing/harness/figure-runs.ts';
+import { fromPanels } from './support/bench.ts';
+import { openLoom, openStopped, run } from './support/live-page.ts';
+import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { PICTURED } from './support/sweep.ts';
+import { devices, expect, test, type Page } from './support/test.ts';
+
+const fast = '?host=one&storage=memory';
+const hashOf = (page: Page) => page.evaluate(() => window.lab.hash());
+const verdictOf = (page: Page) => page.locator('.figure .picture-verdict');
+
+/** The lesson's last step that has something to hold, counted from 1. */
+function heldIn(id: string) {
+  const scene = sceneOf(
+    must(
+      SCRIPTED.find((each) => each.id === id),
+      'a lesson',
+    ),
+  );
+  return { scene, step: scene.script.findLastIndex((each) => each.try !== undefined) + 1 };
+}
+
+async function openAt(page: Page, id: string, step: number): Promise<void> {
+  await openLoom(page, `${fast}&scene=${id}&step=${step}`);
+  await page.locator('.lesson[data-phase=standing] .lesson-try').waitFor();
+}
+
+for (const id of PICTURED)
+  test(`${id}: the keys move a handle, the cluster answers, and the lesson comes back`, async ({
+    page,
+  }) => {
+    const { scene, step } = heldIn(id);
+    await openAt(page, id, step);
+    const own = (await playScene(scene, { steps: step })).hash;
+    expect(await hashOf(page)).toBe(own);
+    await expect(verdictOf(page)).toHaveText(/\w.*\.$/);
+    expect(await page.locator('.figure .unseen li').count()).toBeGreaterThan(0);
+    expect(await axeFindings(page)).toEqual([]);
+
+    const chip = page.locator('.lesson .mark-chip').first();
+    await chip.hover();
+    await expect(page.locator('.figure-thing[data-lit]').first()).toBeVisible();
+
+    const handle = page.locator('[data-handle][role=slider]').first();
+    const name = (await handle.getAttribute('data-handle')) ?? '';
+    const held = scene.script[step - 1]?.try?.handles.find((each) => each.name === name);
+    const isAtEnd = held?.start === held?.values.at(-1);
+    const value = held?.values.at(isAtEnd ? 0 : -1) ?? '';
+    await handle.press(isAtEnd ? 'Home' : 'End');
+    await handle.press('Enter');
+    const { tried } = await playTry(scene, step - 1, [{ name, value }]);
+    expect(tried.hash).not.toBe(own);
+    await expect.poll(() => hashOf(page)).toBe(tried.hash);
+    await expect(page.locator('.lesson')).toHaveAttribute('data-step', `${step}`);
+
+    await page.getByRole('button', { name: 'Back to the lesson’s run' }).click();
+    await expect.poll(() => hashOf(page)).toBe(own);
+  });
+
+test('a figure follows the mouse, and Next goes on in the lesson’s own history', async ({
+  page,
+}) => {
+  const scene = heldIn('lose-pd-leader').scene;
+  const step = scene.script.findIndex((each) => each.try !== undefined) + 1;
+  await openAt(page, scene.id, step);
+  const before = await page.locator('.figure .unseen').textContent();
+  const box = must(await page.locator('[data-handle]').boundingBox(), 'a handle');
+  await page.mouse.move(box.x + 20, box.y + 20);
+  await page.mouse.down();
+  await page.mouse.move(box.x + 20, box.y - 400, { steps: 8 });
+  await expect(page.locator('.figure .unseen')).not.toHaveText(before ?? '');
+  await page.mouse.up();
+
+  await page.evaluate(() => window.lab.run('speed max'));
+  await page.locator('.lesson-turns .big-primary').click();
+  await expect(page.locator('.lesson')).not.toHaveAttribute('data-tried');
+  if (scene.script[step]?.ask)
+    await page.getByRole('button', { name: 'Show me the answer' }).click();
+  await page.locator(`.lesson[data-phase=standing][data-step="${step + 1}"]`).waitFor();
+  expect(await hashOf(page)).toBe((await playScene(scene, { steps: step + 1 })).hash);
+});
+
+test('an open question hides the verdict and the handles', async ({ page }) => {
+  await openLoom(page, `${fast}&scene=split-vote&question=2`);
+  await expect(page.getByRole('button', { name: 'Show me the answer' })).toBeVisible();
+  await expect(verdictOf(page)).toHaveText('');
+  await expect(page.locator('[data-handle]')).toHaveCount(0);
+});
+
+test('the workbench draws each figure for the visitor’s own cluster', async ({ page }) => {
+  await openStopped(page, `${fast}&seed=7&bench`);
+  await run(page, "wait until {leader('r1') != null}");
+  for (const line of ['put ann 1', 'begin', 'put bob 2', 'commit', 'wait 2s'])
+    await run(page, line);
+  for (const name of FIGURE_NAMES) {
+    await fromPanels(page, new RegExp(`^${name}$`, 'i'));
+    await expect(page.locator(`.figure[data-figure=${name}] .picture-verdict`)).toHaveText(
+      /\w.*\.$/,
+    );
+    await expect(page).toHaveURL(new RegExp(`bench=${name}`));
+    const answer = await page.evaluate((line) => window.lab.run(line), `figure ${name}`);
+    expect(answer).toMatchObject({
+      text: expect.stringContaining((await verdictOf(page).textContent()) ?? ''),
+    });
+  }
+});
+
+test.describe('on a phone', () => {
+  const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
+  test.use(pixel);
+
+  test('a finger drags a handle', async ({ page, context }) => {
+    const { step } = heldIn('split-vote');
+    await openAt(page, 'split-vote', step);
+    expect(await smallTexts(page)).toEqual([]);
+    expect(await scrolls(page)).toBe(false);
+    const handle = page.locator('[data-handle]').last();
+    const box = must(await handle.boundingBox(), 'a handle');
+    const devtools = await context.newCDPSession(page);
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', left: number) =>
+      devtools.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints:
+          type === 'touchEnd' ? [] : [{ x: box.x + 30 - left, y: box.y + 20 + left / 8 }],
+      });
+    await touch('touchStart', 0);
+    for (let left = 15; left <= 180; left += 15) await touch('touchMove', left);
+    await touch('touchEnd', 0);
+    await expect(handle).toHaveAttribute('aria-valuenow', '0');
+    await expect(page.locator('.figure')).toHaveAttribute('aria-busy', 'false');
+  });
+});
