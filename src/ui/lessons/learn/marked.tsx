@@ -12,6 +12,9 @@ interface MarkedProps {
   readonly bound: Readonly<Record<string, Value>>;
 }
 
+/** A chip of up to this many characters stays on one line. */
+const SHORT = 18;
+
 export function Marked({ text, bound }: MarkedProps) {
   const { lit, hues } = useMarks();
   return markedText(text, bound).map(({ text: words, ref }, i) =>
@@ -22,6 +25,7 @@ export function Marked({ text, bound }: MarkedProps) {
         key={i}
         className="mark-chip"
         data-ref={ref}
+        data-short={words.length <= SHORT || undefined}
         data-hue={hues[ref] ?? 'ink'}
         data-lit={lit === ref || undefined}
         {...lighting(ref)}
