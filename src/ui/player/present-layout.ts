@@ -1,6 +1,7 @@
 // Where everything stands for people in the last row. The drawing is 720 units high and at least 1280 wide, and is scaled as
 // a whole to what the screen leaves free: nothing is cut on a low screen, and nothing shrinks on a large one. Pure.
 
+import type { Stretch } from '../../scenes/scene-words.ts';
 import type { Box } from '../kit/geometry.ts';
 import { textWidth, wrapped } from '../kit/text-width.ts';
 import type { Size } from '../kit/use-size.ts';
@@ -132,6 +133,8 @@ const shrunk = ({ x, y, width, height }: Box): Box => ({
 
 /** What is said at one moment: a headline, and below it sentences or answers. */
 export interface Saying {
+  /** The only line again, with its marks. */
+  readonly stretches?: readonly Stretch[];
   readonly head: string | null;
   readonly lines: readonly string[];
   /** The place of the line that the class chose. */

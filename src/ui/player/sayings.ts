@@ -2,7 +2,7 @@
 
 import type { Ask, Step } from '../../scenes/scene-format.ts';
 import type { StepDone } from '../../scenes/scene-run.ts';
-import { sayText } from '../../scenes/scene-words.ts';
+import { markedText, sayText } from '../../scenes/scene-words.ts';
 import type { SceneState } from '../world/scene-store.ts';
 import type { Saying } from './present-layout.ts';
 
@@ -69,7 +69,8 @@ export function sayingOf(state: SceneState, chosen: string | null, live: Saying)
   const own = answerTo(scene.script[steps.length - 1], answers[step.id] ?? null);
   const isWrong = own !== null && own.id !== step.answer && own.why !== null;
   if (phase === 'coming' && steps.length === 0) return { head: scene.title, lines: [] };
-  return { head: step.title, lines: [isWrong ? say(own.why ?? '') : step.say] };
+  const text = (isWrong ? own.why : scene.script[steps.length - 1]?.say) ?? '';
+  return { head: step.title, lines: [say(text)], stretches: markedText(text, step.bound) };
 }
 
 /** What the class chose stays marked while the answer plays. */

@@ -1,7 +1,7 @@
 // A sentence of a lesson. Words that name a thing in the picture wear its mark, and the other words explain their terms.
 
 import type { Value } from '../../../base/expression.ts';
-import { markedText } from '../../../scenes/scene-words.ts';
+import { markedText, type Stretch } from '../../../scenes/scene-words.ts';
 import { unbroken } from '../../kit/words.ts';
 import { lighting, useMarks } from '../../viewer/marks-store.ts';
 import { Terms } from './terms.tsx';
@@ -16,22 +16,25 @@ interface MarkedProps {
 const SHORT = 18;
 
 export function Marked({ text, bound }: MarkedProps) {
+  return markedText(text, bound).map((stretch, i) =>
+    stretch.ref === null ? <Terms key={i}>{stretch.text}</Terms> : <Chip key={i} stretch={stretch} />,
+  );
+}
+
+/** Words without a mark stay plain. */
+export function Chip({ stretch: { text, ref } }: { readonly stretch: Stretch }) {
   const { lit, hues } = useMarks();
-  return markedText(text, bound).map(({ text: words, ref }, i) =>
-    ref === null ? (
-      <Terms key={i}>{words}</Terms>
-    ) : (
-      <mark
-        key={i}
-        className="mark-chip"
-        data-ref={ref}
-        data-short={words.length <= SHORT || undefined}
-        data-hue={hues[ref] ?? 'ink'}
-        data-lit={lit === ref || undefined}
-        {...lighting(ref)}
-      >
-        {unbroken(words)}
-      </mark>
-    ),
+  if (ref === null) return text;
+  return (
+    <mark
+      className="mark-chip"
+      data-ref={ref}
+      data-short={text.length <= SHORT || undefined}
+      data-hue={hues[ref] ?? 'ink'}
+      data-lit={lit === ref || undefined}
+      {...lighting(ref)}
+    >
+      {unbroken(text)}
+    </mark>
   );
 }

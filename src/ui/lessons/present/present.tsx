@@ -17,6 +17,7 @@ import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { useSize, type Size } from '../../kit/use-size.ts';
 import { CardsPicture, type Parts, type QuestionProps } from '../../views/cards/cards-picture.tsx';
+import { Chip } from '../learn/marked.tsx';
 import { plainVisit } from '../learn/first-visit-words.ts';
 import { useLearnTime } from '../learn/learn-time.ts';
 import { SceneMarks } from '../../player/scene-marks.tsx';
@@ -199,7 +200,7 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
       {saying.head !== null && <h1>{saying.head}</h1>}
       {saying.lines.map((line, i) => (
         <p key={line} data-chosen={i === saying.marked || undefined}>
-          {line}
+          {saying.stretches?.map((stretch, j) => <Chip key={j} stretch={stretch} />) ?? line}
         </p>
       ))}
     </div>
