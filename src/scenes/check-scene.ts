@@ -3,7 +3,7 @@
 
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
-import { t } from '../language/translate.ts';
+import { paragraph, t } from '../language/translate.ts';
 import { unmetOf, attemptFailureWords } from './attempt.ts';
 import { playScene, type Played } from './play-scene.ts';
 import type { Referee } from './referee.ts';
@@ -115,17 +115,13 @@ async function checkTries(scene: Scene): Promise<Finding[]> {
         if (refused !== null) refusals.push(refused);
       }
       const plays = values.length - refusals.length;
-      const counts = { step, name, plays, all: values.length };
-      findings.push({
-        ok: plays > 0,
-        says:
-          refusals[0] === undefined
-            ? t('step {step}: the handle {name} plays in {plays} of {all} positions', counts)
-            : t('step {step}: the handle {name} plays in {plays} of {all} positions. {reason}', {
-                ...counts,
-                reason: refusals[0],
-              }),
+      const says = t('step {step}: the handle {name} plays in {plays} of {all} positions.', {
+        step,
+        name,
+        plays,
+        all: values.length,
       });
+      findings.push({ ok: plays > 0, says: paragraph([says, refusals[0] ?? null]) });
     }
   }
   return findings;

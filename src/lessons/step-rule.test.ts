@@ -1,0 +1,26 @@
+// The rule for every built-in step: it has a headline, it points at something, and its words wear that thing's mark.
+
+import { expect, test } from 'vitest';
+import { inLanguage } from '../scenes/scene-format.ts';
+import { stretchesOf } from '../scenes/scene-words.ts';
+import { SCRIPTED } from './catalogue.ts';
+
+test('every step has a headline, a highlight, and words that wear its mark', () => {
+  const faults = SCRIPTED.flatMap(({ id, script }) =>
+    script
+      .flatMap((step) => [step, ...(step.ask?.options.flatMap(({ world }) => world?.script ?? []) ?? [])])
+      .flatMap(({ id: step, title, highlight = [], say }) => {
+        const isWorn = stretchesOf(inLanguage(say)).some(({ ref }) => highlight.includes(ref ?? ''));
+        return [
+          ...(title === undefined ? [`${id}/${step} has no title`] : []),
+          ...(isWorn ? [] : [`${id}/${step} marks no words with one of its highlights`]),
+        ];
+      }),
+  );
+  expect(faults).toEqual([]);
+});
+
+test('no lesson begins with a pronoun that stands for nothing yet', () => {
+  const firsts = SCRIPTED.map(({ script }) => inLanguage(script[0]?.say ?? ''));
+  expect(firsts.filter((say) => /^\[?(?:It|Its|They|Their)\b/.test(say))).toEqual([]);
+});
