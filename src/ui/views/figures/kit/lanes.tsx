@@ -1,6 +1,6 @@
 // Draws lanes and their axis. Election, Timestamps, Race and Merge add their own marks on top.
 
-import { ticks } from 'd3';
+import { pairs, ticks } from 'd3';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import { textWidth } from '../../../kit/text-width.ts';
@@ -64,13 +64,18 @@ export function TimeAxis({ layout: { x, narrow }, y, zero = 0, avoid }: AxisProp
     const at = x(time + zero);
     return { time, text, at, half, middle: Math.max(left + half, Math.min(at, right - half)) };
   });
+  // On a short axis, only every other tick has room for its label.
+  const isCrowded = pairs(marks).some(([a, b]) => a.middle + a.half + 6 > b.middle - b.half);
+  const isLabeled = ({ middle, half }: { middle: number; half: number }, i: number): boolean =>
+    !(isCrowded && i % 2 === 1) &&
+    (avoid === undefined || middle + half < avoid[0] || middle - half > avoid[1]);
   return (
     <g className="figure-axis">
       <line x1={left} x2={right} y1={y} y2={y} />
-      {marks.map(({ time, text, at, half, middle }) => (
+      {marks.map(({ time, text, at, half, middle }, i) => (
         <g key={time}>
           <line x1={at} x2={at} y1={y} y2={y + 5} />
-          {(avoid === undefined || middle + half < avoid[0] || middle - half > avoid[1]) && (
+          {isLabeled({ middle, half }, i) && (
             <Label x={middle} y={y + 17} size={size} anchor="middle" ink="muted">
               {text}
             </Label>
