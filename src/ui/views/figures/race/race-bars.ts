@@ -11,7 +11,7 @@ import type {
   RaceAttempt,
 } from '../../../../projections/figures/race/rounds.ts';
 import { stageWords } from '../../../../projections/figures/race/stage-words.ts';
-import { seconds } from '../../../../projections/state/format.ts';
+import { HUNDREDTH, seconds } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Bar } from '../kit/lanes-layout.ts';
 
@@ -109,7 +109,11 @@ export function lockBars({ key, locks }: KeyLane, round: RaceRound, isMarked: Is
   }));
 }
 
-const waitLabels = (time: string): string[] => [t('Waits {time}', { time }), time];
+/** A wait that has only just begun has no length to tell. */
+const waitLabels = (length: Micros): string[] =>
+  length < HUNDREDTH
+    ? [t('Waits')]
+    : [t('Waits {time}', { time: seconds(length) }), seconds(length)];
 
 function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed' | 'isMarked'>[] {
   const span = { from: attempt.from, to: attempt.to ?? round.to };
@@ -132,7 +136,7 @@ function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed'
       from: stage.from,
       to: stage.to ?? round.to,
       hue: 'lo',
-      labels: waitLabels(seconds(lengthOf(stage, round))),
+      labels: waitLabels(lengthOf(stage, round)),
       ref: 'mark:wait',
     }));
 }
