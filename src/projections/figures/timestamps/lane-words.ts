@@ -16,7 +16,7 @@ export const nameOf = ({ servers }: TimestampsFacts, node: NodeId): string =>
 export const pairWords = ({ key, value }: Pair): string =>
   value === null
     ? t('{key}: no value', { key: shown(key) })
-    : t('{key} = {value}', { key: shown(key), value: shown(value) });
+    : t('{key}\u00A0=\u00A0{value}', { key: shown(key), value: shown(value) });
 
 export const ROLE_WORDS: Readonly<Record<Party['role'], () => string>> = {
   leader: () => t('leader'),
@@ -37,7 +37,7 @@ export function spanWords({ kind, from, to, other = '' }: Span): string[] {
     case 'leads':
       return [t('leads')];
     case 'lease-left':
-      return [t('its lease'), t('lease')];
+      return [t('its lease runs on'), t('lease')];
     case 'waits-out':
       return [t('waits out the lease'), t('waits it out'), t('waits')];
     case 'lease':

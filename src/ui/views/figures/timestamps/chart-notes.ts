@@ -177,6 +177,7 @@ export function chartNotes(ask: ChartAsk, chart: Chart): Note[] {
     boxes: [
       ...dots.map(dotBox),
       ...(start ? [around(start.ring, 9)] : []),
+      ...(start?.jump ? [{ ...around(start.jump.to, 9), y: start.jump.to.y }] : []),
       ...(pill ? [pill.box] : []),
     ],
     lines: linesOf(chart),

@@ -328,9 +328,15 @@ export function layOutTimestampsLanes(ask: LanesAsk): TimestampsLanes {
   const notes = placeNotes(wishesOf(ask, placed), {
     area: { x: left, y: top - 2, width: width - left, height: layout.bottom - top + 2 },
     boxes: [...layout.lanes.flatMap(({ bars }) => bars.map(({ box }) => box)), ...badgeBoxes],
-    lines: placed.answers,
+    lines: [...placed.answers, ...sidesOf(placed.overlap)],
   });
   return { ...placed, notes };
+}
+
+function sidesOf(box: Box | null): Segment[] {
+  if (box === null) return [];
+  const bottom = box.y + box.height;
+  return [box.x, box.x + box.width].map((x) => ({ from: { x, y: box.y }, to: { x, y: bottom } }));
 }
 
 function boxOf({ text, x, y, size }: PlacedLabel): Box {
