@@ -103,14 +103,17 @@ function refsOf({ subject, show, boxes }: MergeFacts, box: RegionBox): string[] 
 /** The room for the badge at the end of an operation's bar. */
 export const endingRadius = (narrow: boolean): number => (narrow ? 9 : 14);
 
-/** A label that does not fit before its bar's badge is placed later, with all other words. */
+/** A label must end before its bar's badge. If no wording does, it is placed later, with all other words. */
 function withoutOuterLabels(layout: LanesLayout): LanesLayout {
-  const fits = ({ label, box }: PlacedBar): boolean =>
-    label?.isInside === true &&
-    textWidth(label.text, label.size, true) + 2 * endingRadius(layout.narrow) <= box.width;
+  const labelOf = ({ label, labels, box }: PlacedBar): PlacedBar['label'] => {
+    if (label?.isInside !== true) return null;
+    const room = box.width - 2 * endingRadius(layout.narrow);
+    const text = labels.find((each) => textWidth(each, label.size, true) <= room);
+    return text === undefined ? null : { ...label, text };
+  };
   const lanes = layout.lanes.map((lane) => ({
     ...lane,
-    bars: lane.bars.map((bar) => (fits(bar) ? bar : { ...bar, label: null })),
+    bars: lane.bars.map((bar) => ({ ...bar, label: labelOf(bar) })),
   }));
   return { ...layout, lanes };
 }
