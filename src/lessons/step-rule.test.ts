@@ -8,9 +8,14 @@ import { SCRIPTED } from './catalogue.ts';
 test('every step has a headline, a highlight, and words that wear its mark', () => {
   const faults = SCRIPTED.flatMap(({ id, script }) =>
     script
-      .flatMap((step) => [step, ...(step.ask?.options.flatMap(({ world }) => world?.script ?? []) ?? [])])
+      .flatMap((step) => [
+        step,
+        ...(step.ask?.options.flatMap(({ world }) => world?.script ?? []) ?? []),
+      ])
       .flatMap(({ id: step, title, highlight = [], say }) => {
-        const isWorn = stretchesOf(inLanguage(say)).some(({ ref }) => highlight.includes(ref ?? ''));
+        const isWorn = stretchesOf(inLanguage(say)).some(({ ref }) =>
+          highlight.includes(ref ?? ''),
+        );
         return [
           ...(title === undefined ? [`${id}/${step} has no title`] : []),
           ...(isWorn ? [] : [`${id}/${step} marks no words with one of its highlights`]),

@@ -80,7 +80,8 @@ const trial: Says<TrySource> = {
   handles: () => t('what the student can move'),
   bind: () =>
     t('values for the console lines. Each is worked out again before every line that has its name'),
-  do: () => t('console lines for each move. They may `wait`, and a wait that runs out is not an error'),
+  do: () =>
+    t('console lines for each move. They may `wait`, and a wait that runs out is not an error'),
 };
 
 const handle: Says<HandleSource> = {

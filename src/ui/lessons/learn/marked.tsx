@@ -17,7 +17,11 @@ const SHORT = 18;
 
 export function Marked({ text, bound }: MarkedProps) {
   return markedText(text, bound).map((stretch, i) =>
-    stretch.ref === null ? <Terms key={i}>{stretch.text}</Terms> : <Chip key={i} stretch={stretch} />,
+    stretch.ref === null ? (
+      <Terms key={i}>{stretch.text}</Terms>
+    ) : (
+      <Chip key={i} stretch={stretch} />
+    ),
   );
 }
 

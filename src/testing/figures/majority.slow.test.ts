@@ -13,7 +13,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { runStorm } from '../../storm/storm-kinds.ts';
-import { atEachMove, atEachStep, scenesWith } from '../../testing/harness/figure-runs.ts';
+import { atEachMove, atEachStep, scenesWith } from '../harness/figure-runs.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 
 /** What the journal alone says about one Region. */

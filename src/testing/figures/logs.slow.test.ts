@@ -15,16 +15,10 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { runLostMajority } from '../../storm/lost-majority.ts';
 import { runSwarmOnce } from '../../storm/swarm-storm.ts';
-import {
-  atEachMove,
-  atEachStep,
-  playTry,
-  sceneOf,
-  scenesWith,
-} from '../../testing/harness/figure-runs.ts';
-import type { Shown } from '../../testing/harness/figure-runs.ts';
-import { runAll } from '../../testing/harness/lab-of.ts';
-import { figure8 } from '../scenes/figure-8.ts';
+import { atEachMove, atEachStep, playTry, sceneOf, scenesWith } from '../harness/figure-runs.ts';
+import type { Shown } from '../harness/figure-runs.ts';
+import { runAll } from '../harness/lab-of.ts';
+import { figure8 } from '../../lessons/scenes/figure-8.ts';
 
 /** The stores that have an entry on disk, and whether any store has committed it. */
 function oracle(journal: readonly JournalRecord[], index: number, term: number) {

@@ -7,9 +7,9 @@ import { MAJORITY } from '../../projections/figures/majority/majority-figure.ts'
 import { outlinesOf } from '../../projections/figures/majority/majority-outlines.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, playTry, sceneOf } from '../../testing/harness/figure-runs.ts';
-import { fourStores } from '../scenes/four-stores.ts';
-import { twoStores } from '../scenes/two-stores.ts';
+import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
+import { fourStores } from '../../lessons/scenes/four-stores.ts';
+import { twoStores } from '../../lessons/scenes/two-stores.ts';
 
 const ASK = { region: 1, show: [], highlight: [] };
 

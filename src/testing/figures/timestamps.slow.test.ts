@@ -11,7 +11,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { runStorm } from '../../storm/storm-kinds.ts';
-import { atEachMove, scenesWith } from '../../testing/harness/figure-runs.ts';
+import { atEachMove, scenesWith } from '../harness/figure-runs.ts';
 
 type Journal = readonly JournalRecord[];
 

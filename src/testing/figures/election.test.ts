@@ -5,11 +5,11 @@ import { electionFacts } from '../../projections/figures/election/election-facts
 import { ELECTION } from '../../projections/figures/election/election-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, playTry, sceneOf, type Shown } from '../../testing/harness/figure-runs.ts';
-import { disruptive } from '../scenes/disruptive.ts';
-import { elect } from '../scenes/elect.ts';
-import { loseTheLeader } from '../scenes/lose-the-leader.ts';
-import { splitVote } from '../scenes/split-vote.ts';
+import { atEachStep, playTry, sceneOf, type Shown } from '../harness/figure-runs.ts';
+import { disruptive } from '../../lessons/scenes/disruptive.ts';
+import { elect } from '../../lessons/scenes/elect.ts';
+import { loseTheLeader } from '../../lessons/scenes/lose-the-leader.ts';
+import { splitVote } from '../../lessons/scenes/split-vote.ts';
 
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 

@@ -7,10 +7,10 @@ import { MERGE } from '../../projections/figures/merge/merge-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { textOfParts } from '../../projections/wording/line.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, sceneOf } from '../../testing/harness/figure-runs.ts';
-import { mergeFails } from '../scenes/merge-fails.ts';
-import { twoBecomeOne } from '../scenes/two-become-one.ts';
-import { vanishedRegion } from '../stories/vanished-region.ts';
+import { atEachStep, sceneOf } from '../harness/figure-runs.ts';
+import { mergeFails } from '../../lessons/scenes/merge-fails.ts';
+import { twoBecomeOne } from '../../lessons/scenes/two-become-one.ts';
+import { vanishedRegion } from '../../lessons/stories/vanished-region.ts';
 
 async function factsOf(source: SceneSource): Promise<(step: string) => MergeFacts> {
   const steps = new Map<string, MergeFacts>();

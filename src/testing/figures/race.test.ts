@@ -6,10 +6,10 @@ import type { FigureRun } from '../../projections/figures/kit/run.ts';
 import { RACE } from '../../projections/figures/race/race-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, sceneOf } from '../../testing/harness/figure-runs.ts';
-import { txnDeadlock } from '../scenes/txn-deadlock.ts';
-import { txnLockFirst } from '../scenes/txn-lock-first.ts';
-import { txnSameKey } from '../scenes/txn-same-key.ts';
+import { atEachStep, sceneOf } from '../harness/figure-runs.ts';
+import { txnDeadlock } from '../../lessons/scenes/txn-deadlock.ts';
+import { txnLockFirst } from '../../lessons/scenes/txn-lock-first.ts';
+import { txnSameKey } from '../../lessons/scenes/txn-same-key.ts';
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
 

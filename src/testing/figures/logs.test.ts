@@ -7,12 +7,12 @@ import { LOGS } from '../../projections/figures/logs/logs-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { textOfParts } from '../../projections/wording/line.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, playTry, sceneOf } from '../../testing/harness/figure-runs.ts';
-import { lostMajority } from '../operations/lost-majority.ts';
-import { awayForLong } from '../scenes/away-for-long.ts';
-import { figure8 } from '../scenes/figure-8.ts';
-import { powerCut } from '../scenes/power-cut.ts';
-import { whoCanWin } from '../scenes/who-can-win.ts';
+import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
+import { lostMajority } from '../../lessons/operations/lost-majority.ts';
+import { awayForLong } from '../../lessons/scenes/away-for-long.ts';
+import { figure8 } from '../../lessons/scenes/figure-8.ts';
+import { powerCut } from '../../lessons/scenes/power-cut.ts';
+import { whoCanWin } from '../../lessons/scenes/who-can-win.ts';
 
 async function stepsOf(source: SceneSource): Promise<(step: string) => LogsFacts> {
   const facts = new Map<string, LogsFacts>();

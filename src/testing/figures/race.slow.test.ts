@@ -11,7 +11,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { runStorm } from '../../storm/storm-kinds.ts';
-import { atEachMove, scenesWith, type Shown } from '../../testing/harness/figure-runs.ts';
+import { atEachMove, scenesWith, type Shown } from '../harness/figure-runs.ts';
 
 const eventsOf = <Type extends LoomEvent['type']>(journal: readonly JournalRecord[], type: Type) =>
   journal.flatMap(({ at, id, event }) =>

@@ -15,12 +15,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { runSwarmOnce } from '../../storm/swarm-storm.ts';
-import {
-  atEachMove,
-  atEachStep,
-  scenesWith,
-  type Shown,
-} from '../../testing/harness/figure-runs.ts';
+import { atEachMove, atEachStep, scenesWith, type Shown } from '../harness/figure-runs.ts';
 
 /** What the journal alone says: who leads, for how long nobody did before, and who stood in each term with how many votes. */
 function oracle(journal: readonly JournalRecord[]) {

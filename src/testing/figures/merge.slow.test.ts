@@ -12,7 +12,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { runSwarmOnce } from '../../storm/swarm-storm.ts';
-import { atEachMove, scenesWith } from '../../testing/harness/figure-runs.ts';
+import { atEachMove, scenesWith } from '../harness/figure-runs.ts';
 
 /** Each try has at most one merge, and ends with the operation that the verdict is about. */
 function oracle(journal: readonly JournalRecord[]) {

@@ -8,8 +8,8 @@ import type { TimestampsFacts } from '../../projections/figures/timestamps/times
 import { TIMESTAMPS } from '../../projections/figures/timestamps/timestamps-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { atEachStep, scenesWith } from '../../testing/harness/figure-runs.ts';
-import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { atEachStep, scenesWith } from '../harness/figure-runs.ts';
+import { labOf, runAll } from '../harness/lab-of.ts';
 
 const verdictOf = (facts: TimestampsFacts): string =>
   TIMESTAMPS.verdict(facts)
