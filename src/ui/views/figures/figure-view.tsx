@@ -79,6 +79,12 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
   const ask = useAsk(name);
   const facts = useFacts(figure, ask);
   useHues(figure, facts);
+  // A question's premise plays just before the question opens, and its verdict would answer it.
+  const isPremisePlaying =
+    state.phase === 'running' &&
+    state.world === null &&
+    !state.touched &&
+    (state.scene?.script[state.steps.length + 1]?.ask ?? null) !== null;
   const isSecret = isQuestionOpen(state);
   const handles = pictureShown(state) === name ? heldOf(state) : [];
   useEffect(prepareHandles, [handles.length, state.steps]);
@@ -144,7 +150,9 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
         ))}
       </div>
       <figcaption aria-live={handles.length > 0 ? 'polite' : 'off'}>
-        <VerdictLine verdict={isSecret ? null : refusal || figure.verdict(facts)} />
+        <VerdictLine
+          verdict={isSecret || isPremisePlaying ? null : refusal || figure.verdict(facts)}
+        />
       </figcaption>
     </figure>
   );
