@@ -123,8 +123,8 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))(
         const facts = MAJORITY.facts(run, ask);
         check(facts, journal, where);
         // A card offers only the command that fits its store, and the cluster refuses the other.
-        if (refused !== null) return void expect(refused, where).toMatch(/already/);
-        if (id === 'story-voter')
+        if (refused !== null) expect(refused, where).toMatch(/already/);
+        else if (id === 'story-voter')
           expect(facts.leaders, where).toHaveLength(moves[0]?.value === 0 ? 1 : 2);
         else if (id === 'removed')
           expect(facts.lists, where).toHaveLength(moves[0]?.value === 'isolate' ? 2 : 1);
