@@ -58,7 +58,7 @@ test('a move from the checkpoint gives the journal of a run from the start', asy
     await playMoves(whole, tryOf(scene, 1), moves, {});
     expect(tried.hash).toBe(whole.hash());
     expect(lab.world).toEqual(whole.world);
-    expect(await lab.evaluate("leader('r1')")).toMatchObject({ value: leader });
+    expect(lab.evaluate("leader('r1')")).toMatchObject({ value: leader });
   }
   expect((await player.play([])).tried.hash).toBe((await playScene(scene)).hash);
   expect(

@@ -1,6 +1,6 @@
 // A figure's facts at the moment on the screen, and the handles that the step offers.
 
-import { useMemo, useRef } from 'react';
+import { useMemo, useState } from 'react';
 import type { Figure, FigureAsk } from '../../../projections/figures/kit/figure.ts';
 import { isDrawnFrom } from '../../../projections/figures/kit/run.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -41,9 +41,11 @@ export function useFacts(figure: Figure, ask: FigureAsk): unknown {
   const tried = useMemo(() => run && figure.facts(run, ask), [figure, run, ask]);
   // While the scene is played again from its start, the figure stays as it was.
   const isComing = useScene(({ scene, phase }) => scene !== null && phase === 'coming');
-  const last = useRef<{ figure: Figure; facts: unknown } | null>(null);
-  if (!isComing || last.current?.figure !== figure) last.current = { figure, facts: tried ?? own };
-  return last.current.facts;
+  const facts = tried ?? own;
+  const [last, setLast] = useState({ figure, facts });
+  if (isComing && last.figure === figure) return last.facts;
+  if (last.figure !== figure || last.facts !== facts) setLast({ figure, facts });
+  return facts;
 }
 
 export function heldOf(state: SceneState): Held[] {
