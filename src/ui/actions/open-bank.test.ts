@@ -66,6 +66,6 @@ test('each account has a leader of its own once the bank is open', async () => {
     };
     await openBank({ session, source: { live: lab.world } } as unknown as Live);
     const leaders = ['ann', 'bob'].map((key) => leaderOfKey(lab.world, bytesOf(key)));
-    expect.soft(new Set(leaders.filter(Boolean)).size, `after ${ms} ms ${leaders}`).toBe(2);
+    expect.soft(new Set(leaders.filter(Boolean)).size, `after ${ms} ms`).toBe(2);
   }
 });

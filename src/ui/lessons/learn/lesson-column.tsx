@@ -207,8 +207,8 @@ function Answer({ state, ask, chosen }: AnswerProps) {
       <p className="lesson-say">
         <Marked text={reply ?? ''} bound={step.bound} />
       </p>
-      {ask.rule !== null && <Rule text={say(ask.rule)} />}
       <TryIt />
+      {ask.rule !== null && <Rule text={say(ask.rule)} />}
       {other !== undefined && <PlayWorld option={other} primary={wanted !== undefined} />}
     </>
   );
