@@ -45,7 +45,9 @@ for (const id of PICTURED)
 
     const chip = page.locator('.lesson .mark-chip').first();
     await chip.hover();
-    await expect(page.locator('.figure-thing[data-lit]').first()).toBeVisible();
+    await expect(page.locator('.figure-thing[data-lit]').filter({ visible: true })).not.toHaveCount(
+      0,
+    );
 
     const handle = page.locator('[data-handle][role=slider]').first();
     const name = (await handle.getAttribute('data-handle')) ?? '';

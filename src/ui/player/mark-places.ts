@@ -31,7 +31,7 @@ const FINDERS: readonly (readonly [RegExp, Finder])[] = [
         `:is(.account, .keys-row, .keys-column li, .routes-keys > *)[data-key='${key}']`,
         `.weft-keys [data-key='${key}'] text`,
       ],
-      stroked: [[`.learn-write[data-key='${key}']`, GROUND]],
+      stroked: [[`.learn-write[data-holds='${key}']`, GROUND]],
     }),
   ],
   [

@@ -89,7 +89,7 @@ export function CardBox({ place, has, index, name, mark, children }: CardBoxProp
     <g
       className={`learn-write learn-has-${has}`}
       data-index={index}
-      data-key={name}
+      data-holds={name}
       data-mark={mark}
       transform={`translate(${x} ${y})`}
     >
