@@ -203,7 +203,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.lab.play('max').then(() => window.lab.stop()));
   await page.keyboard.press('PageDown');
-  await expect(lesson.getByRole('status')).toContainText('are on all three stores.');
+  await expect(lesson.getByRole('status')).toContainText('One link fails.');
   const answers = lesson.getByRole('group', { name: /Can c1 still write joe/ });
   await expect(answers.getByRole('button')).toHaveCount(2);
   await tabTo(page, /^Yes/);
