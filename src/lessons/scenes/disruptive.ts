@@ -1,7 +1,7 @@
 // Without PreVote, a store that was cut off comes back with a higher term: it cannot win, but it forces an election.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { RETURN_OF_S3 } from './timer-handles.ts';
+import { returnOfS3 } from './timer-handles.ts';
 
 export const disruptive = defineScene({
   format: 'loom/1',
@@ -45,7 +45,7 @@ export const disruptive = defineScene({
       expect: ["leader('r1') == $leader", 'op(1).ok'],
       highlight: ['mark:terms'],
       title: 'S3’s term runs away.',
-      say: 'Each failed attempt adds one, and S3 is in [term {{$high}}](mark:terms) by now. The others notice nothing, and ann is written without it.',
+      say: 'Each failed attempt adds one, and S3 is in [term {{$high}}](mark:terms) by now. The others notice nothing. Meanwhile [c1](client:c1), a client, writes a value under the key ann, and S3 misses it.',
     },
     {
       id: 'healed',
@@ -69,7 +69,7 @@ export const disruptive = defineScene({
       expect: ['$now >= $high', "peer('s3').lastIndex < peer($leader).lastIndex"],
       highlight: ['store:{{$leader}}', 'mark:terms'],
       title: '{{$leader}} steps down.',
-      say: 'The network heals. S3 answers a heartbeat with [its higher term](mark:terms). So [{{$leader}}](store:{{$leader}}) must step down, although nothing was wrong with it.',
+      say: 'The network heals. The others [ignore S3’s request for votes](mark:refusals). But S3 also answers a heartbeat (not drawn), and that answer carries [its higher term](mark:terms). So [{{$leader}}](store:{{$leader}}) must step down, although nothing was wrong with it.',
     },
     {
       id: 'voting',
@@ -105,7 +105,7 @@ export const disruptive = defineScene({
       say: 'No data was in danger, but [c1’s write](mark:request) had to wait for a leader. The safeguard that prevents this is called PreVote, and it has a lesson of its own.',
       try: {
         say: 'Drag the moment at which S3 returns. How long can it be away without harm?',
-        ...RETURN_OF_S3,
+        ...returnOfS3(4400, 5200),
       },
     },
   ],

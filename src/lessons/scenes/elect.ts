@@ -71,7 +71,7 @@ export const elect = defineScene({
       show: ['plain', 'store-terms', 'no-ballots'],
       highlight: ['mark:terms'],
       title: 'Why {{$term}}? Counting starts at {{$old}}.',
-      say: 'TiKV starts [the terms](mark:terms) at {{$old}}, and likewise its log, the numbered list of changes. A store that joins later starts at 0. So it is always behind, and is sent a full copy of the data.',
+      say: 'TiKV starts [the terms](mark:terms) at {{$old}}, and likewise its log, the numbered list of changes. The start only has to be above 0. That forces a store that joins later, at 0, to get a full copy first.',
     },
     {
       id: 'vote',
@@ -79,7 +79,7 @@ export const elect = defineScene({
       expect: ["messages().filter(m => m.kind == 'vote').length == 2"],
       highlight: ['mark:requests'],
       title: '{{$first}} asks the other two.',
-      say: '[Its requests](mark:requests) are on their way. S2 and S3 still have their votes for term {{$term}}.',
+      say: '[Its requests](mark:requests) are on their way. S2 and S3 still have their votes for term {{$term}}. A store gives its one vote in a term to the first request that reaches it.',
     },
     {
       id: 'leads',

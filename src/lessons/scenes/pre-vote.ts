@@ -1,7 +1,7 @@
 // The same store is cut off and comes back, this time with PreVote: no election, no delay.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { RETURN_OF_S3 } from './timer-handles.ts';
+import { returnOfS3 } from './timer-handles.ts';
 
 export const preVote = defineScene({
   format: 'loom/1',
@@ -44,7 +44,7 @@ export const preVote = defineScene({
       expect: ["peer('s3').term == $term", 'op(1).ok', "leader('r1') == $leader"],
       highlight: ['mark:terms'],
       title: 'No majority, no new term.',
-      say: 'S3 keeps asking and gets no answer, so [its term](mark:terms) does not change. Meanwhile ann is written without it.',
+      say: 'S3 keeps asking and gets no answer, so [its term](mark:terms) does not change. Meanwhile [c1](client:c1), a client, writes a value under the key ann, and S3 misses it.',
     },
     {
       id: 'healed',
@@ -64,10 +64,10 @@ export const preVote = defineScene({
       expect: ['op(2).ok', "count('raft/became-leader') == 1"],
       highlight: ['mark:request'],
       title: 'The client notices nothing.',
-      say: 'There was no election, so [c1’s write](mark:request) went straight through. A returning store cannot win a pre-vote either: stores that have just heard from their leader do not grant one.',
+      say: 'There was no election, so [c1’s write](mark:request) went straight through. S3’s requests were lost while it was cut off. Had one arrived, it would have been ignored: the others still had a working leader.',
       try: {
-        say: 'Drag the moment at which S3 returns. Can you make S1 step down?',
-        ...RETURN_OF_S3,
+        say: 'Drag the moment at which S3 returns. At 2.3 s, its next request gets through. Can you make S1 step down?',
+        ...returnOfS3(3500, 5900),
       },
     },
   ],

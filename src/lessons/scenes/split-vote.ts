@@ -44,9 +44,9 @@ export const splitVote = defineScene({
       until: "messages().filter(m => m.kind == 'vote-answer').length >= 5",
       within: '1s',
       expect: ["count('raft/voted', e => e.granted && e.term == $term) == 0"],
-      highlight: ['mark:refusals'],
-      title: 'Every answer is no.',
-      say: 'Each request that arrives [is refused](mark:refusals), because no store can take its vote back.',
+      highlight: ['mark:ballots'],
+      title: 'The requests arrive.',
+      say: 'A store that still has [its vote](mark:ballots) for the term gives it to the first request that reaches it.',
     },
     {
       id: 'no-winner',
@@ -73,9 +73,9 @@ export const splitVote = defineScene({
         "leader('r1') == null",
         "count('raft/vote-received', e => e.granted && e.term == $term) == 3",
       ],
-      highlight: ['mark:majority'],
+      highlight: ['mark:majority', 'mark:refusals'],
       title: 'Nobody.',
-      say: 'Each store has one vote and [needs two](mark:majority). Term {{$term}} will never have a leader.',
+      say: 'Every request [is refused](mark:refusals), because no store can take its vote back. Each store has one vote and [needs two](mark:majority). Term {{$term}} will never have a leader.',
     },
     {
       id: 'chance',
@@ -107,7 +107,7 @@ export const splitVote = defineScene({
       expect: ["region('r1').term == $term + 1", "leaders('r1').length == 1"],
       highlight: ['mark:first'],
       title: 'Chance breaks the tie.',
-      say: 'In term {{$term}}, all three timers ran out together. Then each store drew a new random timeout. [{{$leader}} was first](mark:first), so the other two still had their votes to give.',
+      say: 'In term {{$term}}, all three timers ran out together. Then each store drew a new random timeout. [{{$leader}} was first](mark:first), and a store gives its one vote to the first request that reaches it.',
       try: {
         say: 'Drag the three timers. Can you cause another tie?',
         from: 'chance',

@@ -13,28 +13,27 @@ export function timerHandle(store: string, start: number, longest = 1900): Handl
   return { name: `$${store}`, on: `timer:${store}`, values, start, label: values.map(inSeconds) };
 }
 
-const RETURNS = stepsOf(400, 4400, 400);
+const RETURN_STEP = 400;
 
-/** S3 is cut off for `$away` milliseconds. It misses one write, and the client tries another once S3 is back. */
-export const RETURN_OF_S3 = {
-  from: 'isolated',
-  handles: [
-    {
-      name: '$away',
-      on: 'heal:s3',
-      values: RETURNS,
-      start: 4400,
-      label: RETURNS.map((ms) => `Back after ${inSeconds(ms)}`),
-    },
-  ],
-  do: [
-    'isolate s3',
-    'set-timer s3 1200ms',
-    'put ann 1',
-    'wait {{$away}}ms',
-    'heal',
-    'wait 200ms',
-    'put bob 2',
-    'wait until {op(2).ended} within 8s',
-  ],
-};
+/**
+ * S3 is cut off for `$away` milliseconds. It misses one write, and the client tries another once S3 is back.
+ * The handle rests on `start`, which must be how long the lesson's own steps cut S3 off.
+ */
+export function returnOfS3(start: number, longest: number) {
+  const values = stepsOf(start % RETURN_STEP || RETURN_STEP, longest, RETURN_STEP);
+  const label = values.map((ms) => `Back after ${inSeconds(ms)}`);
+  return {
+    from: 'isolated',
+    handles: [{ name: '$away', on: 'heal:s3', values, start, label }],
+    do: [
+      'isolate s3',
+      'set-timer s3 1200ms',
+      'put ann 1',
+      'wait {{$away}}ms',
+      'heal',
+      'wait 200ms',
+      'put bob 2',
+      'wait until {op(2).ended} within 8s',
+    ],
+  };
+}

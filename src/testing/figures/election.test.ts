@@ -9,6 +9,7 @@ import { atEachStep, playTry, sceneOf, type Shown } from '../harness/figure-runs
 import { disruptive } from '../../lessons/scenes/disruptive.ts';
 import { elect } from '../../lessons/scenes/elect.ts';
 import { loseTheLeader } from '../../lessons/scenes/lose-the-leader.ts';
+import { preVote } from '../../lessons/scenes/pre-vote.ts';
 import { splitVote } from '../../lessons/scenes/split-vote.ts';
 
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
@@ -39,7 +40,8 @@ const ASK = { region: 1, show: [], highlight: [] };
 
 test('a tie, and then one store is first', async () => {
   const { refused, chance, elected, 'no-winner': tied } = await stepsOf(splitVote);
-  expect(refused?.secret).toContain('S2: I have voted');
+  expect(refused?.secret).not.toContain('I have voted');
+  expect(tied?.text).toContain('S2: I have voted');
   expect(refused?.secret).not.toContain('to win');
   expect(tied?.verdict).toBe('The vote is split, so nobody leads.');
   expect(chance?.secret).not.toContain('is set to');
@@ -67,6 +69,19 @@ test('three timers of 1.0 s tie again', async () => {
   expect(read({ run: tried.run, ask: ASK }).text).toContain('Term 7: nobody wins.');
 });
 
+test('of two rivals, the one whose request arrives first wins', async () => {
+  const { tried } = await playTry(sceneOf(splitVote), 6, [{ name: '$s1', value: 1000 }]);
+  const { verdict } = read({ run: tried.run, ask: ASK });
+  expect(verdict).toBe('S1 leads. Its request reached S3 first.');
+});
+
+test.each([disruptive, preVote])('the handle of $id rests where S3 returned', async (source) => {
+  const last = source.script.at(-1);
+  const [cut] = (await stepsOf(source))[last?.id ?? '']?.facts.cuts ?? [];
+  const away = ((cut?.to ?? 0) - (cut?.from ?? 0)) / 1000;
+  expect(Math.round(away / 100) * 100).toBe(last?.try?.handles[0]?.start);
+});
+
 test('the first lesson names no pre-vote, no term too early, and not the votes that it asks about', async () => {
   const steps = await stepsOf(elect);
   const words = Object.values(steps).map(({ verdict, text }) => `${verdict} ${text}`);
@@ -89,6 +104,7 @@ test('a returning store deposes the leader, and is refused for the write that it
   const { racing, healed, voting } = await stepsOf(disruptive);
   expect(racing?.verdict).toBe('S1 still leads in term 6, but S3 is in term 9.');
   expect(healed?.verdict).toBe('S1 has stepped down, so nobody leads.');
+  expect(healed?.text).toContain('“S1 leads, and ignores it”, “S2 has a leader, and ignores it”');
   expect(healed?.secret).not.toContain('lack');
   expect(voting?.text).toContain('“S1: you lack ann”, “S2: you lack ann”');
 });

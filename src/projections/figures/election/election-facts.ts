@@ -48,6 +48,7 @@ export interface ElectionFacts {
   /** The leader before these rounds, if it has stopped leading. */
   readonly former: { readonly store: NodeId; readonly until: Micros } | null;
   readonly hasMajority: boolean;
+  readonly hasPreVote: boolean;
   readonly client: { readonly node: NodeId; readonly requests: readonly Request[] } | null;
   readonly show: readonly string[];
   readonly highlight: readonly string[];
@@ -166,6 +167,7 @@ export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
     leaders,
     former: episode.former,
     hasMajority: regionStatus(world, region).kind !== 'no-majority',
+    hasPreVote: world.settings['raftstore.prevote'],
     client: show.includes('client') ? clientOf(world, { from, to }) : null,
     show,
     highlight,

@@ -56,6 +56,21 @@ function withoutLeader({ stores, rounds, former, hasMajority }: ElectionFacts): 
     : { kind: 'waiting' };
 }
 
+/** The stores that a rival asked too late, because the leader's request had reached them first. */
+export function decidersOf({ rounds, leaders: [leader] }: ElectionFacts): NodeId[] {
+  const round = rounds.findLast(({ isPre, term }) => !isPre && term === leader?.term);
+  const won = round?.candidacies.find(({ store }) => store === leader?.store);
+  if (round === undefined || won === undefined) return [];
+  const late = round.candidacies
+    .filter((rival) => rival !== won)
+    .flatMap(({ votes }) => votes)
+    .filter(({ state, refusal }) => state === 'asked' || refusal?.kind === 'has-voted');
+  return won.votes
+    .filter(({ voter, state }) => state === 'counted' && voter !== won.store)
+    .map(({ voter }) => voter)
+    .filter((voter) => late.some((vote) => vote.voter === voter));
+}
+
 export function outcomeOf(facts: ElectionFacts): Outcome {
   const { stores, rounds, leaders, former } = facts;
   const [leader] = leaders;

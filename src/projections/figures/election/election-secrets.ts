@@ -23,7 +23,11 @@ const ORDER: readonly Vote['state'][] = [
   'silent',
 ];
 
-/** The ballots of one stack, from the bottom up. A voter's own stack already shows that it voted for itself. */
+/** Only a vote that was given lies on a stack. The other ballots are listed below it. */
+export const isGranted = ({ state }: Vote): boolean =>
+  state === 'counted' || state === 'on-its-way' || state === 'uncounted';
+
+/** The ballots of one candidate, with the granted ones first. A voter's own stack already shows that it voted for itself. */
 export function ballotsOf(facts: ElectionFacts, round: Round, { votes }: Candidacy): Vote[] {
   const isPointed = (mark: string) =>
     round === facts.opened.at(-1) && facts.highlight.includes(mark);
@@ -37,4 +41,13 @@ export function ballotsOf(facts: ElectionFacts, round: Round, { votes }: Candida
     return !isOpenEnded || isAlone || isPointed('mark:requests') || isPointed('mark:refusals');
   };
   return votes.filter(isShown).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
+}
+
+/** How many rows a round needs for its stacks and their line, and how many below them. */
+export function rowsOf(facts: ElectionFacts, round: Round): { above: number; below: number } {
+  const ballots = round.candidacies.map((candidacy) => ballotsOf(facts, round, candidacy));
+  return {
+    above: Math.max(round.needed ?? 0, ...ballots.map((each) => each.filter(isGranted).length)),
+    below: Math.max(0, ...ballots.map((each) => each.filter((vote) => !isGranted(vote)).length)),
+  };
 }

@@ -7,7 +7,7 @@ import { duration, nodeName, nodeNames, series, shown } from '../../state/format
 import type { Hue, Verdict } from '../kit/figure.ts';
 import type { ElectionFacts, Elector } from './election-facts.ts';
 import { ballotsOf, showsDeadlines, showsMajority } from './election-secrets.ts';
-import { outcomeOf } from './election-outcome.ts';
+import { decidersOf, outcomeOf } from './election-outcome.ts';
 import { isOpen, winnersOf, type Round, type Vote } from './vote-rounds.ts';
 
 const said = (parts: Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
@@ -17,6 +17,15 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
   const stores = 'stores' in outcome ? nodeNames(outcome.stores) : '';
   const store = 'store' in outcome ? nodeName(outcome.store) : '';
   const time = 'time' in outcome ? duration(outcome.time) : '';
+  const deciders = decidersOf(facts);
+  if (deciders.length > 0 && (outcome.kind === 'elected' || outcome.kind === 'tie-broken'))
+    return said(
+      rich('<strong>{store} leads.</strong> Its request reached {voters} first.', {
+        store,
+        voters: nodeNames(deciders),
+      }),
+      'el',
+    );
   switch (outcome.kind) {
     case 'empty':
       return said(rich('No store holds a replica yet.'));
@@ -146,6 +155,14 @@ function refusalWords(voter: string, { refusal }: Vote): string[] {
     }
     case 'has-voted':
       return [t('{voter}: I have voted', { voter }), no];
+    case 'ignored':
+      return [
+        refusal.isLeader
+          ? t('{voter} leads, and ignores it', { voter })
+          : t('{voter} has a leader, and ignores it', { voter }),
+        t('{voter} ignores it', { voter }),
+        no,
+      ];
     case 'has-leader':
       return [t('{voter}: I have a leader', { voter }), no];
     default:

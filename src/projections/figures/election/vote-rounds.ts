@@ -21,6 +21,8 @@ import type { FigureRun } from '../kit/run.ts';
 export type Refusal =
   /** `key` is the newest write that the candidate lacks, if the voter's log still shows it. */
   | { readonly kind: 'old-log'; readonly key: Bytes | null }
+  /** The voter sent no answer, because it leads or has just heard from its leader. */
+  | { readonly kind: 'ignored'; readonly isLeader: boolean }
   | { readonly kind: 'has-voted' | 'has-leader' | 'other' };
 
 export interface Vote {
@@ -118,8 +120,15 @@ function stand(
 
 type Answer = Extract<RaftEvent, { type: 'raft/voted' | 'raft/vote-ignored' }>;
 
-function refusalOf({ world, region }: Tally, voter: NodeId, event: Answer): Refusal | null {
-  if (event.type === 'raft/vote-ignored') return { kind: 'has-leader' };
+function refusalOf(tally: Tally, voter: NodeId, event: Answer): Refusal | null {
+  const { world, region } = tally;
+  if (event.type === 'raft/vote-ignored') {
+    const { leader } = event.verdict.facts;
+    return {
+      kind: 'ignored',
+      isLeader: typeof leader === 'number' && storeOf(tally, leader) === voter,
+    };
+  }
   if (event.granted) return null;
   const failed = (rule: string) => event.verdicts.find((each) => each.rule === rule && !each.holds);
   const once = failed('raft/vote-once');

@@ -19,7 +19,7 @@ export type ElectionProps = DrawingProps<ElectionFacts>;
 type Looks = Omit<Bar, 'key' | 'from' | 'to'>;
 
 /** A shorter wait is only the moment between two messages. */
-const BLINK: Micros = 150_000;
+export const BLINK: Micros = 150_000;
 
 /** The wait was cut short by a request for a vote in the newest round. */
 export function isOvertaken(wait: Wait, { rounds }: ElectionFacts): boolean {

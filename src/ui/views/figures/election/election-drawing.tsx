@@ -119,6 +119,7 @@ function TimersAndBallots(props: ElectionProps) {
   const layout = layOutElection(props);
   const overlay = layOutOverlay(props, layout);
   const panels = layOutPanels(props, layout);
+  const beforeZero = [0, layout.lanes.x(layout.zero) - 12] as const;
   const handles = overlay.pills.map(({ held, store, spot }) => (
     <Handle
       key={held.name}
@@ -153,7 +154,9 @@ function TimersAndBallots(props: ElectionProps) {
       <Lanes layout={overlay.lanes} />
       {layout.termWidth > 0 && <StoreTerms {...props} layout={layout} />}
       <OnLanes {...props} overlay={overlay} />
-      {facts.stores.length > 0 && <TimeAxis layout={layout.lanes} y={layout.axisY} />}
+      {facts.stores.length > 0 && (
+        <TimeAxis layout={layout.lanes} y={layout.axisY} zero={layout.zero} avoid={beforeZero} />
+      )}
       {panels.map((panel) => (
         <RoundPanel key={panel.box.x} panel={panel} isMarked={isMarked} />
       ))}

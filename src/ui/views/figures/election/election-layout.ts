@@ -1,9 +1,9 @@
 // How the figure Election shares its room among the lanes, the axis and the stacks of ballots.
 
-import { sum } from 'd3';
+import { min, sum } from 'd3';
 import type { Elector } from '../../../../projections/figures/election/election-facts.ts';
 import {
-  ballotsOf,
+  rowsOf,
   showsDeadlines,
 } from '../../../../projections/figures/election/election-secrets.ts';
 import { statusWord } from '../../../../projections/figures/election/election-words.ts';
@@ -17,7 +17,7 @@ import { leastType, type Held } from '../kit/drawing.ts';
 import { axisEnd, layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
 import { AXIS } from '../kit/lanes.tsx';
 import type { Named } from '../kit/name-card.tsx';
-import { clientBars, isOvertaken, storeBars, type ElectionProps } from './election-bars.ts';
+import { BLINK, clientBars, isOvertaken, storeBars, type ElectionProps } from './election-bars.ts';
 
 /** A handle, and the instant that each of its values stands for. */
 export interface Grip {
@@ -44,9 +44,11 @@ export interface ElectionLayout {
   /** The tile with each store's term, beside its card. */
   readonly termWidth: number;
   readonly axisY: number;
+  /** The instant that the axis counts from. */
+  readonly zero: Micros;
   readonly grips: readonly Grip[];
   readonly deadlines: readonly Deadline[];
-  /** The room for the opened rounds, and the places in its highest stack. */
+  /** The room for the opened rounds, and the rows of ballots in the tallest of them. */
   readonly stacks: Box;
   readonly slots: number;
 }
@@ -56,6 +58,8 @@ export const returnRow = (narrow: boolean): number => (narrow ? 34 : 42);
 
 /** Without a drag the axis would have to grow when a store returns and an election follows. */
 const AFTER_RETURN: Micros = 2_600_000;
+/** With PreVote no election follows, only the client's write. */
+const AFTER_QUIET_RETURN: Micros = 700_000;
 const SHORTEST: Micros = 2_000_000;
 
 function gripsOf({ facts, handles }: ElectionProps): Grip[] {
@@ -95,8 +99,9 @@ function deadlinesOf(props: ElectionProps, grips: readonly Grip[]): Deadline[] {
 
 /** The axis holds every place of every handle, so that it stays still during a drag. */
 function endOf({ facts }: ElectionProps, grips: readonly Grip[], deadlines: readonly Deadline[]) {
+  const after = facts.hasPreVote ? AFTER_QUIET_RETURN : AFTER_RETURN;
   const reach = grips.flatMap(({ held, at }) =>
-    held.values.map((value) => at(value) + (held.place === 'heal' ? AFTER_RETURN : 0)),
+    held.values.map((value) => at(value) + (held.place === 'heal' ? after : 0)),
   );
   const last = Math.max(
     facts.to,
@@ -105,6 +110,14 @@ function endOf({ facts }: ElectionProps, grips: readonly Grip[], deadlines: read
     ...deadlines.map(({ at }) => at),
   );
   return axisEnd(facts.from, last + (last - facts.from) * 0.03);
+}
+
+/** The axis counts from the start of the first timer, so that this timer ends above its own length. */
+function zeroOf({ facts }: ElectionProps): Micros {
+  const waits = facts.stores.flatMap(({ spans }) =>
+    spans.filter(({ kind, from, to }) => kind === 'wait' && to - from >= BLINK),
+  );
+  return Math.max(facts.from, min(waits, ({ from }) => from) ?? facts.from);
 }
 
 export function namedOf(elector: Elector, { facts }: ElectionProps): Named {
@@ -150,11 +163,12 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
   const deadlines = deadlinesOf(props, grips);
   const returns = grips.filter(({ held }) => held.place === 'heal').map(({ store }) => store);
   const slots = Math.max(
-    grips.length > 0 ? facts.stores.length : 0,
-    ...facts.opened.flatMap((round) => [
-      Math.min((round.needed ?? 0) + 1, round.candidacies[0]?.votes.length ?? 0),
-      ...round.candidacies.map((candidacy) => ballotsOf(facts, round, candidacy).length),
-    ]),
+    grips.length > 0 ? facts.stores.length + Math.min(1, returns.length) : 0,
+    ...facts.opened.flatMap((round) => {
+      const { above, below } = rowsOf(facts, round);
+      const voters = round.candidacies[0]?.votes.length ?? 0;
+      return [Math.min((round.needed ?? 0) + 1, voters), above + below];
+    }),
   );
   // Below a lane go the handle for its store's return, or else the words for its cut.
   const rowBelow = ({ store }: Elector): number => {
@@ -215,6 +229,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     },
     termWidth,
     axisY: placed.bottom,
+    zero: zeroOf(props),
     grips,
     deadlines,
     stacks: { x: 4, y: stacksTop, width: room.width - 8, height: heights.stacks },

@@ -4,6 +4,8 @@ import { range } from 'd3';
 import { t, type Part } from '../../../../language/translate.ts';
 import {
   ballotsOf,
+  isGranted,
+  rowsOf,
   showsMajority,
 } from '../../../../projections/figures/election/election-secrets.ts';
 import {
@@ -77,7 +79,17 @@ function fitted(texts: readonly string[], sizes: readonly number[], box: Box): W
     : { ...found, x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-function stacksOf(props: ElectionProps, round: Round, inner: Box, slot: number): Stack[] {
+interface Rows {
+  /** The height of one row. */
+  readonly slot: number;
+  /** The granted votes pile up from here. */
+  readonly floor: number;
+  /** The other ballots are listed from here down, so that they never seem to count. */
+  readonly listTop: number;
+}
+
+function stacksOf(props: ElectionProps, round: Round, inner: Box, rows: Rows): Stack[] {
+  const { slot, floor, listTop } = rows;
   const { facts, narrow, isMarked } = props;
   const small = leastType(narrow);
   const candidacies = round.candidacies.toSorted((a, b) => a.store.localeCompare(b.store));
@@ -89,13 +101,15 @@ function stacksOf(props: ElectionProps, round: Round, inner: Box, slot: number):
   const width = Math.min(share - aside, 280);
   const used = candidacies.length * (width + gap) - gap;
   const left = inner.x + Math.min((inner.width - used) / 2, inner.width - used - aside);
-  const floor = inner.y + inner.height;
   return candidacies.map((candidacy, i) => {
     const x = left + i * (width + gap);
     const store = nodeName(candidacy.store);
     const space = Math.min(10, slot * 0.18);
-    const ballots = ballotsOf(facts, round, candidacy).map((vote, k): PlacedBallot => {
-      const box = { x, y: floor - (k + 1) * slot + space / 2, width, height: slot - space };
+    const votes = ballotsOf(facts, round, candidacy);
+    const granted = votes.filter(isGranted).length;
+    const ballots = votes.map((vote, k): PlacedBallot => {
+      const top = k < granted ? floor - (k + 1) * slot : listTop + (k - granted) * slot;
+      const box = { x, y: top + space / 2, width, height: slot - space };
       const mark =
         round === facts.opened.at(-1) || vote.state === 'refused' ? MARKS[vote.state] : null;
       const isPointed = mark !== null && isMarked(mark);
@@ -118,10 +132,9 @@ function stacksOf(props: ElectionProps, round: Round, inner: Box, slot: number):
   });
 }
 
-function majorityOf(props: ElectionProps, round: Round, line: Box, stacks: readonly Stack[]) {
+function majorityOf(props: ElectionProps, round: Round, line: Box, taken: readonly Box[]) {
   const { facts, narrow, isSecret, isMarked } = props;
   if (round.needed === null || !showsMajority(facts, round, isSecret)) return null;
-  const boxes = stacks.flatMap(({ ballots }) => ballots.map(({ box }) => box));
   const small = leastType(narrow);
   const isPointed = isMarked('mark:majority') && round === facts.opened.at(-1);
   const sizes = isPointed ? [narrow ? 16 : 24, small + 2, small] : [small];
@@ -140,7 +153,7 @@ function majorityOf(props: ElectionProps, round: Round, line: Box, stacks: reado
     }),
   );
   const free = places.find(
-    (box) => box.x >= line.x && !boxes.some((other) => overlaps(box, other)),
+    (box) => box.x >= line.x && !taken.some((other) => overlaps(box, other)),
   );
   const words = free && { text: free.text, size: free.size, x: free.x, y: free.y + free.size / 2 };
   return { line, words: words ?? null };
@@ -153,6 +166,9 @@ function captionOf({ candidacies, from }: Round, stores: number): string {
     return nodeNames(candidacies.map(({ store }) => store).toSorted());
   return count === stores ? t('all at once') : t('{count} at once', { count });
 }
+
+const widthOf = ({ parts, size }: { parts: readonly Part[]; size: number }): number =>
+  textWidth(parts.map(({ text }) => text).join(''), size, true);
 
 export function layOutPanels(props: ElectionProps, layout: ElectionLayout): Panel[] {
   const { facts, room, narrow, isMarked } = props;
@@ -177,8 +193,10 @@ export function layOutPanels(props: ElectionProps, layout: ElectionLayout): Pane
       height: box.height - head - foot,
     };
     const slot = inner.height / Math.max(1, slots);
-    const stacks = stacksOf(props, round, inner, slot);
-    const line = { ...inner, y: inner.y + inner.height - slot * (round.needed ?? 0), height: 0 };
+    const floor = inner.y + inner.height - slot * rowsOf(facts, round).below;
+    const listTop = floor + foot - (narrow ? 1 : 4);
+    const stacks = stacksOf(props, round, inner, { slot, floor, listTop });
+    const line = { ...inner, y: floor - slot * (round.needed ?? 0), height: 0 };
     const reach = narrow ? 6 : 14;
     const left = layout.lanes.x(round.from) - reach;
     const right = Math.min(room.width, layout.lanes.x(round.to) + reach);
@@ -197,10 +215,11 @@ export function layOutPanels(props: ElectionProps, layout: ElectionLayout): Pane
     ];
     const title = roundTitles(round, facts)
       .flatMap((parts) => sizes.map((size) => ({ parts, size })))
-      .find(({ parts, size }) => {
-        const whole = parts.map((part) => part.text).join('');
-        return size <= head - 8 && textWidth(whole, size, true) <= inner.width;
-      });
+      .find((each) => each.size <= head - 8 && widthOf(each) <= inner.width);
+    const taken = [
+      { x: inner.x, y: box.y, width: title === undefined ? 0 : widthOf(title) + 8, height: head },
+      ...stacks.flatMap(({ ballots }) => ballots.map((ballot) => ballot.box)),
+    ];
     const top = lanesTop - 3;
     return [
       {
@@ -224,7 +243,7 @@ export function layOutPanels(props: ElectionProps, layout: ElectionLayout): Pane
           y: box.y + head / 2 + (narrow ? 0 : 3),
         },
         stacks,
-        majority: majorityOf(props, round, line, stacks),
+        majority: majorityOf(props, round, line, taken),
       },
     ];
   });
