@@ -55,7 +55,8 @@ for (const id of PICTURED)
     const isAtEnd = held?.start === held?.values.at(-1);
     const value = held?.values.at(isAtEnd ? 0 : -1) ?? '';
     await handle.press(isAtEnd ? 'Home' : 'End');
-    await handle.press('Enter');
+    // Enter drops a copy on its place, but it would flip a handle with two values back.
+    if (held?.on === 'copy') await handle.press('Enter');
     const { tried } = await playTry(scene, step - 1, [{ name, value }]);
     expect(tried.hash).not.toBe(own);
     await expect.poll(() => hashOf(page)).toBe(tried.hash);

@@ -1,4 +1,5 @@
 // The one kind of thing to hold: a pill with a grip. Pointer, finger and arrow keys move it from one value to the next.
+// With only two values it is a switch, which a click, Enter or Space flips.
 
 import { least } from 'd3';
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
@@ -42,10 +43,14 @@ function pointOf({ currentTarget, clientX, clientY }: PointerEvent<SVGGElement>)
 
 const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
+/** A press that strays no farther than this is a click, because a finger never holds quite still. */
+const CLICK_SLACK = 6;
+
 export function Handle({ held, spot, narrow, within, home, name }: HandleProps) {
   const { values } = held;
   // The figure may rescale during a drag, so the spots stay as they were when it began.
-  const drag = useRef<{ offset: Point; spots: readonly Point[] } | null>(null);
+  const drag = useRef<{ pressed: Point; offset: Point; spots: readonly Point[] } | null>(null);
+  const wasDragged = useRef(false);
   const [aim, setAim] = useState<number | null>(null);
   const at = home === undefined ? Math.max(0, values.indexOf(held.value ?? '')) : aim;
   const value = values[at ?? 0] ?? '';
@@ -57,6 +62,12 @@ export function Handle({ held, spot, narrow, within, home, name }: HandleProps) 
     if (home !== undefined) setAim(index);
     else if (index !== null && index !== at) held.move(values[index] ?? '');
   };
+  const isSwitch = home === undefined && values.length === 2;
+  const flip = (): void => go(at === 0 ? 1 : 0);
+  // A tap's click comes after the finger has lifted. Had the pill moved by then, the click would hit the track below it.
+  const onClick = (): void => {
+    if (isSwitch && !wasDragged.current) flip();
+  };
   const drop = (): void => {
     drag.current = null;
     if (aim !== null) held.move(value);
@@ -65,13 +76,17 @@ export function Handle({ held, spot, narrow, within, home, name }: HandleProps) 
   const onPointerDown = (event: PointerEvent<SVGGElement>): void => {
     const pressed = pointOf(event);
     const offset = { x: point.x - pressed.x, y: point.y - pressed.y };
-    drag.current = { offset, spots: [...values.map(spot), ...(home === undefined ? [] : [home])] };
+    const spots = [...values.map(spot), ...(home === undefined ? [] : [home])];
+    drag.current = { pressed, offset, spots };
+    wasDragged.current = false;
     event.currentTarget.setPointerCapture(event.pointerId);
   };
   const onPointerMove = (event: PointerEvent<SVGGElement>): void => {
     if (drag.current === null) return;
-    const { offset, spots } = drag.current;
+    const { pressed, offset, spots } = drag.current;
     const pointer = pointOf(event);
+    if (apart(pointer, pressed) > CLICK_SLACK) wasDragged.current = true;
+    if (isSwitch && !wasDragged.current) return;
     const wanted = { x: pointer.x + offset.x, y: pointer.y + offset.y };
     const index = least(spots.keys(), (i) => apart(spots[i] ?? wanted, wanted)) ?? 0;
     go(index < values.length ? index : null);
@@ -84,8 +99,9 @@ export function Handle({ held, spot, narrow, within, home, name }: HandleProps) 
     const isDownward = last.y > (home ?? first).y && /^Arrow(?:Up|Down)$/.test(event.key);
     const step = (STEPS[event.key] ?? 0) * (isDownward ? -1 : 1);
     if (step !== 0) go(Math.max(0, Math.min((at ?? -1) + step, values.length - 1)));
-    else if (event.key === 'Enter' || event.key === ' ') drop();
-    else return;
+    else if (event.key !== 'Enter' && event.key !== ' ') return;
+    else if (isSwitch) flip();
+    else drop();
     event.preventDefault();
     event.stopPropagation();
   };
@@ -104,6 +120,7 @@ export function Handle({ held, spot, narrow, within, home, name }: HandleProps) 
       onPointerDown={onPointerDown}
       onPointerMove={onPointerMove}
       onPointerUp={drop}
+      onClick={onClick}
       onPointerCancel={() => {
         drag.current = null;
         setAim(null);
