@@ -68,7 +68,7 @@ export const powerCut = defineScene({
       title: 'Only ann survives.',
       say: 'The disks keep [ann](entry:{{$safe}}). But [bob](mark:lost) was only in memory, so it is gone. No promise is broken, because c1 never got an answer for bob.',
       try: {
-        say: 'Move the power cut later. Is bob ever confirmed before two disks have it?',
+        say: 'Move the power cut later. When is bob sure to survive, and when is it confirmed?',
         from: 'dark',
         handles: [
           {
@@ -115,7 +115,7 @@ export const powerCut = defineScene({
       expect: ["op(3).value == '43'", 'op(4).ok && op(4).value == null', '!op(2).ok'],
       highlight: ['client:c1', 'entry:{{$safe}}'],
       title: 'What was confirmed is still there.',
-      say: '[c1](client:c1) reads [ann = 43](entry:{{$safe}}), and finds no bob. A write without an answer may or may not survive, so a client has to check.',
+      say: 'Every disk has [ann = 43](entry:{{$safe}}), but not bob. An unconfirmed write survives if the next leader has it. Here, two disks would make that certain. With one, it depends on who wins. So [c1](client:c1) has to check.',
       try: {
         say: 'Switch the stores off and on, in any order. Can you make a disk lose ann?',
         handles: ['s1', 's2', 's3'].map((store) => powerSwitch(store, 'on')),

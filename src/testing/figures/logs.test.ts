@@ -63,6 +63,16 @@ test('a power cut takes what was only in memory, and leaves the commit point', a
   expect(at('read-back').commit).toBe(7);
 });
 
+test.each([
+  [20, 'Only S1 has bob = 7. Whether it survives depends on who leads next.'],
+  [40, 'Every store that could lead next has bob = 7, so it will survive.'],
+  [80, '3 of 3 disks have bob = 7, and it is committed.'],
+])('after a power cut %i ms later, the verdict tells the write’s fate', async (value, verdict) => {
+  const { tried } = await playTry(sceneOf(powerCut), 2, [{ name: '$after', value }]);
+  const facts = LOGS.facts(tried.run, { region: 1, show: ['client'], highlight: ['entry:8'] });
+  expect(verdictOf(facts)).toBe(verdict);
+});
+
 test('compacted entries share a column, and a snapshot takes their place', async () => {
   const at = await stepsOf(awayForLong);
   expect(verdictOf(at('more'))).toBe('S3 needs entry 8, and the leader no longer has it.');

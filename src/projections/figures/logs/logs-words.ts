@@ -87,6 +87,28 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null
   );
 }
 
+/** While every store is down, nothing can commit an entry, so the verdict says what will become of it. */
+function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): Verdict | null {
+  const isOpen = kind === 'minority' || kind === 'uncounted';
+  const isDark = facts.rows.every(({ status }) => status === 'down');
+  if (!isOpen || !isDark || !facts.prospects.some(({ wins, keeps }) => wins && keeps)) return null;
+  const write = entryName(entry);
+  if (rivalsIn(facts).length === 0)
+    return said(
+      'co',
+      rich('Every store that could lead next has {write}, so <strong>it will survive</strong>.', {
+        write,
+      }),
+    );
+  return said(
+    'lo',
+    rich(
+      'Only {stores} {count, plural, one {has} other {have}} {write}. Whether it survives <strong>depends on who leads next</strong>.',
+      { stores: nodeNames(disks), count: disks.length, write },
+    ),
+  );
+}
+
 function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
   const name = nodeName(store);
   if (snapshot === 'coming')
@@ -122,7 +144,11 @@ export function logsVerdict(facts: LogsFacts): Verdict {
     );
   }
   if (subject !== null)
-    return (showsWinners ? winnersVerdict(facts, subject) : null) ?? fateVerdict(facts, subject);
+    return (
+      (showsWinners ? winnersVerdict(facts, subject) : null) ??
+      outageVerdict(facts, subject) ??
+      fateVerdict(facts, subject)
+    );
   if (facts.columns.length === 0) return said('ink', rich('No log has an entry yet.'));
   return said(
     'co',
