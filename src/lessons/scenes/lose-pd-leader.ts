@@ -23,7 +23,7 @@ export const losePdLeader = defineScene({
       show: [],
       highlight: ['mark:newest', 'pd'],
       title: 'PD gives out timestamps that only rise.',
-      say: 'Transactions are put in order by [timestamps](mark:newest), which come from PD, the Placement Driver. PD is a Raft group of [three members](pd), and only its leader gives them out. The pd-ctl command “member” lists the members.',
+      say: 'Transactions are put in order by [timestamps](mark:newest), which come from PD, the Placement Driver. PD runs on three machines, its [members](pd). They elect a leader, just as stores do, and only that leader gives out timestamps.',
     },
     {
       id: 'bound',
@@ -34,29 +34,29 @@ export const losePdLeader = defineScene({
     {
       id: 'kill',
       ask: {
-        question: 'PD1 dies. c1 writes a raw key, and c2 begins a transaction. Who has to wait?',
+        question: 'PD1 dies. c1 writes without a transaction, and c2 begins one. Who has to wait?',
         options: [
           {
             id: 'both',
             text: 'Both',
-            why: 'c1 has the Region in its cache, and a raw write needs no timestamp. It never talks to PD.',
+            why: '[c1’s write](mark:write) needs no timestamp, and c1 remembers which store to ask. So it does not need PD. [PD1’s lease](mark:lease-left), its right to lead for a short time, has yet to run out.',
           },
           { id: 'txn', text: 'Only the transaction' },
           {
             id: 'nobody',
             text: 'Nobody',
-            why: 'A transaction begins with a timestamp, and PD’s followers give out none.',
+            why: 'A transaction begins with a timestamp, and PD’s followers give out none. So [c2 waits](mark:timestamp). [PD1’s lease](mark:lease-left), its right to lead for a short time, has yet to run out.',
           },
         ],
         answer: "op(5).ended && !op(6).ended ? 'txn' : 'both'",
-        rule: 'Without PD’s leader there are no timestamps, lookups or orders. Regions work on.',
+        rule: 'Without PD’s leader, no transaction can begin. The stores keep working.',
       },
       do: ['kill pd1', 'c1: put ann 101', 'c2: begin as B'],
       until: 'op(5).ended',
       expect: ['op(5).ok', 'pdLeader() == null'],
       highlight: ['mark:timestamp', 'mark:write'],
       title: 'Only the transaction waits.',
-      say: '[c1’s write](mark:write) is done, because a raw write needs no timestamp. c2 [waits for a timestamp](mark:timestamp), and asks all members who leads.',
+      say: '[c1’s write](mark:write) is done, because only transactions need a timestamp. c2 [waits for one](mark:timestamp). [PD1’s lease](mark:lease-left), its right to lead for a short time, has yet to run out.',
     },
     {
       id: 'lease',
@@ -112,7 +112,7 @@ export const losePdLeader = defineScene({
           {
             id: 'waits',
             text: 'Yes, as before',
-            why: 'The wait is for a leader that may still be serving. This one stops first, and deletes its key to say so.',
+            why: 'The wait is for a leader that may still be serving. PD2 stops first, and tells the other members that it has given up its lease. So [PD1 leads](mark:leads) at once.',
           },
           { id: 'at-once', text: 'No, it takes over at once' },
         ],
@@ -123,7 +123,7 @@ export const losePdLeader = defineScene({
       until: "pdLeader() == 'pd1'",
       highlight: ['mark:leads', 'pd1'],
       title: 'No, a planned handover needs no wait.',
-      say: '[PD1 leads](mark:leads) after a fraction of a second, because PD2 gave up its lease. So run “member leader transfer” before you restart the member that leads.',
+      say: '[PD1 leads](mark:leads) after a fraction of a second, because PD2 gave up its lease. So before you restart the member that leads, hand its job over with the command “member leader transfer”.',
     },
   ],
 });

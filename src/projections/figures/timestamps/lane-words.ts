@@ -99,4 +99,11 @@ export function deedHue({ kind, state, missed }: Deed): Hue {
   return kind === 'write' ? 're' : 'co';
 }
 
+/** These say why a new leader waits although the old lease has ended. */
+export const unseenEndWords = (member: string): string[] => [
+  t('{member} cannot see when that lease ends', { member }),
+  t('{member} cannot see its end', { member }),
+  t('unseen by {member}', { member }),
+];
+
 export const overlapWords = (): string[] => [t('two leases at once'), t('two leases')];

@@ -4,6 +4,7 @@ import { t } from '../../../../language/translate.ts';
 import { nameOf } from '../../../../projections/figures/timestamps/lane-words.ts';
 import { hasJumped } from '../../../../projections/figures/timestamps/oracle.ts';
 import { commas, duration, nodeName } from '../../../../projections/state/format.ts';
+import { parseNodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../kit/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
 import { linesOf, type Chart, type ChartAsk, type Dot, type Start } from './chart-layout.ts';
@@ -20,12 +21,16 @@ function sizesOf({ narrow, isMarked }: ChartAsk, refs: readonly string[]): numbe
 
 const dotBox = (dot: Dot): Box => around(dot, dot.radius);
 
+/** A store has no lane below the chart, so its name would point at nothing. */
+const receiverOf = ({ stamp }: Dot): string =>
+  parseNodeId(stamp.to)?.kind === 'store' ? t('a store') : nodeName(stamp.to);
+
 function valueWish(ask: ChartAsk, dot: Dot): Wish {
   const { stamp, hue, refs } = dot;
   const ms = commas(stamp.ms);
   return {
     key: `value/${stamp.at}/${stamp.to}`,
-    texts: [t('{ms} to {node}', { ms, node: nodeName(stamp.to) }), ms],
+    texts: [t('{ms} to {node}', { ms, node: receiverOf(dot) }), ms],
     sizes: sizesOf(ask, refs),
     hue,
     isBold: true,
@@ -160,7 +165,7 @@ export function chartNotes(ask: ChartAsk, chart: Chart): Note[] {
     .filter((dot) => !isLarge(dot))
     .map((dot): Wish => ({
       key: `to/${dot.stamp.at}/${dot.stamp.to}`,
-      texts: [t('to {node}', { node: nodeName(dot.stamp.to) })],
+      texts: [t('to {node}', { node: receiverOf(dot) })],
       sizes: [leastType(ask.narrow)],
       spots: beside(dotBox(dot), 'right', 'below-right', 'above'),
     }));

@@ -6,9 +6,11 @@ import {
   deedHue,
   deedWords,
   instantWords,
+  nameOf,
   overlapWords,
   ROLE_WORDS,
   spanWords,
+  unseenEndWords,
 } from '../../../../projections/figures/timestamps/lane-words.ts';
 import type { Instant, Span, SpanKind } from '../../../../projections/figures/timestamps/spans.ts';
 import { overlapsOf } from '../../../../projections/figures/timestamps/store-spans.ts';
@@ -110,7 +112,9 @@ function spanBar(ask: LanesAsk, span: Span): Bar {
   const [hue, look] = SPANS[kind];
   const refs = isNamed(ask, span) ? [`mark:${kind}`] : [];
   const isMarked = refs.some(ask.isMarked);
-  return { key: `${kind}/${from}`, from, to, hue, look, labels: spanWords(span), refs, isMarked };
+  // By the time that a successor waits, “its lease runs on” may no longer be true, so only the short wording is left.
+  const labels = spanWords(span).slice(span === awaitedLease(ask)?.lease ? -1 : 0);
+  return { key: `${kind}/${from}`, from, to, hue, look, labels, refs, isMarked };
 }
 
 /** A client's wait for a timestamp is only worth a bar if it takes longer than this, or is the last thing that it did. */
@@ -151,6 +155,27 @@ function deedBars(ask: LanesAsk, client: string): Bar[] {
   });
 }
 
+/** The lease of a member that is still down, and the wait of its successor. */
+function awaitedLease({ facts }: LanesAsk): { lease: Span; wait: Span } | null {
+  const lease = facts.spans.findLast(({ kind }) => kind === 'lease-left');
+  if (lease === undefined) return null;
+  const isDown = facts.servers.some(({ node, role }) => node === lease.node && role === 'down');
+  const wait = facts.spans.find(({ kind, from }) => kind === 'waits-out' && from >= lease.from);
+  if (!isDown || wait === undefined) return null;
+  const after = facts.spans.filter(({ node, from }) => node === lease.node && from > lease.from);
+  return after.length <= 1 ? { lease, wait } : null;
+}
+
+function leaseCaption(ask: LanesAsk, { lanes }: LanesLayout): Wish[] {
+  const awaited = awaitedLease(ask);
+  const bar = lanes.find(({ key }) => key === awaited?.lease.node)?.bars.at(-1);
+  if (awaited === null || bar === undefined) return [];
+  const texts = unseenEndWords(nameOf(ask.facts, awaited.wait.node));
+  return [
+    { key: 'unseen-end', texts, sizes: [leastType(ask.narrow)], spots: beside(bar.box, 'right') },
+  ];
+}
+
 const ROOMY_GAP = 20;
 
 function laneOf(ask: LanesAsk, party: Party): Lane {
@@ -161,7 +186,10 @@ function laneOf(ask: LanesAsk, party: Party): Lane {
   const isRoomy = facts.oracle === null && pitch >= 48;
   const gap = isRoomy ? Math.max(ROOMY_GAP, pitch * 0.38) : Math.max(5, pitch * 0.17);
   const height = pitch - gap;
-  const spans = facts.spans.filter((span) => span.node === node);
+  const lease = awaitedLease(ask)?.lease;
+  // After that lease, its caption takes the place of the bar “down”.
+  const end = lease?.node === node ? lease.from : Infinity;
+  const spans = facts.spans.filter((span) => span.node === node && span.from <= end);
   return {
     key: node,
     named: { name, status: ROLE_WORDS[role](), look: LOOKS[role], refs },
@@ -281,7 +309,9 @@ function wishesOf(ask: LanesAsk, placed: Omit<TimestampsLanes, 'notes'>): Wish[]
     };
   });
   const isFirst = ({ refs: own = [] }: Wish): number => Number(own.some(ask.isMarked));
-  return [...both, ...bars, ...instants].toSorted((a, b) => isFirst(b) - isFirst(a));
+  return [...both, ...bars, ...instants, ...leaseCaption(ask, layout)].toSorted(
+    (a, b) => isFirst(b) - isFirst(a),
+  );
 }
 
 /** The label of a marked bar has at least this size, if the figure is wide. */
