@@ -111,7 +111,7 @@ export const fourStores = defineScene({
       title: 'No, two majorities always overlap.',
       say: 'Three stores [saved the write](mark:saved). Then S1 died, and three [elected S2](mark:elected). Some store has to be [in both](mark:both) groups. Two pairs could miss each other, so a majority of four is three.',
       try: {
-        say: 'Click a store to switch it off or on, or drag the number of replicas. When do writes stop?',
+        say: 'Click a store to switch it off or on, or drag the number of replicas. c1 then tries to write a new balance. When do writes stop?',
         handles: [...POWER, replicasUpTo(7, 4)],
         ...thenWrite('ann'),
       },
@@ -136,7 +136,7 @@ export const fourStores = defineScene({
       title: 'Add replicas two at a time.',
       say: 'S3 and S4 die again, and this time three stores [save the write](mark:saved). An even number of replicas is one more copy, but only the next odd number has one more [to spare](mark:spare).',
       try: {
-        say: 'Drag the number of replicas, and click stores to switch them off or on. How many replicas does it take to survive three failures?',
+        say: 'Drag the number of replicas, and click stores to switch them off or on. c1 then tries a write. How many replicas does it take to survive three failures?',
         handles: [...POWER, replicasUpTo(7, 5)],
         ...thenWrite('ann'),
       },

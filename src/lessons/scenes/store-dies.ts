@@ -119,7 +119,7 @@ export const storeDies = defineScene({
       title: 'The repair pays off at the next failure.',
       say: 'Now [S2](store:s2) dies as well. Without the repair, only one replica of three would be up. With it, [S1 and S4](mark:saved) are a majority, so c1 can still write.',
       try: {
-        say: 'Click a store to switch it off or on. Switch off S4, and restart S3. Can S3 take its place?',
+        say: 'Click S4 to switch it off, and S3 to restart it. After each click, c1 tries a new write. Can S3 take S4’s place?',
         handles: powerOf('s1', 's2', 's3', 's4'),
         ...thenWrite('zoe'),
       },

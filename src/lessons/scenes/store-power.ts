@@ -33,9 +33,12 @@ export function replicasUpTo(most: number, start: number): HandleSource {
   };
 }
 
-/** Earlier writes end first, so that the newest one is also the last in the log. Each write has a value of its own. */
+/**
+ * Earlier writes end first, so that the newest one is also the last in the log. Each write has a value of its own, which
+ * is too large to be taken for a number of stores.
+ */
 export const thenWrite = (key: string): Pick<TrySource, 'bind' | 'do'> => ({
-  bind: { $voters: "region('r1').voters.length", $fresh: 'ops().length + 1' },
+  bind: { $voters: "region('r1').voters.length", $fresh: 'ops().length * 10 + 5' },
   do: [
     `wait until {leader('r1') != null && client('c1').open.length == 0 || ${STOPPED}} within 10s`,
     'wait 400ms',

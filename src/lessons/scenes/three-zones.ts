@@ -150,7 +150,7 @@ export const threeZones = defineScene({
       title: 'A write waits for the nearest majority.',
       say: 'With [S1 and S3](mark:saved), a write takes {{$again}} ms again. Replication costs a round trip to the nearest other zone, not to the farthest.',
       try: {
-        say: 'Click a store to switch it off or on. Which failure slows a write, and which costs nothing?',
+        say: 'Click a store to switch it off or on. c1 then tries a new write. Which failure slows a write, and which costs nothing?',
         handles: powerOf('s1', 's2', 's3', 's4', 's5'),
         ...thenWrite('ann'),
       },

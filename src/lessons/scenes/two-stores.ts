@@ -95,7 +95,7 @@ export const twoStores = defineScene({
       title: 'With three stores, one may fail.',
       say: 'We add S3 with a third copy of the data, a third replica. [A majority](mark:voters) is still two, so now there is [one to spare](mark:spare).',
       try: {
-        say: 'Click a store to switch it off or on, or drag the number of replicas. When do writes stop?',
+        say: 'Click a store to switch it off or on, or drag the number of replicas. c1 then tries a new write. When do writes stop?',
         handles: [...powerOf('s1', 's2', 's3'), replicasUpTo(3, 3)],
         ...thenWrite('ann'),
       },

@@ -45,6 +45,15 @@ test('of four stores, two are in both majorities, and one more failure stops all
   expect(MAJORITY.text(overlap, true).join(' ')).not.toMatch(/surviv/);
 });
 
+test('an outline says that its write is an earlier one once a card inside shows a newer value', async () => {
+  const { tried } = await playTry(sceneOf(fourStores), 5, [{ name: '$s3', value: 'kill' }]);
+  const facts = MAJORITY.facts(tried.run, { ...ASK, show: ['values', 'saved'] });
+  expect(facts.cards.map(({ copy }) => copy?.value)).toEqual(['70', '45', '70', '45']);
+  expect(outlinesOf(facts).map(({ label }) => label)).toEqual([
+    'These three saved ann = 70 earlier',
+  ]);
+});
+
 test('without a majority the members stay as they are, also after it has returned', async () => {
   const scene = sceneOf(twoStores);
   const blocked = [

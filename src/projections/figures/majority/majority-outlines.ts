@@ -27,19 +27,31 @@ function savedOutline(facts: MajorityFacts): Outline[] {
   const isFirst = cards.some(
     ({ store, copy }) => !stores.includes(store) && copy?.state === 'current',
   );
-  const write = { key: shown(saved.key), value: shown(saved.value) };
-  const these = { ...write, count: stores.length, word: counted(stores.length) };
-  const label = shows(facts, 'delays')
-    ? t('{count, plural, one {This one} other {These {word}}} saved {key} = {value} in {ms} ms', {
-        ...these,
-        ms: Math.floor(saved.took / 1000),
-      })
-    : t(
-        '{count, plural, one {This one} other {These {word}}} saved {key} = {value}{isFirst, select, true { first} other {}}',
-        { ...these, isFirst },
-      );
+  // A card shows its store's newest value, which may be a later write than the one that the outline names.
+  const isEarlier = cards.some(
+    ({ store, copy }) => stores.includes(store) && copy?.state === 'open',
+  );
+  const when = isEarlier ? 'earlier' : isFirst ? 'first' : 'last';
+  const key = shown(saved.key);
+  const value = shown(saved.value);
+  const count = stores.length;
+  const word = counted(count);
+  const label =
+    shows(facts, 'delays') && !isEarlier
+      ? t('{count, plural, one {This one} other {These {word}}} saved {key} = {value} in {ms} ms', {
+          count,
+          word,
+          key,
+          value,
+          ms: Math.floor(saved.took / 1000),
+        })
+      : t(
+          '{count, plural, one {This one} other {These {word}}} saved {key} = {value}{when, select, earlier { earlier} first { first} other {}}',
+          { count, word, key, value, when },
+        );
   const sentence = t('{stores} had {key} = {value} on disk when it was committed.', {
-    ...write,
+    key,
+    value,
     stores: nodeNames(stores),
   });
   return [{ mark: 'saved', hue: 'co', stores, label, sentence }];
@@ -62,18 +74,18 @@ function voterOutlines(facts: MajorityFacts): Outline[] {
   const sets = shows(facts, 'voters') ? (facts.count?.sets ?? []) : [];
   return sets.toReversed().map(({ stores, needed }, i) => {
     const side = sets.length === 1 ? 'only' : i === 0 ? 'new' : 'old';
-    const values = { side, needed: counted(needed), all: counted(stores.length) };
+    const all = counted(stores.length);
     return {
       mark: i === 0 ? 'voters' : 'old-voters',
       hue: i === 0 ? 'el' : 'lo',
       stores,
       label: t(
         '{side, select, new {New: a} old {Old: a} other {A}} majority is {needed} of {all}',
-        values,
+        { side, needed: counted(needed), all },
       ),
       sentence: t(
         '{side, select, new {The new voters} old {The old voters} other {The voters}}: {stores}. A majority is {needed} of {all}.',
-        { ...values, stores: nodeNames(stores) },
+        { side, needed: counted(needed), all, stores: nodeNames(stores) },
       ),
     };
   });
