@@ -107,7 +107,7 @@ export const splitVote = defineScene({
       expect: ["region('r1').term == $term + 1", "leaders('r1').length == 1"],
       highlight: ['mark:first'],
       title: 'Chance breaks the tie.',
-      say: 'In term {{$term}}, all three timers ran out together. Then each store drew a new random timeout. [{{$leader}} was first](mark:first), and a store gives its one vote to the first request that reaches it.',
+      say: 'After the tie, each store drew a new random timeout. [{{$leader}} was first](mark:first), and a store gives its one vote to the first request that reaches it.',
       try: {
         say: 'Drag the three timers. Can you cause another tie?',
         from: 'chance',
