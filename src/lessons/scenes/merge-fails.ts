@@ -109,7 +109,7 @@ export const mergeFails = defineScene({
       expect: ["key('bob').region == $source", "key('bob').value == '71'"],
       highlight: ['mark:freeze', 'mark:changed'],
       title: 'The target changed, so the freeze ends.',
-      say: 'Region {{$source}} [froze](mark:freeze) to join Region 1 at epoch {{$epoch}}, but found [epoch {{$changed}}](mark:changed). Its leader rolls the merge back with a log entry, and c1’s write goes through.',
+      say: 'Region {{$source}} [froze](mark:freeze) to join Region 1 at epoch {{$epoch}}, but found [epoch {{$changed}}](mark:changed). It rolls back, which raises its own epoch too. So c1 is [rejected](mark:rejection) once more for an old epoch, and then its write goes through.',
       try: {
         say: 'Drag the split to the right. When does the merge go through?',
         from: 'freeze',

@@ -51,11 +51,11 @@ export const txnDeadlock = defineScene({
             text: 'Both wait forever',
             why: 'They would. But one store tracks who waits for whom, and it sees the cycle at once. So c2 is [refused](mark:refused).',
           },
-          { id: 'b-fails', text: 'c2 is refused', note: 'It completed the cycle' },
+          { id: 'b-fails', text: 'c2 is refused', note: 'It asked last' },
           {
             id: 'a-fails',
             text: 'c1 is refused',
-            note: 'It has waited longer',
+            note: 'It asked first',
             why: 'c1’s wait was harmless until c2 asked. The request that completes the cycle is [refused](mark:refused).',
           },
         ],
@@ -78,7 +78,11 @@ export const txnDeadlock = defineScene({
           WAIT_FOR_C2,
           ...linesOf('c2', ['begin pessimistic as B', 'lock bob', 'lock ann']),
           "wait until {client('c2').open.length == 0}",
+          '{{$finish}}',
+          "wait until {client('c2').open.length == 0}",
         ],
+        // A deadlock stays in the picture. Without one, c2 goes on to its commit.
+        bind: { $finish: "seen('txn/deadlock-found') ? 'wait 0ms' : 'c2: commit'" },
       },
     },
     {

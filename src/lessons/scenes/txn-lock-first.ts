@@ -68,7 +68,7 @@ export const txnLockFirst = defineScene({
           },
         ],
         answer: "seen('txn/prewrite-rejected') ? 'committing' : 'never'",
-        rule: 'An optimistic transaction works without locks, and finds a conflict only when it commits.',
+        rule: 'An optimistic transaction takes its locks only when it commits, so it finds a conflict only then.',
       },
       do: ['c2: move 30 ann joe'],
       until: SETTLED,
@@ -122,7 +122,7 @@ export const txnLockFirst = defineScene({
       show: ['compare'],
       highlight: ['mark:wasted', 'mark:wait'],
       title: 'Work twice, or wait.',
-      say: 'Both clients take 30 from ann. If c2 checks at the end, its work is [thrown away](mark:wasted). If it locks first, it [waits](mark:wait) for c1, and then reads a value that nobody else can change.',
+      say: 'Here c2 finishes at the same time either way. But if it checks at the end, its work is [thrown away](mark:wasted), and that could happen again. If it locks first, it [waits](mark:wait), and then does its work only once.',
       try: {
         say: 'Drag c2’s start until the clients no longer meet. Which way is faster now?',
         from: 'twice-or-wait',

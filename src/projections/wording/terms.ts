@@ -320,7 +320,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   }),
   optimistic: () => ({
     forms: t('optimistic'),
-    is: t('A transaction that works without locks, and checks for conflicts when it commits.'),
+    is: t('A transaction that takes its locks and checks for conflicts only when it commits.'),
     why: t('It is the faster way if conflicts are rare. After a conflict, it must start over.'),
   }),
   pessimistic: () => ({

@@ -7,7 +7,7 @@ import { MERGE } from '../../projections/figures/merge/merge-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import { textOfParts } from '../../projections/wording/line.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, sceneOf } from '../harness/figure-runs.ts';
+import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
 import { mergeFails } from '../../lessons/scenes/merge-fails.ts';
 import { twoBecomeOne } from '../../lessons/scenes/two-become-one.ts';
 import { vanishedRegion } from '../../lessons/stories/vanished-region.ts';
@@ -29,6 +29,7 @@ test('a merge whose target splits is frozen for 340 ms, and rolled back', async 
   const at = await factsOf(mergeFails);
   expect(verdictOf(at('owner'))).toBe('Region 1001 is frozen. c1 is waiting.');
   expect(at('owner').subject).toMatchObject({ epoch: 2, doubts: [{ at: 4_310_000 }] });
+  expect(verdictOf(at('majority'))).toContain('3 of 3 have asked, so the rollback is on its way');
   expect(boxesOf(at('thaw'))).toEqual([
     '1001 born 0',
     '1 split 0',
@@ -41,6 +42,13 @@ test('a merge whose target splits is frozen for 340 ms, and rolled back', async 
     'The merge is rolled back. c1’s write is saved after 5 rejections.',
   );
   expect(at('again').boxes.at(-1)).toMatchObject({ region: 1005, first: 0, last: 4 });
+});
+
+test('a split that comes after the merge in the log is refused', async () => {
+  const { tried } = await playTry(sceneOf(mergeFails), 5, [{ name: '$late', value: 80 }]);
+  expect(verdictOf(MERGE.facts(tried.run, { region: 1, show: [], highlight: [] }))).toBe(
+    'The merge went through. It was in the log first, so the split was refused.',
+  );
 });
 
 test('the source is drawn frozen when the lesson says that it rejects a write', async () => {

@@ -6,7 +6,7 @@ import type { FigureRun } from '../../projections/figures/kit/run.ts';
 import { RACE } from '../../projections/figures/race/race-figure.ts';
 import { newWorld } from '../../projections/state/world.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
-import { atEachStep, sceneOf } from '../harness/figure-runs.ts';
+import { atEachStep, playTry, sceneOf } from '../harness/figure-runs.ts';
 import { txnDeadlock } from '../../lessons/scenes/txn-deadlock.ts';
 import { txnLockFirst } from '../../lessons/scenes/txn-lock-first.ts';
 import { txnSameKey } from '../../lessons/scenes/txn-same-key.ts';
@@ -58,9 +58,16 @@ test('a wait becomes a deadlock, and the deadlock ends', async () => {
     'At the start, ann = 100 and bob = 100.',
     'ann and bob are locked, so no other transaction can change them.',
     'c1 waits for the lock on bob.',
-    'Deadlock: c2 is refused, or it would wait forever.',
+    'Deadlock: c1 waits for c2, and c2 would wait for c1. So c2 is refused.',
     'c2 has given up its locks, so the deadlock is over.',
   ]);
+});
+
+test('a client that waits for its first lock closes no cycle', async () => {
+  const { tried } = await playTry(sceneOf(txnDeadlock), 3, [{ name: '$late', value: 0.5 }]);
+  expect(wordsOf(tried.run, { region: 1, show: ['keys'], highlight: [] }).verdict).toBe(
+    'c2 waits 0.19 s, but holds no lock yet. So nobody waits for it: no cycle.',
+  );
 });
 
 test('without the check for conflicts, both commit and one withdrawal is lost', async () => {

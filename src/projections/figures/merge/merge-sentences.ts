@@ -31,6 +31,14 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): Verdict {
     case 'rolled-back':
       return said(rich('The merge is <strong>rolled back</strong>.'), 'ink');
     case 'frozen':
+      if (hasBallots && subject.isRollingBack)
+        return said(
+          rich(
+            '<strong>{count} of {total}</strong> {count, plural, one {has} other {have}} asked, so the rollback is on its way through the log.',
+            { count: doubts.length, total: voters.length },
+          ),
+          'el',
+        );
       return doubts.length === 0 || !hasBallots
         ? said(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lo')
         : said(
@@ -92,6 +100,16 @@ function errandVerdict(errand: Errand): Verdict {
   );
 }
 
+/** A refused split leaves no box in the picture, so it matters more than the last operation, which has a lane. */
+function sequelOf(
+  subject: MergeSubject | SplitSubject,
+  errand: Errand | undefined,
+): Verdict | null {
+  if (subject.kind === 'merge' && subject.state === 'merged' && subject.hasRefusedSplit)
+    return said(rich('It was in the log first, so <strong>the split was refused</strong>.'), 'fa');
+  return errand === undefined ? null : errandVerdict(errand);
+}
+
 export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts): Verdict {
   if (subject === null)
     return boxes.length === 0
@@ -117,9 +135,8 @@ export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts)
     subject.kind === 'merge'
       ? mergeVerdict(subject, show.includes('ballots'))
       : splitVerdict(subject);
-  const errand = errands.at(-1);
-  if (errand === undefined) return first;
-  const second = errandVerdict(errand);
+  const second = sequelOf(subject, errands.at(-1));
+  if (second === null) return first;
   const parts = rich('{before} {next}', { before: first.parts, next: second.parts });
   return said(parts, ...first.hues, ...second.hues);
 }

@@ -23,6 +23,10 @@ export interface MergeSubject {
   readonly voters: readonly NodeId[];
   /** The frozen replicas that have found the target changed, and ask for a rollback. */
   readonly doubts: readonly { readonly store: NodeId; readonly at: Micros }[];
+  /** The source's leader has put the rollback in its log. */
+  readonly isRollingBack: boolean;
+  /** The target's leader has refused a split, because the merge was already in its log. */
+  readonly hasRefusedSplit: boolean;
   readonly stores: readonly { readonly store: NodeId; readonly hasMerged: boolean }[];
   /** The source's leader has kept its lease beyond the freeze. Only a broken rule allows that. */
   readonly lease: { readonly store: NodeId; readonly until: Micros } | null;
@@ -116,11 +120,29 @@ function subjectOf(run: FigureRun, mark: MergeMark): MergeSubject {
     endedAt,
     voters: mapped(source).voters.toSorted(),
     doubts: [...doubts].map(([store, at]) => ({ store, at })),
+    ...proposalsIn(run, mark),
     stores: mapped(target)
       .stores.toSorted()
       .map((store) => ({ store, hasMerged: merged.includes(store) })),
     lease: frozenAt === null ? null : keptLease(run, source.id, frozenAt),
   };
+}
+
+/** What the two leaders did with their logs during the freeze. */
+function proposalsIn({ records }: FigureRun, mark: MergeMark) {
+  const { source, target, frozenAt, mergedAt, endedAt } = mark;
+  let isRollingBack = false;
+  let isMerging = false;
+  let hasRefusedSplit = false;
+  for (const { at, event } of records) {
+    if (at < (frozenAt ?? Infinity) || at > (mergedAt ?? endedAt ?? at)) continue;
+    if (event.type === 'raftstore/admin-proposed') {
+      isRollingBack ||= event.region === source.id && event.command === 'rollback-merge';
+      isMerging ||= event.region === target.id && event.command === 'commit-merge';
+    } else if (event.type === 'raftstore/admin-refused' && event.region === target.id)
+      hasRefusedSplit ||= isMerging && event.command === 'batch-split';
+  }
+  return { isRollingBack, hasRefusedSplit };
 }
 
 /** A lease on the source that was valid at the freeze lasts until its store drops it or freezes too. */

@@ -15,7 +15,13 @@ export type Fate = 'untouched' | 'locked' | 'undone' | 'committed' | 'finished';
 export type Outcome =
   | { readonly kind: 'idle' | 'running' }
   | { readonly kind: 'torn' | 'failed' | 'unanswered'; readonly client: NodeId }
-  | { readonly kind: 'deadlock'; readonly client: NodeId; readonly hasGivenUp: boolean }
+  | {
+      readonly kind: 'deadlock';
+      readonly client: NodeId;
+      readonly hasGivenUp: boolean;
+      /** The client that waits for it, and holds the key that it asked for. Null in a cycle of more than two. */
+      readonly rival: { readonly client: NodeId; readonly key: Bytes } | null;
+    }
   | { readonly kind: 'waiting'; readonly client: NodeId; readonly key: Bytes }
   | { readonly kind: 'died' | 'unknown'; readonly client: NodeId; readonly fate: Fate }
   | { readonly kind: 'wasted' | 'waited'; readonly client: NodeId; readonly time: Micros }
@@ -74,13 +80,34 @@ function fateOf(world: World, { startTs }: RaceAttempt): Fate | 'torn' {
 
 const isWaiting = ({ does, to }: Stage): boolean => does === 'wait' && to === null;
 
-function troubleOf(world: World, { attempts, clients }: Round): Outcome | null {
+function rivalOf({ stages, startTs }: RaceAttempt, { attempts, keys }: Round) {
+  const asked = stages.findLast(({ trouble }) => trouble === 'deadlock');
+  if (asked === undefined) return null;
+  const at = asked.to ?? Infinity;
+  const waiters = attempts.filter((each) =>
+    each.stages.some(({ does, lockTs }) => does === 'wait' && lockTs === startTs),
+  );
+  for (const { key, locks } of keys.filter((lane) => asked.keys.includes(lane.key))) {
+    const held = locks.find(({ from, to }) => from <= at && at <= (to ?? Infinity));
+    if (held !== undefined && waiters.some((each) => each.startTs === held.startTs))
+      return { client: held.client, key };
+  }
+  return null;
+}
+
+function troubleOf(world: World, round: Round): Outcome | null {
+  const { attempts, clients } = round;
   const fates = attempts.map((attempt) => ({ ...attempt, fate: fateOf(world, attempt) }));
   const torn = fates.findLast(({ fate }) => fate === 'torn');
   if (torn !== undefined) return { kind: 'torn', client: torn.client };
   const refused = attempts.findLast(isDeadlocked);
   if (refused !== undefined)
-    return { kind: 'deadlock', client: refused.client, hasGivenUp: refused.isWasted };
+    return {
+      kind: 'deadlock',
+      client: refused.client,
+      hasGivenUp: refused.isWasted,
+      rival: rivalOf(refused, round),
+    };
   for (const { client, stages, end, fate, isWasted, writes } of fates.toReversed()) {
     const key = stages.find(isWaiting)?.keys[0];
     if (key !== undefined) return { kind: 'waiting', client, key };
@@ -112,6 +139,15 @@ function costOf(round: Round): Outcome | null {
     .reduce((sum, span) => sum + lengthOf(span, round), 0);
   return { kind: wasted.length > 0 ? 'wasted' : 'waited', client, time };
 }
+
+/** Each of its waits was for its first lock, so nobody could be waiting for it. */
+export const waitsWithoutLock = (client: NodeId, { attempts }: Round): boolean =>
+  attempts
+    .filter((attempt) => attempt.client === client)
+    .flatMap(({ stages }) =>
+      stages.slice(0, stages.findLastIndex(({ does }) => does === 'wait') + 1),
+    )
+    .every(({ does, keys }) => (does === 'request' || does === 'wait') && keys.length === 1);
 
 const readBy = ({ stages }: RaceAttempt): Pair[] => [
   ...new Map(stages.filter(({ does }) => does === 'read').flatMap(({ values }) => values)),

@@ -4,7 +4,14 @@ import { rich, t, type Part } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { listed, seconds, shown } from '../../state/format.ts';
 import type { Hue, Verdict } from '../kit/figure.ts';
-import { finalValues, type Fate, type RaceFacts, type RaceRound } from './race-facts.ts';
+import {
+  finalValues,
+  waitsWithoutLock,
+  type Fate,
+  type Outcome,
+  type RaceFacts,
+  type RaceRound,
+} from './race-facts.ts';
 import { pairsWords } from './stage-words.ts';
 
 const said = (parts: readonly Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
@@ -33,7 +40,7 @@ function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
         },
       ),
       'co',
-      'lo',
+      'co',
     );
   const values = pairsWords(finalValues(checks));
   if (values === '' || values !== pairsWords(finalValues(locks))) return null;
@@ -111,19 +118,7 @@ function roundVerdict(round: RaceRound): Verdict {
         'fa',
       );
     case 'deadlock':
-      return outcome.hasGivenUp
-        ? said(
-            rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
-              client: outcome.client,
-            }),
-            'co',
-          )
-        : said(
-            rich('<strong>Deadlock</strong>: {client} is refused, or it would wait forever.', {
-              client: outcome.client,
-            }),
-            'fa',
-          );
+      return afterDeadlock(outcome);
     case 'waiting':
       return said(
         rich('{client} <strong>waits</strong> for the lock on {key}.', {
@@ -146,6 +141,18 @@ function roundVerdict(round: RaceRound): Verdict {
         'fa',
       );
     case 'waited':
+      // A cycle takes two keys, so with one there is nothing to explain.
+      if (round.keys.length > 1 && waitsWithoutLock(outcome.client, round))
+        return said(
+          rich(
+            '{client} <strong>waits {time}</strong>, but holds no lock yet. So nobody waits for it: no cycle.',
+            {
+              client: outcome.client,
+              time: seconds(outcome.time),
+            },
+          ),
+          'lo',
+        );
       return said(
         rich('{client} <strong>waits {time}</strong>, and no work is lost. {now}', {
           client: outcome.client,
@@ -176,6 +183,31 @@ function roundVerdict(round: RaceRound): Verdict {
         'co',
       );
   }
+}
+
+function afterDeadlock({
+  client,
+  hasGivenUp,
+  rival,
+}: Extract<Outcome, { kind: 'deadlock' }>): Verdict {
+  if (hasGivenUp)
+    return said(
+      rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
+        client,
+      }),
+      'co',
+    );
+  return said(
+    rival === null
+      ? rich('<strong>Deadlock</strong>: {client} is refused, or it would wait forever.', {
+          client,
+        })
+      : rich(
+          '<strong>Deadlock</strong>: {rival} waits for {client}, and {client} would wait for {rival}. So {client} is refused.',
+          { client, rival: rival.client },
+        ),
+    'fa',
+  );
 }
 
 function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {

@@ -92,7 +92,10 @@ function putArrowWords({ props: { facts, narrow }, layout, marks, placer }: Scen
   const source = boxAt(layout, subject.source, facts.from);
   if (order !== null && source !== undefined) {
     const stacks = [[{ text: t('should merge into'), size }], [{ text: t('to join'), size }]];
-    placer.put({ stacks, area: grown(source.box, -3), near: order.from, reach: 16 });
+    const { x, width } = source.box;
+    const side = narrow ? 3 : 7;
+    const area = { ...grown(source.box, -3), x: x + side, width: width - 2 * side };
+    placer.put({ stacks, area, near: order.from, reach: 16 });
   }
   if (doubt === null || doubt.found.epoch === subject.epoch) return;
   const { epoch } = subject;

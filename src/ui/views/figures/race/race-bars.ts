@@ -11,8 +11,8 @@ import type {
   RaceAttempt,
 } from '../../../../projections/figures/race/rounds.ts';
 import { stageWords } from '../../../../projections/figures/race/stage-words.ts';
-import { HUNDREDTH, seconds } from '../../../../projections/state/format.ts';
-import type { Micros } from '../../../../tikv/ids.ts';
+import { HUNDREDTH, seconds, shown } from '../../../../projections/state/format.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { Bar } from '../kit/lanes-layout.ts';
 
 type IsMarked = (ref: string) => boolean;
@@ -141,6 +141,23 @@ function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed'
     }));
 }
 
+/** The request that would close a cycle says whose lock it wanted, as the wait in the other lane does. */
+function refusalOf(client: NodeId, round: RaceRound): Omit<Note, 'isFramed' | 'isMarked'>[] {
+  const { outcome, attempts } = round;
+  if (outcome.kind !== 'deadlock' || outcome.client !== client) return [];
+  const stage = attempts
+    .flatMap(({ stages }) => stages)
+    .findLast(({ trouble }) => trouble === 'deadlock');
+  if (stage === undefined || outcome.rival === null || outcome.hasGivenUp) return [];
+  const key = shown(outcome.rival.key);
+  const rival = outcome.rival.client;
+  const labels = [
+    t('asked for {key}, which {rival} holds', { key, rival }),
+    t('{rival} holds {key}', { key, rival }),
+  ];
+  return [{ from: stage.from, to: stage.to ?? round.to, hue: 'fa', labels, ref: 'mark:refused' }];
+}
+
 export function notesOf(
   { client, losses }: ClientLane,
   round: RaceRound,
@@ -159,6 +176,7 @@ export function notesOf(
       outcome.kind === 'committed' ? last.from : (attempts.at(-1)?.stages.at(-1)?.from ?? last.to);
     plain.push({ from, to: last.to, hue: 'co', labels: [label], ref: 'mark:time' });
   }
+  plain.push(...refusalOf(client, round));
   const lost = losses.at(-1);
   if (lost !== undefined) {
     const run = losses.slice(losses.findLastIndex(({ what }) => what !== lost.what) + 1);
