@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright';
 import { SCRIPTED } from '../../lessons/catalogue.ts';
+import type { TrySource } from '../../scenes/scene-format.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
 import { percentile, type Figure } from './figures.ts';
 
@@ -12,8 +13,12 @@ const FRAME_MS = 16;
 const READING_MS = 1500;
 const REACHING_MS = 500;
 
+/** A handle with two positions is a switch, and nobody drags it far. */
+const isDragged = (tried: TrySource | undefined): boolean =>
+  tried?.from !== undefined && (tried.handles[0]?.values.length ?? 0) > 2;
+
 const TRIES = SCRIPTED.flatMap(({ id, script }) =>
-  script.flatMap((step, i) => (step.try?.from === undefined ? [] : [{ id, step: i + 1 }])),
+  script.flatMap((step, i) => (isDragged(step.try) ? [{ id, step: i + 1 }] : [])),
 );
 
 export const measureFigures = (): Promise<Figure[]> =>

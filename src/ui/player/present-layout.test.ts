@@ -2,10 +2,13 @@
 
 import { expect, test } from 'vitest';
 import { inLanguage, isKeyPicture, type Text } from '../../scenes/scene-format.ts';
+import { isFigure } from '../../projections/figures/names.ts';
+import { sayText } from '../../scenes/scene-words.ts';
 import { SCENES } from '../../lessons/catalogue.ts';
 import { overlaps, within } from '../kit/geometry.ts';
 import type { Size } from '../kit/use-size.ts';
 import {
+  arrangeFigure,
   arrangeKeys,
   arrangePresent,
   CARD_SCALE,
@@ -43,29 +46,36 @@ test.each([1, 2, 3, 4, 5, 6, 7])('%i stores stand apart, on every screen', (coun
 });
 
 /** A bound value is as long as most are. */
-const text = (words: Text): string => inLanguage(words).replaceAll(/\{\{.*?\}\}/g, '12');
+const text = (words: Text): string =>
+  sayText(inLanguage(words).replaceAll(/\{\{.*?\}\}/g, '12'), {});
 
 test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (_, scene) => {
   const joins = scene.script.some((step) => step.do?.some((line) => line.startsWith('join')));
-  const sayings = scene.script.flatMap((step): Saying[] => {
-    const head = step.title === undefined ? null : text(step.title);
-    const ask = step.ask;
-    if (ask === undefined) return [{ head, lines: [text(step.say)] }];
-    const options = ask.options.map((option) => ({ ...option, text: text(option.text) }));
-    return [
-      { head: text(ask.question), lines: optionLines({ options: options as never }) },
-      ...[step.say, ...ask.options.flatMap(({ why }) => why ?? [])].map((said) => ({
-        head,
-        lines: [text(said)],
-      })),
-    ];
-  });
   const stores = names(scene.cluster.stores + Number(joins));
-  const wordsOn = (screen: Size) =>
-    (isKeyPicture(scene.picture) ? arrangeKeys(screen) : arrangePresent(screen, stores)).words;
-  const tooLong = SCREENS.flatMap((screen) =>
-    sayings.filter((saying) => !fitted(saying, wordsOn(screen)).fits),
-  );
-  expect(tooLong).toEqual([]);
+  const tooLong = (saying: Saying, step: number): Saying[] => {
+    const picture = scene.script[step]?.picture ?? scene.picture;
+    const arrange = isFigure(picture)
+      ? arrangeFigure
+      : isKeyPicture(picture)
+        ? arrangeKeys
+        : arrangePresent;
+    return SCREENS.every((screen) => fitted(saying, arrange(screen, stores).words).fits)
+      ? []
+      : [saying];
+  };
+  const found = scene.script.flatMap(({ title, say, ask }, i) => {
+    const head = title === undefined ? null : text(title);
+    const replies = [say, ...(ask?.options.flatMap(({ why }) => why ?? []) ?? [])];
+    const said = replies.flatMap((reply) => tooLong({ head, lines: [text(reply)] }, i));
+    if (ask === undefined) return said;
+    const options = ask.options.map((option) => ({ ...option, text: text(option.text) }));
+    const question = {
+      head: text(ask.question),
+      lines: optionLines({ options: options as never }),
+    };
+    // A question opens beside the picture of the step before, and stays while its own step plays.
+    return [...said, ...tooLong(question, i - 1), ...tooLong(question, i)];
+  });
+  expect(found).toEqual([]);
   expect(SMALLEST_TYPE).toBe(26);
 });
