@@ -15,9 +15,11 @@ test('a paused store is "paused" in the bank, as in every other view', async () 
   const paused = ['paused', 'paused', 'paused'];
   expect(cells.map(({ word }) => word)).toEqual(paused);
   // A card has room to say that a paused leader still thinks that it leads.
-  const onCards = ['paused', 'paused', 'leader, paused'];
+  const onCards = ['follower, paused', 'follower, paused', 'leader, paused'];
   expect(ringModel(world, 1).stores.map(({ word }) => word)).toEqual(onCards);
-  expect(cardsModel(world, world.at, 1).cards.map(({ word }) => word)).toEqual(onCards);
+  expect(cardsModel(world, world.at, 1).cards.map(({ word }) => word)).toEqual(
+    paused.with(2, 'leader, paused'),
+  );
   expect(logModel(world, 1, 1, 1).rows.map(({ word }) => word)).toEqual(paused);
   const leader = cells.find(({ store }) => store === leaderOf(world, 1)?.store);
   expect(leader?.ariaLabel).toContain('paused leader of Region 1');
