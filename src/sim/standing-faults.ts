@@ -87,6 +87,8 @@ function linkFaults(ends: { from: NodeId; to: NodeId }, link: Link, sound: Link)
 }
 
 function nodeFaults({ id: node, status, diskFault: fault, clock }: WorldNode): Command[] {
+  // A destroyed node has no disk or clock that could be faulty.
+  if (status === 'destroyed') return [];
   const faults: Command[] = [];
   // No time has passed, so the clock's base is its offset.
   const { base: offset, ppm } = clock;
