@@ -264,7 +264,9 @@ test('whoever reads only the first lines ends it quietly', async () => {
     child.stdout.destroy();
   });
   await once(child, 'close');
-  expect([stdout, stderr]).toEqual([expect.stringContaining('wait until'), '']);
+  // A run that takes a while, as on a busy machine, reports its progress there.
+  const complaints = stderr.replaceAll(/^Running line .*\n/gm, '');
+  expect([stdout, complaints]).toEqual([expect.stringContaining('wait until'), '']);
 });
 
 test('a share link runs, and an expectation decides the exit code', async () => {

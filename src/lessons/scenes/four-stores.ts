@@ -102,7 +102,7 @@ export const fourStores = defineScene({
           { id: 'no', text: 'No' },
         ],
         answer: "peer(leader('r1')).lastIndex > peer('s4').lastIndex ? 'no' : 'yes'",
-        rule: 'Any two majorities share a store, so every leader has every committed write.',
+        rule: 'Any two majorities share a store, and it votes for no candidate that lacks its writes. So every leader has every committed write.',
       },
       do: ['kill s1', 'heal', 'set-timer s2 1100ms s3 1900ms s4 1900ms'],
       until: "leader('r1') == 's2'",

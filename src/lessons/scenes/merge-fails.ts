@@ -57,7 +57,7 @@ export const mergeFails = defineScene({
     {
       id: 'owner',
       ask: {
-        question: 'Before it can take over, Region 1 splits at pam. Who gets the frozen keys?',
+        question: 'Region 1 splits at pam before it can take over. Who gets the frozen keys?',
         options: [
           {
             id: 'target',

@@ -43,7 +43,7 @@ export const txnLockFirst = defineScene({
     {
       id: 'two-clients',
       // c2 learns where the Region is beforehand, so that only the race sets the clients apart.
-      do: [...refill('setup'), 'c1: move 30 ann bob', 'c2: get ann'],
+      do: [...refill('setup'), 'c1: move 30 ann bob', 'c2: get route'],
       until: soonAfter(5),
       within: '15s',
       highlight: ['key:ann'],
