@@ -27,7 +27,13 @@ export async function bundleForNode(entries, folder, { sourcemap = true } = {}) 
       rolldownOptions: {
         input: entries.map((entry) => join(root, entry)),
         external: [/^playwright(?:\/|$)/, 'vite'],
-        output: { entryFileNames: '[name].mjs', chunkFileNames: 'chunk-[hash].mjs', format: 'es' },
+        output: {
+          entryFileNames: '[name].mjs',
+          chunkFileNames: 'chunk-[hash].mjs',
+          format: 'es',
+          // The declarations carry the documentation, so the package need not ship it twice.
+          comments: { jsdoc: false },
+        },
       },
     },
   });
