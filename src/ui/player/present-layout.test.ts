@@ -6,7 +6,6 @@ import { isFigure } from '../../projections/figures/names.ts';
 import { sayText } from '../../scenes/scene-words.ts';
 import { SCENES } from '../../lessons/catalogue.ts';
 import { overlaps, within } from '../kit/geometry.ts';
-import type { Size } from '../kit/use-size.ts';
 import {
   arrangeFigure,
   arrangeKeys,
