@@ -21,7 +21,7 @@ export function bytesOf(text: string): Bytes {
 const byte = (value: number) => String.fromCharCode(value);
 const tail = (value: number) => byte(0x80 | (value & 0x3f));
 
-/** The text that these bytes spell; bytes that are no UTF-8 are shown as `\xNN`. */
+/** The text that these bytes spell, with `\xNN` for what is not UTF-8. It is for programs; people get `printable`. */
 export function textOf(bytes: Bytes): string {
   let out = '';
   let i = 0;
@@ -55,8 +55,7 @@ function decode(bytes: Bytes, at: number, first: number, more: number): number {
 
 /** True if every code unit is a byte. */
 export function isBytes(value: string): boolean {
-  for (let i = 0; i < value.length; i++) if (value.charCodeAt(i) > 255) return false;
-  return true;
+  return !/[\u0100-\uffff]/.test(value);
 }
 
 /** Two hexadecimal digits a byte. */
@@ -85,8 +84,20 @@ export function u32Bytes(value: number): Bytes {
   return String.fromCharCode(value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255);
 }
 
-/** Whether `from` ≤ key < `to`. An empty `to` means no end. */
-export const isInRange = (
-  key: Bytes,
-  range: { readonly from: Bytes; readonly to: Bytes },
-): boolean => key >= range.from && (range.to === '' || key < range.to);
+/** The keys with `from` ≤ key < `to`. An empty `to` means no end. */
+export interface BytesRange {
+  readonly from: Bytes;
+  readonly to: Bytes;
+}
+
+/** The smallest range that contains both. */
+export function covering(a: BytesRange, b: BytesRange = a): BytesRange {
+  const to = a.to > b.to ? a.to : b.to;
+  return { from: a.from < b.from ? a.from : b.from, to: a.to === '' || b.to === '' ? '' : to };
+}
+
+export const isInRange = (key: Bytes, range: BytesRange): boolean =>
+  key >= range.from && (range.to === '' || key < range.to);
+
+/** A copy with memory of its own. V8 compares a slice of a longer string much more slowly, and keeps that string alive. */
+export const detached = (bytes: Bytes): Bytes => [bytes.slice(0, 1), bytes.slice(1)].join('');

@@ -68,9 +68,16 @@ class Stopped extends Error {
   }
 }
 
+/** The parameter of the innermost arrow leads to those of the arrows around it. */
+interface Parameter {
+  readonly name: string;
+  readonly value: Value;
+  readonly outer: Parameter | null;
+}
+
 class Walk {
   readonly #vocabulary: Vocabulary;
-  readonly #parameters: { name: string; value: Value }[] = [];
+  #parameter: Parameter | null = null;
   #left: number;
 
   constructor(vocabulary: Vocabulary, budget: number) {
@@ -115,8 +122,9 @@ class Walk {
   }
 
   #name(name: string): Value {
-    const parameter = this.#parameters.findLast((known) => known.name === name);
-    return parameter === undefined ? (this.#vocabulary.names[name]?.() ?? null) : parameter.value;
+    for (let each = this.#parameter; each !== null; each = each.outer)
+      if (each.name === name) return each.value;
+    return this.#vocabulary.names[name]?.() ?? null;
   }
 
   #unary(node: Expression & { type: 'unary' }): Value {
@@ -155,6 +163,7 @@ class Walk {
     const known = this.#vocabulary.functions[node.name];
     if (known === undefined) throw new Stopped(node, { type: 'unknown-function', name: node.name });
     const args = node.args.map((argument) => this.#argument(argument));
+    for (const given of args) if (Array.isArray(given)) this.#payFor(node, given);
     try {
       return this.#payFor(node, known.call(args));
     } catch (thrown) {
@@ -170,17 +179,17 @@ class Walk {
 
   #predicate(arrow: Arrow): Predicate {
     // A predicate may be called after the walk has left the arrows around it.
-    const around = [...this.#parameters];
+    const outer = this.#parameter;
     const test = (value: Value): Value => {
-      const before = this.#parameters.splice(0, this.#parameters.length, ...around);
-      this.#parameters.push({ name: arrow.parameter, value });
+      const before = this.#parameter;
+      this.#parameter = { name: arrow.parameter, value, outer };
       const result = this.value(arrow.body);
-      this.#parameters.splice(0, this.#parameters.length, ...before);
+      this.#parameter = before;
       return result;
     };
     const testAlone = (value: Value): Value => {
       const alone = new Walk(this.#vocabulary, BUDGET_ALONE);
-      alone.#parameters.push({ name: arrow.parameter, value });
+      alone.#parameter = { name: arrow.parameter, value, outer: null };
       const result = alone.value(arrow.body);
       this.#pay(arrow, (BUDGET_ALONE - alone.#left) * COST_ALONE);
       return result;

@@ -15,6 +15,7 @@ import {
 } from './expression.ts';
 import type { MissingSign, Mistake } from './expression-mistake.ts';
 import { readTokens, type Token } from './expression-tokens.ts';
+import { remembering } from './remember.ts';
 
 export type Parsed =
   | { readonly ok: true; readonly expression: Expression }
@@ -23,13 +24,16 @@ export type Parsed =
 export const LONGEST = 4000;
 const DEEPEST = 100;
 
+/** The runs of an experiment read the same few expressions again and again. */
+const tokensOf = remembering(readTokens);
+
 /** Parses `text` over the names of `vocabulary`. */
 export function parseExpression(text: string, vocabulary: Vocabulary): Parsed {
   if (text.length > LONGEST) {
     const mistake: Mistake = { type: 'too-long', limit: LONGEST };
     return { ok: false, problem: { from: LONGEST, to: text.length, mistake } };
   }
-  const tokens = readTokens(text);
+  const tokens = tokensOf(text);
   if (!tokens.ok) return tokens;
   try {
     return { ok: true, expression: new Parser(tokens.tokens, vocabulary).whole() };

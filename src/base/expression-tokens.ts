@@ -1,6 +1,7 @@
 // The tokenizer for expressions: names, numbers, strings and operators, each with its position.
 
 import type { ExpressionProblem, Place } from './expression.ts';
+import { narrowed } from './full-width.ts';
 
 export type Token = Place &
   (
@@ -45,7 +46,26 @@ const SIGNS = [
   ']',
   '=',
 ];
+const LONGEST_SIGN = 3;
 const SAME: Readonly<Record<string, string>> = { '===': '==', '!==': '!=' };
+/** Word processors, papers and input methods have these in place of our signs. */
+const TYPESET: Readonly<Record<string, string>> = {
+  '–': '-',
+  '—': '-',
+  '−': '-',
+  '×': '*',
+  '÷': '/',
+  '≤': '<=',
+  '≥': '>=',
+  '≠': '!=',
+  '∧': '&&',
+  '∨': '||',
+  '¬': '!',
+  '＇': "'",
+  '＂': '"',
+  '「': "'",
+  '」': "'",
+};
 const ESCAPES: Readonly<Record<string, string>> = {
   n: '\n',
   t: '\t',
@@ -60,10 +80,12 @@ const NUMBER = /(?:\d+\.\d+|\d+)(?![A-Za-z_$\d]|\.\d)/y;
 
 export function readTokens(text: string): Tokens {
   const tokens: Token[] = [];
+  // Outside quotes, full-width signs and digits mean their ASCII twins.
+  const plain = narrowed(text);
   let at = 0;
   const match = (pattern: RegExp): string | null => {
     pattern.lastIndex = at;
-    return pattern.exec(text)?.[0] ?? null;
+    return pattern.exec(plain)?.[0] ?? null;
   };
   while (at < text.length) {
     const space = match(SPACE);
@@ -86,19 +108,31 @@ function nextToken(
   match: (pattern: RegExp) => string | null,
 ): Token | ExpressionProblem {
   const word = match(WORD);
-  if (word !== null) return { type: 'word', text: word, from, to: from + word.length };
+  if (word !== null) {
+    const place = { from, to: from + word.length };
+    const typed = text.slice(from, place.to);
+    // Scenes and rules replace names in the text itself, so a name must be spelled exactly.
+    return typed === word
+      ? { type: 'word', text: word, ...place }
+      : { ...place, mistake: { type: 'wrong-sign', written: typed, meant: word } };
+  }
   const number = match(NUMBER);
   if (number !== null)
     return { type: 'number', text: number, value: Number(number), from, to: from + number.length };
   const quote = text[from];
   if (quote === "'" || quote === '"') return quoted(text, from, quote);
   if (quote !== undefined && '‘’‚“”„'.includes(quote)) return curly(text, from);
-  const sign = SIGNS.find((known) => text.startsWith(known, from));
+  const ahead = narrowed(text.slice(from, from + LONGEST_SIGN));
+  const sign = SIGNS.find((known) => ahead.startsWith(known));
   if (sign !== undefined)
     return { type: 'sign', text: SAME[sign] ?? sign, from, to: from + sign.length };
-  const rest = /^[^\s'"()[\],]+/.exec(text.slice(from))?.[0] ?? text.slice(from, from + 1);
+  const written = text.charAt(from);
+  const meant = TYPESET[written];
+  if (meant !== undefined)
+    return { from, to: from + 1, mistake: { type: 'wrong-sign', written, meant } };
+  const rest = /^[^\s'"()[\],]+/.exec(text.slice(from))?.[0] ?? written;
   const to = from + rest.length;
-  if (/^\d/.test(rest))
+  if (/^\d/.test(ahead))
     return { from, to, mistake: { type: 'not-a-number', text: rest, mayBeDuration: true } };
   return { from, to, mistake: { type: 'foreign-text', text: rest } };
 }

@@ -1,6 +1,8 @@
 // Hashes plain data to 31 bits, for the journal's fingerprint. An object's hash is built from the sum of its fields, so
 // their order does not matter, and code that knows the fields can add them up without looking up their names.
 
+import { unitAt } from './hash.ts';
+
 export type FieldHash = number;
 
 const { imul } = Math;
@@ -43,7 +45,7 @@ function ofLarge(value: number, place: string): FieldHash {
 export const ofText = (value: string): FieldHash => {
   const { length } = value;
   let sum = 0x811c9dc5 ^ length;
-  for (let i = 0; i < length; i++) sum = imul(sum ^ value.charCodeAt(i), 0x01000193);
+  for (let i = 0; i < length; i++) sum = imul(sum ^ unitAt(value, i), 0x01000193);
   return mix(TEXT, sum);
 };
 

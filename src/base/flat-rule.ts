@@ -7,6 +7,7 @@ import type { AnswerPlace, Mistake, RuleType } from './expression-mistake.ts';
 import { parseExpression } from './expression-parser.ts';
 import { readTokens } from './expression-tokens.ts';
 import type { Expression, ExpressionProblem, Place, Value, Vocabulary } from './expression.ts';
+import { narrowed } from './full-width.ts';
 
 export type FactValue = number | boolean | string | null;
 export type Facts = Readonly<Record<string, FactValue>>;
@@ -83,12 +84,13 @@ function strayToken(text: string, names: readonly string[]): ExpressionProblem |
   const read = readTokens(text);
   if (!read.ok) {
     const { from, to } = read.problem;
-    const sign = text.charAt(from);
+    const written = text.charAt(from);
+    const sign = narrowed(written);
     if (sign === '&' || sign === '|')
       return {
         from,
         to: from + 1,
-        mistake: { type: 'wrong-sign', written: sign, meant: `${sign}${sign}` },
+        mistake: { type: 'wrong-sign', written, meant: `${sign}${sign}` },
       };
     return /\d/.test(sign)
       ? {

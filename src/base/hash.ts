@@ -42,14 +42,22 @@ export function hashWords(hash: Hash, words: Int32Array): void {
   hash.b = b;
 }
 
+/** V8 has many kinds of strings. Once a loop has met several, `value.charCodeAt` looks the method up for each character. */
+export const unitAt = (value: string, i: number): number =>
+  String.prototype.charCodeAt.call(value, i);
+
 function text(hash: Hash, value: string): void {
   hashWord(hash, value.length);
   const last = value.length - 1;
-  for (let i = 0; i <= last; i += 2)
-    hashWord(
-      hash,
-      i === last ? value.charCodeAt(i) : (value.charCodeAt(i) << 16) | value.charCodeAt(i + 1),
-    );
+  let { a, b } = hash;
+  for (let i = 0; i < last; i += 2) {
+    const word = (unitAt(value, i) << 16) | unitAt(value, i + 1);
+    a = nextA(a, word);
+    b = nextB(b, word);
+  }
+  hash.a = a;
+  hash.b = b;
+  if (value.length % 2 === 1) hashWord(hash, value.charCodeAt(last));
 }
 
 const TAG = { null: 1, false: 2, true: 3, integer: 4, text: 5, list: 6, record: 7 } as const;
@@ -115,8 +123,9 @@ function sortedKeys(fields: Record<string, unknown>): string[] {
 
 /** Sixteen hexadecimal digits. */
 export function hashDigits(hash: Hash): string {
-  const hex = (lane: number) => (lane >>> 0).toString(16).padStart(8, '0');
-  return hex(hash.a) + hex(hash.b);
+  // Half a lane is a small integer, which engines convert much faster.
+  const hex = (half: number): string => (half & 0xffff).toString(16).padStart(4, '0');
+  return hex(hash.a >> 16) + hex(hash.a) + hex(hash.b >> 16) + hex(hash.b);
 }
 
 /** The fingerprint of one value. */

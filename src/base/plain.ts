@@ -27,10 +27,18 @@ export function clonePlain<T>(value: T): T {
   if (value === null || typeof value !== 'object') return value;
   if (Array.isArray(value)) return value.map(clonePlain) as T;
   const copy: Record<string, unknown> = {};
-  for (const key of Object.keys(value))
-    copy[key] = clonePlain((value as Record<string, unknown>)[key]);
+  for (const key in value) copy[key] = clonePlain(value[key]);
   return copy as T;
 }
+
+/**
+ * `{ ...base, ...fields }` for hot paths. In Node 20, a literal that begins with a spread and then adds a field gets a new
+ * hidden class every time, which slows down all code that reads it.
+ */
+export const withFields = <Base extends object, Fields extends object>(
+  base: Base,
+  fields: Fields,
+): Base & Fields => Object.assign({}, base, fields);
 
 /** Freezes a value and all that it holds; one test host does this to everything that a node hands out. */
 export function deepFreeze<T>(value: T): T {

@@ -25,6 +25,29 @@ export function newRng(seed: number, owner: string): Rng {
   return rng;
 }
 
+/** Hands out streams under one seed, and can restart all of them under another. */
+export class Streams {
+  #seed: number;
+  readonly #byOwner = new Map<string, Rng>();
+
+  constructor(seed: number) {
+    this.#seed = seed;
+  }
+
+  /** A new stream for `owner`. */
+  open(owner: string): Rng {
+    const rng = newRng(this.#seed, owner);
+    this.#byOwner.set(owner, rng);
+    return rng;
+  }
+
+  /** The streams change in place, so their owners need not be told. */
+  reseed(seed: number): void {
+    this.#seed = seed;
+    for (const [owner, rng] of this.#byOwner) Object.assign(rng, newRng(seed, owner));
+  }
+}
+
 /** The next 32 bits. */
 function nextWord(rng: Rng): number {
   const { a, b, c, d } = rng;

@@ -1,4 +1,4 @@
-// Binary search in sorted lists.
+// Sorted lists: making them, and binary search in them.
 
 /** Counts the elements that satisfy `holds`. They must all come before the others. */
 export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): number {
@@ -10,4 +10,18 @@ export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): 
     else high = middle;
   }
   return low;
+}
+
+/** Returns `list` itself if it is in order. Lists of peers and stores nearly always are, and a sort is slow to set up. */
+export function inOrder<T>(list: T[], compare: (a: T, b: T) => number): T[] {
+  for (let i = 1; i < list.length; i++)
+    if (compare(list[i - 1] as T, list[i] as T) > 0) return list.toSorted(compare);
+  return list;
+}
+
+/** Sorts a few numbers, such as the ids of peers, and drops repeats. */
+export function ascending(numbers: Iterable<number>): number[] {
+  const distinct: number[] = [];
+  for (const each of numbers) if (!distinct.includes(each)) distinct.push(each);
+  return inOrder(distinct, (a, b) => a - b);
 }

@@ -4,7 +4,7 @@
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import type { NodeCommand } from '../tikv/node/command.ts';
-import { HostDied, type RunRequest, type RunResult } from './host.ts';
+import { HostDied, type Reseed, type RunRequest, type RunResult } from './host.ts';
 import { KIND, keyOf, type InputKey } from './key.ts';
 import { mergeResult } from './record-step.ts';
 import { crashNode, type Missable } from './node-lifecycle.ts';
@@ -37,7 +37,7 @@ export async function tellNode(
 export async function tellNodes(
   sim: Simulation,
   command: Missable,
-  inputs: readonly (readonly [NodeId, NodeCommand])[],
+  inputs: readonly (readonly [NodeId, NodeCommand | Reseed])[],
 ): Promise<void> {
   const cause = sim.nextWorldRecord();
   const index = sim.commands.length - 1;
@@ -47,8 +47,10 @@ export async function tellNodes(
     const node = sim.node(id);
     if (node.host === null || command.missed?.includes(id) === true) continue;
     const key = commandKey(sim, node);
+    const request: RunRequest =
+      input.type === 'reseed' ? input : { type: 'command', key, command: input, cause };
     try {
-      answers.push([node, await ask(node, { type: 'command', key, command: input, cause })]);
+      answers.push([node, await ask(node, request)]);
       node.commands += 1;
     } catch (error) {
       if (!(error instanceof HostDied)) throw error;

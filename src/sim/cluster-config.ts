@@ -1,6 +1,6 @@
 // What a cluster begins with, and how large it can grow.
 
-import type { Bytes } from '../base/bytes.ts';
+import type { Bytes, BytesRange } from '../base/bytes.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
@@ -28,13 +28,20 @@ export interface ClusterConfig {
   readonly joined?: readonly (readonly [NodeId, readonly StoreLabel[]])[];
   /** When it starts, if an earlier history ended there: clocks never go back. Else at 0. */
   readonly begins?: Micros;
+  /** Covers the ranges that earlier histories gave to UnsafeDestroyRange. The disks may differ there. */
+  readonly destroyedKeys?: BytesRange;
   /** Rules broken on purpose from the start: mutations (`mut:M03`) or rules (`raft/vote-log`). */
   readonly broken?: readonly string[];
   /** Keys whose values are amounts: a judge watches that transactions never change their total. */
   readonly accounts?: readonly Bytes[];
   /**
    * In a playground: the client that stands for all outside programs, and the Unix time in milliseconds at which virtual
-   * time was 0. Programs see every timestamp later by that much.
+   * time was 0. Programs see every timestamp later by that much. `firstReserved` begins the timestamps that PD issued at the
+   * end of the previous segment, and that no store saw there.
    */
-  readonly program?: { readonly client: NodeId; readonly origin: number };
+  readonly program?: {
+    readonly client: NodeId;
+    readonly origin: number;
+    readonly firstReserved?: number;
+  };
 }

@@ -6,22 +6,23 @@
 
 import { assert } from '../base/assert.ts';
 import type { Plain } from '../base/plain.ts';
-import type { Settings } from '../tikv/config.ts';
+import { settingsFrom, type Settings } from '../tikv/config.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
+import { copyClock } from './clock.ts';
 import type { Command } from './command.ts';
 import { giveCommand, refusal, type Given } from './carry-out-command.ts';
 import type { Refusal } from './commands/refusal.ts';
 import { HostDied } from './host.ts';
-import { Journal } from './journal.ts';
-import { isBefore, justAfter, startOf, type InputKey } from './key.ts';
+import { hasDenseTicks, passIdleTicks } from './idle-ticks.ts';
+import { isBefore, startOf, type InputKey } from './key.ts';
 import { bootNode } from './node-lifecycle.ts';
 import type { JournalRecord } from './record.ts';
 import type { NodeStatuses } from './commands/refusing.ts';
 import type { GiveOptions } from './commands/table.ts';
 import { RECORDING_FORMAT, TIME_MAX, type Recording, type TimedCommand } from './recording.ts';
-import { Simulation, type SimulationOptions, type WorldNode } from './simulation.ts';
-import { runWindow } from './window.ts';
+import { newWorldNode, Simulation, type SimulationOptions, type WorldNode } from './simulation.ts';
+import { runInput, runWindow } from './window.ts';
 
 export interface ConductorOptions extends SimulationOptions<Command> {
   readonly base?: Recording['base'];
@@ -33,7 +34,7 @@ export interface ConductorOptions extends SimulationOptions<Command> {
 
 /** What `save` gives, as this file reads it back. */
 interface SavedConductor {
-  readonly nodes: readonly (Omit<WorldNode, 'host'> & { readonly saved: Plain | null })[];
+  readonly nodes: readonly { readonly node: WorldNode; readonly loop: Plain | null }[];
   readonly network: Plain;
   readonly journal: Plain;
   readonly now: Micros;
@@ -44,7 +45,16 @@ interface SavedConductor {
   readonly broken: readonly string[];
   readonly written?: Readonly<Record<string, string>>;
   readonly edition: number;
+  readonly seed: number;
 }
+
+/** A node without its host. Every copy has the shape of a new node, which keeps the loops over nodes fast. */
+const copyOf = (node: WorldNode): WorldNode =>
+  Object.assign(newWorldNode(node.id), node, {
+    host: null,
+    clock: copyClock(node.clock),
+    waiting: [...node.waiting],
+  });
 
 export class Conductor {
   readonly #options: ConductorOptions;
@@ -119,21 +129,28 @@ export class Conductor {
    * Runs all inputs up to and including the instant `to`, or the end of time; then it is that instant. With `stop`, inputs run one at a time, and
    * when `stop` answers true after one, it is that input's instant: returns whether this happened. (determinism.md#shown-instant, #single-steps) A
    * `stop` that is asked after each `window` only costs no haste: then it is the instant of the window's last input.
+   * While `ignoresTicks` answers true, `stop` need not be asked after an idle tick.
    */
   async advance(
     to: Micros,
     stop?: () => boolean,
     grain: 'input' | 'window' = 'input',
+    ignoresTicks?: () => boolean,
   ): Promise<boolean> {
     const sim = this.#sim;
+    const whole = stop === undefined || grain === 'window';
+    const isDense = hasDenseTicks(sim);
     const end = Math.min(to, TIME_MAX);
     if (this.#needsUpgrade && end > sim.now) await this.#upgrade();
     for (;;) {
       const next = sim.nextKey();
       if (next === null || next[0] > end) break;
-      const whole = stop === undefined || grain === 'window';
-      const far = startOf(Math.min(end + 1, next[0] + sim.network.lookahead));
-      const running = this.#window(next, whole ? far : justAfter(next));
+      const maySkip = isDense && (whole || ignoresTicks?.() === true);
+      const until = whole ? startOf(Math.min(end + 1, next[0] + sim.network.lookahead)) : null;
+      const running =
+        maySkip && passIdleTicks(sim, next[0], end + 1)
+          ? this.#afterWindow(next)
+          : this.#window(next, until);
       if (running !== null) await running;
       if (stop?.() === true) return true;
     }
@@ -165,7 +182,7 @@ export class Conductor {
     if (this.#needsUpgrade) await this.#upgrade();
     const next = this.#sim.nextKey();
     if (next === null) return false;
-    await this.#window(next, justAfter(next));
+    await this.#window(next, null);
     return true;
   }
 
@@ -206,11 +223,18 @@ export class Conductor {
     return [...this.#sim.nodes.values()].map((node) => [node.id, node.generation]);
   }
 
-  /** Afterwards it is the instant of the window's last input. Null: nothing had to be waited for. */
-  #window(from: InputKey, until: InputKey): Promise<void> | null {
-    const running = runWindow(this.#sim, from, until);
-    if (running === null) return this.#afterWindow(from);
-    return running.then(() => this.#afterWindow(from) ?? undefined);
+  /**
+   * Without `until`, the window is the single input `from`. Afterward it is the instant of the window's last input.
+   * Returns null if nothing had to be waited for.
+   */
+  #window(from: InputKey, until: InputKey | null): Promise<void> | null {
+    const running = until === null ? runInput(this.#sim, from) : runWindow(this.#sim, from, until);
+    return running === null ? this.#afterWindow(from) : this.#afterWaiting(running, from);
+  }
+
+  async #afterWaiting(running: Promise<void>, from: InputKey): Promise<void> {
+    await running;
+    await this.#afterWindow(from);
   }
 
   #afterWindow(from: InputKey): Promise<void> | null {
@@ -229,11 +253,11 @@ export class Conductor {
   async save(): Promise<Plain> {
     const sim = this.#sim;
     const nodes: unknown[] = [];
-    for (const { host, ...node } of sim.nodes.values()) {
-      const result = host === null ? null : await host.run({ type: 'save' });
-      nodes.push({ ...node, waiting: [...node.waiting], saved: result?.saved ?? null });
+    for (const node of sim.nodeList) {
+      const result = await node.host?.run({ type: 'save' });
+      nodes.push({ node: copyOf(node), loop: result?.saved ?? null });
     }
-    const { now, lastKey, ops, worldRecords, settings, broken, written, edition } = sim;
+    const { now, lastKey, ops, worldRecords, settings, broken, written, edition, seed } = sim;
     const parts = { network: sim.network.save(), journal: sim.journal.save() };
     return {
       nodes,
@@ -246,6 +270,7 @@ export class Conductor {
       broken,
       written,
       edition,
+      seed,
     } as unknown as Plain;
   }
 
@@ -285,19 +310,23 @@ export class Conductor {
     const sim = conductor.#sim;
     const state = saved as unknown as SavedConductor;
     sim.network.load(state.network);
-    sim.journal = Journal.load(state.journal);
+    sim.journal.load(state.journal);
     sim.commands = [...commands];
     sim.now = state.now;
     sim.lastKey = state.lastKey;
     sim.ops = state.ops;
     sim.worldRecords = state.worldRecords;
-    sim.settings = state.settings;
+    sim.settings = settingsFrom(state.settings);
     sim.broken = state.broken;
     sim.written = state.written ?? {};
     sim.edition = state.edition;
-    for (const { saved: loop, ...rest } of state.nodes) {
-      const node: WorldNode = { ...rest, waiting: [...rest.waiting], host: null };
-      sim.addNode(node);
+    sim.seed = state.seed;
+    sim.setNodes(state.nodes.map(({ node }) => copyOf(node)));
+    for (const {
+      node: { id },
+      loop,
+    } of state.nodes) {
+      const node = sim.node(id);
       if (loop !== null) node.host = await options.hosts.start(sim.bootOf(node), loop);
     }
     return conductor;

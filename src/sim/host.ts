@@ -46,6 +46,12 @@ export interface Arrival {
   readonly sent: RecordId;
 }
 
+/** The random streams of the node and of its disk start over from this seed. */
+export interface Reseed {
+  readonly type: 'reseed';
+  readonly seed: number;
+}
+
 /** What the conductor asks of a node's loop; each is answered by one `RunResult`. */
 export type RunRequest =
   /** The first step of an incarnation: reads the disk and boots. */
@@ -63,6 +69,7 @@ export type RunRequest =
       readonly command: NodeCommand;
       readonly cause: RecordId;
     }
+  | Reseed
   | { readonly type: 'pause' }
   /** Everything that waited is taken in now, in its order: these arrivals, due timers, finished writes. */
   | { readonly type: 'resume'; readonly key: InputKey; readonly arrivals: readonly Arrival[] }
@@ -122,6 +129,15 @@ export class HostDied extends Error {
 
 export interface NodeHost {
   run(request: RunRequest): RunResult | Promise<RunResult>;
+  /** The same as a window that holds only the node's next timer. A host in memory offers this shortcut. */
+  fireTimer?(key: InputKey): RunResult;
+  /** A host in memory can also pass many idle ticks at once. */
+  readonly idle?: {
+    /** The node's own inputs before this instant are idle ticks. */
+    until(): Micros;
+    /** The same as a window that ends at `end` and holds only idle ticks, at least one. */
+    pass(end: Micros): RunResult;
+  };
   /** Power loss: whatever is not durable is gone. */
   stop(): void | Promise<void>;
 }

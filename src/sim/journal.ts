@@ -1,7 +1,9 @@
 // Numbers and hashes the records. The conductor then hands them on and keeps none; views and judges keep what they
 // need. (determinism.md#canonical-hash, #bounded-journal)
 
+import { must } from '../base/assert.ts';
 import { hashDigits, hashWords, newHash, type Hash } from '../base/hash.ts';
+import { NONE, pushed } from '../base/lists.ts';
 import type { Plain } from '../base/plain.ts';
 import { OF_NULL, ofInteger } from '../base/field-hash.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -12,46 +14,56 @@ import type { RecordId } from './record-id.ts';
 /** What the fingerprint takes of one record: its instant, its node, its number, its cause and its event. */
 const words = new Int32Array(5);
 
+function hashRecord<C>(hash: Hash, { at, id, cause, event }: RecordOf<C>): void {
+  words[0] = ofInteger(at, 'at');
+  words[1] = ofNode(id.node);
+  words[2] = ofInteger(id.n, 'n');
+  words[3] = cause === null ? OF_NULL : ofId(cause);
+  words[4] = ofEvent(event);
+  hashWords(hash, words);
+}
+
 export class Journal<C> {
-  #hash: Hash = newHash();
+  /** Null if nobody will ask for it. */
+  #hash: Hash | null;
   #count = 0;
-  #batch: RecordOf<C>[] = [];
+  #batch: readonly RecordOf<C>[] = NONE;
+
+  constructor(isHashed = true) {
+    this.#hash = isHashed ? newHash() : null;
+  }
 
   get count(): number {
     return this.#count;
   }
 
   append(at: Micros, id: RecordId, cause: RecordId | null, event: EventOf<C>): void {
-    words[0] = ofInteger(at, 'at');
-    words[1] = ofNode(id.node);
-    words[2] = ofInteger(id.n, 'n');
-    words[3] = cause === null ? OF_NULL : ofId(cause);
-    words[4] = ofEvent(event);
-    hashWords(this.#hash, words);
-    this.#batch[this.#batch.length] = { n: this.#count++, at, id, cause, event };
+    const record = { n: this.#count, at, id, cause, event };
+    if (this.#hash !== null) hashRecord(this.#hash, record);
+    this.#count += 1;
+    this.#batch = pushed(this.#batch, record);
   }
 
   /** The records since the last call. */
-  take(): RecordOf<C>[] {
+  take(): readonly RecordOf<C>[] {
     const batch = this.#batch;
-    this.#batch = [];
+    this.#batch = NONE;
     return batch;
   }
 
   /** Sixteen digits: the fingerprint of everything so far. */
   digits(): string {
-    return hashDigits(this.#hash);
+    return hashDigits(must(this.#hash, 'the hash of this run'));
   }
 
   save(): Plain {
-    return { hash: { ...this.#hash }, count: this.#count };
+    return { hash: this.#hash && { ...this.#hash }, count: this.#count };
   }
 
-  static load<C>(saved: Plain): Journal<C> {
-    const state = saved as unknown as { hash: Hash; count: number };
-    const journal = new Journal<C>();
-    journal.#hash = { ...state.hash };
-    journal.#count = state.count;
-    return journal;
+  /** Continues from what `save` gave. A journal that was saved without a hash never gets one. */
+  load(saved: Plain): void {
+    const { hash, count } = saved as unknown as { hash: Hash | null; count: number };
+    this.#hash &&= hash && { a: hash.a, b: hash.b };
+    this.#count = count;
   }
 }

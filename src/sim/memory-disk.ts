@@ -4,6 +4,7 @@
 
 import { u64Bytes } from '../base/bytes.ts';
 import { digestOf } from '../base/hash.ts';
+import { deleteKey, deleteKeyRange, setKey } from '../base/key-ranges.ts';
 import { newList } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import {
@@ -56,12 +57,14 @@ class Log {
 
 /** One object store. It is written all the time and read at a boot, so it is sorted only then. */
 class Table {
-  readonly #rows = new Map<string | number, Plain>();
+  readonly #named = new Map<string, Plain>();
+  readonly #numbered = new Map<number, Plain>();
   /** Rows whose key is a pair, by its first half: a Region's log. */
   readonly #groups = new Map<number, Log>();
 
   put(key: DiskKey, value: Plain): void {
-    if (typeof key !== 'object') return void this.#rows.set(key, value);
+    if (typeof key === 'string') return setKey(this.#named, key, value);
+    if (typeof key === 'number') return void this.#numbered.set(key, value);
     let group = this.#groups.get(key[0]);
     if (group === undefined) this.#groups.set(key[0], (group = new Log()));
     group.put(key[1], value);
@@ -69,7 +72,8 @@ class Table {
 
   delete(key: DiskKey): void {
     if (typeof key === 'object') this.#groups.get(key[0])?.deleteRange(key[1], key[1] + 1);
-    else this.#rows.delete(key);
+    else if (typeof key === 'string') deleteKey(this.#named, key);
+    else this.#numbered.delete(key);
   }
 
   deleteRange(from: DiskKey, to: DiskKey | null): void {
@@ -77,50 +81,52 @@ class Table {
       return this.#groups.get(from[0])?.deleteRange(from[1], to[1]);
     const low = orderOf(from);
     const high = to === null ? null : orderOf(to);
-    for (const { order, row } of this.#unsorted())
+    deleteKeyRange(this.#named, low, high);
+    for (const { order, row } of this.#unnamed())
       if (order >= low && (high === null || order < high)) this.delete(row[0]);
   }
 
-  #unsorted(): { readonly order: string; readonly row: Row }[] {
-    const rows: Row[] = [...this.#rows];
+  #unnamed(): { readonly order: string; readonly row: Row }[] {
+    const rows: Row[] = [...this.#numbered];
     for (const [first, group] of this.#groups)
       for (const [second, value] of group.rows()) rows.push([[first, second], value]);
     return rows.map((row) => ({ order: orderOf(row[0]), row }));
   }
 
   sorted(): Row[] {
-    return this.#unsorted()
+    const named: Row[] = [...this.#named].toSorted((a, b) => (a[0] < b[0] ? -1 : 1));
+    return this.#unnamed()
       .toSorted((a, b) => (a.order < b.order ? -1 : 1))
-      .map(({ row }) => row);
+      .map(({ row }) => row)
+      .concat(named);
   }
 }
 
-export class MemoryDisk implements DiskBackend {
-  readonly #stores = new Map(DISK_STORES.map((store) => [store, new Table()]));
+/** Most rows hold bytes, which nobody can change. */
+const unshared = (row: Row): Row => (typeof row[1] === 'string' ? row : clonePlain(row));
 
-  /** Every entry is written to these three, so they are kept at hand. */
-  readonly #log = this.#stores.get('raft_log')!;
-  readonly #raftState = this.#stores.get('raft_state')!;
-  readonly #applyState = this.#stores.get('apply_state')!;
+export class MemoryDisk implements DiskBackend {
+  /** A table is made at its first write, because most nodes use only a few. */
+  readonly #tables = new Map<DiskStore, Table>();
 
   constructor(image: DiskImage = {}) {
-    for (const [store, table] of this.#stores)
-      for (const [key, value] of image[store] ?? []) table.put(key, clonePlain(value));
+    for (const store of Object.keys(image) as DiskStore[])
+      for (const [key, value] of image[store] ?? []) this.#table(store).put(key, value);
   }
 
   load(): DiskImage {
     const image: Partial<Record<DiskStore, Row[]>> = {};
-    for (const [store, table] of this.#stores) {
-      const rows = table.sorted();
-      if (rows.length > 0) image[store] = clonePlain(rows);
+    for (const store of DISK_STORES) {
+      const rows = this.#tables.get(store)?.sorted() ?? [];
+      if (rows.length > 0) image[store] = rows.map(unshared);
     }
     return image;
   }
 
   #table(store: DiskStore): Table {
-    if (store === 'raft_state') return this.#raftState;
-    if (store === 'raft_log') return this.#log;
-    return store === 'apply_state' ? this.#applyState : this.#stores.get(store)!;
+    let table = this.#tables.get(store);
+    if (table === undefined) this.#tables.set(store, (table = new Table()));
+    return table;
   }
 
   /** Values are kept as they are: a node never changes what it has handed out. (determinism.md#immutable-outputs) */

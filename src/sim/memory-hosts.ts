@@ -14,6 +14,8 @@ export type Handling = 'plain' | 'clone' | 'freeze';
 export interface MemoryHosts extends Hosts {
   /** What each node's disk holds now; nodes that never had a disk are left out. */
   images(): [NodeId, DiskImage][];
+  /** The same, and each disk is read only when its turn comes. */
+  eachImage(): Iterable<[NodeId, DiskImage]>;
 }
 
 export interface MemoryHostsOptions {
@@ -30,6 +32,9 @@ export function memoryHosts(options: MemoryHostsOptions = {}): MemoryHosts {
     ...(options.create === undefined ? {} : { create: options.create }),
     ...(options.handling === undefined ? {} : { wrap: wrapper(options.handling) }),
   };
+  function* eachImage(): Generator<[NodeId, DiskImage]> {
+    for (const [node, disk] of disks) yield [node, disk.load()];
+  }
   return {
     start(boot: Boot, saved?: Plain): NodeHost {
       const disk = disks.get(boot.node) ?? new MemoryDisk();
@@ -38,12 +43,18 @@ export function memoryHosts(options: MemoryHostsOptions = {}): MemoryHosts {
         saved === undefined
           ? new NodeLoop(boot, disk, loopOptions)
           : NodeLoop.resumeFrom(boot, disk, saved, loopOptions);
-      return { run: (request) => loop.run(request), stop: () => undefined };
+      return {
+        run: (request) => loop.run(request),
+        fireTimer: (key) => loop.fireTimer(key),
+        idle: { until: () => loop.idleUntil(), pass: (end) => loop.passIdleTicks(end) },
+        stop: () => undefined,
+      };
     },
     wipe(node: NodeId): void {
       disks.delete(node);
     },
-    images: () => [...disks].map(([node, disk]) => [node, disk.load()]),
+    images: () => [...eachImage()],
+    eachImage,
   };
 }
 

@@ -25,7 +25,7 @@ export interface Link extends LinkProperties {
   cut: boolean;
   /** No message of the link arrives before an earlier one. */
   lastArrival: Micros;
-  readonly rng: Rng;
+  rng: Rng;
 }
 
 /** On its way to `to`; dies on the way where `reason` is set. `word` tells a sender of a failure, and is no record. */
@@ -91,8 +91,19 @@ function flightOf(sending: Sending, key: InputKey, reason: LossReason | null): F
   return { at: key[0], key, from, to, sent, message, reason, word: false, incarnation };
 }
 
+const copyOf = (link: Link): Link => ({
+  latency: link.latency,
+  jitter: link.jitter,
+  lossPerMillion: link.lossPerMillion,
+  duplicatePerMillion: link.duplicatePerMillion,
+  reorderPerMillion: link.reorderPerMillion,
+  cut: link.cut,
+  lastArrival: link.lastArrival,
+  rng: { a: link.rng.a, b: link.rng.b, c: link.rng.c, d: link.rng.d },
+});
+
 export class Network {
-  readonly #seed: number;
+  #seed: number;
   readonly #receivers = new Map<NodeId, Receiver>();
   /** Null: a link may have changed. */
   #lookahead: Micros | null = null;
@@ -128,11 +139,22 @@ export class Network {
         reorderPerMillion: 0,
         cut: false,
         lastArrival: 0,
-        rng: newRng(this.#seed, `link ${from}>${to}`),
+        rng: this.#newRng(from, to),
       };
       this.#receiver(to).links.set(from, link);
     }
     return link;
+  }
+
+  #newRng(from: NodeId, to: NodeId): Rng {
+    return newRng(this.#seed, `link ${from}>${to}`);
+  }
+
+  /** Every link draws from this seed from now on. Messages in flight keep their fates. */
+  reseed(seed: number): void {
+    this.#seed = seed;
+    for (const [to, { links }] of this.#receivers)
+      for (const [from, link] of links) link.rng = this.#newRng(from, to);
   }
 
   /** The smallest latency that any link can draw. */
@@ -264,6 +286,7 @@ export class Network {
 
   save(): Plain {
     return clonePlain({
+      seed: this.#seed,
       receivers: [...this.#receivers].map(([to, { count, links }]) => [to, count, [...links]]),
       flights: this.#flights.sorted(),
       holds: this.holds,
@@ -271,21 +294,27 @@ export class Network {
     }) as unknown as Plain;
   }
 
-  /** Goes on from what `save` gave. */
+  /** Continues from what `save` gave, and leaves that as it is. */
   load(saved: Plain): void {
-    const state = clonePlain(saved) as unknown as {
+    const state = saved as unknown as {
+      seed: number;
       receivers: [NodeId, number, [NodeId, Link][]][];
       flights: Flight[];
       holds: Hold[];
       held: Held[];
     };
     this.#lookahead = null;
+    this.#seed = state.seed;
     this.#receivers.clear();
     for (const [to, count, links] of state.receivers)
-      this.#receivers.set(to, { rank: nodeRank(to), count, links: new Map(links) });
-    this.#flights = new Heap(byKey, state.flights);
-    this.holds = state.holds;
-    this.held = state.held;
+      this.#receivers.set(to, {
+        rank: nodeRank(to),
+        count,
+        links: new Map(links.map(([from, link]) => [from, copyOf(link)])),
+      });
+    this.#flights = new Heap(byKey, [...state.flights]);
+    this.holds = [...state.holds];
+    this.held = [...state.held];
   }
 }
 

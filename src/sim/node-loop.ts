@@ -2,8 +2,8 @@
 // same code runs in every host; only the disk differs.
 // (determinism.md#node-inputs, #node-loop, #power-loss, #disk-commits, #pauses)
 
-import { assert } from '../base/assert.ts';
-import { newRng } from '../base/rng.ts';
+import { assert, must } from '../base/assert.ts';
+import { newRng, Streams, type Rng } from '../base/rng.ts';
 import { newList, NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';
@@ -94,18 +94,22 @@ export class NodeLoop {
   readonly #rank: number;
   readonly #backend: DiskBackend;
   readonly #options: LoopOptions;
+  readonly #streams: Streams;
   #node: Node | null = null;
   #state: LoopState;
   #run = newRun();
   #end: RunResult['end'] = null;
   /** No timer and no disk completion is due before this instant. */
   #ownAt: Micros = 0;
+  /** Null unless the last input was a timer. */
+  #justFired: Timer | null = null;
 
   constructor(boot: Boot, backend: DiskBackend, options: LoopOptions = {}) {
     this.#boot = boot;
     this.#rank = nodeRank(boot.node);
     this.#backend = backend;
     this.#options = options;
+    this.#streams = new Streams(boot.seed);
     const isSteady = isPdNode(boot.node) && boot.settings['pd.members'] > 1;
     this.#state = {
       clock: isSteady ? steadyClock(boot.at, boot.clock.ppm) : copyClock(boot.clock),
@@ -116,7 +120,7 @@ export class NodeLoop {
         {
           fsync: microsOf(boot.settings['disk.fsync']),
           jitter: microsOf(boot.settings['disk.fsync-jitter']),
-          rng: newRng(boot.seed, `disk ${boot.node}#${boot.incarnation}`),
+          rng: diskRng(boot, boot.seed),
         },
         boot.diskFault,
       ),
@@ -147,11 +151,11 @@ export class NodeLoop {
   }
 
   #create(saved?: Plain): Node {
-    const { node, seed, incarnation, settings, stores, labels, broken, diskFault } = this.#boot;
+    const { node, incarnation, settings, stores, labels, broken, diskFault } = this.#boot;
     const create = this.#options.create ?? createNode;
     const made = create({
       id: node,
-      seed,
+      streams: this.#streams,
       incarnation,
       settings,
       stores,
@@ -169,8 +173,45 @@ export class NodeLoop {
     return request.type === 'window' ? this.#runWindow(request) : this.#runBetweenWindows(request);
   }
 
+  /** `key` is the node's next own input. No write falls due at a timer, so there is nothing to commit. */
+  fireTimer(key: InputKey): RunResult {
+    this.#run = newRun();
+    this.#fire(key, this.#state.timers.at(-1) as Timer);
+    return this.#result();
+  }
+
+  /** The node's own inputs before this instant are idle ticks. */
+  idleUntil(): Micros {
+    const { timers, clock, disk, talk } = this.#state;
+    const timer = this.#justFired;
+    // On a drifting clock ticks are unevenly spaced, and a written rule may read the time.
+    if (timer !== timers.at(-1) || clock.ppm !== 0 || talk !== null)
+      return this.#ownKey()?.[0] ?? Infinity;
+    const ticks = this.#node?.idleTicks?.(timer.name) ?? 0;
+    return Math.min(
+      timer.due + ticks * (timer.at - clock.shown),
+      timers.at(-2)?.due ?? Infinity,
+      nextCompletion(disk)?.dueAt ?? Infinity,
+    );
+  }
+
+  /** Only the last tick before `end` runs. It has the key that it would have had after all the others. */
+  passIdleTicks(end: Micros): RunResult {
+    const timer = must(this.#justFired, 'a timer that ticks');
+    const period = timer.at - this.#state.clock.shown;
+    const skipped = Math.ceil((end - timer.due) / period) - 1;
+    if (skipped > 0) {
+      this.#node?.skipTicks?.(skipped);
+      this.#state.timersSet += skipped - 1;
+      const { name, at, due, cause } = timer;
+      this.#setTimer(due, { name, at: at + skipped * period }, cause);
+    }
+    return this.fireTimer([timer.due, KIND.timer, this.#rank, timer.n]);
+  }
+
   #runBetweenWindows(request: Exclude<RunRequest, WindowRequest>): RunResult | Promise<RunResult> {
     this.#ownAt = 0;
+    this.#justFired = null;
     switch (request.type) {
       case 'boot':
         return this.#runBoot(request.cause);
@@ -180,6 +221,10 @@ export class NodeLoop {
         this.#step(request.key, request.cause, { type: 'command', now, command: request.command });
         return this.#result();
       }
+      case 'reseed':
+        this.#streams.reseed(request.seed);
+        Object.assign(this.#state.disk.rng, diskRng(this.#boot, request.seed));
+        return this.#result();
       case 'pause':
         this.#state.paused = true;
         return this.#result();
@@ -213,7 +258,7 @@ export class NodeLoop {
     const digest = imageDigest(disk);
     const key = keyOf(this.#boot.at, KIND.command, this.#boot.node, 0);
     this.#step(key, cause, { type: 'boot', now: this.#read(key), disk });
-    return { digest, ...this.#result() };
+    return Object.assign(this.#result(), { digest });
   }
 
   #runWindow({ from, until, arrivals }: WindowRequest): RunResult | Promise<RunResult> {
@@ -278,6 +323,7 @@ export class NodeLoop {
     this.#step(key, cause, { type: 'timer', now: this.#read(key), name });
     const { timers } = this.#state;
     if (timers.at(-1)?.n === n) timers.pop();
+    this.#justFired = timer;
   }
 
   #persisted(key: InputKey, pending: PendingWrite): void {
@@ -310,6 +356,7 @@ export class NodeLoop {
     durable: SimEvent | null = null,
   ): void {
     this.#run.last = key;
+    this.#justFired = null;
     if (this.#end !== null) return;
     assert(this.#node !== null, 'a node boots first');
     let output: NodeOutput;
@@ -403,6 +450,9 @@ export class NodeLoop {
     };
   }
 }
+
+const diskRng = ({ node, incarnation }: Boot, seed: number): Rng =>
+  newRng(seed, `disk ${node}#${incarnation}`);
 
 const isSynced = ({ sync }: DiskWrite): boolean => sync;
 

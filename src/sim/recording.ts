@@ -9,6 +9,7 @@ import type { Timed } from './simulation.ts';
 
 /** Time ends after 300 days: a little later PD's timestamps (milliseconds · 2^18) would no longer be exact numbers. */
 export const TIME_MAX: Micros = 300 * 86_400_000_000;
+export const SEED_MAX = 2 ** 32 - 1;
 
 export type TimedCommand = Timed<Command>;
 

@@ -61,6 +61,8 @@ export interface SimulationOptions<C> {
   readonly seed: number;
   readonly cluster: ClusterConfig;
   readonly hosts: Hosts;
+  /** False saves a tenth of the time in a run that is only measured. Asking for its hash is then an error. */
+  readonly isHashed?: boolean;
   /** Before a command is carried out; `index` is its place in the recording. What it awaits is durable first. (determinism.md#write-ahead) */
   beforeCommand?(timed: Timed<C>, index: number): void | Promise<void>;
 }
@@ -69,6 +71,8 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   readonly options: SimulationOptions<C>;
   readonly network: Network;
   readonly nodes = new Map<NodeId, WorldNode>();
+  /** The same nodes as a list, for the loops that run once per input. */
+  nodeList: readonly WorldNode[] = [];
   hosts: Hosts;
   commands = newList<Timed<C>>();
   /** As commands have left them. */
@@ -77,7 +81,9 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   /** The expressions that decide in place of TiKV's rules, by rule. */
   written: Readonly<Record<string, string>> = {};
   edition: number;
-  journal = new Journal<C>();
+  /** The seed of the nodes that start from now on. */
+  seed: number;
+  readonly journal: Journal<C>;
   now: Micros;
   /** The last input that ran. */
   lastKey: InputKey | null = null;
@@ -94,14 +100,15 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     this.settings = settings;
     this.broken = options.cluster.broken ?? [];
     this.edition = options.edition ?? NEWEST_EDITION;
+    this.journal = new Journal(options.isHashed);
+    this.seed = options.seed;
     this.now = options.cluster.begins ?? 0;
     this.network = new Network(options.seed, {
       latency: microsOf(settings['network.latency']),
       jitter: microsOf(settings['network.jitter']),
     });
     const joined = new Map(options.cluster.joined);
-    for (const id of nodesOfCluster(options.cluster))
-      this.nodes.set(id, newWorldNode(id, joined.get(id)));
+    this.setNodes(nodesOfCluster(options.cluster).map((id) => newWorldNode(id, joined.get(id))));
   }
 
   /** A record of the world's own. */
@@ -120,7 +127,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   /** The key of the next input or loss anywhere; null: nothing will happen any more. */
   nextKey(): InputKey | null {
     let next = this.network.nextKey();
-    for (const node of this.nodes.values()) {
+    for (const node of this.nodeList) {
       if (node.next !== null && (next === null || isBefore(node.next, next))) next = node.next;
     }
     return next;
@@ -138,16 +145,19 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
 
   /** One more, or one in another's place; nodes stay in their order. */
   addNode(node: WorldNode): void {
-    const nodes = [...this.nodes.values()].filter(({ id }) => id !== node.id);
+    const others = this.nodeList.filter(({ id }) => id !== node.id);
+    this.setNodes([...others, node].toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id)));
+  }
+
+  setNodes(nodes: readonly WorldNode[]): void {
+    this.nodeList = newList(nodes);
     this.nodes.clear();
-    for (const each of [...nodes, node].toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id)))
-      this.nodes.set(each.id, each);
+    for (const node of nodes) this.nodes.set(node.id, node);
   }
 
   statuses(): NodeStatuses {
-    for (const { id, status } of this.nodes.values())
-      if (this.#statuses.get(id) !== status)
-        this.#statuses = new Map([...this.nodes].map(([each, node]) => [each, node.status]));
+    if (this.nodeList.some(({ id, status }) => this.#statuses.get(id) !== status))
+      this.#statuses = new Map(this.nodeList.map(({ id, status }) => [id, status]));
     return this.#statuses;
   }
 
@@ -186,14 +196,13 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   }
 
   bootOf(node: WorldNode): Boot {
-    const { seed, cluster } = this.options;
     return {
       node: node.id,
-      seed,
+      seed: this.seed,
       incarnation: node.incarnation,
       generation: node.generation,
       settings: this.settings,
-      stores: cluster.stores,
+      stores: this.options.cluster.stores,
       labels: node.labels,
       broken: this.rulesOff(),
       clock: node.clock,
@@ -231,8 +240,10 @@ export function nodesOfCluster(
     cluster.stores >= 1 && cluster.stores <= STORES_AT_START,
     `a cluster begins with 1 to ${STORES_AT_START} stores`,
   );
-  const stores = Array.from({ length: cluster.stores }, (_, i) => storeNode(i + 1));
-  const clients = Array.from({ length: cluster.clients }, (_, i) => interned(`c${i + 1}`));
-  const joined = (cluster.joined ?? []).map(([id]) => id);
-  return [...stores, ...joined, ...pdNodes(cluster.settings['pd.members']), ...clients];
+  const nodes: NodeId[] = [];
+  for (let store = 1; store <= cluster.stores; store++) nodes.push(storeNode(store));
+  for (const [id] of cluster.joined ?? []) nodes.push(id);
+  nodes.push(...pdNodes(cluster.settings['pd.members']));
+  for (let client = 1; client <= cluster.clients; client++) nodes.push(interned(`c${client}`));
+  return nodes;
 }

@@ -5,9 +5,9 @@ import { assert } from '../base/assert.ts';
 import { NONE, pushed } from '../base/lists.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { HostDied, type Arrival, type RunResult, type StepResult } from './host.ts';
-import { isBefore, type InputKey } from './key.ts';
+import { isBefore, justAfter, KIND, type InputKey } from './key.ts';
 import { crash } from './node-lifecycle.ts';
-import { isFor, mergeFlight, mergeEnd, mergeStep } from './record-step.ts';
+import { isFor, mergeFlight, mergeEnd, mergeResult, mergeStep } from './record-step.ts';
 import type { Flight } from './network.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 
@@ -37,7 +37,7 @@ export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Pro
   const flights = sim.network.due(until);
   const window: Window = { from, until, flights, answers: NONE, died: NONE };
   let running: readonly Promise<void>[] = NONE;
-  for (const node of sim.nodes.values()) {
+  for (const node of sim.nodeList) {
     const arrivals = arrivalsOf(node, flights);
     if (arrivals.length === 0 && (node.next === null || !isBefore(node.next, until))) continue;
     const asked = ask(node, window, arrivals);
@@ -45,6 +45,15 @@ export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Pro
   }
   if (running.length + window.died.length > 0) return mergeLater(sim, window, running);
   merge(sim, window);
+  return null;
+}
+
+/** Runs only the input with this key. Most inputs are timers, and a single one needs no merging. */
+export function runInput(sim: Simulation, key: InputKey): Promise<void> | null {
+  const node = key[1] === KIND.timer ? sim.nodeList.find(({ next }) => next === key) : undefined;
+  if (node?.host?.fireTimer === undefined) return runWindow(sim, key, justAfter(key));
+  sim.ranTo(key);
+  mergeResult(sim, node, node.host.fireTimer(key));
   return null;
 }
 

@@ -2,7 +2,7 @@
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import { Lab } from '../lab/lab.ts';
-import { t } from '../language/translate.ts';
+import { t, worded } from '../language/translate.ts';
 import type { Conductor } from '../sim/conductor.ts';
 import { OperationHistory } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
@@ -57,7 +57,10 @@ export const violation =
     return {
       take(records) {
         for (const each of monitor.observe(records))
-          offer({ ...harmOf(each.judge, each.name, each.text), knownCause: knownCauseOf(each) });
+          offer({
+            ...harmOf(each.judge, each.name, worded(each.says)),
+            knownCause: knownCauseOf(each),
+          });
         for (const { event } of records)
           if (event.type === 'node/panicked')
             offer(
@@ -92,7 +95,9 @@ export const notLinearizable: Target = ({ base }) => {
       const order = checkLinearizable(operationHistory.entries(), {
         fromEmpty: base === undefined,
       });
-      return order.verdict === 'violated' ? harmOf('history', 'linearizability', order.text) : null;
+      return order.verdict === 'violated'
+        ? harmOf('history', 'linearizability', worded(order.says))
+        : null;
     },
   };
 };

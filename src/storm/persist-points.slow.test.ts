@@ -8,7 +8,7 @@ import type { NodeId } from '../tikv/ids.ts';
 import { runStorm } from './storm-kinds.ts';
 import { Storm, type Breach } from './storm-run.ts';
 
-// One of so many points, and so many seeds here; LOOM_POINTS=1 tries every point.
+// The default tries a sample of the points. LOOM_POINTS=1 tries every point, and LOOM_SEEDS sets the number of seeds.
 const EVERY = Number(process.env['LOOM_POINTS'] ?? 12);
 const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) => 11 + i);
 

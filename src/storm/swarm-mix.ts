@@ -113,6 +113,7 @@ const SETTINGS = {
   },
   'five-replicas': { in: [], percent: 10, late: true, settings: { 'replication.max-replicas': 5 } },
   'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
+  'batch-append': { in: [], late: true, settings: { 'raftstore.messages-per-tick': 4096 } },
   'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },
   // Timestamps are then consecutive numbers, so that one transaction can start where another commits.
   'coarse-timestamps': {

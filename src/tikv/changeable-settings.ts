@@ -1,6 +1,6 @@
 // Which settings may be changed while a cluster runs. (TiKV: components/online_config)
 
-import { settingsProblem, type SettingName, type Settings } from './config.ts';
+import { settingsFrom, settingsProblem, type SettingName, type Settings } from './config.ts';
 
 /** Settings that may be changed while a cluster runs: the parts read them each time they need them. */
 export const changeableSettings: readonly SettingName[] = [
@@ -67,6 +67,6 @@ export function changeSetting(
   value: number | boolean,
 ): Settings | string {
   if (!changeableSettings.includes(name)) return `${name} holds for the life of a cluster.`;
-  const changed: Settings = { ...settings, [name]: value };
+  const changed = settingsFrom({ ...settings, [name]: value });
   return settingsProblem(changed) ?? changed;
 }

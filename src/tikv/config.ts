@@ -41,12 +41,14 @@ const flag = (teach: boolean, tikv: boolean): SwitchSetting => ({
 });
 
 export const SETTINGS = {
-  'raftstore.raft-base-tick-interval': ms([100, 1000], [10, 10_000]),
+  'raftstore.raft-base-tick-interval': ms([100, 1000], [1, 10_000]),
   'raftstore.raft-heartbeat-ticks': count([2, 2], [1, 100]),
   'raftstore.raft-election-timeout-ticks': count([10, 10], [2, 1000]),
+  'raftstore.raft-max-election-timeout-ticks': count([0, 0], [0, 10_000]),
   'raftstore.raft-max-size-per-msg': bytes([256, 1048576]),
   'raftstore.raft-max-inflight-msgs': count([4, 256], [1, 16384]),
   'raftstore.raft-entry-max-size': bytes([65536, 8388608]),
+  'raftstore.messages-per-tick': count([1, 4096]),
   'raftstore.prevote': flag(true, true),
   'raftstore.check-quorum': flag(true, true),
   'raftstore.pd-heartbeat-tick-interval': ms([2000, 60000], [100, 3_600_000]),
@@ -127,13 +129,12 @@ export type SettingChanges = { readonly [Name in SettingName]?: Settings[Name] }
 /** The page's clusters differ from the defaults: PD merges Regions that have shrunk to a fifth of a split's part. */
 export const PAGE_SETTINGS: SettingChanges = { 'schedule.max-merge-region-keys': 3 };
 
-/** A whole set of values from changes; the changes were checked by `settingsProblem`. */
-export function settingsFrom(changes: SettingChanges): Settings {
-  const settings: Record<string, number | boolean> = {};
-  for (const [name, setting] of Object.entries(SETTINGS)) settings[name] = setting.teach;
-  for (const [name, value] of Object.entries(changes)) settings[name] = value;
-  return settings as unknown as Settings;
-}
+const DEFAULTS = Object.fromEntries(
+  Object.entries(SETTINGS).map(([name, { teach }]) => [name, teach]),
+) as Settings;
+
+/** A new, whole set of values from changes that `settingsProblem` has checked. All sets have one shape, so they are fast to read. */
+export const settingsFrom = (changes: SettingChanges): Settings => ({ ...DEFAULTS, ...changes });
 
 /** Why these changes are invalid, as a sentence with the setting's name and a remedy. Null if they are valid. */
 export function settingsProblem(changes: Readonly<Record<string, unknown>>): string | null {
@@ -168,6 +169,8 @@ function relationProblem(s: Settings): string | null {
     return 'pd.members must be 1, 3 or 5: an even number survives no more failures than one less.';
   if (heartbeat >= election)
     return 'raftstore.raft-heartbeat-ticks must be below raftstore.raft-election-timeout-ticks, or followers time out between heartbeats.';
+  if (maxElectionTicks(s) <= election)
+    return 'raftstore.raft-max-election-timeout-ticks must be above raftstore.raft-election-timeout-ticks, or 0 for twice as many.';
   if (s['raftstore.raft-store-max-leader-lease'] >= election * tick)
     return 'raftstore.raft-store-max-leader-lease must be below the election timeout, or two leaders could answer reads.';
   if (s['network.latency'] - s['network.jitter'] < 1)
@@ -186,6 +189,11 @@ function relationProblem(s: Settings): string | null {
     ? 'pd.max-store-down-time must be above pd.max-store-disconnect.'
     : null;
 }
+
+/** A store's random election timeout is below this many ticks. */
+export const maxElectionTicks = (settings: Settings): number =>
+  settings['raftstore.raft-max-election-timeout-ticks'] ||
+  2 * settings['raftstore.raft-election-timeout-ticks'];
 
 /** Whole microseconds. */
 export const microsOf = (milliseconds: number): number => Math.round(milliseconds * 1000);

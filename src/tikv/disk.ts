@@ -69,6 +69,7 @@ export const bytesOn = (
   disk: DiskImage,
   store: 'cf_default' | 'cf_lock' | 'cf_write',
 ): (readonly [Bytes, Bytes])[] =>
-  (disk[store] ?? []).flatMap(([key, value]) =>
-    typeof key === 'string' && typeof value === 'string' ? [[key, value] as const] : [],
+  (disk[store] ?? []).filter(
+    (row): row is readonly [Bytes, Bytes] =>
+      typeof row[0] === 'string' && typeof row[1] === 'string',
   );

@@ -45,9 +45,13 @@ export const FIRST_EDITION = 1;
 /** The edition of scenes, of new clusters, and of scripts that name no other. */
 export const NEWEST_EDITION: number = Math.max(FIRST_EDITION, ...Object.keys(ADDED).map(Number));
 
+const lacked: (readonly Correction[])[] = [];
+
 /** The rules that `edition` lacks, because a later edition added them. */
 export const lackedBy = (edition: number): readonly Correction[] =>
-  Object.entries(ADDED).flatMap(([added, rules]) => (Number(added) > edition ? rules : []));
+  (lacked[edition] ??= Object.entries(ADDED).flatMap(([added, rules]) =>
+    Number(added) > edition ? rules : [],
+  ));
 
 /** Every correction. Each can also be switched off by its name, like any other rule. */
 export const CORRECTIONS: readonly Correction[] = lackedBy(FIRST_EDITION);

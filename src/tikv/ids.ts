@@ -1,6 +1,6 @@
 // Ids. As in TiKV, they are numbers that PD allocates, unique in the cluster and never reused.
 
-import { interned, remembering } from '../base/remember.ts';
+import { remembering } from '../base/remember.ts';
 
 /** `s1` (a store), `pd1` (the placement driver), `c1` (a client). The address of a node on the network. */
 export type NodeId = string;
@@ -64,6 +64,7 @@ export const PD_NODE: NodeId = 'pd1';
 
 export const isPdNode = (node: NodeId): boolean => node.startsWith('pd');
 
+const PD_NODES: readonly NodeId[] = [PD_NODE, 'pd2', 'pd3', 'pd4', 'pd5'];
+
 /** The names of PD's members. */
-export const pdNodes = (members = 1): NodeId[] =>
-  Array.from({ length: members }, (_, i) => interned(`pd${i + 1}`));
+export const pdNodes = (members = 1): NodeId[] => PD_NODES.slice(0, members);

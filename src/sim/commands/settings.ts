@@ -1,5 +1,5 @@
-// Settings, rules that are broken on purpose, and the engine's edition. The simulation remembers each, for nodes that
-// start later.
+// Settings, rules that are broken on purpose, the seed, and the engine's edition. The simulation remembers each, for
+// nodes that start later.
 
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
@@ -10,10 +10,11 @@ import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
 import { compileWritten, withWrittenRule } from '../../tikv/written-rules.ts';
 import { tellNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
+import type { Reseed } from '../host.ts';
 import type { Missed } from '../node-lifecycle.ts';
 import type { Simulation } from '../simulation.ts';
 import { pdProblem } from './refusing.ts';
-import type { CommandTable } from './table.ts';
+import { never, type CommandTable } from './table.ts';
 
 export type SettingsCommand =
   /** Breaks a rule on every node, on purpose, or mends it. */
@@ -37,6 +38,8 @@ export type SettingsCommand =
       readonly value: number | boolean;
       readonly missed?: Missed;
     }
+  /** Replaces every random stream. What has been drawn already stays, such as a timeout or a message's delay. */
+  | { readonly type: 'reseed'; readonly seed: number; readonly missed?: Missed }
   /** Every node follows the rules of this edition from now on. The conductor gives this command by itself. */
   | { readonly type: 'upgrade'; readonly edition: number; readonly missed?: Missed };
 
@@ -69,6 +72,17 @@ export const settings: CommandTable<SettingsCommand> = {
     carryOut(sim, command) {
       sim.written = withWrittenRule(sim.written, command);
       return tellRules(sim, command);
+    },
+  },
+  reseed: {
+    nodes: () => [],
+    refusal: never,
+    async carryOut(sim, command) {
+      const { seed } = command;
+      sim.seed = seed;
+      sim.network.reseed(seed);
+      await tellNodes(sim, command, toAll(sim, { type: 'reseed', seed }));
+      return null;
     },
   },
   upgrade: {
@@ -105,5 +119,5 @@ async function tellRules(sim: Simulation, command: SettingsCommand): Promise<nul
   return null;
 }
 
-const toAll = (sim: Simulation, input: NodeCommand): [NodeId, NodeCommand][] =>
+const toAll = (sim: Simulation, input: NodeCommand | Reseed): [NodeId, NodeCommand | Reseed][] =>
   [...sim.nodes.keys()].map((node) => [node, input]);

@@ -1,5 +1,11 @@
 // Invariants R5, R10, S8: what state machines do with the log.
 
+import { phrase } from '../../base/phrase.ts';
+import { covering, type BytesRange } from '../../base/bytes.ts';
+import type { RegionId } from '../../tikv/ids.ts';
+import { boundsOf } from '../../tikv/raftstore/key-space.ts';
+import { regionsOverlap } from '../../tikv/raftstore/region.ts';
+import { Atlas, RANGE_EVENTS, type Held } from './atlas.ts';
 import { called, judgeOf, type Judge } from './judge.ts';
 import { onDisk } from './commits.ts';
 
@@ -15,7 +21,10 @@ export const stateMachineSafety = (): Judge =>
       if (first === undefined || (first.term === term && first.digest === digest)) return null;
       const other = called(first.by.node);
       return {
-        text: `${called(id.node)} applied entry ${index} of term ${term}, but ${other} applied a different one of term ${first.term} there.`,
+        says: phrase(
+          '{store} applied entry {index} of term {term}, but {other} applied a different one of term {firstTerm} there.',
+          { store: called(id.node), index, term, other, firstTerm: first.term },
+        ),
         facts: { region, index, node: id.node, term, first: first.by.node, firstTerm: first.term },
         witnesses: [first.by],
       };
@@ -35,7 +44,10 @@ export const appliedBound = (): Judge =>
         const before = past.region(region.id)?.byId.get(event.peer);
         if (applied <= Math.max(commit, before?.appliedFirst ?? 0)) return null;
         return {
-          text: `${called(id.node)} started with entry ${applied} applied, but knows only entries up to ${commit} as committed.`,
+          says: phrase(
+            '{store} started with entry {applied} applied, but knows only entries up to {commit} as committed.',
+            { store: called(id.node), applied, commit },
+          ),
           facts: { node: id.node, region: region.id, applied, committed: commit },
           witnesses: [],
         };
@@ -47,33 +59,68 @@ export const appliedBound = (): Judge =>
       const facts = { node: id.node, region, index, committed, onDisk: peer.disk.last };
       if (index > committed)
         return {
-          text: `${called(id.node)} applied entry ${index}, but knows only entries up to ${committed} as committed.`,
+          says: phrase(
+            '{store} applied entry {index}, but knows only entries up to {committed} as committed.',
+            { store: called(id.node), index, committed },
+          ),
           facts,
           witnesses: [peer.log.at(index)?.by],
         };
       // What it took from its own log as the leader may be applied later: nobody can have replaced it.
       if (peer.ledTerm === term || onDisk(peer, { index, term, digest, by: id })) return null;
       return {
-        text: `${called(id.node)} applied entry ${index} of term ${term}, which is not on its disk.`,
+        says: phrase('{store} applied entry {index} of term {term}, which is not on its disk.', {
+          store: called(id.node),
+          index,
+          term,
+        }),
         facts,
         witnesses: [peer.log.at(index)?.by],
       };
     },
   });
 
-export const replicaAgreement = (): Judge =>
-  judgeOf({
+/** A neighbor counts too, because a store applies a merge before it reports the new bounds. */
+function isNear(destroyed: BytesRange, id: RegionId, held: ReadonlyMap<RegionId, Held>): boolean {
+  const own = held.get(id)?.region;
+  if (own === undefined) return true;
+  const bounds = boundsOf('txn', destroyed);
+  const touches = ({ region }: Held): boolean =>
+    region === own ||
+    (own.endKey !== '' && region.startKey === own.endKey) ||
+    (own.startKey !== '' && region.endKey === own.startKey);
+  return [...held.values()].some((each) => touches(each) && regionsOverlap(each.region, bounds));
+}
+
+/** UnsafeDestroyRange goes around the log, so replicas may differ for good where it was used. */
+export function replicaAgreement(): Judge {
+  const atlas = new Atlas();
+  const memory = { held: atlas.held, destroyed: null as BytesRange | null };
+  return judgeOf({
     id: 'inv:S8',
     name: 'replica-agreement',
-    reads: ['raftstore/applied', 'raftstore/snapshot-installed'],
-    find({ event, id }, past) {
+    reads: [...RANGE_EVENTS, 'world/started', 'raftstore/range-destroyed', 'raftstore/applied'],
+    memory,
+    find(record, past) {
+      const { event, id } = record;
+      if (event.type === 'world/started') memory.destroyed = event.cluster.destroyedKeys ?? null;
+      else if (event.type === 'raftstore/range-destroyed')
+        memory.destroyed = covering(event, memory.destroyed ?? undefined);
+      else if (event.type !== 'raftstore/applied') atlas.take({ ...record, event });
+      if (event.type !== 'raftstore/applied' && event.type !== 'raftstore/snapshot-installed')
+        return null;
       const { region, index, state } = event;
       const first = past.region(region)?.applied.at(index);
       if (first === undefined || first.state === state) return null;
+      if (memory.destroyed && isNear(memory.destroyed, region, atlas.on(id.node))) return null;
       return {
-        text: `${called(id.node)} and ${called(first.by.node)} both applied entry ${index} of Region ${region}, but have different data.`,
+        says: phrase(
+          '{store} and {otherStore} both applied entry {index} of Region {region}, but have different data.',
+          { store: called(id.node), otherStore: called(first.by.node), index, region },
+        ),
         facts: { region, index, nodes: [id.node, first.by.node], states: [state, first.state] },
         witnesses: [first.by],
       };
     },
   });
+}

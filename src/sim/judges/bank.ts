@@ -1,7 +1,9 @@
 // The bank's invariant: money moves between accounts, but none appears or disappears. The cluster's configuration names
 // the accounts.
 
-import { isInRange, textOf, type Bytes } from '../../base/bytes.ts';
+import { phrase } from '../../base/phrase.ts';
+import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
@@ -39,7 +41,13 @@ export function sameTotal(): Judge {
   return judgeOf({
     id: 'inv:bank',
     name: 'same-total',
-    reads: ['world/started', 'mvcc/write-written', 'mvcc/range-deleted', 'raftstore/applied'],
+    reads: [
+      'world/started',
+      'mvcc/write-written',
+      'mvcc/range-deleted',
+      'raftstore/range-destroyed',
+      'raftstore/applied',
+    ],
     memory,
     // After a loss, the total counts again once every account has been written.
     forget(_, losses) {
@@ -53,8 +61,9 @@ export function sameTotal(): Judge {
         for (const key of event.cluster.accounts ?? []) accounts.set(key, null);
         return null;
       }
-      if (accounts.size === 0 || !past.isFirst(event.region, id.node)) return null;
-      if (event.type === 'mvcc/range-deleted') {
+      if (accounts.size === 0) return null;
+      if ('region' in event && !past.isFirst(event.region, id.node)) return null;
+      if (event.type === 'mvcc/range-deleted' || event.type === 'raftstore/range-destroyed') {
         // No transaction closed these accounts. The total counts again once they are reopened.
         for (const key of accounts.keys())
           if (isInRange(key, event)) {
@@ -84,9 +93,14 @@ export function sameTotal(): Judge {
       if (total === null) memory.total = { sum, by: id };
       if (total === null || total.sum === sum) return null;
       const { startTs, commitTs } = change;
-      const names = [...accounts.keys()].map(textOf);
+      const accountList = [...accounts.keys()].map(printable).join(', ');
       return {
-        text: `${txnWords(past, startTs)} changes the total of ${names.join(', ')} from ${total.sum} to ${sum}.`,
+        says: phrase('{txn} changes the total of {accounts} from {before} to {sum}.', {
+          txn: txnWords(past, startTs),
+          accounts: accountList,
+          before: total.sum,
+          sum,
+        }),
         facts: { startTs, commitTs, total: total.sum, sum },
         witnesses: [total.by],
       };

@@ -1,5 +1,6 @@
 // Invariants R6, R7, R8: when an entry counts as committed.
 
+import { phrase, type Phrase } from '../../base/phrase.ts';
 import { NONE, pushed } from '../../base/lists.ts';
 import type { RaftPast, RegionPast } from './raft-past.ts';
 import { Indexed } from './indexed.ts';
@@ -44,7 +45,11 @@ function commitFinding(record: CommitRecord, past: RaftPast): Finding | null {
 
 function fellBack({ node, region, committed }: PeerPast, index: number): Finding {
   return {
-    text: `${called(node)} moved its commit index back from ${committed} to ${index}.`,
+    says: phrase('{store} moved its commit index back from {committed} to {index}.', {
+      store: called(node),
+      committed,
+      index,
+    }),
     facts: { node, region, before: committed, index },
     witnesses: [],
   };
@@ -56,9 +61,18 @@ function changesCommitted(
 ): Finding | null {
   const { from } = event;
   if (from > Math.min(peer.committed, peer.log.last)) return null;
-  const does = event.type === 'raft/appended' ? 'replaced' : 'deleted';
+
   return {
-    text: `${called(peer.node)} ${does} entry ${from}, although it was committed.`,
+    says:
+      event.type === 'raft/appended'
+        ? phrase('{store} replaced entry {from}, although it was committed.', {
+            store: called(peer.node),
+            from,
+          })
+        : phrase('{store} deleted entry {from}, although it was committed.', {
+            store: called(peer.node),
+            from,
+          }),
     facts: { node: peer.node, region: peer.region, from, committed: peer.committed },
     witnesses: [peer.log.at(from)?.by],
   };
@@ -80,13 +94,20 @@ function differs(
     const mine = log.at(i);
     if (mine === undefined)
       return {
-        text: `${called(node)} has a commit index of ${to}, but no entry ${i}.`,
+        says: phrase('{store} has a commit index of {to}, but no entry {index}.', {
+          store: called(node),
+          to,
+          index: i,
+        }),
         facts: { node, region, index: i, committed: to },
         witnesses: [known?.by],
       };
     if (known === undefined || sameEntry(mine, known.entry)) continue;
     return {
-      text: `${called(node)} counts entry ${i} of term ${mine.term} as committed, but the committed one is of term ${known.entry.term}.`,
+      says: phrase(
+        '{store} counts entry {index} of term {term} as committed, but the committed one is of term {entryTerm}.',
+        { store: called(node), index: i, term: mine.term, entryTerm: known.entry.term },
+      ),
       facts: { node, region, index: i, term: mine.term, first: known.entry.term },
       witnesses: [known.by, known.entry.by],
     };
@@ -105,7 +126,10 @@ export const currentTermCommit = (): Judge =>
       if (peer === undefined || event.term === peer.term) return null;
       const { region, index } = event;
       return {
-        text: `${called(id.node)} is the leader in term ${peer.term}, but committed entry ${index} of term ${event.term} by counting replicas.`,
+        says: phrase(
+          '{store} is the leader in term {term}, but committed entry {index} of term {otherTerm} by counting replicas.',
+          { store: called(id.node), term: peer.term, index, otherTerm: event.term },
+        ),
         facts: { node: id.node, region, index, entryTerm: event.term, term: peer.term },
         witnesses: [peer.log.at(index)?.by],
       };
@@ -129,20 +153,26 @@ export const quorumDurability = (): Judge =>
       if (region === undefined || peer === undefined || entry === undefined) return null;
       const short = (event.by === 'force' ? notOnSurvivors : notOnDisks)(region, peer.conf, entry);
       if (short === null) return null;
-      const { holders, voters } = short;
+      const shortfall = onlySomeHave(short.holders.length, short.voters.length);
       return {
-        text: `${called(id.node)} committed entry ${event.index} of term ${event.term}. ${onlySomeHave(holders, voters)} it on disk.`,
+        says: phrase('{store} committed entry {index} of term {term}. {shortfall}', {
+          store: called(id.node),
+          index: event.index,
+          term: event.term,
+          shortfall,
+        }),
         facts: { node: id.node, region: region.id, index: event.index, term: event.term, ...short },
         witnesses: [entry.by],
       };
     },
   });
 
-/** "Only 1 of 3 voters has" */
-export const onlySomeHave = (holders: readonly unknown[], voters: readonly unknown[]): string =>
-  holders.length === 0
-    ? `None of ${voters.length} voters has`
-    : `Only ${holders.length} of ${voters.length} voters ${holders.length === 1 ? 'has' : 'have'}`;
+function onlySomeHave(holders: number, voters: number): Phrase {
+  if (holders === 0) return phrase('None of {voters} voters has it on disk.', { voters });
+  return holders === 1
+    ? phrase('Only 1 of {voters} voters has it on disk.', { voters })
+    : phrase('Only {holders} of {voters} voters have it on disk.', { holders, voters });
+}
 
 /** Null if every majority includes a store with the entry on disk. Otherwise, the stores that have it. */
 export function notOnDisks(

@@ -1,5 +1,6 @@
 // Invariants R1, R9: who may lead, and who may vote.
 
+import { phrase } from '../../base/phrase.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import { toldVote, type RaftPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
@@ -17,7 +18,10 @@ export const electionSafety = (): Judge =>
       const first = past.region(region)?.leaders.get(term);
       if (first === undefined || first.node === id.node) return null;
       return {
-        text: `${called(first.node)} and ${called(id.node)} both became leader of Region ${region} in term ${term}.`,
+        says: phrase(
+          '{store} and {otherStore} both became leader of Region {region} in term {term}.',
+          { store: called(first.node), otherStore: called(id.node), region, term },
+        ),
         facts: { region, term, leaders: [first.node, id.node] },
         witnesses: [first.by],
       };
@@ -88,7 +92,11 @@ function termFinding({ event }: TermRecord, peer: PeerPast): Finding | null {
 function wentBack(peer: PeerPast, term: number): Finding | null {
   if (term >= peer.term) return null;
   return {
-    text: `${called(peer.node)} went back from term ${peer.term} to term ${term}.`,
+    says: phrase('{store} went back from term {term} to term {otherTerm}.', {
+      store: called(peer.node),
+      term: peer.term,
+      otherTerm: term,
+    }),
     facts: { node: peer.node, region: peer.region, before: peer.term, term },
     witnesses: [peer.startedBy],
   };
@@ -96,7 +104,10 @@ function wentBack(peer: PeerPast, term: number): Finding | null {
 
 function votedTwice(peer: PeerPast, term: number, candidate: number): Finding {
   return {
-    text: `${called(peer.node)} voted for peer ${candidate} in term ${term}, after it had voted for peer ${peer.vote}.`,
+    says: phrase(
+      '{store} voted for peer {candidate} in term {term}, after it had voted for peer {vote}.',
+      { store: called(peer.node), candidate, term, vote: peer.vote },
+    ),
     facts: { node: peer.node, region: peer.region, term, first: peer.vote, second: candidate },
     witnesses: [peer.startedBy],
   };
@@ -111,14 +122,26 @@ function forgotten(
   const { toldTerm: said, toldVote: voted, node, region } = peer;
   if (said !== null && term < said.term)
     return {
-      text: `${called(node)} restarted in term ${term}, but had already sent messages in term ${said.term}.`,
+      says: phrase(
+        '{store} restarted in term {term}, but had already sent messages in term {saidTerm}.',
+        { store: called(node), term, saidTerm: said.term },
+      ),
       facts: { node, region, before: said.term, term },
       witnesses: [said.by],
     };
   if (voted === null || term !== voted.term || vote === voted.vote) return null;
-  const now = vote === 0 ? 'has no vote' : `has voted for peer ${vote}`;
+
   return {
-    text: `${called(node)} restarted in term ${term} and ${now} there, but had already told peer ${voted.vote} that it voted for it.`,
+    says:
+      vote === 0
+        ? phrase(
+            '{store} restarted in term {term} and has no vote there, but had already told peer {vote} that it voted for it.',
+            { store: called(node), term, vote: voted.vote },
+          )
+        : phrase(
+            '{store} restarted in term {term} and has voted for peer {vote} there, but had already told peer {told} that it voted for it.',
+            { store: called(node), term, vote, told: voted.vote },
+          ),
     facts: { node, region, term, first: voted.vote, second: vote },
     witnesses: [voted.by],
   };
@@ -132,7 +155,10 @@ function toldTwice(
   const { term } = envelope.message;
   if (vote === null || before === null || before.term !== term || before.vote === vote) return null;
   return {
-    text: `${called(node)} told peer ${vote} that it voted for it in term ${term}, after it had told peer ${before.vote} the same.`,
+    says: phrase(
+      '{store} told peer {vote} that it voted for it in term {term}, after it had told peer {earlier} the same.',
+      { store: called(node), vote, term, earlier: before.vote },
+    ),
     facts: { node, region, term, first: before.vote, second: vote },
     witnesses: [before.by, said?.by],
   };

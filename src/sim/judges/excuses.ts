@@ -1,6 +1,9 @@
-// Transactions that the judges cannot judge: those that began in an earlier history, and those that a recovery tore.
-// Lost locks and versions are forgotten, as if they had never been written. Everything that survived must still be there.
+// Transactions that the judges cannot judge: those that began in an earlier history, and those that a recovery or
+// UnsafeDestroyRange tore. Lost locks and versions are forgotten, as if they had never been written. Everything that
+// survived must still be there.
 
+import type { BytesRange } from '../../base/bytes.ts';
+import { deleteKey, keysInRange } from '../../base/key-ranges.ts';
 import type { Plain } from '../../base/plain.ts';
 import { isLostKey, type Loss } from './losses.ts';
 import type { TxnsPast, WritePast } from './txn-past.ts';
@@ -18,6 +21,16 @@ export function forgetVersions(past: TxnsPast, loss: Loss): void {
     known.reads = known.reads.filter(
       ({ n, startTs }) => n <= loss.since && startTs !== null && !past.torn.has(startTs),
     );
+  }
+}
+
+/** Each store destroys a range at a moment of its own, so what was in it may or may not be seen from now on. */
+export function forgetDestroyed(past: TxnsPast, range: BytesRange): void {
+  for (const key of keysInRange(past.keys, range.from, range.to || null)) {
+    const { lock, writes } = past.keys.get(key)!;
+    if (lock !== null) past.torn.add(lock.startTs);
+    for (const { startTs } of writes) past.torn.add(startTs);
+    deleteKey(past.keys, key);
   }
 }
 

@@ -1,6 +1,8 @@
 // Invariant M14: garbage collection removes nothing that a lock, a later read or a reader known to PD needs.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import { phrase } from '../../base/phrase.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
@@ -127,7 +129,11 @@ function disturbedReader(
   for (const [client, reader] of memory.readers) {
     if (reader.startTs > safePoint || now - reader.at >= READER_GOOD_FOR) continue;
     return {
-      text: `The safe point moves to ${safePoint}, and ${called(client)} still reads at ${reader.startTs}.`,
+      says: phrase('The safe point moves to {safePoint}, and {client} still reads at {startTs}.', {
+        safePoint,
+        client: called(client),
+        startTs: reader.startTs,
+      }),
       facts: { safePoint, client, readTs: reader.startTs },
       witnesses: [reader.by],
     };
@@ -158,7 +164,11 @@ function leftLock(
   if (left === undefined) return null;
   const { key, startTs } = left;
   return {
-    text: `Versions up to ${gcSafePoint} may go, and ${txnWords(past, startTs)} still has a lock on ${textOf(key)}.`,
+    says: phrase('Versions up to {gcSafePoint} may go, and {txn} still has a lock on {key}.', {
+      gcSafePoint,
+      txn: txnWords(past, startTs),
+      key: printable(key),
+    }),
     facts: { safePoint: gcSafePoint, key, startTs },
     witnesses: [keys.get(key)?.lock?.by],
   };
@@ -177,7 +187,11 @@ function neededVersion(
   const isHidden = on.writes.some((one) => isData(one) && one.ts > ts && one.ts <= safePoint);
   if (ts <= safePoint && (isHidden || gone.type !== 'Put')) return null;
   return {
-    text: `The version of ${textOf(key)} at ${ts} is removed. Reads from ${Math.max(ts, safePoint)} on need it.`,
+    says: phrase('The version of {key} at {ts} is removed. Reads from {from} on need it.', {
+      key: printable(key),
+      ts,
+      from: Math.max(ts, safePoint),
+    }),
     facts: { key, commitTs: ts, safePoint },
     witnesses: [gone.by],
   };

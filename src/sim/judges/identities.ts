@@ -1,5 +1,6 @@
 // Invariants S4, S6, S7: the identity of peers, and the order of a Region's epochs.
 
+import { phrase } from '../../base/phrase.ts';
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { Region, RegionEpoch } from '../../tikv/raftstore/region.ts';
@@ -68,7 +69,17 @@ function wentBack(
   const { confVer, version } = before.epoch;
   if (epoch.confVer >= confVer && epoch.version >= version) return null;
   return {
-    text: `${called(node)} went back from version ${version}, conf_ver ${confVer} of Region ${region} to version ${epoch.version}, conf_ver ${epoch.confVer}.`,
+    says: phrase(
+      '{store} went back from version {version}, conf_ver {confVer} of Region {region} to version {epochVersion}, conf_ver {epochConfVer}.',
+      {
+        store: called(node),
+        version,
+        confVer,
+        region,
+        epochVersion: epoch.version,
+        epochConfVer: epoch.confVer,
+      },
+    ),
     facts: { node, region, before: [version, confVer], now: [epoch.version, epoch.confVer] },
     witnesses: [before.by],
   };
@@ -152,7 +163,10 @@ export function noZombie(): Judge {
           if (death === undefined) return null;
           const region = event.type === 'raftstore/peer-started' ? event.region.id : event.region;
           return {
-            text: `${called(id.node)} started peer ${event.peer}, which had been removed.`,
+            says: phrase('{store} started peer {peer}, which had been removed.', {
+              store: called(id.node),
+              peer: event.peer,
+            }),
             facts: { node: id.node, region, peer: event.peer },
             witnesses: [death],
           };
@@ -182,7 +196,16 @@ export function peerIdentity(): Judge {
       if (home === undefined) homes.set(peer, { region: region.id, node, by: id });
       else if (home.region !== region.id || home.node !== node)
         return {
-          text: `Peer ${peer} belongs to Region ${home.region} on ${called(home.node)}, but started in Region ${region.id} on ${called(node)}.`,
+          says: phrase(
+            'Peer {peer} belongs to Region {region} on {store}, but started in Region {otherRegion} on {otherStore}.',
+            {
+              peer,
+              region: home.region,
+              store: called(home.node),
+              otherRegion: region.id,
+              otherStore: called(node),
+            },
+          ),
           facts: { peer, regions: [home.region, region.id], nodes: [home.node, node] },
           witnesses: [home.by],
         };
@@ -190,10 +213,17 @@ export function peerIdentity(): Judge {
       const begins = other?.id === peer && !other.initialized;
       if (other?.alive === true && !begins)
         return {
-          text:
+          says:
             other.id === peer
-              ? `${called(node)} started peer ${peer} of Region ${region.id} twice.`
-              : `${called(node)} started peer ${peer} of Region ${region.id} while peer ${other.id} was running.`,
+              ? phrase('{store} started peer {peer} of Region {region} twice.', {
+                  store: called(node),
+                  peer,
+                  region: region.id,
+                })
+              : phrase(
+                  '{store} started peer {peer} of Region {region} while peer {otherPeer} was running.',
+                  { store: called(node), peer, region: region.id, otherPeer: other.id },
+                ),
           facts: { node, region: region.id, peers: [other.id, peer] },
           witnesses: [other.startedBy],
         };
@@ -201,7 +231,10 @@ export function peerIdentity(): Judge {
       const crowded = stores.find((store, i) => stores.indexOf(store) !== i);
       if (crowded === undefined) return null;
       return {
-        text: `Region ${region.id} has two peers on ${called(storeNode(crowded))}.`,
+        says: phrase('Region {region} has two peers on {store}.', {
+          region: region.id,
+          store: called(storeNode(crowded)),
+        }),
         facts: { region: region.id, store: crowded, peers: region.peers.map((each) => each.id) },
         witnesses: [],
       };

@@ -1,6 +1,7 @@
 // A judge reads the journal, one record at a time, and reports when an invariant is violated. Nodes do not know about
 // judges, and judges change nothing.
 
+import { englishOf, type Phrase } from '../../base/phrase.ts';
 import type { Plain } from '../../base/plain.ts';
 import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
@@ -56,12 +57,15 @@ export interface Violation {
   /** The records that prove it, the breaking one first. */
   readonly witnesses: readonly RecordId[];
   readonly facts: { readonly [fact: string]: Plain };
+  /** Always English. */
   readonly text: string;
+  /** The same sentence, for the page to word in its language. */
+  readonly says: Phrase;
 }
 
 /** What a judge found at a record. The monitor adds the judge and the time. */
 export interface Finding {
-  readonly text: string;
+  readonly says: Phrase;
   readonly facts: Violation['facts'];
   /** The records that prove it, besides the one at hand. */
   readonly witnesses: readonly (RecordId | null | undefined)[];
@@ -74,9 +78,10 @@ export function violation(
 ): Violation {
   const witnesses: RecordId[] = [record.id];
   for (const id of finding.witnesses) if (id !== null && id !== undefined) witnesses.push(id);
-  const { text, facts } = finding;
+  const { says, facts } = finding;
+  const text = englishOf(says);
   const { id: judgeId, name } = judge;
-  return { judge: judgeId, name, at: record.at, record: record.n, witnesses, facts, text };
+  return { judge: judgeId, name, at: record.at, record: record.n, witnesses, facts, text, says };
 }
 
 /** A judge from its parts: `find` sees only records of the types that it names. */

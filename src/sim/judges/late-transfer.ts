@@ -1,6 +1,7 @@
 // A known bug of raft-rs, which Loom keeps: a leader gives up a transfer and renews its lease, and the target obeys the old
 // MsgTimeoutNow all the same. Followers grant the votes of a transfer at once, so the lease no longer protects the leader.
 
+import { phrase } from '../../base/phrase.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { CAMPAIGN_TRANSFER } from '../../tikv/raft/campaign.ts';
 import type { RecordId } from '../record-id.ts';
@@ -60,7 +61,10 @@ export function withLateTransfer(
   const { abandoned, obeyed } = transfer;
   if (abandoned === null || obeyed === null) return finding;
   return {
-    text: `${finding.text} ${called(holder.node)} had given up a leadership transfer, but its MsgTimeoutNow still made ${called(obeyed.node)} start an election. This is a known bug of raft-rs (#234), which Loom keeps.`,
+    says: phrase(
+      '{finding} {store} had given up a leadership transfer, but its MsgTimeoutNow still made {otherStore} start an election. This is a known bug of raft-rs (#234), which Loom keeps.',
+      { finding: finding.says, store: called(holder.node), otherStore: called(obeyed.node) },
+    ),
     facts: { ...finding.facts, lateTimeoutNow: true },
     witnesses: [...finding.witnesses, abandoned, obeyed.by],
   };

@@ -1,5 +1,6 @@
 // Invariant R14: a leader that answers reads without asking its followers must be the only leader.
 
+import { phrase } from '../../base/phrase.ts';
 import { SETTINGS } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { newClock, readClock, setClock, type Clock } from '../clock.ts';
@@ -117,7 +118,9 @@ function servedAlone(
   if (reader === undefined) return null;
   if (reader.role === 'Leader') return overtaken(reader, past, transfers);
   return {
-    text: `${called(node)} answered a read from its lease, but is not the leader.`,
+    says: phrase('{store} answered a read from its lease, but is not the leader.', {
+      store: called(node),
+    }),
     facts: { node, region, term: reader.term },
     witnesses: [],
   };
@@ -147,7 +150,15 @@ function beside(
   transfers: Transfers,
 ): Finding {
   const finding = {
-    text: `${called(holder.node)} has a valid lease in term ${holder.term}, while ${called(leader.node)} is the leader in term ${leader.term}.`,
+    says: phrase(
+      '{store} has a valid lease in term {term}, while {otherStore} is the leader in term {leaderTerm}.',
+      {
+        store: called(holder.node),
+        term: holder.term,
+        otherStore: called(leader.node),
+        leaderTerm: leader.term,
+      },
+    ),
     facts: {
       region: holder.region,
       holder: holder.node,

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { isInRange } from '../../base/bytes.ts';
 import type { OperationEntry } from './operation-history.ts';
 import { checkLinearizable } from './linearizable.ts';
 
@@ -276,6 +277,25 @@ describe('against trying all orders', () => {
     );
     expect(Math.min(verdicts.linearizable, verdicts.violated)).toBeGreaterThan(500);
   });
+
+  test('a range delete counts as a delete of each key in its range, and of no other', () => {
+    const drawn = entry('ok', 'ok', 'ok', 'ok', 'unknown', 'fail');
+    const bound = fc.constantFrom('', '', 'j', 'k', 'l');
+    const ranges = fc.array(fc.tuple(drawn, bound, bound), { maxLength: 8 });
+    fc.assert(
+      fc.property(fc.array(drawn, { maxLength: 3 }), ranges, (others, deletes) => {
+        const ranged = others.map((of, i) => made(of as Drawn, i));
+        const single = [...ranged];
+        for (const [of, from, to] of deletes) {
+          const one = made({ ...of, kind: 'delete' }, ranged.length);
+          ranged.push({ ...one, operation: 'delete-range', key: from, to, value: null });
+          if (isInRange('k', { from, to })) single.push(one);
+        }
+        expect(checkLinearizable(ranged).verdict).toBe(checkLinearizable(single).verdict);
+      }),
+      { numRuns: 2000, seed: 1 },
+    );
+  });
 });
 
 interface Drawn {
@@ -331,3 +351,8 @@ function done(entry: OperationEntry, value: string | null): string | null | unde
       return value;
   }
 }
+
+test('a finding escapes the bytes of keys and values', () => {
+  const history = operationHistory('c1 put \x9b=1 0 1\nc1 scan \x9b=\0 2 3');
+  expect(JSON.stringify(checkLinearizable(history))).toMatch(/scanned \W+x9b\W+ and got \W+x00/);
+});

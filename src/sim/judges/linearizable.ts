@@ -9,9 +9,21 @@
 // An operation without an end may take effect at any time or never, and a failed one has no effect. A scan counts as
 // one read of each key that it covers; whether those reads are atomic is not checked.
 
+import { englishOf, phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { finishSteps, type Steps } from '../../base/steps.ts';
+import { printable } from '../../base/printable.ts';
 import type { OperationEntry } from './operation-history.ts';
-import { lastUses, registerOps, type RegisterOp, type Step, type Value } from './register.ts';
+import { RangeOperations } from './range-operations.ts';
+import {
+  entriesByKey,
+  lastUses,
+  registerOps,
+  scannedValue,
+  type RegisterOp,
+  type Step,
+  type Value,
+} from './register.ts';
 
 export type LinearizabilityVerdict =
   | { readonly verdict: 'linearizable' }
@@ -22,7 +34,10 @@ export type LinearizabilityVerdict =
       readonly entry: OperationEntry;
       /** What the key could hold while that operation ran; null is no value. */
       readonly possible: readonly Value[];
+      /** Always English. */
       readonly text: string;
+      /** The same sentence, for the page to word in its language. */
+      readonly says: Phrase;
     }
   /** Too many orders are possible to try them all. */
   | { readonly verdict: 'undecided'; readonly key: Bytes };
@@ -36,21 +51,32 @@ export interface CheckOptions {
 }
 
 /** Checks every key that the operation history names, in order. */
-export function checkLinearizable(
+export const checkLinearizable = (
   operationHistory: readonly OperationEntry[],
-  { fromEmpty = true }: CheckOptions = {},
-): LinearizabilityVerdict {
+  options: CheckOptions = {},
+): LinearizabilityVerdict => finishSteps(checkLinearizableInSteps(operationHistory, options));
+
+export function* checkLinearizableInSteps(
+  operationHistory: readonly OperationEntry[],
+  { fromEmpty = true }: CheckOptions,
+): Steps<LinearizabilityVerdict> {
+  const byKey = yield* entriesByKey(operationHistory);
+  const ranges = new RangeOperations(operationHistory.filter((entry) => 'to' in entry));
   let undecided: LinearizabilityVerdict | null = null;
-  for (const [key, ops] of registerOps(operationHistory)) {
-    const found = checkRegister(ops, fromEmpty ? [null] : anyOf(ops));
+  for (const key of [...byKey.keys()].toSorted()) {
+    const ops = registerOps(key, ranges.joinedWith(key, byKey.get(key) ?? []));
+    yield ops.length;
+    // Writes that nobody read fit in any order.
+    if (ops.every(({ step }) => step.needs === undefined)) continue;
+    const found = yield* checkRegister(ops, fromEmpty ? [null] : anyOf(ops));
     if (found === null) continue;
     if (found === 'too-many') {
       undecided ??= { verdict: 'undecided', key };
       continue;
     }
     const { op, possible } = found;
-    const text = explain(key, op, possible);
-    return { verdict: 'violated', key, entry: op.entry, possible, text };
+    const says = explain(key, op, possible);
+    return { verdict: 'violated', key, entry: op.entry, possible, text: englishOf(says), says };
   }
   return undecided ?? { verdict: 'linearizable' };
 }
@@ -74,10 +100,10 @@ interface Moment {
   readonly ends: boolean;
 }
 
-function checkRegister(
+function* checkRegister(
   ops: readonly RegisterOp[],
   initial: readonly Value[],
-): null | 'too-many' | { readonly op: RegisterOp; readonly possible: Value[] } {
+): Steps<null | 'too-many' | { readonly op: RegisterOp; readonly possible: Value[] }> {
   const moments: Moment[] = [];
   for (const [op, { call, end }] of ops.entries()) {
     moments.push({ at: call, op, ends: false });
@@ -91,7 +117,7 @@ function checkRegister(
       search.begin(op);
       continue;
     }
-    const before = search.end(op);
+    const before = yield* search.end(op);
     if (before === 'too-many') return before;
     if (before !== null) return { op: ops[op] as RegisterOp, possible: before };
   }
@@ -117,7 +143,7 @@ class Search {
   }
 
   /** The operation has to have taken effect by now. Null: it can. Else the values that the key could hold. */
-  end(op: number): null | 'too-many' | Value[] {
+  *end(op: number): Steps<null | 'too-many' | Value[]> {
     this.#now = this.#op(op).end ?? this.#now;
     this.#retire();
     const next = new Map<string, State>();
@@ -133,6 +159,7 @@ class Search {
     for (const state of this.#states.values()) see(state);
     for (let state = open.pop(); state !== undefined; state = open.pop()) {
       if (seen.size > STATES_MAX) return 'too-many';
+      yield this.#running.size;
       if (state.done.includes(op)) {
         const { value, done } = state;
         const after = { value, done: done.filter((each) => each !== op) };
@@ -249,22 +276,46 @@ const ascending = (numbers: number[]): number[] => numbers.toSorted((a, b) => a 
 const allows = ({ needs, refuses }: Step, value: Value): boolean =>
   (needs === undefined || needs === value) && (refuses === undefined || refuses !== value);
 
-const shown = (value: Value): string => (value === null ? 'nothing' : JSON.stringify(value));
+const shown = (value: Value): Phrase | string =>
+  value === null ? phrase('nothing (context: no value)') : `"${printable(value)}"`;
 
-function explain(key: Bytes, { entry }: RegisterOp, possible: readonly Value[]): string {
+const either = (one: Phrase | string, other: Phrase | string): Phrase =>
+  phrase('{one} or {other}', { one, other });
+
+function explain(key: Bytes, { entry }: RegisterOp, possible: readonly Value[]): Phrase {
   const { client } = entry;
-  const could = `At that time ${JSON.stringify(key)} could only be ${possible.map(shown).join(' or ')}.`;
+  const [first = '', ...rest] = possible.map(shown);
+  const values = rest.reduce(either, first);
+  const could = phrase('At that time {key} could only be {values}.', { key: shown(key), values });
   switch (entry.operation) {
     case 'get':
-      return `${client} read ${JSON.stringify(key)} and got ${shown(entry.value)}. ${could}`;
-    case 'scan': {
-      const pair = entry.value?.find(([name]) => name === key);
-      return `${client} scanned ${JSON.stringify(key)} and got ${shown(pair?.[1] ?? null)}. ${could}`;
-    }
+      return phrase('{client} read {key} and got {value}. {could}', {
+        client,
+        key: shown(key),
+        value: shown(entry.value),
+        could,
+      });
+    case 'scan':
+      return phrase('{client} scanned {key} and got {value}. {could}', {
+        client,
+        key: shown(key),
+        value: shown(scannedValue(entry, key)),
+        could,
+      });
     case 'cas':
       return entry.succeeded === true
-        ? `${client} swapped ${JSON.stringify(key)}, because it was ${shown(entry.expected)}. ${could}`
-        : `${client} did not swap ${JSON.stringify(key)}, because it was ${shown(entry.found)}. ${could}`;
+        ? phrase('{client} swapped {key}, because it was {expected}. {could}', {
+            client,
+            key: shown(key),
+            expected: shown(entry.expected),
+            could,
+          })
+        : phrase('{client} did not swap {key}, because it was {found}. {could}', {
+            client,
+            key: shown(key),
+            found: shown(entry.found),
+            could,
+          });
     // They need to find nothing, so they fit everywhere.
     case 'put':
     case 'delete':

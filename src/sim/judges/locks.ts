@@ -1,6 +1,7 @@
 // Invariants M1, M2, M11, M13: the locks of transactions.
 
-import { textOf } from '../../base/bytes.ts';
+import { phrase } from '../../base/phrase.ts';
+import { printable } from '../../base/printable.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { called, judgeOf, type Judge } from './judge.ts';
 import { isData } from './txn-past.ts';
@@ -18,7 +19,11 @@ export const oneLock = (): Judge =>
       if (held === undefined || held === null || held.startTs === startTs) return null;
       if (!past.isFirst(region, id.node)) return null;
       return {
-        text: `The lock of ${txnWords(past, startTs)} on ${textOf(key)} replaces the lock of ${txnWords(past, held.startTs)}.`,
+        says: phrase('The lock of {txn} on {key} replaces the lock of {otherTxn}.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+          otherTxn: txnWords(past, held.startTs),
+        }),
         facts: { key, startTs, held: held.startTs },
         witnesses: [held.by],
       };
@@ -41,7 +46,10 @@ export const noLostLock = (): Judge =>
         return null;
       if (!past.isFirst(region, id.node)) return null;
       return {
-        text: `The lock of ${txnWords(past, startTs)} on ${textOf(key)} is gone, and no record says whether it has committed.`,
+        says: phrase(
+          'The lock of {txn} on {key} is gone, and no record says whether it has committed.',
+          { txn: txnWords(past, startTs), key: printable(key) },
+        ),
         facts: { key, startTs },
         witnesses: [by],
       };
@@ -57,7 +65,11 @@ export const pessimisticLock = (): Judge =>
       if (lock?.type !== 'Pessimistic' || lock.startTs === startTs || !isData({ type }))
         return null;
       return {
-        text: `${txnWords(past, startTs)} writes ${textOf(key)}, which ${txnWords(past, lock.startTs)} has locked.`,
+        says: phrase('{txn} writes {key}, which {otherTxn} has locked.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+          otherTxn: txnWords(past, lock.startTs),
+        }),
         facts: { key, startTs, commitTs: ts, held: lock.startTs },
         witnesses: [lock.by],
       };
@@ -92,7 +104,10 @@ export function noOrphanLock(): Judge {
         }
         if (times <= SETTLED_MAX) return null;
         return {
-          text: `${called(id.node)} meets the lock of ${txnWords(past, event.lockTs)} on ${textOf(key)} again and again, and knows that the transaction is over.`,
+          says: phrase(
+            '{store} meets the lock of {txn} on {key} again and again, and knows that the transaction is over.',
+            { store: called(id.node), txn: txnWords(past, event.lockTs), key: printable(key) },
+          ),
           facts: { key, startTs: event.lockTs, status: event.status, times },
           witnesses: [keys.get(key)?.lock?.by],
         };
@@ -101,7 +116,10 @@ export function noOrphanLock(): Judge {
       const over = event.primary === key ? txns.get(startTs)?.over.get(key) : undefined;
       if (over === undefined || !past.isFirst(event.region, id.node)) return null;
       return {
-        text: `${txnWords(past, startTs)} locks its primary ${textOf(key)} after it was rolled back there.`,
+        says: phrase('{txn} locks its primary {key} after it was rolled back there.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+        }),
         facts: { key, startTs },
         witnesses: [over],
       };

@@ -1,5 +1,6 @@
 // Invariants R2, R3, R4: what a log may do, and what two logs have in common.
 
+import { phrase } from '../../base/phrase.ts';
 import type { RaftPast, Leadership, RegionPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast } from './peer-past.ts';
@@ -16,9 +17,18 @@ export const leaderAppendOnly = (): Judge =>
       const from = event.type === 'raft/snapshot-restored' ? peer.log.base + 1 : event.from;
       if (from > peer.log.last) return null;
       const { region, term } = peer;
-      const does = event.type === 'raft/appended' ? 'replaced' : 'deleted';
+
       return {
-        text: `${called(id.node)} is the leader in term ${term}, but ${does} entry ${from} of its own log.`,
+        says:
+          event.type === 'raft/appended'
+            ? phrase(
+                '{store} is the leader in term {term}, but replaced entry {from} of its own log.',
+                { store: called(id.node), term, from },
+              )
+            : phrase(
+                '{store} is the leader in term {term}, but deleted entry {from} of its own log.',
+                { store: called(id.node), term, from },
+              ),
         facts: { node: id.node, region, term, from, lastIndex: peer.log.last },
         witnesses: [past.region(region)?.leaders.get(term)?.by, peer.log.at(from)?.by],
       };
@@ -71,12 +81,27 @@ function mismatch(region: RegionPast, node: string, mine: Link): Finding | null 
     const facts = { region: region.id, index, term, nodes: [node, other.node] };
     if (isLinked || theirs.digest !== mine.digest)
       return {
-        text: `${called(node)} and ${called(other.node)} have different entries ${index} of term ${term}.`,
+        says: phrase('{store} and {otherStore} have different entries {index} of term {term}.', {
+          store: called(node),
+          otherStore: called(other.node),
+          index,
+          term,
+        }),
         facts,
         witnesses: [theirs.by],
       };
     return {
-      text: `Entry ${index} of term ${term} follows an entry of term ${previous} on ${called(node)} and one of term ${before.term} on ${called(other.node)}.`,
+      says: phrase(
+        'Entry {index} of term {term} follows an entry of term {previous} on {store} and one of term {beforeTerm} on {otherStore}.',
+        {
+          index,
+          term,
+          previous,
+          store: called(node),
+          beforeTerm: before.term,
+          otherStore: called(other.node),
+        },
+      ),
       facts: { ...facts, previous: [previous, before.term] },
       witnesses: [theirs.by, before.by],
     };
@@ -126,9 +151,21 @@ function incomplete(
   },
 ): Finding {
   const { index, known, mine } = of;
-  const instead = mine === undefined ? '' : ` It has one of term ${mine.term} there.`;
+  const lacks = phrase(
+    '{store} is the leader in term {term}, but lacks entry {index} of term {entryTerm}, which was committed in term {knownTerm}.',
+    {
+      store: called(leader.node),
+      term: leader.term,
+      index,
+      entryTerm: known.entry.term,
+      knownTerm: known.term,
+    },
+  );
   return {
-    text: `${called(leader.node)} is the leader in term ${leader.term}, but lacks entry ${index} of term ${known.entry.term}, which was committed in term ${known.term}.${instead}`,
+    says:
+      mine === undefined
+        ? lacks
+        : phrase('{lacks} It has one of term {term} there.', { lacks, term: mine.term }),
     facts: {
       region,
       leader: leader.node,

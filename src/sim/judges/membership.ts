@@ -1,5 +1,6 @@
 // Invariants R12, R13, S9: configurations and their changes.
 
+import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { ConfState } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
@@ -69,7 +70,10 @@ export function singleConfChange(): Judge {
         const first = known.find((other) => other.index < index);
         if (first !== undefined && peer.role === 'Leader' && term === peer.term)
           found ??= {
-            text: `${called(id.node)} proposed a membership change in entry ${index} before it applied the one in entry ${first.index}.`,
+            says: phrase(
+              '{store} proposed a membership change in entry {index} before it applied the one in entry {firstIndex}.',
+              { store: called(id.node), index, firstIndex: first.index },
+            ),
             facts: { node: id.node, region, index, pending: first.index, applied: peer.applied },
             witnesses: [first.by],
           };
@@ -88,7 +92,9 @@ function nested(
 ): Finding | null {
   if (conf.votersOutgoing.length === 0 || before.votersOutgoing.length === 0) return null;
   return {
-    text: `${called(node)} entered a joint configuration while it was already in one.`,
+    says: phrase('{store} entered a joint configuration while it was already in one.', {
+      store: called(node),
+    }),
     facts: {
       node,
       before: [before.voters, before.votersOutgoing],
@@ -135,11 +141,11 @@ export function confConsistency(): Judge {
         waiting.delete(event.node);
         return null;
       }
-      const told = (problem: string | null, facts: Finding['facts']): Finding | null =>
+      const told = (problem: Phrase | null, facts: Finding['facts']): Finding | null =>
         problem === null
           ? null
           : {
-              text: `${called(id.node)}: ${problem}`,
+              says: phrase('{store}: {problem}', { store: called(id.node), problem }),
               facts: { node: id.node, ...facts },
               witnesses: [],
             };
@@ -187,33 +193,33 @@ const sameIds = (a: readonly number[], b: readonly number[]): boolean =>
   a.toSorted((x, y) => x - y).join() === b.toSorted((x, y) => x - y).join();
 
 /** Null if the configuration is the one that the roles make. */
-function bookProblem(conf: ConfState, region: Region): string | null {
+function bookProblem(conf: ConfState, region: Region): Phrase | null {
   const { voters, votersOutgoing } = votersOf(region);
   const learners = region.peers.filter(({ role }) => role === 'Learner').map(({ id }) => id);
   const same =
     sameIds(voters, conf.voters) &&
     sameIds(votersOutgoing, conf.votersOutgoing) &&
     sameIds(learners, conf.learners);
-  return same ? null : 'Raft’s voters do not match the roles in the Region.';
+  return same ? null : phrase('Raft’s voters do not match the roles in the Region.');
 }
 
-function confProblem(conf: ConfState): string | null {
+function confProblem(conf: ConfState): Phrase | null {
   const { voters, learners, votersOutgoing, learnersNext } = conf;
-  if (voters.length === 0) return 'the new configuration has no voters.';
+  if (voters.length === 0) return phrase('the new configuration has no voters.');
   const both = learners.find((peer) => voters.includes(peer) || votersOutgoing.includes(peer));
-  if (both !== undefined) return `peer ${both} is both voter and learner.`;
+  if (both !== undefined) return phrase('peer {peer} is both voter and learner.', { peer: both });
   const stray = learnersNext.find((peer) => !votersOutgoing.includes(peer));
   return stray === undefined
     ? null
-    : `peer ${stray} should become a learner, but is not an outgoing voter.`;
+    : phrase('peer {peer} should become a learner, but is not an outgoing voter.', { peer: stray });
 }
 
-function rolesProblem({ peers }: Region): string | null {
+function rolesProblem({ peers }: Region): Phrase | null {
   const twice = peers.find((peer, i) => peers.findIndex(({ id }) => id === peer.id) !== i);
-  if (twice !== undefined) return `peer ${twice.id} is listed twice.`;
+  if (twice !== undefined) return phrase('peer {peer} is listed twice.', { peer: twice.id });
   return peers.some(({ role }) => role === 'Voter' || role === 'IncomingVoter')
     ? null
-    : 'the Region has no voters.';
+    : phrase('the Region has no voters.');
 }
 
 /** `conf_ver` counts every change of peers and roles, so it names them. */
@@ -243,7 +249,10 @@ export function peerRoles(): Judge {
       }
       if (confVer < first.confVer || roles === first.roles) return null;
       return {
-        text: `${called(id.node)} and ${called(first.by.node)} know different peers of Region ${region.id} with conf_ver ${confVer}.`,
+        says: phrase(
+          '{store} and {otherStore} know different peers of Region {region} with conf_ver {confVer}.',
+          { store: called(id.node), otherStore: called(first.by.node), region: region.id, confVer },
+        ),
         facts: { region: region.id, confVer, here: roles, there: first.roles },
         witnesses: [first.by],
       };

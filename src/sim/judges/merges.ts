@@ -1,5 +1,6 @@
 // Invariant merge-handover: the keys of a merge's source have one owner at every moment, and reach the target whole.
 
+import { phrase } from '../../base/phrase.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
@@ -19,7 +20,15 @@ export function mergeHandover(): Judge {
     const other = rolledBack.get(region);
     if (one === undefined || one.commit !== other?.commit) return null;
     return {
-      text: `${called(one.by.node)} merged Region ${region} into Region ${one.target}, but ${called(other.by.node)} rolled the same merge back.`,
+      says: phrase(
+        '{store} merged Region {region} into Region {target}, but {otherStore} rolled the same merge back.',
+        {
+          store: called(one.by.node),
+          region,
+          target: one.target,
+          otherStore: called(other.by.node),
+        },
+      ),
       facts: { region, target: one.target, commit: one.commit },
       witnesses: [one.by, other.by],
     };
@@ -70,7 +79,10 @@ export function mergeHandover(): Judge {
           const by = frozen.size === 0 ? undefined : frozen.get(replicaKey(event.region, node));
           if (by === undefined) return null;
           return {
-            text: `${called(node)} took a write as entry ${event.index} of Region ${event.region} after PrepareMerge, so the merge does not carry it.`,
+            says: phrase(
+              '{store} took a write as entry {index} of Region {region} after PrepareMerge, so the merge does not carry it.',
+              { store: called(node), index: event.index, region: event.region },
+            ),
             facts: { node, region: event.region, index: event.index },
             witnesses: [by],
           };
@@ -80,7 +92,15 @@ export function mergeHandover(): Judge {
           const taken = event.path === 'local' ? merged.get(event.region) : undefined;
           if (taken === undefined) return null;
           return {
-            text: `${called(node)} answered a read from its lease on Region ${event.region}, which ${called(taken.by.node)} had already merged into Region ${taken.target}.`,
+            says: phrase(
+              '{store} answered a read from its lease on Region {region}, which {otherStore} had already merged into Region {target}.',
+              {
+                store: called(node),
+                region: event.region,
+                otherStore: called(taken.by.node),
+                target: taken.target,
+              },
+            ),
             facts: { node, region: event.region, target: taken.target },
             witnesses: [taken.by],
           };
@@ -100,11 +120,17 @@ function incomplete(
     left.endKey === right.startKey && to.startKey === left.startKey && to.endKey === right.endKey;
   const isNewer = to.epoch.version > Math.max(from.epoch.version, source.epoch.version);
   if (wasFrozen && isUnion && isNewer) return null;
-  const fault = wasFrozen
-    ? 'but the result is not exactly the two ranges in a newer version'
-    : `before it had applied the source’s log up to entry ${commit}`;
+
   return {
-    text: `${called(id.node)} merged Region ${source.id} into Region ${to.id} ${fault}.`,
+    says: wasFrozen
+      ? phrase(
+          '{store} merged Region {source} into Region {target} but the result is not exactly the two ranges in a newer version.',
+          { store: called(id.node), source: source.id, target: to.id },
+        )
+      : phrase(
+          '{store} merged Region {source} into Region {target} before it had applied the source’s log up to entry {commit}.',
+          { store: called(id.node), source: source.id, target: to.id, commit },
+        ),
     facts: { node: id.node, region: to.id, source: source.id, commit },
     witnesses: [],
   };

@@ -51,10 +51,10 @@ export class OperationHistory {
         const end = { return: n, returnedAt: at };
         const { outcome } = event;
         if (outcome.status === 'ok')
-          this.#entries.push(...entriesOf(open, { ...end, status: 'ok' }, outcome.result));
+          this.#add(entriesOf(open, { status: 'ok', ...end }, outcome.result));
         else {
           const status = outcome.status === 'failed' ? 'fail' : 'unknown';
-          this.#entries.push(...entriesOf(open, { ...end, status }, null));
+          this.#add(entriesOf(open, { status, ...end }, null));
         }
         return;
       }
@@ -74,12 +74,16 @@ export class OperationHistory {
         for (const [key, open] of this.#open) {
           if (open.timed.client !== event.node) continue;
           this.#open.delete(key);
-          this.#entries.push(...entriesOf(open, NO_END, null));
+          this.#add(entriesOf(open, NO_END, null));
         }
         return;
       default:
         for (const loss of noteLosses(this.#order, record)) this.#losses.push(loss);
     }
+  }
+
+  #add(entries: readonly OperationEntry[]): void {
+    for (const entry of entries) this.#entries.push(entry);
   }
 
   #endOutside(key: string, event: OutsideEvent, end: Pick<Timed, 'return' | 'returnedAt'>): void {
@@ -92,16 +96,14 @@ export class OperationHistory {
       const request = operationOf(open.message, result.response) ?? open.request;
       const entries = entriesOf(
         { ...open, request },
-        { ...end, status: 'ok' },
+        { status: 'ok', ...end },
         resultOf(result.response),
       );
-      return void this.#entries.push(...entries);
+      return this.#add(entries);
     }
     const isUnknown =
       'why' in event ? event.why === 'timed-out' : result?.error.type === 'UndeterminedResult';
-    this.#entries.push(
-      ...entriesOf(open, { ...end, status: isUnknown ? 'unknown' : 'fail' }, null),
-    );
+    this.#add(entriesOf(open, { status: isUnknown ? 'unknown' : 'fail', ...end }, null));
   }
 
   /** In the order of their calls; what is still open is unknown so far. What an unsafe recovery lost is left out. */
@@ -126,46 +128,58 @@ function entriesOf(
   end: Pick<Timed, 'return' | 'returnedAt' | 'status'>,
   result: ClientResult | null,
 ): OperationEntry[] {
-  const common = { ...timed, ...end };
+  const { op, client, call, calledAt } = timed;
+  const { returnedAt, status } = end;
+  // In Node 20, an object that begins with a spread gets a shape of its own, which is slow to make and to read.
+  const entry = <const Fields>(fields: Fields): Timed & Fields => ({
+    op,
+    client,
+    call,
+    calledAt,
+    return: end.return,
+    returnedAt,
+    status,
+    ...fields,
+  });
   switch (request.type) {
     case 'put':
-      return [{ ...common, operation: 'put', key: request.key, value: request.value }];
+      return [entry({ operation: 'put', key: request.key, value: request.value })];
     case 'batch-put':
-      return [...new Map(request.pairs)].map(([key, value]) => ({
-        ...common,
-        operation: 'put',
-        key,
-        value,
-      }));
+      return [...new Map(request.pairs)].map(([key, value]) =>
+        entry({
+          operation: 'put',
+          key,
+          value,
+        }),
+      );
     case 'delete':
-      return [{ ...common, operation: 'delete', key: request.key, value: null }];
+      return [entry({ operation: 'delete', key: request.key, value: null })];
     case 'batch-delete':
-      return request.keys.map((key) => ({ ...common, operation: 'delete', key, value: null }));
+      return request.keys.map((key) => entry({ operation: 'delete', key, value: null }));
     case 'delete-range': {
       const { from: key, to, space } = request;
-      return space === 'txn'
-        ? []
-        : [{ ...common, operation: 'delete-range', key, to, value: null }];
+      return space === 'txn' ? [] : [entry({ operation: 'delete-range', key, to, value: null })];
     }
     case 'get': {
       const value = result?.type === 'get' ? result.value : null;
-      return [{ ...common, operation: 'get', key: request.key, value }];
+      return [entry({ operation: 'get', key: request.key, value })];
     }
     case 'batch-get': {
       const found = new Map(result?.type === 'read' ? result.pairs : []);
-      return request.keys.map((key) => ({
-        ...common,
-        operation: 'get',
-        key,
-        value: found.get(key) ?? null,
-      }));
+      return request.keys.map((key) =>
+        entry({
+          operation: 'get',
+          key,
+          value: found.get(key) ?? null,
+        }),
+      );
     }
     case 'cas': {
       const { key, value, previous: expected } = request;
       const answer = result?.type === 'cas' ? result : null;
       const succeeded = answer?.succeeded ?? null;
       const found = answer?.previous ?? null;
-      return [{ ...common, operation: 'cas', key, value, expected, succeeded, found }];
+      return [entry({ operation: 'cas', key, value, expected, succeeded, found })];
     }
     case 'scan': {
       const { from, to, limit, reverse, keyOnly } = request;
@@ -174,7 +188,7 @@ function entriesOf(
       // A backward scan that reached its limit says what a forward scan from its last key would have said.
       const value = reverse === true ? (found?.toReversed() ?? null) : found;
       const key = reverse === true && value?.length === limit ? (value[0]?.[0] ?? from) : from;
-      return [{ ...common, operation: 'scan', key, to, limit, value }];
+      return [entry({ operation: 'scan', key, to, limit, value })];
     }
   }
 }

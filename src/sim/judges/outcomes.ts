@@ -1,7 +1,8 @@
 // What a client reports about a transaction is true. Raw writes are checked by `linearizable.ts`, for which a failed
 // write never takes effect.
 
-import { textOf } from '../../base/bytes.ts';
+import { phrase } from '../../base/phrase.ts';
+import { printable } from '../../base/printable.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { judgeOf, type Judge } from './judge.ts';
 import { txnWords } from './txns.ts';
@@ -18,14 +19,20 @@ export const trueFailure = (): Judge =>
       if (event.type === 'client/txn-ended') {
         if (event.status !== 'failed' || txn.commit === null) return null;
         return {
-          text: `${txnWords(past, startTs)} is reported as failed, but it committed at ${txn.commit.ts}.`,
+          says: phrase('{txn} is reported as failed, but it committed at {ts}.', {
+            txn: txnWords(past, startTs),
+            ts: txn.commit.ts,
+          }),
           facts: { startTs, commitTs: txn.commit.ts },
           witnesses: [txn.commit.by],
         };
       }
       if (event.writeType === 'Rollback' || txn.failed === null) return null;
       return {
-        text: `${txnWords(past, startTs)} commits on ${textOf(event.key)} after it was reported as failed.`,
+        says: phrase('{txn} commits on {key} after it was reported as failed.', {
+          txn: txnWords(past, startTs),
+          key: printable(event.key),
+        }),
         facts: { startTs, commitTs: event.commitTs },
         witnesses: [txn.failed],
       };
@@ -44,7 +51,16 @@ export const trueCommit = (): Judge =>
       if (txn === undefined) return null;
       const { commit, acknowledged } = txn;
       const untrue = (reported: number, commitTs: number | null) => ({
-        text: `${txnWords(past, startTs)} is reported as committed at ${reported}, but ${commitTs === null ? 'it has no version' : `its versions have ${commitTs}`}.`,
+        says:
+          commitTs === null
+            ? phrase('{txn} is reported as committed at {reported}, but it has no version.', {
+                txn: txnWords(past, startTs),
+                reported,
+              })
+            : phrase(
+                '{txn} is reported as committed at {reported}, but its versions have {commitTs}.',
+                { txn: txnWords(past, startTs), reported, commitTs },
+              ),
         facts: { startTs, reported, commitTs },
         witnesses: [(commit ?? acknowledged)?.by],
       });

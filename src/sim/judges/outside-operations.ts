@@ -33,6 +33,9 @@ export function operationOf(
       return request.space === 'txn'
         ? null
         : { type: 'delete-range', from: request.startKey, to: request.endKey };
+    // A checksum does not say what any one key holds.
+    case 'raw-checksum':
+      return null;
     case 'raw-scan': {
       const pairs = response?.type === 'raw-scan' && request.keyOnly !== true ? response.pairs : [];
       return { type: 'batch-get', keys: pairs.map(([key]) => key) };

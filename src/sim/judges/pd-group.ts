@@ -1,5 +1,6 @@
 // Invariants of PD itself: one leader at a time, and timestamps and ids that only grow, whichever member gives them.
 
+import { phrase } from '../../base/phrase.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { PdAnswer } from '../../tikv/pd/message.ts';
 import type { RecordId } from '../record-id.ts';
@@ -23,7 +24,15 @@ export function onePdLeader(): Judge {
       const isAnswer = message.type === 'pd-response' && !('revision' in message.answer);
       if (!isAnswer && message.type !== 'pd-order') return null;
       return {
-        text: `${called(from)} ${isAnswer ? 'answered' : 'gave an order to'} ${called(to)} as PD’s leader, after ${called(leader.node)} had taken over.`,
+        says: isAnswer
+          ? phrase(
+              '{store} answered {receiver} as PD’s leader, after {otherStore} had taken over.',
+              { store: called(from), receiver: called(to), otherStore: called(leader.node) },
+            )
+          : phrase(
+              '{store} gave an order to {receiver} as PD’s leader, after {otherStore} had taken over.',
+              { store: called(from), receiver: called(to), otherStore: called(leader.node) },
+            ),
         facts: { node: from, leader: leader.node, to },
         witnesses: [leader],
       };
@@ -44,7 +53,26 @@ export function pdMonotonic(): Judge {
     if (before === undefined || first > before.value) return null;
     const nodes: NodeId[] = [before.by.node, last.by.node];
     return {
-      text: `${called(last.by.node)} gave out the ${what} ${first}, although ${called(before.by.node)} had already given out ${before.value}.`,
+      says:
+        what === 'id'
+          ? phrase(
+              '{store} gave out the id {first}, although {otherStore} had already given out {value}.',
+              {
+                store: called(last.by.node),
+                first,
+                otherStore: called(before.by.node),
+                value: before.value,
+              },
+            )
+          : phrase(
+              '{store} gave out the timestamp {first}, although {otherStore} had already given out {value}.',
+              {
+                store: called(last.by.node),
+                first,
+                otherStore: called(before.by.node),
+                value: before.value,
+              },
+            ),
       facts: { what, before: before.value, now: first, nodes },
       witnesses: [before.by],
     };

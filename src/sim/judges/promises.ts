@@ -1,11 +1,12 @@
 // Invariants R11 and durable-ack: a node has something on disk before it promises it to others.
 
+import { phrase, type Phrase } from '../../base/phrase.ts';
 import { NONE, pushed } from '../../base/lists.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
 import { isRawWrite, type KvResponse, type RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
-import { notOnDisks, notOnSurvivors, onlySomeHave } from './commits.ts';
+import { notOnDisks, notOnSurvivors } from './commits.ts';
 import { toldTerm, toldVote, type RaftPast, type RegionPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
@@ -41,14 +42,28 @@ function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Findin
   const facts = { node, region, message: message.msgType, onDisk: kept.term };
   if (term !== null && term > kept.term)
     return {
-      text: `${called(node)} sent ${message.msgType} in term ${term}, but its disk has term ${kept.term}.`,
+      says: phrase('{store} sent {msgType} in term {term}, but its disk has term {keptTerm}.', {
+        store: called(node),
+        msgType: message.msgType,
+        term,
+        keptTerm: kept.term,
+      }),
       facts: { ...facts, term },
       witnesses: [],
     };
   if (vote === null || message.term !== kept.term || vote === kept.vote) return null;
-  const holds = kept.vote === 0 ? 'no vote' : `a vote for peer ${kept.vote}`;
+
   return {
-    text: `${called(node)} told peer ${vote} that it voted for it in term ${message.term}, but its disk has ${holds}.`,
+    says:
+      kept.vote === 0
+        ? phrase(
+            '{store} told peer {vote} that it voted for it in term {term}, but its disk has no vote.',
+            { store: called(node), vote, term: message.term },
+          )
+        : phrase(
+            '{store} told peer {vote} that it voted for it in term {term}, but its disk has a vote for peer {keptVote}.',
+            { store: called(node), vote, term: message.term, keptVote: kept.vote },
+          ),
     facts: { ...facts, term: message.term, vote, voteOnDisk: kept.vote },
     witnesses: [],
   };
@@ -63,7 +78,11 @@ function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): F
   const facts = { node: peer.node, region: region.id, index, term, onDisk: peer.disk.last };
   if (held === undefined)
     return {
-      text: `${called(peer.node)} acknowledged entry ${index}, but its disk ends at entry ${peer.disk.last}.`,
+      says: phrase('{store} acknowledged entry {index}, but its disk ends at entry {last}.', {
+        store: called(peer.node),
+        index,
+        last: peer.disk.last,
+      }),
       facts,
       witnesses: [peer.log.at(index)?.by],
     };
@@ -73,7 +92,10 @@ function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): F
   const meant = leader.log.at(index);
   if (meant === undefined || sameEntry(held, meant)) return null;
   return {
-    text: `${called(peer.node)} acknowledged entry ${index} of term ${meant.term}, but its disk has one of term ${held.term}.`,
+    says: phrase(
+      '{store} acknowledged entry {index} of term {term}, but its disk has one of term {heldTerm}.',
+      { store: called(peer.node), index, term: meant.term, heldTerm: held.term },
+    ),
     facts: { ...facts, entryTerm: meant.term, entryTermOnDisk: held.term },
     witnesses: [held.by, meant.by],
   };
@@ -95,7 +117,10 @@ function lost(
   const found = log[index - firstIndex];
   if (index < firstIndex || (found !== undefined && sameEntry(found, had))) return null;
   return {
-    text: `${called(node)} lost entry ${index} in the restart. It was on disk and committed.`,
+    says: phrase('{store} lost entry {index} in the restart. It was on disk and committed.', {
+      store: called(node),
+      index,
+    }),
     facts: { node, region: region.id, index, term: had.term, found: found?.term ?? null },
     witnesses: [had.by, known.by],
   };
@@ -147,7 +172,10 @@ export function durableAck(): Judge {
       // Transactions may find that there is nothing to write.
       if (message.type === 'txn-response' || !saysWritten(message)) return null;
       return {
-        text: `${called(id.node)} told ${called(to)} that its write is done, but never proposed it.`,
+        says: phrase('{store} told {receiver} that its write is done, but never proposed it.', {
+          store: called(id.node),
+          receiver: called(to),
+        }),
         facts: { node: id.node, client: to, call: message.id },
         witnesses: [],
       };
@@ -174,7 +202,10 @@ function ackedEarly(
   const committed = region.committed.at(index);
   if (committed?.entry.term !== term)
     return {
-      text: `${called(node)} told ${called(client)} that its write is done, but entry ${index} of term ${term} is not committed.`,
+      says: phrase(
+        '{store} told {client} that its write is done, but entry {index} of term {term} is not committed.',
+        { store: called(node), client: called(client), index, term },
+      ),
       facts,
       witnesses: [by, committed?.by],
     };
@@ -184,9 +215,26 @@ function ackedEarly(
     committed.entry,
   );
   if (short === null) return null;
+  const shortfall = onlySomeHaveEntry(index, short.holders.length, short.voters.length);
   return {
-    text: `${called(node)} told ${called(client)} that its write is done. ${onlySomeHave(short.holders, short.voters)} its entry ${index} on disk.`,
+    says: phrase('{store} told {client} that its write is done. {shortfall}', {
+      store: called(node),
+      client: called(client),
+      shortfall,
+    }),
     facts: { ...facts, ...short },
     witnesses: [by, committed.by],
   };
+}
+
+function onlySomeHaveEntry(index: number, holders: number, voters: number): Phrase {
+  if (holders === 0)
+    return phrase('None of {voters} voters has its entry {index} on disk.', { voters, index });
+  return holders === 1
+    ? phrase('Only 1 of {voters} voters has its entry {index} on disk.', { voters, index })
+    : phrase('Only {holders} of {voters} voters have its entry {index} on disk.', {
+        holders,
+        voters,
+        index,
+      });
 }

@@ -7,7 +7,7 @@ import { isReplication, type StateRole } from '../../tikv/raft/message.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
-import { forgetVersions } from './excuses.ts';
+import { forgetDestroyed, forgetVersions } from './excuses.ts';
 import {
   newAppliedOrder,
   noteApplied,
@@ -333,6 +333,8 @@ export class RaftPast {
       }
       case 'raftstore/peer-destroyed':
         return this.#leave(event.region, id.node);
+      case 'raftstore/range-destroyed':
+        return forgetDestroyed(this.txns, event);
       case 'mvcc/lock-written':
       case 'mvcc/lock-removed':
       case 'mvcc/range-deleted':

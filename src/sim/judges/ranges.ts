@@ -1,7 +1,9 @@
 // Invariants S1, S2, S3, S5 and key-in-region: the Regions partition the key space.
 
+import { phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { newList } from '../../base/lists.ts';
+import { printable } from '../../base/printable.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
@@ -10,8 +12,12 @@ import { Atlas, MERGE_EVENTS, RANGE_EVENTS } from './atlas.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
-const rangeOf = ({ startKey, endKey }: Region): string =>
-  `${JSON.stringify(startKey)} to ${JSON.stringify(endKey)}`;
+type Bounds = Pick<Region, 'startKey' | 'endKey'>;
+
+type Seen = Bounds & { readonly by: RecordId };
+
+const rangeOf = ({ startKey, endKey }: Bounds): Phrase =>
+  phrase('"{start}" to "{end}"', { start: printable(startKey), end: printable(endKey) });
 
 export function noOverlap(): Judge {
   const atlas = new Atlas();
@@ -27,7 +33,16 @@ export function noOverlap(): Judge {
       for (const [id, { region: other, by }] of atlas.on(node))
         if (id !== region.id && regionsOverlap(other, region))
           return {
-            text: `${called(node)} has Region ${region.id} from ${rangeOf(region)} and Region ${id} from ${rangeOf(other)}, which overlap.`,
+            says: phrase(
+              '{store} has Region {region} from {range} and Region {otherRegion} from {otherRange}, which overlap.',
+              {
+                store: called(node),
+                region: region.id,
+                range: rangeOf(region),
+                otherRegion: id,
+                otherRange: rangeOf(other),
+              },
+            ),
             facts: { node, regions: [region.id, id] },
             witnesses: [by],
           };
@@ -69,7 +84,18 @@ export function leadersDisjoint(): Judge {
           regionsOverlap(other.region, region)
         )
           return {
-            text: `${called(id.node)} is the leader of Region ${region.id} from ${rangeOf(region)}, and ${called(other.node)} of Region ${other.region.id} from ${rangeOf(other.region)}. They overlap in version ${region.epoch.version}.`,
+            says: phrase(
+              '{store} is the leader of Region {region} from {range}, and {otherStore} of Region {otherRegion} from {otherRange}. They overlap in version {version}.',
+              {
+                store: called(id.node),
+                region: region.id,
+                range: rangeOf(region),
+                otherStore: called(other.node),
+                otherRegion: other.region.id,
+                otherRange: rangeOf(other.region),
+                version: region.epoch.version,
+              },
+            ),
             facts: { regions: [region.id, other.region.id], version: region.epoch.version },
             witnesses: [other.by],
           };
@@ -84,22 +110,32 @@ const VERSIONS_MAX = 64;
 type Shape = { readonly range: string; readonly by: RecordId };
 
 export function epochRange(): Judge {
-  const known = new Map<RegionId, Map<number, Shape>>();
+  const known = new Map<RegionId, Map<number, Seen>>();
   const check = (region: Region, by: RecordId): Finding | null => {
-    const versions = known.get(region.id) ?? new Map<number, Shape>();
+    const versions = known.get(region.id) ?? new Map<number, Seen>();
     known.set(region.id, versions);
     const { version } = region.epoch;
     const first = versions.get(version);
-    const range = rangeOf(region);
+    const { startKey, endKey } = region;
     if (first === undefined) {
-      versions.set(version, { range, by });
+      versions.set(version, { startKey, endKey, by });
       const [oldest] = versions.keys();
       if (versions.size > VERSIONS_MAX && oldest !== undefined) versions.delete(oldest);
       return null;
     }
-    if (first.range === range) return null;
+    if (first.startKey === startKey && first.endKey === endKey) return null;
     return {
-      text: `Region ${region.id} of version ${version} reaches from ${range} on ${called(by.node)}, and from ${first.range} on ${called(first.by.node)}.`,
+      says: phrase(
+        'Region {region} of version {version} reaches from {range} on {store}, and from {otherRange} on {otherStore}.',
+        {
+          region: region.id,
+          version,
+          range: rangeOf(region),
+          store: called(by.node),
+          otherRange: rangeOf(first),
+          otherStore: called(first.by.node),
+        },
+      ),
       facts: { region: region.id, version },
       witnesses: [first.by],
     };
@@ -146,14 +182,22 @@ export function splitConservation(): Judge {
       const { from, regions, region, index } = event;
       const facts = { region, index, regions: regions.map((part) => part.id) };
       const problem = partsProblem(from, regions);
-      if (problem !== null) return { text: `${called(id.node)}: ${problem}`, facts, witnesses: [] };
-      const range = regions.map((part) => `${part.id} ${rangeOf(part)}`).join('; ');
+      if (problem !== null)
+        return {
+          says: phrase('{store}: {problem}', { store: called(id.node), problem }),
+          facts,
+          witnesses: [],
+        };
+      const range = JSON.stringify(regions.map((part) => [part.id, part.startKey, part.endKey]));
       const place = `${region} ${index}`;
       const first = made.get(place);
       made.set(place, first ?? { range, by: id });
       if (first === undefined || first.range === range) return null;
       return {
-        text: `${called(id.node)} and ${called(first.by.node)} split Region ${region} into different parts with entry ${index}.`,
+        says: phrase(
+          '{store} and {otherStore} split Region {region} into different parts with entry {index}.',
+          { store: called(id.node), otherStore: called(first.by.node), region, index },
+        ),
         facts,
         witnesses: [first.by],
       };
@@ -161,17 +205,25 @@ export function splitConservation(): Judge {
   });
 }
 
-function partsProblem(from: Region, parts: readonly Region[]): string | null {
+function partsProblem(from: Region, parts: readonly Region[]): Phrase | null {
   const version = from.epoch.version + parts.length - 1;
   let at: Bytes = from.startKey;
   for (const [i, part] of parts.entries()) {
-    if (part.startKey !== at) return `part ${part.id} does not start where the previous part ends.`;
+    if (part.startKey !== at)
+      return phrase('part {part} does not start where the previous part ends.', { part: part.id });
     if (part.epoch.version !== version || part.epoch.confVer !== from.epoch.confVer)
-      return `part ${part.id} has version ${part.epoch.version}, not ${version}.`;
-    if (i < parts.length - 1 && part.endKey <= part.startKey) return `part ${part.id} is empty.`;
+      return phrase('part {part} has version {version}, not {otherVersion}.', {
+        part: part.id,
+        version: part.epoch.version,
+        otherVersion: version,
+      });
+    if (i < parts.length - 1 && part.endKey <= part.startKey)
+      return phrase('part {part} is empty.', { part: part.id });
     at = part.endKey;
   }
-  return at === from.endKey ? null : 'the last part does not end where the old Region ended.';
+  return at === from.endKey
+    ? null
+    : phrase('the last part does not end where the old Region ended.');
 }
 
 /** Entries of a replica that are in the log and not applied; older ones are forgotten first. */
@@ -218,7 +270,15 @@ export function keyInRegion(): Judge {
         return null;
       if (regionHolds(region, encodeRawKey(entry.key))) return null;
       return {
-        text: `${called(id.node)} applied a write of "${entry.key}" in Region ${region.id}, which has only the keys from ${rangeOf(region)}.`,
+        says: phrase(
+          '{store} applied a write of "{key}" in Region {region}, which has only the keys from {range}.',
+          {
+            store: called(id.node),
+            key: printable(entry.key),
+            region: region.id,
+            range: rangeOf(region),
+          },
+        ),
         facts: { node: id.node, region: region.id, index: event.index, key: entry.key },
         witnesses: [entry.by],
       };

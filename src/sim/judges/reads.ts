@@ -1,5 +1,6 @@
 // Invariant R15: what a read may miss.
 
+import { phrase } from '../../base/phrase.ts';
 import { outsideCall } from '../../tikv/client/outside.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
@@ -107,7 +108,10 @@ export function readIndex(): Judge {
           const applied = past.peer(region, node)?.applied ?? index;
           if (applied < index)
             return {
-              text: `${called(node)} answered a read as of entry ${index}, but has applied only up to entry ${applied}.`,
+              says: phrase(
+                '{store} answered a read as of entry {index}, but has applied only up to entry {applied}.',
+                { store: called(node), index, applied },
+              ),
               facts: { node, region, index, applied },
               witnesses: [asked?.by],
             };
@@ -125,7 +129,7 @@ function checkWire(
   { to, message }: { readonly to: string; readonly message: Message },
 ): Finding | null {
   if (message.type === 'kv-request') noteCall(registers, record, message);
-  return message.type === 'kv-response' ? checkAnswer(registers, record, { ...message, to }) : null;
+  return message.type === 'kv-response' ? checkAnswer(registers, record, { to, ...message }) : null;
 }
 
 type Call = Extract<Message, { type: 'kv-request' | 'txn-request' }>;
@@ -167,7 +171,10 @@ function behind(
 ): Finding | null {
   if (asked === undefined || index >= asked.committed) return null;
   return {
-    text: `${called(node)} answered a read as of entry ${index}, but entry ${asked.committed} was already committed when the read began.`,
+    says: phrase(
+      '{store} answered a read as of entry {index}, but entry {committed} was already committed when the read began.',
+      { store: called(node), index, committed: asked.committed },
+    ),
     facts: { node, region, index, committed: asked.committed, askedAt: asked.at },
     witnesses: [asked.by, asked.committedBy],
   };

@@ -2,6 +2,7 @@
 // it leaves.
 
 import { isInRange, type Bytes } from '../../base/bytes.ts';
+import type { Steps } from '../../base/steps.ts';
 import type { OperationEntry } from './operation-history.ts';
 
 /** Null: the key does not exist. */
@@ -24,22 +25,28 @@ export interface RegisterOp {
   readonly step: Step;
 }
 
-/** The operations of each key that the operation history names, keys in order. */
-export function registerOps(
+/** Each key that the operation history names, with the operations on that key alone. */
+export function* entriesByKey(
   operationHistory: readonly OperationEntry[],
-): (readonly [Bytes, readonly RegisterOp[]])[] {
-  const keys = new Set<Bytes>();
+): Steps<Map<Bytes, OperationEntry[]>> {
+  const byKey = new Map<Bytes, OperationEntry[]>();
+  const entriesOf = (key: Bytes): OperationEntry[] => {
+    const entries = byKey.get(key) ?? [];
+    byKey.set(key, entries);
+    return entries;
+  };
   for (const entry of operationHistory) {
-    if (entry.operation !== 'scan') keys.add(entry.key);
-    else for (const [key] of entry.value ?? []) keys.add(key);
+    if (entry.operation === 'scan') for (const [key] of entry.value ?? []) entriesOf(key);
+    else if (entry.operation !== 'delete-range') entriesOf(entry.key).push(entry);
+    yield 1;
   }
-  const ordered = [...keys].toSorted();
-  return ordered.map((key) => [key, opsOf(key, operationHistory)] as const);
+  return byKey;
 }
 
-function opsOf(key: Bytes, operationHistory: readonly OperationEntry[]): RegisterOp[] {
+/** What these operations do to one key, in the order of their calls. */
+export function registerOps(key: Bytes, entries: readonly OperationEntry[]): RegisterOp[] {
   const ops: RegisterOp[] = [];
-  for (const entry of operationHistory) {
+  for (const entry of entries) {
     const step = stepOf(key, entry);
     if (step === null) continue;
     const end = entry.status === 'ok' ? entry.return : null;
@@ -70,14 +77,22 @@ function stepOf(key: Bytes, entry: OperationEntry): Step | null {
       return entry.succeeded === true ? { needs: expected, sets: value } : { needs: found };
     }
     case 'scan':
-      return known && scanCovers(entry, key)
-        ? { needs: entry.value?.find(([each]) => each === key)?.[1] ?? null }
-        : null;
+      return known && scanCovers(entry, key) ? { needs: scannedValue(entry, key) } : null;
   }
 }
 
+type Scan = Extract<OperationEntry, { operation: 'scan' }>;
+
+const scanned = new WeakMap<Scan, ReadonlyMap<Bytes, Bytes>>();
+
+/** What a scan returned for the key. The answer under test may be out of order, so a binary search would not do. */
+export function scannedValue(scan: Scan, key: Bytes): Value {
+  if (!scanned.has(scan)) scanned.set(scan, new Map(scan.value?.toReversed()));
+  return scanned.get(scan)?.get(key) ?? null;
+}
+
 /** Has the scan said what the key holds? Where its limit is reached, it says nothing of what comes after. */
-function scanCovers(scan: Extract<OperationEntry, { operation: 'scan' }>, key: Bytes): boolean {
+function scanCovers(scan: Scan, key: Bytes): boolean {
   if (!isInRange(key, { from: scan.key, to: scan.to })) return false;
   const pairs = scan.value ?? [];
   const last = pairs.at(-1);

@@ -2,6 +2,7 @@
 // a power loss, PD starts from its disk and knows no terms. A group's new leader says what it starts from.
 // (PD: pkg/core/region.go check, setRegionLocked)
 
+import { phrase, type Phrase } from '../../base/phrase.ts';
 import { PD_NODE, type RegionId } from '../../tikv/ids.ts';
 import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
@@ -123,7 +124,10 @@ function newerThan(tree: Tree, { region, term }: Known): Known | undefined {
 
 function wentBack(before: Known, now: Known): Finding {
   return {
-    text: `PD replaced ${words(before)} with ${words(now)}, which is older.`,
+    says: phrase('PD replaced {before} with {after}, which is older.', {
+      before: words(before),
+      after: words(now),
+    }),
     facts: { regions: [before.region.id, now.region.id], before: marks(before), now: marks(now) },
     witnesses: [before.by],
   };
@@ -131,5 +135,10 @@ function wentBack(before: Known, now: Known): Finding {
 
 const marks = ({ region: { epoch }, term }: Known) => [epoch.version, epoch.confVer, term];
 
-const words = ({ region: { id, epoch }, term }: Known): string =>
-  `Region ${id} in version ${epoch.version} with conf_ver ${epoch.confVer} and term ${term}`;
+const words = ({ region: { id, epoch }, term }: Known): Phrase =>
+  phrase('Region {region} in version {version} with conf_ver {confVer} and term {term}', {
+    region: id,
+    version: epoch.version,
+    confVer: epoch.confVer,
+    term,
+  });

@@ -2,7 +2,9 @@
 // returned, and each transaction's outcome. Garbage collection does not erase this memory, so a second outcome is
 // always noticed. It is plain data, so a structured clone can copy it.
 
-import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { phrase, type Phrase } from '../../base/phrase.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { deleteKeyRange, setKey } from '../../base/key-ranges.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { JournalRecord, LoomEvent } from '../record.ts';
@@ -60,7 +62,7 @@ export interface KeyPast {
 export interface TxnPast {
   readonly startTs: Ts;
   /** `c1’s transaction t5`, if a client has named it. */
-  name: string | null;
+  name: Phrase | null;
   primary: Bytes | null;
   /** As the primary's lock lists them, for an async commit. */
   secondaries: readonly Bytes[] | null;
@@ -90,7 +92,7 @@ export interface TxnsPast {
   readonly txns: Map<Ts, TxnPast>;
   /** Versions that no read at or after it needs may be gone. */
   safePoint: Ts;
-  /** Transactions of which an unsafe recovery has lost a lock or a record. */
+  /** Transactions that have lost a lock or a record to an unsafe recovery or to UnsafeDestroyRange. */
   readonly torn: Set<Ts>;
   /**
    * In a history that goes on from older disks, the first timestamp that PD has issued, and infinity until then. The
@@ -125,7 +127,7 @@ export function keyPast(past: TxnsPast, key: Bytes): KeyPast {
   let known = past.keys.get(key);
   if (known === undefined) {
     known = { lock: null, writes: [], reads: [] };
-    past.keys.set(key, known);
+    setKey(past.keys, key, known);
   }
   return known;
 }
@@ -169,8 +171,7 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
     case 'mvcc/write-written':
       return writeWritten(past, event, by, n);
     case 'mvcc/range-deleted':
-      for (const key of past.keys.keys()) if (isInRange(key, event)) past.keys.delete(key);
-      return;
+      return deleteKeyRange(past.keys, event.from, event.to || null);
     case 'mvcc/key-read':
       return keyRead(past, event, by, n);
     case 'txn/rolled-back': {
@@ -187,7 +188,8 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
       past.safePoint = event.gcSafePoint;
       return;
     case 'world/started':
-      if (event.cluster.begins !== undefined) past.firstIssued = Infinity;
+      if (event.cluster.begins !== undefined)
+        past.firstIssued = event.cluster.program?.firstReserved ?? Infinity;
       return;
     case 'pd/tso-given':
       past.firstIssued = Math.min(past.firstIssued, event.timestamp - event.count + 1);
@@ -197,7 +199,10 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
       if (event.message.type === 'txn-request') noteMadeUp(past, event.message.request);
       return;
     case 'client/txn-begun':
-      txnPast(past, event.startTs).name = `${by.node}’s transaction ${event.name}`;
+      txnPast(past, event.startTs).name = phrase('{client}’s transaction {name}', {
+        client: by.node,
+        name: event.name,
+      });
       return;
     case 'client/txn-ended': {
       const { startTs, commitTs: ts } = event;

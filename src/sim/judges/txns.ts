@@ -1,6 +1,8 @@
 // Invariants M3 to M6 and M12: a transaction has one outcome, on all its keys.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import { phrase, type Phrase } from '../../base/phrase.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
@@ -51,7 +53,7 @@ export const judgeOfWrites = (
   });
 
 /** `c1’s transaction t5`, or `T` and the start_ts if no client has named the transaction. */
-export const txnWords = (past: RaftPast, startTs: Ts): string =>
+export const txnWords = (past: RaftPast, startTs: Ts): Phrase | string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 
 /** The transaction that a record rolls back: its own, or the one whose rollback is folded into a commit. */
@@ -72,7 +74,10 @@ export const oneOutcome = (): Judge =>
           : on?.writes.find((one) => one.startTs === rolledBack && one.type !== 'Rollback');
       if (other !== undefined && other !== null && rolledBack !== null)
         return {
-          text: `${txnWords(past, rolledBack)} is rolled back on ${textOf(key)}, where it has committed.`,
+          says: phrase('{txn} is rolled back on {key}, where it has committed.', {
+            txn: txnWords(past, rolledBack),
+            key: printable(key),
+          }),
           facts: { key, startTs: rolledBack, commitTs: other.ts },
           witnesses: [other.by],
         };
@@ -82,7 +87,10 @@ export const oneOutcome = (): Judge =>
       );
       if (rollback === undefined) return null;
       return {
-        text: `${txnWords(past, startTs)} commits on ${textOf(key)}, where it was rolled back.`,
+        says: phrase('{txn} commits on {key}, where it was rolled back.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+        }),
         facts: { key, startTs, commitTs: write.ts },
         witnesses: [rollback.by],
       };
@@ -118,7 +126,11 @@ export function primaryDecides(): Judge {
       const { primary } = txn;
       memory.early = {
         startTs,
-        text: `${txnWords(past, startTs)} commits on ${textOf(key)} before it has committed on its primary ${textOf(primary)}.`,
+        says: phrase('{txn} commits on {key} before it has committed on its primary {primary}.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+          primary: printable(primary),
+        }),
         facts: { key, startTs, commitTs: event.commitTs, primary },
         witnesses: [id, lock.by],
       };
@@ -141,7 +153,10 @@ export const allOrNothing = (): Judge =>
       const isHere = on?.writes.some((one) => one.startTs === rolledBack) ?? false;
       if (rolledBack !== null && commit !== undefined && commit !== null && !isHere)
         return {
-          text: `${txnWords(past, rolledBack)} is rolled back on ${textOf(key)}, and has committed.`,
+          says: phrase('{txn} is rolled back on {key}, and has committed.', {
+            txn: txnWords(past, rolledBack),
+            key: printable(key),
+          }),
           facts: { key, startTs: rolledBack, commitTs: commit.ts },
           witnesses: [commit.by],
         };
@@ -149,7 +164,11 @@ export const allOrNothing = (): Judge =>
       if (write.type === 'Rollback' || rollback === undefined || rollback === null) return null;
       if (rollback.key === key) return null;
       return {
-        text: `${txnWords(past, startTs)} commits on ${textOf(key)}, and was rolled back on ${textOf(rollback.key)}.`,
+        says: phrase('{txn} commits on {key}, and was rolled back on {otherKey}.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+          otherKey: printable(rollback.key),
+        }),
         facts: { key, startTs, commitTs: write.ts, rolledBack: rollback.key },
         witnesses: [rollback.by],
       };
@@ -165,7 +184,12 @@ export const oneCommitTs = (): Judge =>
       const other = [txn?.commit, txn?.acknowledged].find((one) => one && one.ts !== ts);
       if (other === undefined || other === null) return null;
       return {
-        text: `${txnWords(past, startTs)} commits on ${textOf(key)} at ${ts}, and elsewhere at ${other.ts}.`,
+        says: phrase('{txn} commits on {key} at {ts}, and elsewhere at {otherTs}.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+          ts,
+          otherTs: other.ts,
+        }),
         facts: { key, startTs, commitTs: ts, other: other.ts },
         witnesses: [other.by],
       };
@@ -183,14 +207,23 @@ export const asyncCommit = (): Judge =>
       if (primary === null || secondaries === null) return null;
       const keys = [primary, ...secondaries];
       const missing = keys.find((each) => !prewritten.has(each));
-      const least = Math.max(...keys.map((each) => prewritten.get(each) ?? 0));
+      const least = keys.reduce((most, each) => Math.max(most, prewritten.get(each) ?? 0), 0);
       if (missing === undefined && ts === least) return null;
       const who = txnWords(past, startTs);
       return {
-        text:
+        says:
           missing === undefined
-            ? `${who} commits on ${textOf(key)} at ${ts}. The locks on its keys say ${least}.`
-            : `${who} commits on ${textOf(key)}, and has never locked ${textOf(missing)}.`,
+            ? phrase('{txn} commits on {key} at {ts}. The locks on its keys say {least}.', {
+                txn: who,
+                key: printable(key),
+                ts,
+                least,
+              })
+            : phrase('{txn} commits on {key}, and has never locked {missing}.', {
+                txn: who,
+                key: printable(key),
+                missing: printable(missing),
+              }),
         facts: { key, startTs, commitTs: ts, least, missing: missing ?? null },
         witnesses: [on.lock.by],
       };

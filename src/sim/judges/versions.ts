@@ -1,6 +1,7 @@
 // Invariants M7 to M10, M15: versions stay as they are, and reads see the right ones.
 
-import { textOf } from '../../base/bytes.ts';
+import { phrase } from '../../base/phrase.ts';
+import { printable } from '../../base/printable.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
@@ -18,7 +19,12 @@ export const versionStays = (): Judge =>
       if (stood === undefined || stood.startTs === startTs) return null;
       if (stood.type === 'Rollback' && (!stood.isProtected || hasRollback)) return null;
       return {
-        text: `${txnWords(past, startTs)} overwrites the version of ${textOf(key)} at ${ts}, which ${txnWords(past, stood.startTs)} wrote.`,
+        says: phrase('{txn} overwrites the version of {key} at {ts}, which {otherTxn} wrote.', {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+          ts,
+          otherTxn: txnWords(past, stood.startTs),
+        }),
         facts: {
           key,
           commitTs: ts,
@@ -42,11 +48,21 @@ export const noLostUpdate = (): Judge =>
       if (newest === undefined || newest.startTs === startTs) return null;
       if (Math.max(startTs, txn?.forUpdateTs ?? 0) >= newest.ts && ts > startTs) return null;
       const missingLock = txn?.unlocked.has(key) === true;
-      const why = missingLock
-        ? ` It is pessimistic and never locked ${textOf(key)}, so no store checked that key for a conflict.`
-        : '';
+      const overwrites = phrase(
+        '{txn} overwrites {key}, but has not seen what {otherTxn} wrote there.',
+        {
+          txn: txnWords(past, startTs),
+          key: printable(key),
+          otherTxn: txnWords(past, newest.startTs),
+        },
+      );
       return {
-        text: `${txnWords(past, startTs)} overwrites ${textOf(key)}, but has not seen what ${txnWords(past, newest.startTs)} wrote there.${why}`,
+        says: missingLock
+          ? phrase(
+              '{overwrites} It is pessimistic and never locked {key}, so no store checked that key for a conflict.',
+              { overwrites, key: printable(key) },
+            )
+          : overwrites,
         facts: {
           key,
           startTs,
@@ -90,11 +106,23 @@ export const snapshotRead = (): Judge =>
       if (visible === null) return null;
       const startTs = event.startTs === null ? null : tsOf(event.startTs);
       if (startTs === (visible.type === 'Put' ? visible.startTs : null)) return null;
-      const instead = found
-        ? `returns what ${txnWords(past, startTs ?? 0)} wrote`
-        : 'finds no version';
+
       return {
-        text: `A read of ${textOf(key)} at ${readTs} ${instead}, and misses what ${txnWords(past, visible.startTs)} committed at ${visible.ts}.`,
+        says: found
+          ? phrase(
+              'A read of {key} at {readTs} returns what {txn} wrote, and misses what {otherTxn} committed at {ts}.',
+              {
+                key: printable(key),
+                readTs,
+                txn: txnWords(past, startTs ?? 0),
+                otherTxn: txnWords(past, visible.startTs),
+                ts: visible.ts,
+              },
+            )
+          : phrase(
+              'A read of {key} at {readTs} finds no version, and misses what {txn} committed at {ts}.',
+              { key: printable(key), readTs, txn: txnWords(past, visible.startTs), ts: visible.ts },
+            ),
         facts: { key, readTs, returned: startTs, visible: visible.startTs, commitTs: visible.ts },
         witnesses: [visible.by],
       };
@@ -115,7 +143,10 @@ export const commitAfterReads = (): Judge =>
       const read = on.reads.find((one) => one.readTs >= ts && isWrong(one.startTs));
       if (read === undefined) return null;
       return {
-        text: `${txnWords(past, startTs)} commits ${textOf(key)} at ${ts}. A read at ${read.readTs} has already returned another version.`,
+        says: phrase(
+          '{txn} commits {key} at {ts}. A read at {readTs} has already returned another version.',
+          { txn: txnWords(past, startTs), key: printable(key), ts, readTs: read.readTs },
+        ),
         facts: { key, startTs, commitTs: ts, readTs: read.readTs, returned: read.startTs },
         witnesses: [read.by],
       };
@@ -192,9 +223,18 @@ export function seesAcknowledged(): Judge {
       const startTs = startIn(event);
       begins.delete(begin);
       if (before === undefined || startTs === null || before.ts <= startTs) return null;
-      const name = 'name' in event ? `transaction ${event.name}` : 'next transaction';
+
       return {
-        text: `${id.node}’s ${name} begins at ${startTs}, before the commit at ${before.ts} that was already acknowledged.`,
+        says:
+          'name' in event
+            ? phrase(
+                '{client}’s transaction {name} begins at {startTs}, before the commit at {ts} that was already acknowledged.',
+                { client: id.node, name: event.name, startTs, ts: before.ts },
+              )
+            : phrase(
+                '{client}’s next transaction begins at {startTs}, before the commit at {ts} that was already acknowledged.',
+                { client: id.node, startTs, ts: before.ts },
+              ),
         facts: { client: id.node, startTs, acknowledged: before.ts },
         witnesses: [before.by],
       };

@@ -1,6 +1,7 @@
 // The judges over requests from outside programs: silent under faults, and firing when a rule is switched off.
 
 import { expect, test } from 'vitest';
+import { englishOf } from '../../base/phrase.ts';
 import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RawRequest, RawResponse } from '../../tikv/raftstore/message.ts';
@@ -64,7 +65,24 @@ test('a read may return a concurrent write, but never an older value after that'
   const early = call(get('a'));
   expect(call(get('a'))({ value: '2' })).toBeNull();
   expect(early({ value: '1' })).toBeNull();
-  expect(call(get('a'))({ value: '1' })?.text).toMatch(/S1 told c2 that a was 1/);
+  const stale = call(get('a'))({ value: '1' });
+  expect(stale && englishOf(stale.says)).toMatch(/S1 told c2 that a was 1/);
+});
+
+test('a key that a range delete has emptied is still checked after further ones', () => {
+  const { call } = wire();
+  const clear = () => call({ type: 'raw-delete-range', startKey: '', endKey: '' });
+  for (const key of ['a', 'b', 'c']) call(put(key, '1'))();
+  clear()();
+  const endSecond = clear();
+  call(put('b', '2'))();
+  endSecond();
+  call(put('c', '2'))();
+  expect(call(get('a'))({ value: '1' })).not.toBeNull();
+  expect(call(get('b'))({ value: null })).toBeNull();
+  expect(call(get('c'))({ value: null })).not.toBeNull();
+  clear()();
+  expect(call(get('c'))({ value: '2' })).not.toBeNull();
 });
 
 test('only one compare-and-swap can replace a value', () => {
@@ -82,12 +100,13 @@ test('memory is bounded, and a forgotten write raises no alarm', () => {
   call(put('lost', 'late'));
   for (let i = 0; i < REGISTERS_MAX + 10; i++) call(put(`k${i}`, 'v'))();
   for (let i = 0; i < 1000; i++) call(put('k5000', `${i}`))();
-  expect(registers.keys.size).toBe(REGISTERS_MAX);
+  expect(registers.keys.size).toBeLessThanOrEqual(REGISTERS_MAX);
   expect(registers.keys.get('k5000')?.writes.length).toBeLessThan(40);
   call(put('lost', 'new'))();
   expect(call(get('lost'))({ value: 'late' })).toBeNull();
 });
 
+// `LOOM_SEEDS=100` tries many.
 test.each(Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) => i + 1))(
   'raw requests beside Loom’s own client raise no alarm under faults, seed %i',
   async (seed) => {

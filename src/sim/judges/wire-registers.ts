@@ -2,7 +2,9 @@
 // search of linearizable.ts is not possible. Each answer must come from a write that was not certainly overwritten
 // before the read began. Where memory runs out, answers go unchecked; they are never suspected.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import { phrase } from '../../base/phrase.ts';
+import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import type {
   KvRequest,
   KvResponse,
@@ -35,6 +37,8 @@ interface Register {
   /** Reads that began before this are not checked. */
   since: number;
   writes: Write[];
+  /** A range delete has certainly emptied it, so further ones pass it by until it is used again. */
+  isCleared: boolean;
 }
 
 interface Call {
@@ -54,7 +58,9 @@ export const newRegisters = () => ({
 });
 export type Registers = ReturnType<typeof newRegisters>;
 
-export const REGISTERS_MAX = 10_000;
+/** Registers are forgotten many at a time, because finding a Map’s first key walks past all that were deleted. */
+export const REGISTERS_MAX = 11_000;
+const REGISTERS_KEPT = 10_000;
 const CALLS_MAX = 10_000;
 const RANGES_MAX = 64;
 /** Of one key: writes that are overwritten, and all writes. */
@@ -66,7 +72,7 @@ const VALUE_MAX = 64;
 function brief(value: Value): Value {
   if (value === null || value.length <= VALUE_MAX) return value;
   // Joining makes a new string, whereas a slice would keep the whole value in memory.
-  return [value.slice(0, VALUE_MAX / 2), value.length, value.slice(-VALUE_MAX / 2)].join('…');
+  return [value.slice(0, VALUE_MAX / 2), value.length, value.slice(-VALUE_MAX / 2)].join('...');
 }
 
 const newWrite = (
@@ -84,29 +90,35 @@ const newWrite = (
   swappedBy: null,
 });
 
-const isWithin = (key: Bytes, { from, to }: { from: Bytes; to: Bytes }): boolean =>
-  key >= from && (to === '' || key < to);
-
 function registerOf(registers: Registers, key: Bytes, n: number): Register {
-  const { keys, ranges } = registers;
-  const register = keys.get(key) ?? {
+  const { keys } = registers;
+  const known = keys.get(key);
+  const register = known ?? {
     since: registers.hasForgotten ? Infinity : n,
-    writes: [
-      newWrite('', undefined, -1, -1),
-      ...[...ranges].flatMap(([call, range]) =>
-        isWithin(key, range) ? newWrite(call, null, range.begun) : [],
-      ),
-    ],
+    writes: [newWrite('', undefined, -1, -1)],
+    isCleared: false,
   };
+  if (known === undefined || known.isCleared) addOpenRanges(registers, key, register);
   keys.delete(key);
   keys.set(key, register);
-  const [oldest] = keys.size > REGISTERS_MAX ? keys : [];
-  if (oldest !== undefined) {
-    keys.delete(oldest[0]);
-    const { since, writes } = oldest[1];
+  if (keys.size > REGISTERS_MAX) forgetOldest(registers);
+  return register;
+}
+
+function addOpenRanges({ ranges }: Registers, key: Bytes, register: Register): void {
+  register.isCleared = false;
+  for (const [call, range] of ranges)
+    if (isInRange(key, range) && !register.writes.some((write) => write.call === call))
+      add(register, newWrite(call, null, range.begun));
+}
+
+function forgetOldest(registers: Registers): void {
+  const { keys } = registers;
+  for (const [key, { since, writes }] of keys) {
+    if (keys.size <= REGISTERS_KEPT) return;
+    keys.delete(key);
     registers.hasForgotten ||= since === Infinity || writes.some(({ ended }) => ended === Infinity);
   }
-  return register;
 }
 
 function add(register: Register, write: Write): void {
@@ -138,15 +150,25 @@ export function noteCall(registers: Registers, { n, id }: JournalRecord, message
   const range = { from: request.startKey, to: request.endKey, begun: n };
   if (ranges.size < RANGES_MAX) ranges.set(call, range);
   else registers.hasForgotten = true;
-  for (const [key, register] of keys)
-    if (isWithin(key, range)) add(register, newWrite(call, null, n));
+  const isRemembered = ranges.has(call);
+  for (const [key, register] of keys) {
+    if ((register.isCleared && isRemembered) || !isInRange(key, range)) continue;
+    if (register.isCleared) addOpenRanges(registers, key, register);
+    add(register, newWrite(call, null, n));
+  }
 }
 
 /** Ends a call, and returns the registers that it may have written. */
 function close(registers: Registers, call: string, { request }: Call): Register[] {
   registers.calls.delete(call);
   registers.ranges.delete(call);
-  if (request.type === 'raw-delete-range') return [...registers.keys.values()];
+  if (request.type === 'raw-delete-range') {
+    const range = { from: request.startKey, to: request.endKey };
+    const covered: Register[] = [];
+    for (const [key, register] of registers.keys)
+      if (!register.isCleared && isInRange(key, range)) covered.push(register);
+    return covered;
+  }
   return [...writesOf(request).keys()].flatMap((key) => registers.keys.get(key) ?? []);
 }
 
@@ -159,9 +181,12 @@ export function noteFailure(registers: Registers, call: string): void {
 }
 
 /** An unsafe recovery loses confirmed writes, so from here on each key of that range may hold anything. */
-export function excuseLoss({ keys }: Registers, loss: Loss): void {
-  for (const [key, register] of keys)
-    if (isLostKey(loss, 'raw', key)) add(register, newWrite('', undefined, -1, loss.until));
+export function excuseLoss(registers: Registers, loss: Loss): void {
+  for (const [key, register] of registers.keys) {
+    if (!isLostKey(loss, 'raw', key)) continue;
+    if (register.isCleared) addOpenRanges(registers, key, register);
+    add(register, newWrite('', undefined, -1, loss.until));
+  }
 }
 
 /** A store sends an answer, so the call has taken effect by now. */
@@ -184,7 +209,7 @@ export function checkAnswer(
     const register = registers.keys.get(key);
     if (register === undefined || asked.begun < register.since) continue;
     const swaps = response.type === 'raw-cas' && response.succeeded;
-    const found = checkRead(register, { ...asked, call, key, value: brief(value), swaps }, record);
+    const found = checkRead(register, { call, key, value: brief(value), swaps, ...asked }, record);
     if (found !== null) return found;
   }
   for (const register of close(registers, call, asked)) {
@@ -192,6 +217,10 @@ export function checkAnswer(
     if (write === undefined) continue;
     write.ended = Math.min(write.ended, record.n);
     overwrite(register, (other) => other.ended < write.begun, record);
+    if (asked.request.type === 'raw-delete-range')
+      register.isCleared =
+        write.swappedBy === null &&
+        register.writes.every((each) => (each.gone === Infinity) === (each === write));
   }
   return null;
 }
@@ -223,9 +252,23 @@ function checkRead(register: Register, read: Read, record: JournalRecord): Findi
   const [only] = sources;
   if (only === undefined) {
     const stale = alike.at(-1);
-    const held = value === null ? 'was not found' : `was ${textOf(value)}`;
+
     return {
-      text: `${called(record.id.node)} told ${called(read.by.node)} that ${textOf(key)} ${held}, but the clients’ earlier answers rule that out.`,
+      says:
+        value === null
+          ? phrase(
+              '{store} told {client} that {key} was not found, but the clients’ earlier answers rule that out.',
+              { store: called(record.id.node), client: called(read.by.node), key: printable(key) },
+            )
+          : phrase(
+              '{store} told {client} that {key} was {value}, but the clients’ earlier answers rule that out.',
+              {
+                store: called(record.id.node),
+                client: called(read.by.node),
+                key: printable(key),
+                value: printable(value),
+              },
+            ),
       facts: { node: record.id.node, client: read.by.node, key, value },
       witnesses: [read.by, stale?.swappedBy ?? stale?.goneBy],
     };
@@ -245,6 +288,7 @@ function overwrite(
 ): void {
   for (const write of register.writes)
     if (write.gone === Infinity && isGone(write)) Object.assign(write, { gone: n, goneBy: id });
+  if (register.writes.length <= GONE_MAX) return;
   const old = register.writes.filter(({ gone }) => gone !== Infinity).slice(0, -GONE_MAX);
   if (old.length === 0) return;
   register.since = Math.max(register.since, ...old.map(({ gone }) => gone));

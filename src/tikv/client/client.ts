@@ -85,7 +85,7 @@ export class Client {
     this.#memory = new ClientMemory(state?.memory);
     this.#session = new Session(state?.session);
     const patience = () => microsOf(options.settings['client.rpc-timeout']);
-    this.#pd = new PdClient({ ...options, patience }, state?.pd);
+    this.#pd = new PdClient({ patience, ...options }, state?.pd);
     this.#nextCall = state?.nextCall ?? options.firstCall;
     this.#trap = state?.trap ?? null;
     for (const kept of state?.operations ?? [])

@@ -81,7 +81,7 @@ export class Relay {
   pass(op: number, { to, rpc, message }: OutsideRequest): void {
     this.#open.set(op, to);
     this.#sink.emit({ type: 'client/outside-sent', op, to, rpc, message });
-    this.#sink.send(to, { ...message, id: outsideCall(op) });
+    this.#sink.send(to, { id: outsideCall(op), ...message });
     this.#sink.timer(`${TIMER}${op}`, this.#sink.now + OUTSIDE_TIMEOUT);
   }
 

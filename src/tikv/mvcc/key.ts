@@ -2,7 +2,7 @@
 // Invariant: engine keys sort by user key, then from the newest version to the oldest; two users' keys never share one.
 // (TiKV: components/codec/src/byte.rs, components/txn_types/src/types.rs)
 
-import { u32Bytes } from '../../base/bytes.ts';
+import { detached, u32Bytes } from '../../base/bytes.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Cf } from '../kv/engine.ts';
 import { DamagedRecord, u64Of } from './codec.ts';
@@ -61,7 +61,7 @@ export function decodeKey(encoded: Bytes, family: Cf): Bytes {
   if (key === null || !key.startsWith(TXN_PREFIX)) {
     throw new DamagedRecord({ family, key: encoded }, 0, 'not a transactional key');
   }
-  return key.slice(TXN_PREFIX.length);
+  return detached(key.slice(TXN_PREFIX.length));
 }
 
 /** Eight bytes, big-endian, of the bitwise inverse: a later timestamp sorts first. */

@@ -2,7 +2,7 @@
 // except what it is given.
 
 import { assert, assertNever, must } from '../../base/assert.ts';
-import { newRng } from '../../base/rng.ts';
+import type { Streams } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type NodeId } from '../ids.ts';
@@ -16,7 +16,7 @@ import { StoreNode } from './store-node.ts';
 
 export interface NodeOptions {
   readonly id: NodeId;
-  readonly seed: number;
+  readonly streams: Streams;
   /** Counts the node's lives, from 1: each draws from a stream of its own. */
   readonly incarnation: number;
   readonly settings: Settings;
@@ -33,13 +33,13 @@ export interface NodeOptions {
 }
 
 export function createNode(options: NodeOptions): Node {
-  const { id, seed, incarnation, stores, saved } = options;
+  const { id, streams, incarnation, stores, saved } = options;
   const { labels = [], broken = [], diskUsage = 'Normal' } = options;
-  // The node's own: it is changed by command. Copied like this, all nodes' settings have one shape, and are fast to read.
-  const settings = Object.fromEntries(Object.entries(options.settings)) as unknown as Settings;
+  // A command changes a node's settings in place, so each node has a copy.
+  const settings = { ...options.settings };
   const { kind } = must(parseNodeId(id), `a node called ${id}`);
   assert(Number.isSafeInteger(incarnation) && incarnation >= 0, 'incarnations are counted');
-  const rng = newRng(seed, `${id}#${incarnation}`);
+  const rng = streams.open(`${id}#${incarnation}`);
   switch (kind) {
     case 'store':
       return new StoreNode(
@@ -57,7 +57,7 @@ export function createNode(options: NodeOptions): Node {
           incarnation,
           settings,
           rng,
-          loadRng: newRng(seed, `${id}#${incarnation} load`),
+          loadRng: streams.open(`${id}#${incarnation} load`),
           broken,
         },
         saved,

@@ -61,6 +61,10 @@ export interface NodeOutput {
 export interface Node {
   readonly id: NodeId;
   step(input: NodeInput): NodeOutput;
+  /** This timer was the last input and has set itself again. Returns how many more times it would do only that. */
+  idleTicks?(timer: string): number;
+  /** Counts so many idle ticks without running them. The next input is one more idle tick. */
+  skipTicks?(count: number): void;
   /** A copy of the whole state, as plain data; `createNode` with it goes on from here in the same way. */
   save(): Plain;
 }

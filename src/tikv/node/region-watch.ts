@@ -61,11 +61,24 @@ export class RegionWatch {
   }
 
   #countWrites(ops: readonly DiskOp[], store: Store): void {
-    for (const op of ops) if (isData(op)) this.#countWrite(op, store);
+    const data = ops.filter(isData);
+    const near = data.length > 1 ? this.#regionsNear(data, store) : null;
+    for (const op of data) this.#countWrite(op, near ?? this.#watched.keys(), store);
   }
 
-  #countWrite(op: DataOp, store: Store): void {
-    for (const regionId of this.#watched.keys()) {
+  /** The Regions between a write's lowest and highest key, so that each key need not be tried against all of them. */
+  #regionsNear(data: readonly DataOp[], store: Store): RegionId[] {
+    const lowest = data.reduce((a, b) => (b.key < a.key ? b : a)).key;
+    const highest = data.reduce((a, b) => (b.key > a.key ? b : a)).key;
+    return [...this.#watched.keys()].filter((regionId) => {
+      const region = store.peer(regionId)?.region;
+      if (region === undefined || region.startKey > highest) return false;
+      return region.endKey === '' || region.endKey > lowest;
+    });
+  }
+
+  #countWrite(op: DataOp, regions: Iterable<RegionId>, store: Store): void {
+    for (const regionId of regions) {
       const peer = store.peer(regionId);
       if (peer === undefined || !regionHolds(peer.region, op.key)) continue;
       const { counted } = this.#watched.get(regionId) as Watched;
@@ -90,6 +103,10 @@ export class RegionWatch {
     else if (response.type === 'raw-scan' || response.type === 'raw-batch-get')
       for (const [key, value] of response.pairs) add(key, value);
     else if (response.type === 'scan') for (const { key, value } of response.pairs) add(key, value);
+    else if (response.type === 'raw-checksum') {
+      counted.readKeys += response.totalKvs;
+      counted.readBytes += response.totalBytes;
+    }
   }
 
   /** What has been counted since this was asked last. */

@@ -104,12 +104,13 @@ export class StoreNode implements Node {
   readonly #usage: DiskUsage;
   readonly #pdClient: PdClient;
   readonly #slowness: SlowScore;
-  #engines: Engines;
-  #store: Store;
-  #raw: RawCommands;
-  #txn: TxnStorage;
-  #watch: RegionWatch;
-  #pd: StorePd;
+  // These parts need the disk, so `#open` makes them at the boot.
+  #engines!: Engines;
+  #store!: Store;
+  #raw!: RawCommands;
+  #txn!: TxnStorage;
+  #watch!: RegionWatch;
+  #pd!: StorePd;
 
   constructor(options: StoreNodeOptions, saved?: Plain) {
     this.id = options.id;
@@ -121,21 +122,25 @@ export class StoreNode implements Node {
     const state = saved as unknown as Saved | undefined;
     const onNewLeader = () => void (this.#progress.stage === 'running' && this.#pd.begin());
     const reach = { sink: this.#out, settings: options.settings, patience: () => PD_PATIENCE };
-    this.#pdClient = new PdClient({ ...reach, onNewLeader }, state?.pdClient);
+    this.#pdClient = new PdClient({ onNewLeader, ...reach }, state?.pdClient);
     this.#slowness = new SlowScore(this.#out, state?.slowness);
-    this.#engines = new Engines(this.#out, state?.disk ?? {});
     const usage = state?.usage ?? { usage: options.diskUsage, others: [] };
     this.#usage = new DiskUsage(this.#storeId, this.#broken, usage);
+    if (state === undefined) return;
+    this.#open(state.disk, state);
+    Object.assign(this.#progress, state.progress);
+    Object.assign(options.rng, state.rng);
+    this.#out.written = state.written;
+    this.#out.now = state.now;
+  }
+
+  #open(disk: DiskImage, state?: Saved): void {
+    this.#engines = new Engines(this.#out, disk);
     this.#store = new Store(this.#storeOptions(), state?.store);
     this.#raw = new RawCommands(this.#out, this.#store, state?.raw);
     this.#txn = this.#newTxnStorage(state?.txn);
     this.#watch = new RegionWatch(state?.watch);
     this.#pd = this.#newStorePd(state?.pd);
-    if (state === undefined) return;
-    Object.assign(this.#progress, state.progress);
-    Object.assign(options.rng, state.rng);
-    this.#out.written = state.written;
-    this.#out.now = state.now;
   }
 
   #storeOptions() {
@@ -144,7 +149,7 @@ export class StoreNode implements Node {
     const engines = this.#engines;
     const storeId = this.#storeId;
     const checkLocks = (region: number, check: string) => this.#txn.checkLocks(region, check);
-    const observer = { ...txnObserver((event) => sink.emit(event)), checkLocks };
+    const observer = { checkLocks, ...txnObserver((event) => sink.emit(event)) };
     const broken = this.#broken;
     const disk = this.#usage;
     return { sink, engines, storeId, incarnation, settings, rng, observer, broken, disk };
@@ -297,12 +302,7 @@ export class StoreNode implements Node {
 
   #boot(disk: DiskImage): void {
     this.#progress.bootedAt = this.#out.now;
-    this.#engines = new Engines(this.#out, disk);
-    this.#store = new Store(this.#storeOptions());
-    this.#raw = new RawCommands(this.#out, this.#store);
-    this.#txn = this.#newTxnStorage();
-    this.#watch = new RegionWatch();
-    this.#pd = this.#newStorePd();
+    this.#open(disk);
     if (this.#engines.prepareBootstrap !== null) this.#enter('offering');
     else if (this.#engines.regionIds().length === 0) this.#enter('asking');
     else this.#enter('registering');
@@ -399,7 +399,10 @@ export class StoreNode implements Node {
     const { stage, write } = this.#progress;
     this.#slowness.onPersisted(queue, n);
     if (queue === 'raft') this.#store.onRaftPersisted(n);
-    else this.#store.onKvPersisted(n);
+    else {
+      this.#store.onKvPersisted(n);
+      this.#txn.onKvPersisted(n);
+    }
     if (stage === 'writing-region' && queue === 'kv' && n >= write) {
       const region = this.#engines.prepareBootstrap;
       if (region === null) return this.#enter('registering');
@@ -426,6 +429,14 @@ export class StoreNode implements Node {
     if (this.#pdClient.onTimer(name)) return;
     if (name === RETRY_TIMER) this.#askPd();
     else if (!this.#pd.onTimer(name) && !this.#store.onTimer(name)) this.#txn.onTimer(name);
+  }
+
+  idleTicks(timer: string): number {
+    return this.#store.idleTicks(timer);
+  }
+
+  skipTicks(count: number): void {
+    this.#store.skipTicks(count);
   }
 
   save(): Plain {

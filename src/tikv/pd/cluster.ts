@@ -3,7 +3,7 @@
 // (PD: server/cluster/cluster.go)
 
 import type { Rng } from '../../base/rng.ts';
-import { equalPlain, type Plain } from '../../base/plain.ts';
+import { withFields, equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -279,7 +279,7 @@ export class RaftCluster {
 
   #configRow(): DiskOp {
     const schedulers = this.coordinator.schedulers.stored();
-    const config: StoredConfig = { ...this.#config.stored(), schedulers };
+    const config: StoredConfig = withFields(this.#config.stored(), { schedulers });
     return putOp('meta', 'config', config);
   }
 

@@ -131,6 +131,7 @@ export class Coordinator {
     const { placement, limits } = this.#parts.config();
     const runsFor = (name: Parameters<Schedulers['isFor']>[0]) => (store: StoreId) =>
       this.#schedulers.isFor(name, store);
+    const isSlow = runsFor('evict-slow-store-scheduler');
     return new ClusterView({
       now: this.#parts.sink.now,
       settings,
@@ -144,8 +145,9 @@ export class Coordinator {
       splitAt: (region) => this.#splits.get(region) ?? this.#bootedAt,
       placement,
       limits,
-      isEvicted: runsFor('evict-leader-scheduler'),
-      isSlow: runsFor('evict-slow-store-scheduler'),
+      isEvicted: (store) =>
+        this.#schedulers.isFor('evict-leader-scheduler', store) || isSlow(store),
+      isSlow,
       isGranted: runsFor('grant-leader-scheduler'),
     });
   }

@@ -84,6 +84,8 @@ export class Etcd {
       preVote: true,
       checkQuorum: true,
       skipBcastCommit: false,
+      // etcd has no setting for the longest timeout.
+      maxElectionTick: 2 * settings['raftstore.raft-election-timeout-ticks'],
       // The rounds that renew the lease are the heartbeats.
       heartbeatTick: settings['raftstore.raft-election-timeout-ticks'] - 1,
     };

@@ -13,6 +13,7 @@ import type { ClusterView } from './view.ts';
 type FlowKind = 'write' | 'read';
 
 export function balanceHotRegion(view: ClusterView): Proposal | null {
+  if (!view.all.some((known) => view.isHot(known))) return null;
   if (view.count('hot-region') >= view.settings['schedule.hot-region-schedule-limit']) return null;
   return movePeer(view) ?? moveLeader(view, 'write') ?? moveLeader(view, 'read');
 }

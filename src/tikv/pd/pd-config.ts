@@ -1,6 +1,7 @@
 // The cluster-wide configuration that people set: the number and location of replicas, placement rules and store
 // limits. It is stored on PD's disk. (PD: server/config/{config,persist_options}.go)
 
+import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { boundOf } from '../raftstore/key-space.ts';
@@ -110,7 +111,7 @@ export class PdConfig {
   }
 
   stored(): StoredPlacement {
-    return { ...this.placement, limits: this.limits.stored() };
+    return withFields(this.placement, { limits: this.limits.stored() });
   }
 
   save() {

@@ -1,6 +1,7 @@
 // The running schedulers. Each looks for work periodically, and backs off when it finds none.
 // (PD: pkg/schedule/schedulers/scheduler_controller.go)
 
+import { withFields } from '../../base/plain.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { balanceLeader, balanceRegion, evictLeader, grantLeader } from './balance.ts';
 import type { SchedulerCommand } from './command.ts';
@@ -166,14 +167,19 @@ export class Schedulers {
   /** Runs those that are due; true if one is paused no more. */
   run(now: Micros, view: () => ClusterView, add: (proposal: Proposal) => void): boolean {
     let changed = false;
+    // A view holds until an operator is added.
+    let current: ClusterView | null = null;
     this.#list = this.#list.map((each) => {
       if (each.nextAt > now) return each;
       const ended = each.pausedUntil !== null && each.pausedUntil <= now;
       changed ||= ended;
-      const proposal = look(each, view());
-      if (proposal !== null) add(proposal);
+      const proposal = look(each, (current ??= view()));
+      if (proposal !== null) {
+        add(proposal);
+        current = null;
+      }
       const interval = proposal === null ? Math.min(each.interval * 2, INTERVAL_MAX) : INTERVAL_MIN;
-      return { ...each, pausedUntil: null, interval, nextAt: now + interval };
+      return dueIn(each, interval, now);
     });
     return changed;
   }
@@ -182,7 +188,7 @@ export class Schedulers {
   hurry(now: Micros): void {
     this.#list = this.#list.map((each) =>
       each.pausedUntil === null && each.nextAt > now + INTERVAL_MIN
-        ? { ...each, interval: INTERVAL_MIN, nextAt: now + INTERVAL_MIN }
+        ? dueIn(each, INTERVAL_MIN, now)
         : each,
     );
   }
@@ -199,6 +205,9 @@ const fresh = ({ name, stores }: StoredScheduler, now: Micros): Scheduler => ({
   interval: INTERVAL_MIN,
   nextAt: now + INTERVAL_MIN,
 });
+
+const dueIn = (scheduler: Scheduler, interval: Micros, now: Micros): Scheduler =>
+  withFields(scheduler, { pausedUntil: null, interval, nextAt: now + interval });
 
 function look({ name, stores }: Scheduler, view: ClusterView): Proposal | null {
   switch (name) {

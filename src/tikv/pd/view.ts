@@ -80,7 +80,7 @@ export class ClusterView {
     this.placement = parts.placement;
     this.rng = parts.rng;
     this.newPeerId = parts.newPeerId;
-    this.isEvicted = (store) => parts.isEvicted(store) || parts.isSlow(store);
+    this.isEvicted = parts.isEvicted;
     this.isSlow = parts.isSlow;
     this.isGranted = parts.isGranted;
     this.limits = parts.limits;

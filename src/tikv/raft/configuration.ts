@@ -7,6 +7,7 @@
 // Invariants: voters and learners are disjoint; learnersNext is part of outgoing; every list ascends.
 
 import { assert } from '../../base/assert.ts';
+import { ascending } from '../../base/sorted.ts';
 import type { ConfChangeSingle } from './conf-change.ts';
 import { RaftError } from './error.ts';
 import type { ConfState } from './message.ts';
@@ -32,8 +33,6 @@ export const NO_MEMBERS: Membership = {
   learnersNext: [],
   autoLeave: false,
 };
-
-const ascending = (ids: Iterable<number>): number[] => [...new Set(ids)].toSorted((a, b) => a - b);
 
 export function membersOf(m: Membership): number[] {
   return ascending([...m.incoming, ...m.outgoing, ...m.learners, ...m.learnersNext]);

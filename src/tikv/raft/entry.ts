@@ -2,6 +2,7 @@
 
 import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { unitAt } from '../../base/hash.ts';
 
 export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
 
@@ -97,7 +98,8 @@ export const entryDigest = onceForEntry(({ entryType, data }) =>
 
 function digestFrom(start: number, data: Bytes): number {
   let hash = start;
-  for (let i = 0; i < data.length; i++) hash = Math.imul(hash ^ data.charCodeAt(i), 0x01000193);
+  const { length } = data;
+  for (let i = 0; i < length; i++) hash = Math.imul(hash ^ unitAt(data, i), 0x01000193);
   hash ^= hash >>> 15;
   return Math.imul(hash, 0x2c1b3c6d) >>> 0;
 }

@@ -9,6 +9,22 @@ export function tick(raft: Raft): boolean {
   return raft.role === 'Leader' ? tickHeartbeat(raft) : tickElection(raft);
 }
 
+/** This many ticks would only be counted. */
+export function ticksBeforeTimeout(raft: Raft): number {
+  const { settings, electionElapsed, heartbeatElapsed } = raft;
+  const left =
+    raft.role === 'Leader'
+      ? Math.min(settings.electionTick - electionElapsed, settings.heartbeatTick - heartbeatElapsed)
+      : raft.randomizedElectionTimeout - electionElapsed;
+  return Math.max(0, left - 1);
+}
+
+/** `count` is at most `ticksBeforeTimeout`. */
+export function countTicks(raft: Raft, count: number): void {
+  raft.electionElapsed += count;
+  if (raft.role === 'Leader') raft.heartbeatElapsed += count;
+}
+
 function tickElection(raft: Raft): boolean {
   raft.electionElapsed++;
   if (raft.electionElapsed < raft.randomizedElectionTimeout || !raft.promotable) return false;

@@ -2,6 +2,7 @@
 // order of id. (TiKV: raft-rs tracker.rs)
 
 import { assert, must } from '../../base/assert.ts';
+import { ascending } from '../../base/sorted.ts';
 import {
   confStateOf,
   isJoint,
@@ -85,7 +86,7 @@ export class Tracker implements Acked {
   voters(): readonly number[] {
     const { incoming, outgoing } = this.members;
     if (outgoing.length === 0) return incoming;
-    return [...new Set([...incoming, ...outgoing])].toSorted((a, b) => a - b);
+    return ascending(incoming.concat(outgoing));
   }
 
   /** Takes over a membership; a new member starts from `lastIndex`, as recently heard. */

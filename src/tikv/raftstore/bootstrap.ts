@@ -19,7 +19,8 @@ const FIRST_PEERS = 100;
 export const LAST_FIXED_ID = 1000;
 
 export function firstRegion(stores: number): Region {
-  const storeIds: StoreId[] = Array.from({ length: stores }, (_, i) => i + 1);
+  const storeIds: StoreId[] = [];
+  for (let id = 1; id <= stores; id++) storeIds.push(id);
   return {
     id: FIRST_REGION,
     startKey: '',

@@ -1,7 +1,7 @@
 // What a log entry carries: the epoch that the proposer believed in, and the changes to make. Written compactly, so
 // that the sizes of messages and entries are near TiKV's. (kvproto: raft_cmdpb.proto RaftCmdRequest)
 
-import type { Bytes } from '../../base/bytes.ts';
+import { detached, type Bytes } from '../../base/bytes.ts';
 import { assert, must } from '../../base/assert.ts';
 import { CFS, type Cf, type KvOp, type WriteBatch } from '../kv/engine.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
@@ -59,8 +59,8 @@ function decodeOp(reader: ByteReader): KvOp {
   const type = KINDS[reader.byte()];
   const cf = CFS[reader.byte()] as Cf;
   assert(type !== undefined && cf !== undefined, 'a log entry holds an unknown change');
-  if (type === 'put') return { type, cf, key: reader.sized(), value: reader.sized() };
-  if (type === 'delete') return { type, cf, key: reader.sized() };
+  if (type === 'put') return { type, cf, key: detached(reader.sized()), value: reader.sized() };
+  if (type === 'delete') return { type, cf, key: detached(reader.sized()) };
   const from = reader.sized();
   return { type, cf, from, to: reader.byte() === BOUNDED ? reader.sized() : null };
 }
@@ -97,7 +97,7 @@ function rawContent(ops: WriteBatch): EntryContent {
   const writes: [Bytes, Bytes | null][] = [];
   for (const op of ops) {
     const key = op.type === 'put' ? decodeRawKey(op.key) : null;
-    if (op.type === 'put' && key !== null) writes.push([key, decodeRawValue(op.value)]);
+    if (op.type === 'put' && key !== null) writes.push([detached(key), decodeRawValue(op.value)]);
   }
   const [first] = writes;
   if (first === undefined) return deletedRange(ops) ?? { type: 'admin', command: 'write' };

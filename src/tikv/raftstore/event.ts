@@ -62,6 +62,8 @@ export type RaftstoreEvent =
       /** Microseconds until its first Raft tick; the others follow at their interval. */
       readonly firstTickIn: Micros;
     }
+  /** A store deleted its own copy of the transactional keys from `from` up to `to` (empty: no end), without Raft. */
+  | { readonly type: 'raftstore/range-destroyed'; readonly from: Bytes; readonly to: Bytes }
   /** A store cannot take part: PD refused it, or knows another disk under its id. */
   | {
       readonly type: 'raftstore/start-refused';

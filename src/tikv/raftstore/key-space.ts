@@ -1,8 +1,9 @@
 // Region bounds are encoded keys from two spaces: raw keys under `r`, and transactional keys under `x`. People see and
 // type them without the prefix. (TiKV: components/api_version/src/api_v2.rs; client-go: pd_codec.go)
 
-import type { Bytes } from '../../base/bytes.ts';
+import type { Bytes, BytesRange } from '../../base/bytes.ts';
 import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';
+import type { Bounds } from './region.ts';
 
 export type KeySpace = 'raw' | 'txn';
 
@@ -26,6 +27,11 @@ const endOf = (space: KeySpace): Bytes =>
 /** The bound at the end of a range of keys. The empty key means the end of the key space. */
 export const upperBoundOf = (space: KeySpace, key: Bytes): Bytes =>
   key === '' ? endOf(space) : boundOf(space, key);
+
+export const boundsOf = (space: KeySpace, { from, to }: BytesRange): Bounds => ({
+  startKey: boundOf(space, from),
+  endKey: upperBoundOf(space, to),
+});
 
 /**
  * Bytes that sort before an encoded bound, but not before any smaller one. The Region that holds them is the one that

@@ -101,6 +101,8 @@ export type RawRequest =
       readonly keyOnly?: true;
     }
   | { readonly type: 'raw-batch-get'; readonly keys: readonly Bytes[] }
+  /** Sums up the Region's pairs with `startKey` ≤ key < `endKey` (empty: no end). */
+  | { readonly type: 'raw-checksum'; readonly startKey: Bytes; readonly endKey: Bytes }
   /** A batch is one log entry, so it is atomic. All of its keys must lie in the Region. */
   | { readonly type: 'raw-batch-put'; readonly pairs: readonly RawPair[] }
   | { readonly type: 'raw-batch-delete'; readonly keys: readonly Bytes[] }
@@ -127,12 +129,22 @@ export type RawResponse =
   | { readonly type: 'raw-scan'; readonly pairs: readonly RawPair[] }
   /** Only the keys that exist, in the order of the request. */
   | { readonly type: 'raw-batch-get'; readonly pairs: readonly RawPair[] }
+  | {
+      readonly type: 'raw-checksum';
+      /** The XOR of each pair's CRC-64, as 16 hexadecimal digits. */
+      readonly checksum: string;
+      readonly totalKvs: number;
+      readonly totalBytes: number;
+    }
   | { readonly type: 'raw-batch-put' }
   | { readonly type: 'raw-batch-delete' }
   | { readonly type: 'raw-delete-range' }
   | { readonly type: 'raw-cas'; readonly succeeded: boolean; readonly previous: Bytes | null };
 
-export type RawRead = Extract<RawRequest, { type: 'raw-get' | 'raw-scan' | 'raw-batch-get' }>;
+export type RawRead = Extract<
+  RawRequest,
+  { type: 'raw-get' | 'raw-scan' | 'raw-batch-get' | 'raw-checksum' }
+>;
 
 /** Writes without reading first. */
 export type BlindWrite = Exclude<RawRequest, RawRead | { type: 'raw-cas' }>;
@@ -142,7 +154,10 @@ interface Typed {
 }
 
 export const isRawRead = (call: Typed): call is RawRead =>
-  call.type === 'raw-get' || call.type === 'raw-scan' || call.type === 'raw-batch-get';
+  call.type === 'raw-get' ||
+  call.type === 'raw-scan' ||
+  call.type === 'raw-batch-get' ||
+  call.type === 'raw-checksum';
 
 export const isRawWrite = (call: Typed): boolean =>
   call.type.startsWith('raw-') && !isRawRead(call);

@@ -19,6 +19,8 @@ import type { Verdict } from './rules.ts';
 
 /** `snapshot/REGION/PEER`: a snapshot for that peer is ready. */
 export const SNAPSHOT_TIMER = 'snapshot/';
+/** `ready/REGION`: the writes of one instant have all been proposed. */
+export const READY_TIMER = 'ready/';
 
 export type PeerSink = Sink<RaftMessage | SnapshotMessage, RaftstoreEvent> & {
   emitAll(events: readonly RaftEvent[]): void;

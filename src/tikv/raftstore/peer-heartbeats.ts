@@ -48,8 +48,8 @@ export class PeerHeartbeats {
     return now - (this.#heard.get(id) ?? now);
   }
 
-  tick(): void {
-    this.#ticks += 1;
+  tick(count = 1): void {
+    this.#ticks += count;
   }
 
   /** A follower has answered an append or a heartbeat, or the leader's own disk has kept up. */

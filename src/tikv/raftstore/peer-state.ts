@@ -91,7 +91,7 @@ export abstract class PeerState {
     this.applier = new Applier(options);
     const changing = state?.changing ?? null;
     this.changing = changing === null ? null : { ...changing, rest: [...changing.rest] };
-    const config = { ...options.raft, id: me.id, region: this.regionId, applied: this.applied };
+    const config = { id: me.id, region: this.regionId, applied: this.applied, ...options.raft };
     this.raw =
       state === undefined
         ? newRawNode(config, this.storage)
@@ -125,9 +125,9 @@ export abstract class PeerState {
   /** Does all that Raft has ready. */
   abstract handleReady(): void;
 
-  /** Says what happens to its Region here. The copy is slow, so events that come with every entry go straight to the sink. */
+  /** Emits a new event, after adding the Region's id to it. */
   protected tell(event: OfRegion<RaftstoreEvent>): void {
-    this.options.sink.emit({ ...event, region: this.regionId });
+    this.options.sink.emit(Object.assign(event, { region: this.regionId }));
   }
 
   /** Something may be new here: its store looks. */
@@ -208,6 +208,11 @@ export abstract class PeerState {
     return this.applier.stats;
   }
 
+  /** Its data have changed without an entry. */
+  measure(): void {
+    this.applier.measure();
+  }
+
   /** Peers that this leader has sent a snapshot and that have not taken it yet. */
   get sendingSnapshots(): number {
     if (!this.isLeader) return 0;
@@ -281,6 +286,11 @@ export abstract class PeerState {
   get unanswering(): readonly Peer[] {
     const patience = this.options.settings['raftstore.raft-election-timeout-ticks'];
     return this.region.peers.filter((peer) => this.heartbeats.ticksWithoutAnswer(peer) >= patience);
+  }
+
+  /** It has computed a hash of its data, which its next tick takes up. */
+  get hasNewHash(): boolean {
+    return this.applier.computed?.isNew === true;
   }
 
   /** Nothing is under way beside Raft. */

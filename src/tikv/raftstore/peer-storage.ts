@@ -2,6 +2,7 @@
 // notified later when it is durable. (TiKV: raftstore/src/store/peer_storage.rs, entry_storage.rs)
 
 import { assert, must } from '../../base/assert.ts';
+import { ascending } from '../../base/sorted.ts';
 import type { Micros, PeerId, RegionId } from '../ids.ts';
 import { limitSize, type Entry } from '../raft/entry.ts';
 import { StorageError } from '../raft/error.ts';
@@ -191,10 +192,7 @@ export class PeerStorage implements Storage {
 /** The configuration that the roles of a Region's peers make. (TiKV: util.rs conf_state_from_region) */
 export function confStateOf(region: Region): ConfState {
   const ids = (...roles: PeerRole[]) =>
-    region.peers
-      .filter(({ role }) => roles.includes(role))
-      .map(({ id }) => id)
-      .toSorted((a, b) => a - b);
+    ascending(region.peers.filter(({ role }) => roles.includes(role)).map(({ id }) => id));
   const joint = isJoint(region);
   return {
     voters: ids('Voter', 'IncomingVoter'),

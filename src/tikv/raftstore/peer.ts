@@ -1,5 +1,5 @@
 // One replica of a Region. It drives Raft, the log on disk and the state machine, in the order of
-// architecture.md#ready. A leader sends its messages before its disk has the entries, and other peers send theirs
+// engine.md#ready. A leader sends its messages before its disk has the entries, and other peers send theirs
 // afterward. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
 /* oxlint-disable max-lines -- the order of a Ready is safety, and has to be read in one place */
 
@@ -15,7 +15,7 @@ import { isOfALeader, type Snapshot, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
-import { SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.ts';
+import { READY_TIMER, SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.ts';
 import { type ReadMode } from './peer-reads.ts';
 import { peerOn, standingOf } from './region.ts';
 import { persistedBeforeSend } from './rules.ts';
@@ -62,6 +62,7 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
+  /** `idle-ticks.ts` has to know of everything that a tick can do. */
   tick(): void {
     if (this.hibernation.asleep) return;
     // While a snapshot is being installed, the peer neither misses its leader nor campaigns. (on_raft_base_tick)
@@ -270,6 +271,16 @@ export class PeerFsm extends PeerState {
       if (this.raw.raft.events.length > 0) this.tellRaftEvents();
     }
     this.#askForRoom();
+  }
+
+  /** Writes that arrive together share the Ready that follows their instant. (batch-system: one round of the poller) */
+  shareReady(): void {
+    const { sink, settings } = this.options;
+    const waiting = this.raw.raft.log.unstable.entries.length;
+    if (waiting === 0 || waiting >= settings['raftstore.messages-per-tick'])
+      return this.handleReady();
+    this.tellRaftEvents();
+    sink.timer(`${READY_TIMER}${this.regionId}`, sink.now + 1);
   }
 
   // ---- snapshots ---------------------------------------------------------------------------------------------

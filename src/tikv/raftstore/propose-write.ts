@@ -42,6 +42,6 @@ export function proposeWrite(
   }
   const place = peer.propose(data, tag);
   if (place === null) return refuse({ type: 'NotLeader', regionId: peer.regionId, leader: null });
-  peer.handleReady();
+  peer.shareReady();
   return { ok: true, place };
 }

@@ -1,7 +1,7 @@
 // The settings of a store as its Raft groups take them. (TiKV: raftstore/src/store/config.rs new_raft_config)
 
 import { below, type Rng } from '../../base/rng.ts';
-import type { Settings } from '../config.ts';
+import { maxElectionTicks, type Settings } from '../config.ts';
 import type { Config } from '../raft/config.ts';
 
 export const raftConfigOf = (
@@ -10,6 +10,7 @@ export const raftConfigOf = (
   broken: readonly string[],
 ): Omit<Config, 'id' | 'applied'> => ({
   electionTick: settings['raftstore.raft-election-timeout-ticks'],
+  maxElectionTick: maxElectionTicks(settings),
   heartbeatTick: settings['raftstore.raft-heartbeat-ticks'],
   maxSizePerMsg: settings['raftstore.raft-max-size-per-msg'],
   maxInflightMsgs: settings['raftstore.raft-max-inflight-msgs'],
@@ -17,6 +18,7 @@ export const raftConfigOf = (
   checkQuorum: settings['raftstore.check-quorum'],
   readOnlyOption: 'Safe',
   skipBcastCommit: true,
+  batchAppend: settings['raftstore.messages-per-tick'] > 1,
   random: (n) => below(rng, n),
   broken,
 });

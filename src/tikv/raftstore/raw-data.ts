@@ -1,7 +1,8 @@
 // What raw commands read from a Region's data, and what they write to it. (TiKV: src/storage/raw/store.rs)
 
 import { must } from '../../base/assert.ts';
-import type { Bytes } from '../../base/bytes.ts';
+import type { Bytes, BytesRange } from '../../base/bytes.ts';
+import { crc64 } from '../../base/crc64.ts';
 import { CFS, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import { boundOf, upperBoundOf } from './key-space.ts';
 import type { Span } from './latches.ts';
@@ -20,6 +21,7 @@ export function keysRead(
   request: RawRead | Extract<RawRequest, { type: 'raw-cas' }>,
 ): readonly Bytes[] {
   if (request.type === 'raw-batch-get') return request.keys;
+  if (request.type === 'raw-checksum') return [request.startKey];
   if (request.type !== 'raw-scan') return [request.key];
   return request.reverse === true ? [] : [request.startKey];
 }
@@ -27,6 +29,8 @@ export function keysRead(
 export function answerRead(data: KvSnapshot, region: Region, request: RawRead): RawResponse {
   if (request.type === 'raw-get') return { type: 'raw-get', value: rawValue(data, request.key) };
   if (request.type === 'raw-scan') return { type: 'raw-scan', pairs: scan(data, region, request) };
+  if (request.type === 'raw-checksum')
+    return checksumOf(pairsIn(data, region, { from: request.startKey, to: request.endKey }));
   const pairs = request.keys.flatMap((key): RawPair[] => {
     const value = rawValue(data, key);
     return value === null ? [] : [[key, value]];
@@ -40,20 +44,47 @@ function scan(
   request: Extract<RawRead, { type: 'raw-scan' }>,
 ): RawPair[] {
   const { startKey, endKey, reverse = false, keyOnly = false } = request;
-  const lower = encodeRawKey(reverse ? endKey : startKey);
-  const upper = upperBoundOf('raw', reverse ? startKey : endKey);
-  const from = lower < region.startKey ? region.startKey : lower;
-  const to = region.endKey !== '' && region.endKey < upper ? region.endKey : upper;
+  const range = reverse ? { from: endKey, to: startKey } : { from: startKey, to: endKey };
   const limit = Math.min(request.limit, SCAN_MAX);
   const pairs: RawPair[] = [];
-  if (limit <= 0 || from >= to) return pairs;
-  for (const [key, stored] of data[reverse ? 'reverseRange' : 'range']('default', from, to)) {
-    const value = decodeRawValue(stored);
-    if (value === null) continue;
-    pairs.push([must(decodeRawKey(key), 'a raw key in the raw range'), keyOnly ? '' : value]);
+  if (limit <= 0) return pairs;
+  for (const pair of pairsIn(data, region, range, reverse)) {
+    pairs.push(keyOnly ? [pair[0], ''] : pair);
     if (pairs.length === limit) break;
   }
   return pairs;
+}
+
+/** The pairs of a range, as far as it lies in the Region. */
+function* pairsIn(
+  data: KvSnapshot,
+  region: Region,
+  range: BytesRange,
+  reverse = false,
+): Generator<RawPair> {
+  const lower = encodeRawKey(range.from);
+  const upper = upperBoundOf('raw', range.to);
+  const from = lower < region.startKey ? region.startKey : lower;
+  const to = region.endKey !== '' && region.endKey < upper ? region.endKey : upper;
+  if (from >= to) return;
+  for (const [key, stored] of data[reverse ? 'reverseRange' : 'range']('default', from, to)) {
+    const value = decodeRawValue(stored);
+    if (value !== null) yield [must(decodeRawKey(key), 'a raw key in the raw range'), value];
+  }
+}
+
+/** XOR ignores order, so a client can combine the checksums of many Regions. (TiKV: raw_checksum_ranges) */
+function checksumOf(pairs: Iterable<RawPair>): RawResponse {
+  let sum = 0n;
+  let totalKvs = 0;
+  let totalBytes = 0;
+  for (const [key, value] of pairs) {
+    sum ^= crc64(key + value);
+    totalKvs += 1;
+    totalBytes += key.length + value.length;
+  }
+  const checksum = sum.toString(16).padStart(16, '0');
+  return { type: 'raw-checksum', checksum, totalKvs, totalBytes };
 }
 
 export function writesOf(request: Exclude<RawRequest, RawRead>): WriteBatch {

@@ -15,7 +15,7 @@ import {
   type RegionId,
   type StoreId,
 } from '../ids.ts';
-import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
+import { CFS, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import { isReplication } from '../raft/message.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
 import type { ApplyObserver } from './apply.ts';
@@ -25,8 +25,10 @@ import { Burials } from './tombstones.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
 import type { Engines } from './engines.ts';
 import type { RaftMessage, RegionError, RequestContext, SnapshotMessage } from './message.ts';
+import { idleTicksOf, skipTicksOf } from './idle-ticks.ts';
 import { PeerFsm } from './peer.ts';
 import {
+  READY_TIMER,
   SNAPSHOT_TIMER,
   type Doom,
   type PeerResult,
@@ -37,7 +39,7 @@ import {
 import { raftConfigOf } from './raft-config.ts';
 import { recoverSnapshot } from './peer-storage.ts';
 import { proposeWrite, type Proposed } from './propose-write.ts';
-import { sameEpoch, type Region } from './region.ts';
+import { regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
 import { snapshotAcceptable, unlessBroken, voteAfterStart } from './rules.ts';
 import { SnapshotStreams } from './snapshot-streams.ts';
 import { clearStaleData } from './stale-data.ts';
@@ -204,6 +206,18 @@ export class Store {
     return peer === undefined || peer.storage.initialized ? null : peer.peerId;
   };
 
+  idleTicks(timer: string): number {
+    if (timer !== TICK_TIMER || this.hasNews || this.recovery.isActive) return 0;
+    let ticks = Infinity;
+    for (const peer of this.#peers.values())
+      ticks = Math.min(ticks, idleTicksOf(peer, this.#options.settings));
+    return ticks;
+  }
+
+  skipTicks(count: number): void {
+    for (const peer of this.#peers.values()) skipTicksOf(peer, count);
+  }
+
   /** True if the timer belongs to the store. */
   onTimer(name: string): boolean {
     const { sink } = this.#options;
@@ -228,6 +242,8 @@ export class Store {
       this.#doubtPeers();
       for (const peer of this.#peers.values()) peer.lookAsleep();
       this.#setTimer(name);
+    } else if (name.startsWith(READY_TIMER)) {
+      this.#peers.get(Number(name.slice(READY_TIMER.length)))?.handleReady();
     } else if (name.startsWith(SNAPSHOT_TIMER)) {
       const [regionId, to] = name.slice(SNAPSHOT_TIMER.length).split('/').map(Number);
       this.#peers.get(regionId ?? 0)?.generateSnapshot(to ?? 0);
@@ -490,7 +506,7 @@ export class Store {
     const { peer } = admission;
     const { version } = context.regionEpoch;
     const error = peer.read(tag, context.read ?? 'read-index', version, lockCheck);
-    peer.handleReady();
+    peer.shareReady();
     return error;
   }
 
@@ -533,6 +549,15 @@ export class Store {
   /** The oldest result that nobody has taken. */
   takeResult(): PeerResult | undefined {
     return this.#results.shift();
+  }
+
+  /** Deletes data behind the back of its Regions, which then count theirs again. Returns the number of the write. */
+  destroyRange(range: Bounds): number {
+    const { engines } = this.#options;
+    for (const cf of CFS)
+      engines.stage({ type: 'delete-range', cf, from: range.startKey, to: range.endKey });
+    for (const peer of this.#peers.values()) if (regionsOverlap(peer.region, range)) peer.measure();
+    return engines.writeKv({}, true);
   }
 
   /** The peers that lead, by Region. */

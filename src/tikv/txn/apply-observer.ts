@@ -17,12 +17,21 @@ export function txnObserver(emit: (event: RegionTxnEvent) => void): ApplyObserve
   return {
     describe,
     onApplied: (region, ops) => {
-      for (const event of eventsOfBatch(ops)) emit({ region, ...event });
+      for (const event of sharedEvents(ops)) emit({ region, ...event });
       const range = deletedRange(ops);
       if (range?.space === 'txn')
         emit({ type: 'mvcc/range-deleted', region, from: range.from, to: range.to });
     },
   };
+}
+
+const decoded = new WeakMap<WriteBatch, readonly MvccEvent[]>();
+
+/** Replicas in one thread share an entry's batch, so it is decoded once for all of them. */
+function sharedEvents(ops: WriteBatch): readonly MvccEvent[] {
+  const events = decoded.get(ops) ?? eventsOfBatch(ops);
+  if (events.length > 0) decoded.set(ops, events);
+  return events;
 }
 
 const describe = onceForEntry((entry): DescribedEntry => ({
@@ -38,7 +47,7 @@ type WriteWritten = Extract<MvccEvent, { type: 'mvcc/write-written' }>;
 
 /** What a batch does to transactional keys; null if it touches none. */
 function txnContentOf(ops: WriteBatch): TxnContent | null {
-  const events = eventsOfBatch(ops);
+  const events = sharedEvents(ops);
   if (events.length === 0) return null;
   const writes = events.filter((event) => event.type === 'mvcc/write-written');
   const locks = events.filter((event) => event.type === 'mvcc/lock-written');

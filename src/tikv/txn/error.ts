@@ -149,7 +149,7 @@ function plainValue(value: unknown): unknown {
   if (value === Number.POSITIVE_INFINITY) return 'max';
   if (value === null || typeof value !== 'object') return value;
   if (Array.isArray(value)) return value.map(plainValue);
-  return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name, plainValue(field)]),
-  );
+  const copy: Record<string, unknown> = {};
+  for (const name in value) copy[name] = plainValue(value[name as keyof object]);
+  return copy;
 }

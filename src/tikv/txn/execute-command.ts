@@ -2,6 +2,7 @@
 // changes nothing and never waits. Everything to be done is in the result, and a damaged record is an error of the
 // command that read it. (TiKV: src/storage/txn/commands/mod.rs, process_write / process_read)
 
+import { assert } from '../../base/assert.ts';
 import type { KvSnapshot } from '../kv/engine.ts';
 import { DamagedRecord } from '../mvcc/codec.ts';
 import { plainTs } from '../mvcc/timestamp.ts';
@@ -62,6 +63,7 @@ function startTsOf(request: TxnRequest): Ts {
 }
 
 function dispatch(work: Work, request: TxnRequest): Done {
+  assert(request.type !== 'unsafe-destroy-range', 'the GC worker destroys ranges');
   switch (request.type) {
     case 'prewrite':
       return prewrite(work, request);

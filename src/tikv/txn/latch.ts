@@ -6,8 +6,9 @@ import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
 export interface Latches {
-  /** For each slot the ids of commands in line; the first one holds it. */
-  readonly slots: number[][];
+  readonly size: number;
+  /** For each slot that was ever used, the ids of commands in line; the first one holds it. */
+  readonly lines: Record<number, number[]>;
 }
 
 /** The latches of one command: its slots, and how many of them it holds. */
@@ -17,7 +18,7 @@ export interface Latch {
 }
 
 export function newLatches(size: number): Latches {
-  return { slots: Array.from({ length: size }, () => []) };
+  return { size, lines: {} };
 }
 
 /** 32 bits over the key (FNV-1a). */
@@ -30,7 +31,7 @@ export function keyHash(key: Bytes): number {
 }
 
 export function newLatch(latches: Latches, keys: readonly Bytes[]): Latch {
-  const slots = new Set(keys.map((key) => keyHash(key) % latches.slots.length));
+  const slots = new Set(keys.map((key) => keyHash(key) % latches.size));
   return { slots: [...slots].toSorted((a, b) => a - b), owned: 0 };
 }
 
@@ -65,5 +66,5 @@ export function release(latches: Latches, latch: Latch, id: number): number[] {
 }
 
 function lineOf(latches: Latches, slot: number): number[] {
-  return latches.slots[slot] as number[];
+  return (latches.lines[slot] ??= []);
 }

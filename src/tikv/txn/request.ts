@@ -181,6 +181,13 @@ export interface GcRequest {
   readonly scanKey: Bytes | null;
 }
 
+/** It goes to a store and not to a Region. An empty `endKey` means no end. */
+export interface UnsafeDestroyRangeRequest {
+  readonly type: 'unsafe-destroy-range';
+  readonly startKey: Bytes;
+  readonly endKey: Bytes;
+}
+
 export interface MvccGetByKeyRequest {
   readonly type: 'mvcc-get-by-key';
   readonly key: Bytes;
@@ -208,6 +215,7 @@ export type TxnRequest =
   | ScanRequest
   | ScanLockRequest
   | GcRequest
+  | UnsafeDestroyRangeRequest
   | MvccGetByKeyRequest
   | MvccGetByStartTsRequest;
 

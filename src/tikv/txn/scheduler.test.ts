@@ -83,7 +83,7 @@ describe('latches', () => {
           }
         }
         expect(done.toSorted((a, b) => a - b)).toEqual(commands.map((_, id) => id));
-        expect(latches.slots.every((line) => line.length === 0)).toBe(true);
+        expect(Object.values(latches.lines).every((line) => line.length === 0)).toBe(true);
       }),
     );
     expect(keyHash('a')).not.toBe(keyHash('b'));

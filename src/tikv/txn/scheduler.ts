@@ -157,11 +157,11 @@ export function runCommand(scheduler: Scheduler, id: number, memory: StoreMemory
   const task = taskOf(scheduler, id);
   const { concurrency, pessimisticLocks } = memory;
   const result = executeCommand(memory.snapshot, task.request, {
-    ...memory.context,
     concurrency,
     pessimisticLocks: pessimisticLocks.locks,
+    ...memory.context,
   });
-  step.events.push(...result.events);
+  for (const event of result.events) step.events.push(event);
   concurrency.maxTs = result.maxTs;
   publishLocks(concurrency, result.memoryLocks);
   const batch = placeLocks(pessimisticLocks, result);

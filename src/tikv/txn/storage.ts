@@ -30,6 +30,7 @@ import {
   type DeadlockResponse,
   type SavedDetection,
 } from './deadlock-detection.ts';
+import { GcWorker, type GcTask } from './gc-worker.ts';
 import { MaxTsSync, type SavedMaxTsSync } from './max-ts-sync.ts';
 import type { RegionTxnEvent, TxnAnswer, TxnKvRequest, TxnKvResponse } from './message.ts';
 import {
@@ -119,6 +120,7 @@ interface Saved {
   readonly memoryLocks: readonly (readonly [RegionId, SavedPessimisticLocks])[];
   readonly maxTs: SavedMaxTsSync;
   readonly deadlocks: SavedDetection;
+  readonly gcTasks: readonly GcTask[];
 }
 
 type Outcome = TxnKvResponse['result'];
@@ -132,6 +134,7 @@ export class TxnStorage {
   readonly #memoryLocks: Map<RegionId, PessimisticLocks>;
   readonly #maxTs: MaxTsSync;
   readonly #deadlocks: DeadlockDetection;
+  readonly #gcWorker: GcWorker;
   readonly #owners: Map<number, Owner>;
   readonly #pending: Map<number, Pending>;
   #next: number;
@@ -144,23 +147,29 @@ export class TxnStorage {
     this.#next = state?.next ?? 1;
     this.#owners = new Map(state?.owners);
     this.#pending = new Map(state?.pending);
-    const config = { ...SCHEDULER, pendingWritesMax: options.store.pendingCommandsMax };
+    const config = { pendingWritesMax: options.store.pendingCommandsMax, ...SCHEDULER };
     this.#scheduler = state === undefined ? newScheduler(config) : loadScheduler(state.scheduler);
     this.#concurrency =
       state === undefined ? newConcurrencyManager() : loadConcurrencyManager(state.concurrency);
     this.#memoryLocks = new Map(
       state?.memoryLocks.map(([id, table]) => [id, loadPessimisticLocks(table)]),
     );
-    this.#maxTs = new MaxTsSync({ ...options, concurrency: this.#concurrency }, state?.maxTs);
+    this.#maxTs = new MaxTsSync({ concurrency: this.#concurrency, ...options }, state?.maxTs);
     const ttl = SCHEDULER.waitForLockTimeout;
     const refuse = (token: number, deadlock: Deadlock) => this.#refuseWait(token, deadlock);
     this.#deadlocks = new DeadlockDetection({ ttl, refuse, ...options }, state?.deadlocks);
+    this.#gcWorker = new GcWorker(options.sink, options.store, state?.gcTasks);
   }
 
   // ---- inputs ----------------------------------------------------------------------------------------------
 
   onRequest(client: NodeId, { id: call, context, request }: TxnKvRequest): void {
     const owner: Owner = { client, call, context };
+    if (request.type === 'unsafe-destroy-range') {
+      const isTaken = this.#gcWorker.unsafeDestroyRange(client, call, request);
+      if (!isTaken) this.#send(owner, refused(BUSY));
+      return;
+    }
     const admission = this.#store.admit(context);
     if (!admission.ok) return this.#send(owner, admission);
     const cookie = this.#next++;
@@ -183,6 +192,10 @@ export class TxnStorage {
     else if (result.type === 'applied') this.#applied(pending);
     else if (this.#isWriting(pending)) this.#writeFailed(pending, result.error);
     else this.#giveUp(pending, result.error);
+  }
+
+  onKvPersisted(write: number): void {
+    this.#gcWorker.onKvPersisted(write);
   }
 
   /** True if the timer belongs to this layer. */
@@ -257,7 +270,7 @@ export class TxnStorage {
 
   /** Does what a step of the scheduler asks for. */
   #carryOut(step: SchedulerStep, region: RegionId): void {
-    for (const event of step.events) this.#sink.emit({ ...event, region });
+    for (const event of step.events) this.#sink.emit({ region, ...event });
     this.#followUp(step);
   }
 
@@ -303,10 +316,11 @@ export class TxnStorage {
     const snapshot = this.#store.data;
     const own = this.#concurrency;
     const concurrency = read.lockCheck ? withLeaderLocks(own, read.lockCheck) : own;
-    const memory = { ...this.#memory(region, read.term), concurrency, snapshot };
+    const { pessimisticLocks, context: setting } = this.#memory(region, read.term);
+    const memory = { concurrency, pessimisticLocks, context: setting, snapshot };
     const step = runCommand(this.#scheduler, task, memory);
     const writes = step.propose.find(({ id }) => id === task);
-    const events = step.events.map((event) => ({ ...event, region: regionId }));
+    const events = step.events.map((event) => ({ region: regionId, ...event }));
     const isHeld = (event: RegionTxnEvent) => writes !== undefined && BECOMES_TRUE.has(event.type);
     for (const event of events) if (!isHeld(event)) this.#sink.emit(event);
     if (writes !== undefined)
@@ -423,6 +437,7 @@ export class TxnStorage {
       memoryLocks: [...this.#memoryLocks].map(([id, table]) => [id, savePessimisticLocks(table)]),
       maxTs: this.#maxTs.save(),
       deadlocks: this.#deadlocks.save(),
+      gcTasks: this.#gcWorker.save(),
     };
     return clonePlain(saved) as unknown as Plain;
   }

@@ -1,0 +1,33 @@
+// Deletes ranges of keys from a plain Map without walking the other keys. Few maps ever need that, so a map gets its
+// ordered index only with its first deletion.
+
+import { SortedMap } from './sorted-map.ts';
+
+/** A smaller map is cheaper to walk than to index. */
+const INDEXED_FROM = 256;
+
+const indexes = new WeakMap<object, SortedMap<null>>();
+
+/** Every key must enter the map this way. */
+export function setKey<V>(map: Map<string, V>, key: string, value: V): void {
+  const { size } = map;
+  if (map.set(key, value).size > size) indexes.get(map)?.set(key, null);
+}
+
+export function deleteKey(map: Map<string, unknown>, key: string): void {
+  if (map.delete(key)) indexes.get(map)?.delete(key);
+}
+
+/** The keys with `from` ≤ key < `to`. Null means no end. */
+export function keysInRange(map: Map<string, unknown>, from: string, to: string | null): string[] {
+  if (map.size >= INDEXED_FROM && !indexes.has(map))
+    indexes.set(map, SortedMap.of([...map.keys()].map((key) => [key, null])));
+  const index = indexes.get(map);
+  return index === undefined
+    ? [...map.keys()].filter((key) => key >= from && (to === null || key < to))
+    : [...index.range(from, to)].map(([key]) => key);
+}
+
+export function deleteKeyRange(map: Map<string, unknown>, from: string, to: string | null): void {
+  for (const key of keysInRange(map, from, to)) deleteKey(map, key);
+}

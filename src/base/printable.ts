@@ -1,0 +1,39 @@
+// Keys and values as people read them: what cannot be seen is written as `\xNN`, and a cut never splits such an escape.
+
+import { bytesOf, bytesOfHex, hexOf, textOf, type Bytes } from './bytes.ts';
+
+/** These characters would steer a terminal, break the line, or reorder the text around them. */
+const CONTROLS = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
+/** A backslash that would look like an escape, and the bytes that `textOf` can mistake for the start of a character. */
+const AMBIGUOUS = /\\(?=x[0-9a-fA-F]{2})|[\xf8-\xff]/g;
+/** An escape, or the two halves of one character. */
+const INSEPARABLE = /\\x[0-9a-f]{2}|\\u[0-9a-f]{4}|[\ud800-\udbff][\udc00-\udfff]/g;
+const LONGEST_ESCAPE = 6;
+
+const escaped = (bytes: Bytes): string => hexOf(bytes).replace(/../g, '\\x$&');
+
+/** A key or a value as text. `bytesOfPrintable` reads it back, so no two keys get the same text. */
+export const printable = (bytes: Bytes): string =>
+  escapeControls(textOf(bytes.replace(AMBIGUOUS, escaped)));
+
+/** The same for text that is already decoded, such as a sentence that quotes a key. */
+export const escapeControls = (text: string): string =>
+  text.replace(CONTROLS, (char) => escaped(bytesOf(char)));
+
+export const bytesOfPrintable = (text: string): Bytes =>
+  bytesOf(text).replace(/\\x([0-9a-fA-F]{2})/g, (_, hex: string) => bytesOfHex(hex)!);
+
+/** The nearest places before and after `at` where the text can be cut. Both are `at` if it can be cut there. */
+export function cutsAround(text: string, at: number): { before: number; after: number } {
+  const from = Math.max(0, at - LONGEST_ESCAPE);
+  for (const found of text.slice(from, at + LONGEST_ESCAPE).matchAll(INSEPARABLE)) {
+    const before = from + found.index;
+    const after = before + found[0].length;
+    if (before < at && at < after) return { before, after };
+  }
+  return { before: at, after: at };
+}
+
+/** The text, cut to at most `most` characters with an ellipsis. */
+export const clipped = (text: string, most: number): string =>
+  text.length <= most ? text : `${text.slice(0, cutsAround(text, most - 1).before)}…`;

@@ -1,0 +1,113 @@
+// Hands jobs to a limited number of threads. A thread starts when it is first needed and then stays, because a new one
+// has to compile the engine before it is fast. The host says what a thread is.
+
+type JobTable = Readonly<Record<string, (job: never) => unknown>>;
+
+export interface Pool<Jobs extends JobTable> {
+  /** This many jobs run at once, and the others wait in order. */
+  readonly size: number;
+  work<Kind extends keyof Jobs & string>(
+    kind: Kind,
+    job: Parameters<Jobs[Kind]>[0],
+  ): Promise<Awaited<ReturnType<Jobs[Kind]>>>;
+}
+
+export interface PoolThread {
+  work(kind: string, job: unknown): Promise<unknown>;
+  end(): void;
+}
+
+/** This is what a thread does with a job that it receives. */
+export const doJob = async (jobs: JobTable, kind: string, job: unknown): Promise<unknown> =>
+  jobs[kind]?.(job as never);
+
+/** This pool does its jobs in the caller's own thread. */
+export const thisThread = <Jobs extends JobTable>(jobs: Jobs): ThreadPool<Jobs> =>
+  new ThreadPool(1, async () => ({
+    work: (kind, job) => doJob(jobs, kind, job),
+    end: () => undefined,
+  }));
+
+/** A job that `cancel` has ended is rejected with this error. */
+export class Canceled extends Error {
+  override readonly name = 'Canceled';
+}
+
+interface Order {
+  readonly kind: string;
+  readonly job: unknown;
+  readonly resolve: (result: never) => void;
+  readonly reject: (error: unknown) => void;
+}
+
+export class ThreadPool<Jobs extends JobTable> implements Pool<Jobs> {
+  readonly size: number;
+  readonly #start: () => Promise<PoolThread>;
+  readonly #idle: Promise<PoolThread>[] = [];
+  readonly #busy = new Map<Order, Promise<PoolThread>>();
+  /** Callers limit this queue, because each waits for its results before it orders much more. */
+  readonly #waiting: Order[] = [];
+
+  constructor(size: number, start: () => Promise<PoolThread>) {
+    this.size = size;
+    this.#start = start;
+  }
+
+  work<Kind extends keyof Jobs & string>(
+    kind: Kind,
+    job: Parameters<Jobs[Kind]>[0],
+  ): Promise<Awaited<ReturnType<Jobs[Kind]>>> {
+    return new Promise((resolve, reject) => {
+      this.#waiting.push({ kind, job, resolve, reject });
+      this.#handOut();
+    });
+  }
+
+  /** Starts every thread now, so that the first jobs do not wait for them. */
+  warm(): void {
+    while (this.#idle.length + this.#busy.size < this.size) {
+      const thread = this.#start();
+      // A thread that cannot start fails the first job that it gets.
+      thread.catch(() => undefined);
+      this.#idle.push(thread);
+    }
+  }
+
+  /** Rejects every open job, and ends the threads that were working on one. */
+  cancel(): void {
+    for (const order of [...this.#waiting.splice(0), ...this.#busy.keys()])
+      order.reject(new Canceled());
+    for (const thread of this.#busy.values()) endThread(thread);
+    this.#busy.clear();
+  }
+
+  /** Ends the idle threads too. A later job starts a new one. */
+  end(): void {
+    this.cancel();
+    for (const thread of this.#idle.splice(0)) endThread(thread);
+  }
+
+  #handOut(): void {
+    const order = this.#busy.size < this.size ? this.#waiting.shift() : undefined;
+    if (order !== undefined) void this.#carryOut(order, this.#idle.pop() ?? this.#start());
+  }
+
+  async #carryOut(order: Order, thread: Promise<PoolThread>): Promise<void> {
+    this.#busy.set(order, thread);
+    try {
+      order.resolve((await (await thread).work(order.kind, order.job)) as never);
+      if (this.#busy.delete(order)) this.#idle.push(thread);
+    } catch (error) {
+      order.reject(error);
+      if (this.#busy.delete(order)) endThread(thread);
+    }
+    this.#handOut();
+  }
+}
+
+function endThread(thread: Promise<PoolThread>): void {
+  thread.then(
+    (started) => started.end(),
+    () => undefined,
+  );
+}

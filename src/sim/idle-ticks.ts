@@ -1,0 +1,34 @@
+// Passes a stretch of time in which stores only count their ticks. The nodes end in the state, and the inputs have the
+// keys, that running every tick would give. (determinism.md#idle-ticks)
+
+import { assert, must } from '../base/assert.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { mergeResult } from './record-step.ts';
+import type { Simulation } from './simulation.ts';
+
+/** With longer ticks, some message or timer comes between nearly any two, so looking ahead only costs time. */
+const DENSE_TICK_MS = 5;
+/** A shorter stretch has too few ticks to gain anything. */
+const SHORTEST_STRETCH: Micros = 3000;
+
+export const hasDenseTicks = ({ settings }: Simulation): boolean =>
+  settings['raftstore.raft-base-tick-interval'] <= DENSE_TICK_MS;
+
+/** `from` is the instant of the next input. Runs no input at `before` or later, and returns false if it ran none at all. */
+export function passIdleTicks(sim: Simulation, from: Micros, before: Micros): boolean {
+  const earliest = from + SHORTEST_STRETCH;
+  let end = Math.min(before, sim.network.nextKey()?.[0] ?? before);
+  for (const { next, host } of sim.nodeList) {
+    if (end < earliest) return false;
+    if (next !== null && next[0] < end) end = Math.min(end, host?.idle?.until() ?? next[0]);
+  }
+  if (end < earliest) return false;
+  for (const node of sim.nodeList) {
+    if (node.next === null || node.next[0] >= end) continue;
+    const result = must(node.host?.idle, 'a host that ticks idly').pass(end);
+    assert(result.last !== null && result.steps.length === 0, 'an idle tick leaves no record');
+    sim.ranTo(result.last);
+    mergeResult(sim, node, result);
+  }
+  return true;
+}

@@ -1,0 +1,26 @@
+// Which of a peer's ticks would only be counted, so that the simulation can count many at once. Whatever `PeerFsm.tick`
+// does besides counting needs a condition here. (determinism.md#idle-ticks)
+
+import type { Settings } from '../config.ts';
+import { countTicks, ticksBeforeTimeout } from '../raft/tick.ts';
+import type { PeerFsm } from './peer.ts';
+
+/** Directly after a tick, this many more would do nothing, unless another input comes first. */
+export function idleTicksOf(peer: PeerFsm, settings: Settings): number {
+  const { raw, reads, storage, stale, hibernation } = peer;
+  const maySleep = settings['raftstore.hibernate-regions'] || hibernation.asleep;
+  const hasWork =
+    !peer.calm ||
+    raw.hasReady() ||
+    reads.size > 0 ||
+    storage.wantedBy !== null ||
+    peer.hasNewHash ||
+    (!peer.isLeader && stale.silentSince === null);
+  return maySleep || hasWork ? 0 : ticksBeforeTimeout(raw.raft);
+}
+
+/** A real tick has to follow before any other input, because it notes that a leader's own disk has kept up. */
+export function skipTicksOf(peer: PeerFsm, count: number): void {
+  countTicks(peer.raw.raft, count);
+  if (peer.isLeader) peer.heartbeats.tick(count);
+}
