@@ -5,23 +5,33 @@ import { closestWord } from '../base/closest-word.ts';
 import { type FactType, type FactValue } from '../base/flat-rule.ts';
 import { clusterShapeProblem, refuse, type Read } from '../lab/recording/recording-format.ts';
 import { readShape } from '../lab/syntax/schema-problem.ts';
-import { inEnglish, paragraph, t } from '../language/translate.ts';
+import { inLanguage, type Text } from '../language/authored.ts';
+import { inEnglish, paragraph, perLanguage, t } from '../language/translate.ts';
 import { series, suggestion } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { rightAnswers, smallCases } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
-import { checkAnswer, type Exercise, type Fact, type Kind } from './exercise.ts';
+import {
+  caption,
+  checkAnswer,
+  type Exercise,
+  type Fact,
+  type Kind,
+  type Mistake,
+} from './exercise.ts';
 import { asSentence } from '../projections/wording/line.ts';
+import { inLanguages } from '../scenes/field-schemas.ts';
 
 const FORMAT = 'loom-rule/1';
 const CASES_MAX = 20_000;
 
-const words = (most: number) =>
+const plain = (most: number) =>
   v.pipe(
     v.string(() => t('must be text')),
     v.maxLength(most, () => t('must have at most {most} characters', { most })),
   );
+const words = (most: number) => inLanguages(plain(most));
 const list = <Item extends v.GenericSchema>(item: Item, most: number) =>
   v.pipe(
     v.array(item, () => t('must be a list')),
@@ -33,15 +43,28 @@ const expression = v.pipe(
   v.transform(String),
 );
 const value = v.nullable(
-  v.union([v.number(), v.boolean(), words(60)], () => t('must be a plain value')),
+  v.union([v.number(), v.boolean(), plain(60)], () => t('must be a plain value')),
 );
-const labels = v.pipe(
-  v.record(words(40), expression, () => t('must give each label its condition')),
-  v.check(
-    (all) => Object.keys(all).length <= 6,
-    () => t('must have at most 6 labels'),
-  ),
+const tooManyLabels = (): string => t('must have at most 6 labels');
+/** A key has only one language, so the labels may also be a list. */
+const labels = v.lazy((given) =>
+  Array.isArray(given)
+    ? v.pipe(
+        v.array(v.strictObject({ label: words(40), when: expression })),
+        v.maxLength(6, tooManyLabels),
+      )
+    : v.pipe(
+        v.record(plain(40), expression, () => t('must give each label its condition')),
+        v.check((all) => Object.keys(all).length <= 6, tooManyLabels),
+      ),
 );
+/** In a list of lines, a caption can have several languages. */
+const script = v.lazy((given) =>
+  Array.isArray(given)
+    ? list(v.union([plain(500), v.strictObject({ caption: words(300) })], notALine), 100)
+    : plain(5000),
+);
+const notALine = (): string => t('must be a console line, or have the field caption');
 
 const notForTeachers = (): string =>
   t('is for Loom to write. Give the exercise an `answer` instead');
@@ -52,13 +75,13 @@ const PROMPT = 'Say yes if';
 const FILE = v.strictObject({
   format: v.literal(FORMAT, () => t('must be {format}', { format: FORMAT })),
   name: v.pipe(
-    words(40),
+    plain(40),
     v.regex(/^[a-z][a-z0-9-]*$/, () => t('must be lowercase letters, digits and hyphens')),
   ),
   title: words(100),
   intro: v.optional(words(400), ''),
   prompt: v.optional(words(100), PROMPT),
-  rule: words(60),
+  rule: plain(60),
   facts: v.optional(
     v.record(
       v.string(),
@@ -95,7 +118,7 @@ const FILE = v.strictObject({
     list(
       v.strictObject({
         title: words(60),
-        script: words(5000),
+        script,
         stores: v.optional(
           v.picklist([3, 5], () => t('must be 3 or 5')),
           3,
@@ -113,6 +136,7 @@ const FILE = v.strictObject({
 type File = v.InferOutput<typeof FILE>;
 
 export interface ExerciseFile {
+  /** Its words are in the language in which it was read. `exerciseIn` gives them in the present one. */
   readonly exercise: Exercise;
   /** Answers that `loom check` tries. */
   readonly right: readonly string[];
@@ -141,12 +165,32 @@ export type ExerciseRead = Read<ExerciseFile> & { readonly path?: Refused['path'
 export function readExercise(data: unknown): ExerciseRead {
   try {
     const file = fileOf(data);
-    return { ok: true, exercise: exerciseOf(file), right: file.right, wrong: file.wrong, file };
+    return { ok: true, exercise: exerciseIn(file), right: file.right, wrong: file.wrong, file };
   } catch (thrown) {
     if (!(thrown instanceof Refused)) throw thrown;
     return { ...refuse(thrown.message), path: thrown.path };
   }
 }
+
+const wordings = perLanguage(() => new WeakMap<File, Exercise>());
+
+/** The exercise of a file that was read, in the present language. */
+export function exerciseIn(file: File): Exercise {
+  const exercise = wordings().get(file) ?? exerciseOf(file);
+  wordings().set(file, exercise);
+  return exercise;
+}
+
+/** The description that a teacher gave a fact, in all its languages. */
+export function writtenAbout({ facts }: File, name: string): Text | undefined {
+  const fact = facts?.[name];
+  return fact !== undefined && hasValues(fact) ? fact.about : fact;
+}
+
+type FactFields = NonNullable<File['facts']>[string];
+
+const hasValues = (fact: FactFields): fact is Extract<FactFields, { values: unknown }> =>
+  typeof fact === 'object' && 'values' in fact;
 
 function fileOf(data: unknown): File {
   const read = readShape(FILE, data);
@@ -174,6 +218,15 @@ const fits = (type: FactType, given: FactValue): boolean =>
     ? type === 'number or null'
     : type.startsWith((typeof given).replace('string', 'text'));
 
+const modelOf = ({ rule }: File): Exercise | undefined =>
+  builtInExercises().find((each) => each.rule === rule);
+
+/** The students' copy spells out Loom's own descriptions in English, and they are translated like the model's. */
+function aboutOf(file: File, name: string, about: Text): string {
+  const modelsAbout = () => modelOf(file)?.facts.find((each) => each.name === name)?.about;
+  return inLanguage((about === inEnglish(modelsAbout) && modelsAbout()) || about);
+}
+
 function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
   const types = WRITABLE_RULES.get(file.rule);
   if (types === undefined) {
@@ -196,13 +249,13 @@ function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
         paragraph([t('this rule has no such fact.'), oneOf(name, names)]),
       );
     const usual = model?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
-    const { about, values } = typeof fact === 'string' ? { about: fact, values: usual } : fact;
+    const { about, values } = hasValues(fact) ? fact : { about: fact, values: usual };
     if (values.length === 0 || !values.every((each) => fits(type, each)))
       throw new Refused(
         ['facts', name],
         t('give it `about`, and `values` of the type {type}.', { type }),
       );
-    return { name, type, about, values };
+    return { name, type, about: aboutOf(file, name, about), values };
   });
 }
 
@@ -213,10 +266,8 @@ function exerciseOf(file: File): Exercise {
       ['name'],
       t('`{name}` is a built-in exercise. Choose another name.', { name }),
     );
-  const findModel = () => builtInExercises().find((each) => each.rule === rule);
-  const model = findModel();
-  // The students' copy stores these facts, and its link must not depend on the teacher's language.
-  const facts = factsOf(file, inEnglish(findModel));
+  const model = modelOf(file);
+  const facts = factsOf(file, model);
   const count = facts.reduce((product, { values }) => product * values.length, 1);
   if (count > CASES_MAX)
     throw new Refused(
@@ -231,24 +282,24 @@ function exerciseOf(file: File): Exercise {
   const draft: Exercise = {
     name,
     number: null,
-    title,
-    intro,
-    prompt,
+    title: inLanguage(title),
+    intro: inLanguage(intro),
+    prompt: prompt === PROMPT ? t('Say yes if') : inLanguage(prompt),
     rule,
     facts,
     answer,
-    hints,
+    hints: hints.map((hint) => inLanguage(hint)),
     ...(outcomes && { outcomes }),
     source: model?.source ?? (rule.startsWith('raft/') ? 'Raft' : 'TiKV'),
     possible: file.possible ?? base?.possible ?? 'true',
     picture: base?.picture ?? 'facts',
     example: base?.example ?? {},
     table: tableOf(file) ?? base?.table ?? plainTable(),
-    mistakes: file.mistakes?.map((each) => ({ when: 'false', ...each })) ?? base?.mistakes ?? [],
+    mistakes: file.mistakes?.map(mistakeOf) ?? base?.mistakes ?? [],
     scenes: file.scenes.map(({ title, stores, script, config }, i) => {
       const problem = clusterShapeProblem({ stores, clients: 3, settings: config });
       if (problem !== null) throw new Refused(['scenes', i, 'config'], problem);
-      return { title, stores, script, settings: config };
+      return { title: inLanguage(title), stores, script: scriptOf(script), settings: config };
     }),
   };
   const cases = smallCases(draft);
@@ -263,6 +314,26 @@ function exerciseOf(file: File): Exercise {
   return { ...draft, example };
 }
 
+const mistakeOf = ({
+  cost,
+  think,
+  ...mistake
+}: NonNullable<File['mistakes']>[number]): Mistake => ({
+  when: 'false',
+  ...mistake,
+  cost: inLanguage(cost),
+  think: inLanguage(think),
+});
+
+/** A caption stays on one line, so that no translation can add a command. */
+const scriptOf = (lines: File['scenes'][number]['script']): string =>
+  [lines]
+    .flat()
+    .map((line) =>
+      typeof line === 'string' ? line : caption(inLanguage(line.caption).replaceAll(/\s+/g, ' ')),
+    )
+    .join('\n');
+
 const tableWith = (rows: Kind[], columns: Kind[]): Exercise['table'] => ({
   caption: t('What your rule says to each kind of case.'),
   rows,
@@ -272,8 +343,10 @@ const tableWith = (rows: Kind[], columns: Kind[]): Exercise['table'] => ({
 const plainTable = (): Exercise['table'] =>
   tableWith([{ label: t('cases'), when: 'true' }], [{ label: t('all'), when: 'true' }]);
 
-const kinds = (conditions: Readonly<Record<string, string>>): Kind[] =>
-  Object.entries(conditions).map(([label, when]) => ({ label, when }));
+const kinds = (given: v.InferOutput<typeof labels>): Kind[] =>
+  Array.isArray(given)
+    ? given.map(({ label, when }) => ({ label: inLanguage(label), when }))
+    : Object.entries(given).map(([label, when]) => ({ label, when }));
 
 const tableOf = ({ table }: File): Exercise['table'] | undefined =>
   table && tableWith(kinds(table.rows), kinds(table.columns));
@@ -291,6 +364,6 @@ function checkExpressions(file: File, facts: readonly Fact[]): void {
     for (const [i, text] of file[field].entries()) check(text, field, i);
   for (const [i, { when }] of (file.mistakes ?? []).entries()) check(when, 'mistakes', i, 'when');
   for (const side of ['rows', 'columns'] as const)
-    for (const [label, when] of Object.entries(file.table?.[side] ?? {}))
-      check(when, 'table', side, label);
+    for (const [key, kind] of Object.entries(file.table?.[side] ?? {}))
+      check(typeof kind === 'string' ? kind : kind.when, 'table', side, key);
 }

@@ -15,8 +15,11 @@ import type { Outcome, RefereeProgress, RuleVerdict, WrongCase } from './verdict
 /** Called after each scenario, storm and run of the shrinker. The referee waits for it, so it may yield the thread. */
 export type OnProgress = (progress: RefereeProgress) => void | Promise<void>;
 
+/** Words what the referee found in the present language, which `exercise` must have too. */
+type Wording = (exercise: Exercise) => Finding;
+
 export type Judged =
-  | { readonly ok: true; readonly verdict: RuleVerdict }
+  | { readonly ok: true; readonly verdict: RuleVerdict; readonly wording: Wording }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
 /** The verdict on this text, or the mistake that keeps it from being a rule. */
@@ -27,7 +30,7 @@ export async function judgeRule(
 ): Promise<Judged> {
   const checked = checkAnswer(exercise, text);
   if (!checked.ok) return checked;
-  return { ok: true, verdict: await new Trial(exercise, checked.rule, onProgress).verdict() };
+  return { ok: true, ...(await new Trial(exercise, checked.rule, onProgress).judge()) };
 }
 
 /** The same, one report at a time. Nothing runs between two calls of `next`, and the caller may stop at any of them. */
@@ -39,14 +42,14 @@ export async function* referee(
   let hand: (report: Report) => void = () => undefined;
   const nextReport = () => new Promise<Report>((resolve) => (hand = resolve));
   let report = nextReport();
-  const verdict = new Trial(
+  const judged = new Trial(
     exercise,
     rule,
     (progress) => new Promise((resume) => hand({ progress, resume })),
-  ).verdict();
+  ).judge();
   for (;;) {
-    const next = await Promise.race([report, verdict]);
-    if ('kind' in next) return next;
+    const next = await Promise.race([report, judged]);
+    if ('verdict' in next) return next.verdict;
     yield next.progress;
     report = nextReport();
     next.resume();
@@ -74,24 +77,27 @@ class Trial {
     };
   }
 
-  async verdict(): Promise<RuleVerdict> {
-    const finding = await this.#find();
+  async judge(): Promise<{ readonly verdict: RuleVerdict; readonly wording: Wording }> {
+    const wording = await this.#find();
     const { cases, scenes: scenarios } = this.#progress;
     const storms = this.#progress.storms.map((each) => (each === 'waiting' ? 'skipped' : each));
-    return { ...finding, progress: { stage: 'done', cases, scenes: scenarios, storms } };
+    const progress: RefereeProgress = { stage: 'done', cases, scenes: scenarios, storms };
+    return { verdict: { ...wording(this.#exercise), progress }, wording };
   }
 
-  async #find(): Promise<Finding> {
-    const exercise = this.#exercise;
+  async #find(): Promise<Wording> {
     const rule = this.#rule;
     await this.#report({ stage: 'scenarios' });
     const scenarios = await this.#playScenarios();
     const harmed = scenarios.find(({ harms }) => harms.length > 0) ?? (await this.#playStorms());
-    if (harmed !== null) return unsafe(exercise, rule, harmed);
-    for (const played of scenarios)
-      if (played.stall !== null) return stuck(exercise, rule, played, played.stall);
-    if (this.#wrongCase !== null) return differs(exercise, rule, this.#wrongCase);
-    return right(this.#progress);
+    if (harmed !== null) return (exercise) => unsafe(exercise, rule, harmed);
+    for (const played of scenarios) {
+      const { stall } = played;
+      if (stall !== null) return (exercise) => stuck(exercise, rule, played, stall);
+    }
+    const wrongCase = this.#wrongCase;
+    if (wrongCase !== null) return (exercise) => differs(exercise, rule, wrongCase);
+    return () => right(this.#progress);
   }
 
   async #report(change: Partial<RefereeProgress>): Promise<void> {

@@ -109,7 +109,7 @@ const STATE_LABELS: Readonly<Record<StoreState, () => string>> = {
   leader: () => t('leader'),
   follower: () => t('follower'),
   candidate: () => t('candidate'),
-  frozen: () => t('frozen'),
+  frozen: () => t('frozen (context: a node)'),
   down: () => t('down'),
 };
 
@@ -241,7 +241,7 @@ function transactionRow(world: World, txn: Transaction): Row {
   const at = (ts: number): string => t('at {ts}', { ts: tsWord(world, ts) });
   const isCommitted = phase === 'committed';
   const cells = [
-    did(t('starts'), at(startTs)),
+    did(t('starts (context: a transaction)'), at(startTs)),
     ...reads.slice(-2).map(({ key, commitTs: found }) => {
       const when = found === null ? t('empty') : t('from {ts}', { ts: tsWord(world, found) });
       return did(t('reads {key}', { key: shown(key) }), when);

@@ -1,7 +1,7 @@
 // Turns what the referee found into a verdict: its sentences, and the reproduction with the moment of the wrong answer.
 
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
-import { paragraph, t } from '../language/translate.ts';
+import { paragraph, t, worded } from '../language/translate.ts';
 import { capital, nodeName, series } from '../projections/state/format.ts';
 import { brokenWords } from '../projections/rules/broken-words.ts';
 import { yesOrNo } from '../projections/rules/written-words.ts';
@@ -70,9 +70,10 @@ function harmWords([first, answers]: readonly RuleHarm[]): Words {
   );
 }
 
-/** A harm's text comes from a judge or the engine, so it is always English. A client's name stays in lowercase. */
-function harmText({ name, node, text }: RuleHarm): string {
-  const finding = text.endsWith('.') ? text : `${text}.`;
+/** The message of a node that stopped is always English. A client's name stays in lowercase. */
+function harmText({ name, node, text, says }: RuleHarm): string {
+  const stopped = text.endsWith('.') ? text : `${text}.`;
+  const finding = says === undefined ? stopped : worded(says);
   if (name === 'stopped')
     return t('{store} could not go on: {finding}', { store: nodeName(node), finding });
   return /^c\d/.test(finding) ? finding : capital(finding);

@@ -1,5 +1,6 @@
 // Watches one run on a learner's rule: where the rule answered wrongly, and what harm followed.
 
+import { type Phrase } from '../base/phrase.ts';
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
 import { OperationHistory } from '../sim/judges/operation-history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
@@ -19,6 +20,8 @@ export interface RuleHarm {
   /** An invariant's name, `stopped` for a node that stopped, or `history` for answers that no order explains. */
   readonly name: string;
   readonly text: string;
+  /** The same for the reader's language, if a judge found it. */
+  readonly says?: Phrase;
   readonly node: string;
   readonly at: Micros;
   /** The number of the record that shows it. */
@@ -82,10 +85,10 @@ export class Witness {
       else if (event.type === 'node/panicked')
         this.#blame({ name: 'stopped', text: event.message, node: event.node, at, seq });
       for (const violation of violations) {
-        const { name, text } = violation;
+        const { name, text, says } = violation;
         const isExcused = this.#exercise.rule in EXERCISE_RULES && ONLY_PROCEDURE.has(name);
         if (violation.record === seq && !isExcused && knownCauseOf(violation) === null)
-          this.#blame({ name, text, node: id.node, at, seq });
+          this.#blame({ name, text, says, node: id.node, at, seq });
       }
     }
   }
@@ -111,6 +114,6 @@ export class Witness {
     const order = checkLinearizable(this.#operationHistory.entries());
     if (order.verdict !== 'violated') return null;
     const { n: seq, at, id } = this.#lastAnswer;
-    return { name: 'history', text: order.text, node: id.node, at, seq };
+    return { name: 'history', text: order.text, says: order.says, node: id.node, at, seq };
   }
 }

@@ -17,11 +17,12 @@ export interface InMemory {
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
   /** A caller passes these to look at the disks. */
   readonly hosts?: ReturnType<typeof memoryHosts>;
+  readonly isHashed?: boolean;
   readonly lab?: Partial<LabOptions>;
 }
 
 export async function startInMemory(options: InMemory = {}): Promise<Lab> {
-  const { seed = 1, cluster, onRecords, hosts = memoryHosts() } = options;
+  const { seed = 1, cluster, onRecords, hosts = memoryHosts(), isHashed = true } = options;
   const edition = options.edition ?? NEWEST_EDITION;
   const { pds, settings = {}, ...rest } = cluster ?? {};
   const lab = new Lab({ loom: 'memory', build: '', edition, ...options.lab });
@@ -36,6 +37,7 @@ export async function startInMemory(options: InMemory = {}): Promise<Lab> {
       seed,
       cluster: { stores: 3, clients: 1, settings: withPds(settings, pds), ...rest },
       hosts,
+      isHashed,
       onRecords: take,
     }),
   );

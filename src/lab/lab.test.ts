@@ -118,6 +118,17 @@ describe('answers', () => {
     expect(await lab.run('kill {stores().at(-1).id}')).toMatchObject({ ok: true, line: 'kill s3' });
   });
 
+  test('an expression may stand for a Region, also where the Region is optional', async () => {
+    const lab = await labOf();
+    await runAll(lab, ['wait 5s', 'split m', 'wait 3s']);
+    const other = '{regions().find(r => r.id != 1).id}';
+    await runAll(lab, [`align-timers ${other} 1500ms`]);
+    await runAll(lab, ['wait 1s', `merge ${other} r1`]);
+    expect(await lab.run("merge {'r99'} r1")).toMatchObject({
+      reason: expect.stringContaining('There is no Region r99.') as string,
+    });
+  });
+
   test('a store may be named by its office; what is recorded is its own name', async () => {
     const lab = await labOf();
     expect(await lab.run('kill leader')).toMatchObject({

@@ -265,6 +265,7 @@ test.each<[rule: string, judge: string, settings: SettingChanges, lines: string]
   }
 });
 
+/** `LOOM_PD_CHANGES=100` tries many. */
 const CHANGES = Number(process.env['LOOM_PD_CHANGES'] ?? 4);
 
 test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep timestamps and the total`, async () => {

@@ -40,6 +40,23 @@ test('a write after a kill names the kill, its two parts and five steps', async 
   expect(await said(lab, 'why op 1')).toMatch(/^Nothing went wrong: S1 had to get it onto a/);
 });
 
+test('kills that leave no majority are named together, with what they left', async () => {
+  const lab = await labOf(7, { stores: 4, settings: { 'replication.max-replicas': 4 } });
+  await runAll(lab, ['wait 300ms', 'set-timer s1 1s s2 2s s3 2s s4 2s', 'wait 2s']);
+  await runAll(lab, ['kill s3', 'kill s4', 'put ann 1', DONE]);
+  expect(await said(lab, 'why op 1')).toBe(
+    'You killed S3 and S4, and the Region lost its majority: only 2 of 4 replicas were left.',
+  );
+});
+
+test('an expression can name a member of PD', async () => {
+  const group = await after([], { settings: { 'pd.members': 3 } });
+  expect(await group.run('why {pdLeader()}')).toMatchObject({ ok: true });
+  expect(await (await after([])).run('why {pdLeader()}')).toMatchObject({
+    reason: expect.stringContaining('PD has only one member'),
+  });
+});
+
 test('the cause that cost the most is named, and the others are counted', async () => {
   const lab = await after(['kill s2', 'put a 1', DONE, 'disk s3 slow 600ms', 'put a 2', DONE]);
   expect(await said(lab, 'why op 2')).toMatch(/^Nothing went wrong/);
@@ -124,4 +141,46 @@ test('a read behind its client’s transfer waits its turn', async () => {
   const lab = await after(['begin', 'put x 5', 'put y 5', 'commit', DONE]);
   await runAll(lab, ['move 1 x y &', 'get ann &', DONE]);
   expect(await said(lab, 'why op 7')).toMatch(/^You asked c1 to move 1 .* its earlier request/);
+});
+
+/** Each client locks its own key and then asks for the next one's, so that the last request closes the circle. */
+const inDeadlock = (keys: readonly string[]): Promise<Lab> =>
+  after([
+    ...keys.slice(2).map((_, i) => `join c${i + 3}`),
+    ...keys.flatMap((key, i) => [
+      `c${i + 1}: begin pessimistic as ${'ABC'[i]}`,
+      `c${i + 1}: lock ${key}`,
+      DONE,
+    ]),
+    ...keys.flatMap((_, i) => [`c${i + 1}: lock ${keys[(i + 1) % keys.length]}`, 'wait 250ms']),
+    'wait 300ms',
+  ]);
+
+test('a deadlock is called one, with who holds what', async () => {
+  const lab = await inDeadlock(['ann', 'bob']);
+  expect(await said(lab, 'why c2')).toBe(
+    'You asked c1 to lock bob, and there was a deadlock: A held ann; B held bob.',
+  );
+  const { brief, text } = await whyOf(lab, 'why c2');
+  expect(brief.steps.map(({ sentence }) => sentence)).toContain(
+    'Transaction A held ann, and was waiting for bob.',
+  );
+  expect(text).toContain('waiting for ann would be a deadlock');
+  expect(text).toMatch(/ann was locked by transaction A\.\n.*You asked c1 to lock ann\./);
+  // The store's look at the lock is not a read of the client's, and neither is the cleanup afterward.
+  expect(text).not.toContain('answered it');
+  expect(await said(await inDeadlock(['ann', 'bob', 'eve']), 'why c3')).toMatch(
+    /a deadlock: A held ann; B held bob; C held eve\.$/,
+  );
+});
+
+test('what a client sends after an operation has ended does not explain that operation', async () => {
+  const lab = await after(['split bob --txn', 'wait 2s', 'begin', 'put ann 1', 'put bob 2', DONE]);
+  await runAll(lab, ['commit', DONE]);
+  const cited = async () =>
+    (await whyOf(lab, 'why c1')).text.match(/answered it at \S+|[Ee]ntry \d+/g);
+  const atOnce = await cited();
+  await runAll(lab, ['wait 2s']);
+  expect(atOnce).not.toBeNull();
+  expect(await cited()).toEqual(atOnce);
 });

@@ -2,12 +2,23 @@
 
 import type { MessageFormatElement } from '@formatjs/icu-messageformat-parser';
 import { IntlMessageFormat } from 'intl-messageformat';
+import { CONTEXT, type Phrase } from '../base/phrase.ts';
 
 export interface Language {
   /** This BCP 47 tag chooses the plural rules and the grouping of digits. */
   readonly locale: string;
   /** A message without a translation is shown in English. */
   readonly translate: (message: string, hasTags: boolean) => Translation | undefined;
+  /** The same for a text of a lesson or an experiment, which is not an ICU message. */
+  readonly translateText?: (owner: string, english: string) => string | undefined;
+  /** Applies the language's typography to a translation. */
+  readonly refine?: (plain: IntlMessageFormat) => Formatter;
+  /** The pages of the manual that it has, by the English page's name. */
+  readonly pages?: Readonly<Record<string, string>>;
+}
+
+export interface Formatter {
+  format(values?: Readonly<Record<string, unknown>>): unknown;
 }
 
 type Translation = string | MessageFormatElement[];
@@ -22,24 +33,35 @@ export interface Part {
 export const ENGLISH: Language = { locale: 'en-US', translate: () => undefined };
 
 /** Parsing costs far more than formatting, so each language keeps its parsed messages. */
-interface Catalog {
+interface Parsed {
   readonly language: Language;
-  readonly plain: Map<string, IntlMessageFormat>;
-  readonly tagged: Map<string, IntlMessageFormat>;
+  readonly plain: Map<string, Formatter>;
+  readonly tagged: Map<string, Formatter>;
 }
 
-const catalogFor = (language: Language): Catalog => ({
+const parsedFor = (language: Language): Parsed => ({
   language,
   plain: new Map(),
   tagged: new Map(),
 });
 
-const english = catalogFor(ENGLISH);
+const english = parsedFor(ENGLISH);
 let current = english;
 
+const listeners = new Set<() => void>();
+
 export function setLanguage(language: Language): void {
-  current = language === ENGLISH ? english : catalogFor(language);
+  current = language === ENGLISH ? english : parsedFor(language);
+  for (const listener of listeners) listener();
 }
+
+/** Calls `listener` after each change of this thread's language, until the returned function is called. */
+export function onLanguageChange(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
+export const languageNow = (): Language => current.language;
 
 /** Stored files and programs get English, whatever the reader chose. `write` must not wait for anything. */
 export function inEnglish<Result>(write: () => Result): Result {
@@ -54,7 +76,7 @@ export function inEnglish<Result>(write: () => Result): Result {
 
 /** Caches what is built from messages, and builds it again for another language. */
 export function perLanguage<Result extends object>(build: () => Result): () => Result {
-  const built = new WeakMap<Catalog, Result>();
+  const built = new WeakMap<Parsed, Result>();
   return () => {
     const result = built.get(current) ?? build();
     built.set(current, result);
@@ -62,14 +84,19 @@ export function perLanguage<Result extends object>(build: () => Result): () => R
   };
 }
 
-function parsed(message: string, hasTags: boolean): IntlMessageFormat {
+function parsed(message: string, hasTags: boolean): Formatter {
   const cache = hasTags ? current.tagged : current.plain;
   const known = cache.get(message);
   if (known !== undefined) return known;
-  const { locale, translate } = current.language;
-  const format = new IntlMessageFormat(translate(message, hasTags) ?? message, locale, undefined, {
-    ignoreTag: !hasTags,
-  });
+  const { locale, translate, refine } = current.language;
+  const translation = translate(message, hasTags);
+  const plain = new IntlMessageFormat(
+    translation ?? message.replace(CONTEXT, ''),
+    translation === undefined ? ENGLISH.locale : locale,
+    undefined,
+    { ignoreTag: !hasTags },
+  );
+  const format: Formatter = translation !== undefined && refine ? refine(plain) : plain;
   cache.set(message, format);
   return format;
 }
@@ -77,6 +104,15 @@ function parsed(message: string, hasTags: boolean): IntlMessageFormat {
 /** The sentence for a message, such as `t('{store} is the leader.', { store: 'S2' })`. */
 export function t(message: string, values?: Readonly<Record<string, Value>>): string {
   return parsed(message, false).format(values) as string;
+}
+
+/** The sentence for what a floor below this one has said. */
+export function worded({ message, values }: Phrase): string {
+  const words = Object.entries(values).map(([name, value]) => [
+    name,
+    typeof value === 'object' ? worded(value) : value,
+  ]);
+  return t(message, Object.fromEntries(words));
 }
 
 type Chunk = string | Part | readonly Chunk[];
@@ -97,7 +133,16 @@ export function rich(
   message: string,
   values?: Readonly<Record<string, Value | readonly Part[]>>,
 ): Part[] {
-  return partsIn(parsed(message, true).format<Chunk>({ ...values, ...TAGS }), 'plain');
+  return partsIn(parsed(message, true).format({ ...values, ...TAGS }) as Chunk, 'plain');
+}
+
+/** The pieces of a message whose values and tags need not be text. `ui/kit/sentence.tsx` makes elements of them. */
+export function formatChunks<Piece>(
+  message: string,
+  values: Readonly<Record<string, Piece | ((chunks: (string | Piece)[]) => Piece)>>,
+): (string | Piece)[] {
+  const formatted = parsed(message, true).format(values) as string | Piece | (string | Piece)[];
+  return Array.isArray(formatted) ? formatted : [formatted];
 }
 
 /** Joins whole sentences and skips the missing ones. Not every language puts a space between them. */

@@ -1,8 +1,11 @@
 // How far an attempt at a challenge has come, and the words for one that has not solved it.
 
+import { must } from '../base/assert.ts';
+import type { Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import type { Challenge } from './scene-format.ts';
+import type { Scene } from './scene-format.ts';
+import { sceneText } from './scene-words.ts';
 
 /** A command that the challenge does not allow. */
 export type Foul =
@@ -28,16 +31,17 @@ export interface Attempt {
   /** Milliseconds; null: it is not solved. */
   readonly solvedAt: number | null;
   /** Why it worked, in the challenge's words; null: it is not solved, or no reason fits. */
-  readonly because: string | null;
+  readonly because: Text | null;
   /** Milliseconds at which the time is over; null: there is no limit. */
   readonly endsAt: number | null;
 }
 
 /** Why an attempt is over, or why a command is refused. */
-export function attemptFailureWords({ allow, never }: Challenge, failure: AttemptFailure): string {
+export function attemptFailureWords(scene: Scene, failure: AttemptFailure): string {
+  const { allow, never } = must(scene.challenge, 'a challenge');
   switch (failure.kind) {
     case 'never':
-      return never[failure.index]?.text ?? '';
+      return sceneText(scene, never[failure.index]?.text ?? '');
     case 'time-over':
       return t('The time is over.');
     case 'rule-not-offered':
@@ -55,7 +59,10 @@ export function attemptFailureWords({ allow, never }: Challenge, failure: Attemp
 }
 
 /** Why an attempt that has not failed is not solved either. */
-export function unmetOf({ goals }: Challenge, attempt: Attempt): string[] {
-  const left = goals.filter((_, i) => attempt.goals[i] === null).map(({ text }) => text);
+export function unmetOf(scene: Scene, attempt: Attempt): string[] {
+  const { goals } = must(scene.challenge, 'a challenge');
+  const left = goals
+    .filter((_, i) => attempt.goals[i] === null)
+    .map(({ text }) => sceneText(scene, text));
   return left.length > 0 ? left : [t('The goals still hold once the cluster has settled')];
 }

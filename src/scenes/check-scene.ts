@@ -12,6 +12,8 @@ import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';
 import { startTry } from './try-player.ts';
+import { sceneText } from './scene-words.ts';
+import { translationProblems } from './scene-translations.ts';
 
 /** Virtual time that a challenge gets to settle after the last line of an attempt. */
 const SETTLES = 30_000_000;
@@ -21,7 +23,10 @@ const STRETCH = 100_000;
 export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
   const { steps, lab } = played ?? (await playScene(scene));
   const failed = steps.find((step) => !step.ok);
-  const typos = typosOf(scene).map((typo) => ({ ok: false, says: problemWords(typo, scene) }));
+  const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
+    ok: false,
+    says: problemWords(typo, scene),
+  }));
   if (failed !== undefined && !failed.ok)
     return [...typos, { ok: false, says: failureWords(failed) }];
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
@@ -46,15 +51,15 @@ const summary = (steps: number, questions: number): string =>
       );
 
 /** Only the author can tell whether the option that wins is the one that was meant. */
-const winners = ({ script }: Scene, steps: Played['steps']): Finding[] =>
-  script.flatMap(({ id, ask }, i) => {
+const winners = (scene: Scene, steps: Played['steps']): Finding[] =>
+  scene.script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
     if (right === undefined) return [];
     const says = t('step {step}: the option that wins is {option}, “{text}”', {
       step: id,
       option: right.id,
-      text: right.text,
+      text: sceneText(scene, right.text),
     });
     return [{ ok: true, says }];
   });
@@ -80,7 +85,7 @@ async function checkWorlds(scene: Scene): Promise<Finding[]> {
       const { run } = await playScene(scene, { steps: i });
       const shown = await run.other(option.world);
       const world = t('the world where {name} (step {step})', {
-        name: option.world.name,
+        name: sceneText(scene, option.world.name),
         step: id,
       });
       if (!shown.ok)
@@ -172,9 +177,8 @@ export async function attemptWith(
       solved: true,
       says: t('solved in {actions, plural, one {# action} other {# actions}}', { actions }),
     };
-  const challenge = must(scene.challenge, 'a challenge');
-  if (failed !== null) return { solved: false, says: attemptFailureWords(challenge, failed) };
-  const goals = unmetOf(challenge, judge.attempt).join('; ');
+  if (failed !== null) return { solved: false, says: attemptFailureWords(scene, failed) };
+  const goals = unmetOf(scene, judge.attempt).join('; ');
   return { solved: false, says: t('not solved: {goals}', { goals }) };
 }
 

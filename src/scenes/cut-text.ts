@@ -14,6 +14,7 @@ const SENTENCES = /^(?:say|why|question|task|solved|because|hints|about|intro|co
 const LABELS = /^(?:title|text|note|name|tag|rule|prompt)$/;
 const LANGUAGE = /^(?!id|do|hi|to|ms)[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
 const ENDS = /[.?!…。？！][)"'”’]*$/;
+const NUMBER_WITH_COMMA = /^-?\d+,\d+(?:\.\d+)?$/;
 
 const isPlain = (node: unknown): node is Scalar => isScalar(node) && node.type === 'PLAIN';
 const wordsOf = ({ source = '' }: Scalar): string => source;
@@ -24,10 +25,16 @@ export function cutsIn(document: Document.Parsed, text: string): Cut[] {
   const comma = (before: Scalar, after: Scalar) => {
     const at = before.range?.[0] ?? 0;
     const end = after.range?.[1] ?? 0;
-    const message = t(
-      'A comma ends this text after `{before}`. Text with a comma needs quotes: {quoted}.',
-      { before: wordsOf(before).slice(-40), quoted: shown(text.slice(at, end)) },
-    );
+    const whole = text.slice(at, end);
+    const message = NUMBER_WITH_COMMA.test(whole)
+      ? t(
+          '`{number}` is read as two numbers. Write one number without a comma, such as 1500 or 0.5. Between two numbers, put a space after the comma.',
+          { number: whole.slice(0, 40) },
+        )
+      : t('A comma ends this text after `{before}`. Text with a comma needs quotes: {quoted}.', {
+          before: wordsOf(before).slice(-40),
+          quoted: shown(whole),
+        });
     cuts.push({ at, message });
   };
   visit(document, (key, node, path) => {
@@ -43,6 +50,7 @@ export function cutsIn(document: Document.Parsed, text: string): Cut[] {
       }
     if (isSeq(node) && node.flow === true) {
       const at = (i: number): unknown => node.items[i];
+      const isSpaced = /, +[-\d]/.test(text.slice(node.range?.[0], node.range?.[1]));
       for (let i = 1; i < node.items.length; i++) {
         const before = at(i - 1);
         const after = at(i);
@@ -50,13 +58,19 @@ export function cutsIn(document: Document.Parsed, text: string): Cut[] {
           .slice(i, i + 8)
           .filter(isPlain)
           .map(wordsOf);
-        if (isPlain(before) && isPlain(after) && goesOn(wordsOf(before), later, field))
+        if (!isPlain(before) || !isPlain(after)) continue;
+        const pair = text.slice(before.range?.[0], after.range?.[1]);
+        if (isOneNumber(pair, isSpaced) || goesOn(wordsOf(before), later, field))
           comma(before, after);
       }
     }
   });
   return cuts.toSorted((a, b) => a.at - b.at);
 }
+
+/** `[1,2,3]` has three numbers. But `1,500` is probably one if the list's other commas have a space, and so is `1,000` anywhere. */
+const isOneNumber = (pair: string, isSpaced: boolean): boolean =>
+  NUMBER_WITH_COMMA.test(pair) && (isSpaced || /,0\d/.test(pair));
 
 /** Whether an item of a list between brackets reads as if the next one were its second half. */
 function goesOn(before: string, later: readonly string[], field: string): boolean {

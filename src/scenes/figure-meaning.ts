@@ -2,6 +2,7 @@
 
 import { closestWord } from '../base/closest-word.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
+import { mainText } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { FIGURES } from '../projections/figures/all.ts';
 import { FIGURE_NAMES, isFigure } from '../projections/figures/names.ts';
@@ -17,6 +18,7 @@ import {
 } from './scene-format.ts';
 import { partsOf, pictureOf } from './scene-picture.ts';
 import { stretchesOf } from './scene-words.ts';
+import { hasLabelList } from './scene-texts.ts';
 
 type Problem = FieldProblem | null;
 
@@ -88,7 +90,7 @@ function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Probl
   };
   return (
     firstOf(step.highlight, (ref, i) => wrong(ref, ['highlight', i])) ??
-    firstOf(stretchesOf(step.say), ({ ref }) => wrong(ref, ['say']))
+    firstOf(stretchesOf(mainText(step.say)), ({ ref }) => wrong(ref, ['say']))
   );
 }
 
@@ -140,7 +142,7 @@ function handleWrong(
   if (new Set(values).size < values.length) return at('values', t('A value is listed twice.'));
   if (start === undefined ? replays : !values.includes(start))
     return at('start', t('Set `start` to the one of `values` that the lesson itself plays.'));
-  if (typeof label !== 'string' && label.length !== values.length)
+  if (hasLabelList(label) && label.length !== values.length)
     return at(
       'label',
       t('Write one label for each of the {count} values.', { count: values.length }),

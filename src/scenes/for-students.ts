@@ -1,7 +1,7 @@
 // A scene as students get it: it plays and is judged like the teacher's, but nothing in it says how to solve it.
 
 import { t } from '../language/translate.ts';
-import { WITHHELD, type Scene, type Step } from './scene-format.ts';
+import { WITHHELD, WITHHELD_SAY, type Scene, type Step } from './scene-format.ts';
 
 /** A challenge must have a solution to be read. One without lines gives nothing away. */
 const NO_SOLUTION = [[]];
@@ -31,8 +31,7 @@ function withoutAnswer(step: Step): Step {
     expect: [],
     highlight: [],
     title: null,
-    // Untranslated: this becomes the text of a stored scene, which must be the same from every teacher's browser.
-    say: 'The picture shows what the cluster did. Your teacher has the answer.',
+    say: WITHHELD_SAY,
   };
 }
 

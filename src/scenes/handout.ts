@@ -1,7 +1,6 @@
 // The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
 
 import { figureText } from '../projections/figures/figure-text.ts';
-import { isDrawnFrom } from '../projections/figures/kit/run.ts';
 import { isFigure } from '../projections/figures/names.ts';
 import type { World } from '../projections/state/world.ts';
 import { playScene } from './play-scene.ts';
@@ -9,7 +8,7 @@ import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import type { Picture, Scene } from './scene-format.ts';
 import { askOf, partsOf, pictureOf } from './scene-picture.ts';
 import { failureWords, type StepDone } from './scene-run.ts';
-import { sayText } from './scene-words.ts';
+import { sayerOf, stepWords } from './scene-words.ts';
 
 export interface HandoutQuestion {
   /** What happened since the question before. */
@@ -44,15 +43,13 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     if (!step.ok) return refuse(failureWords(step));
     const ask = scene.script[i]?.ask ?? null;
     if (ask === null) {
-      narration.push(step.say);
+      narration.push(stepWords(scene, step).say);
       continue;
     }
     const { lab } = await playScene(scene, { steps: i });
     const before = steps[i - 1] as StepDone;
-    const say = (text: string) => sayText(text, before.bound);
+    const say = sayerOf(scene, before.bound);
     const picture = pictureOf(scene, scene.script[i - 1]);
-    const records = lab.journal.since(0).filter(isDrawnFrom);
-    const run = { world: lab.world, records, now: lab.conductor.now };
     const asked = askOf(partsOf(scene, scene.script[i - 1]), before.highlight, 1);
     questions.push({
       narration,
@@ -62,11 +59,11 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
         note: note === null ? null : say(note),
         right: id === step.answer,
       })),
-      answer: step.say,
+      answer: stepWords(scene, step).say,
       rule: ask.rule === null ? null : say(ask.rule),
       world: lab.world,
       picture,
-      figure: isFigure(picture) ? figureText(picture, run, asked, true) : null,
+      figure: isFigure(picture) ? figureText(picture, lab.figureRun(), asked, true) : null,
     });
     narration = [];
   }

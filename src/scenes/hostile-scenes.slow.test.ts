@@ -5,6 +5,7 @@ import { playScene } from './play-scene.ts';
 import { readScene } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';
 import { readSceneText } from './scene-text.ts';
+import { stepWords } from './scene-words.ts';
 
 /** What a step with these fields comes to: its sentence, or how it failed. */
 async function outcome(step: object): Promise<string> {
@@ -13,7 +14,11 @@ async function outcome(step: object): Promise<string> {
   const read = readScene({ ...source, script });
   if (!read.ok) return read.problem.message;
   const last = (await playScene(read.scene)).steps.at(-1);
-  return last === undefined ? 'nothing' : last.ok ? last.say : failureWords(last);
+  return last === undefined
+    ? 'nothing'
+    : last.ok
+      ? stepWords(read.scene, last).say
+      : failureWords(last);
 }
 
 /** Forty lists in each other that share their parts: quickly made, and 2^40 parts when written out. */

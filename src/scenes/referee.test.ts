@@ -35,18 +35,11 @@ const SOURCE: SceneSource = {
   },
 };
 
-function sceneOf(source: SceneSource, languages?: string[]): Scene {
-  const read = readScene(source, languages);
+function sceneOf(source: SceneSource): Scene {
+  const read = readScene(source);
   if (!read.ok) throw new Error(read.problem.message);
   return read.scene;
 }
-
-test('texts come in the first language that they have', () => {
-  expect(sceneOf(SOURCE).title).toBe('Two at most');
-  expect(sceneOf(SOURCE, ['fr', 'de-AT', 'en']).title).toBe('Höchstens zwei');
-  const without = readScene({ ...SOURCE, title: { de: 'Höchstens zwei' } });
-  expect(without).toMatchObject({ ok: false, problem: { path: ['title'] } });
-});
 
 test('a goal for the end counts only while it holds', async () => {
   const says = (await checkScene(sceneOf(SOURCE))).map((finding) => finding.says);
@@ -161,7 +154,10 @@ test('a win is explained by the first reason that fits the run', async () => {
   const reasons = [{ when: "ruleOff('M01')", text: 'A rule was off.' }, { text: 'No reason.' }];
   expect(await reasonAfter(reasons, 'mutate M01 on')).toBe('A rule was off.');
   expect(await reasonAfter(reasons)).toBe('No reason.');
-  expect(await reasonAfter({ en: 'Just so.', de: 'Einfach so.' })).toBe('Just so.');
+  expect(await reasonAfter({ en: 'Just so.', de: 'Einfach so.' })).toEqual({
+    en: 'Just so.',
+    de: 'Einfach so.',
+  });
   expect(await reasonAfter([])).toBeNull();
   const because = [{ when: 'ruleOf()', text: 'Misspelled.' }];
   expect(readScene({ ...SOURCE, challenge: { ...SOURCE.challenge, because } })).toMatchObject({

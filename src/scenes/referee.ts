@@ -4,14 +4,19 @@
 import { assert } from '../base/assert.ts';
 import { evaluate, isTrue } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
-import { BadArgument, type Expression, type Vocabulary } from '../base/expression.ts';
+import {
+  BadArgument,
+  type Expression,
+  type Vocabulary,
+  type VocabularyFunction,
+} from '../base/expression.ts';
 import { withStop, series } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
 import { allJudges, InvariantMonitor, type Verdict } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { durationOf } from '../lab/syntax/line-args.ts';
+import { durationOf } from '../lab/syntax/read-duration.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import type { Challenge, Scene } from './scene-format.ts';
 import { isQuiet } from '../lab/conditions/vocabulary.ts';
@@ -32,25 +37,30 @@ const FRESH = {
 /** A goal that time alone meets only later than this, in milliseconds, is not waited for. */
 const LONGEST_COUNTDOWN = 600_000;
 
+/** `broken` asks the judges, so only a caller that runs them can offer it. */
+export function brokenFunction(verdicts: () => readonly Verdict[]): VocabularyFunction {
+  const known = allJudges().map(({ name }) => name);
+  return {
+    usage: "broken('leader-completeness')",
+    min: 0,
+    max: 1,
+    call: ([name]) => {
+      if (name !== undefined && !known.includes(name as string))
+        throw new BadArgument(
+          t('No promise has that name. Use one of: {names}.', { names: series(known) }),
+        );
+      return verdicts().some((each) => !each.holds && (name ?? each.name) === each.name);
+    },
+  };
+}
+
 /** What goals can ask beside the vocabulary of conditions. */
 export function refereeFunctions(
   verdicts: () => readonly Verdict[],
   ruleOff: () => string | null,
 ): Vocabulary['functions'] {
-  const known = allJudges().map(({ name }) => name);
   return {
-    broken: {
-      usage: "broken('leader-completeness')",
-      min: 0,
-      max: 1,
-      call: ([name]) => {
-        if (name !== undefined && !known.includes(name as string))
-          throw new BadArgument(
-            t('No promise has that name. Use one of: {names}.', { names: series(known) }),
-          );
-        return verdicts().some((each) => !each.holds && (name ?? each.name) === each.name);
-      },
-    },
+    broken: brokenFunction(verdicts),
     ruleOff: {
       usage: "ruleOff('M01')",
       min: 1,
@@ -91,6 +101,7 @@ export function refereeIn(lab: Lab, scene: Scene): Referee | null {
 }
 
 export class Referee {
+  readonly #scene: Scene;
   readonly #challenge: Challenge;
   readonly #world: World;
   readonly #vocabulary: Vocabulary;
@@ -103,9 +114,11 @@ export class Referee {
 
   /** Judges need every record of a journal, so a referee is there from its first one. */
   constructor(
-    { challenge, steer, script }: Scene & { readonly challenge: Challenge },
+    scene: Scene & { readonly challenge: Challenge },
     seen: { readonly world: World; readonly vocabulary: Vocabulary },
   ) {
+    const { challenge, steer, script } = scene;
+    this.#scene = scene;
     this.#challenge = challenge;
     this.#before = [...steer, ...script.flatMap((step) => step.do)].length;
     this.#world = seen.world;
@@ -166,12 +179,12 @@ export class Referee {
     if (solvedAt !== null) return t('The challenge is solved. Start again to try another way.');
     if (failed !== null) {
       // An author may leave out the full stop of a forbidden condition's text.
-      const words = attemptFailureWords(this.#challenge, failed);
+      const words = attemptFailureWords(this.#scene, failed);
       const reason = failed.kind === 'never' ? withStop(words) : words;
       return t('This attempt is over: {reason} Start again.', { reason });
     }
     const foul = this.#foulOf(command);
-    return foul === null ? null : attemptFailureWords(this.#challenge, foul);
+    return foul === null ? null : attemptFailureWords(this.#scene, foul);
   }
 
   #foulOf(command: Command): Foul | null {

@@ -125,7 +125,7 @@ const challenge: Says<ChallengeSource> = {
   rules: () => t('rules of which one may be broken'),
   budget: () => t("the most actions, and the most time, such as `'{ actions: 4, time: 60s }'`"),
   hints: () => t('shown one after the other on request'),
-  solution: () => t('one or more lists of console lines that solve it. `lab check` tries them'),
+  solution: () => t('one or more lists of console lines that solve it. `loom check` tries them'),
   wrong: () => t('lists of console lines that must not solve it'),
 };
 

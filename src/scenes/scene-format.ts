@@ -44,11 +44,15 @@
 
 import { FIGURE_NAMES } from '../projections/figures/names.ts';
 import type { Micros } from '../tikv/ids.ts';
+import type { Text } from '../language/authored.ts';
 
 export const SCENE_FORMAT = 'loom/1';
 
 /** The `answer` of a question in a student's copy of a scene. The step is played, and no option is called right. */
 export const WITHHELD = 'null';
+
+// Untranslated: this becomes the text of a stored scene, which must be the same from every teacher's browser.
+export const WITHHELD_SAY = 'The picture shows what the cluster did. Your teacher has the answer.';
 
 /** Virtual time that one wait of a scene may take: an hour. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
@@ -92,17 +96,6 @@ export type Steer =
   | { readonly hold: { readonly kind: string; readonly from?: string; readonly to?: string } }
   /** Messages that go this way are lost. */
   | { readonly drop: { readonly from: string; readonly to: string } };
-
-/** What people read: in English, or in several languages by their codes. English is always there. */
-export type Text = string | { readonly en: string; readonly [language: string]: string };
-
-/** The text in the first of these languages that it has, else in English. */
-export function inLanguage(text: Text, languages: readonly string[] = []): string {
-  if (typeof text === 'string') return text;
-  // `de-AT` is content with `de`.
-  const wanted = languages.flatMap((code) => [code, code.slice(0, 2)]);
-  return text[wanted.find((code) => Object.hasOwn(text, code)) ?? 'en'] ?? text.en;
-}
 
 /** A scene as its author writes it. */
 export interface SceneSource {
@@ -260,23 +253,14 @@ export interface RuleSource {
   readonly text: Text;
 }
 
-/** The same in one language. */
-type Spoken<T> = T extends { readonly en: string }
-  ? string
-  : T extends readonly (infer Each)[]
-    ? readonly Spoken<Each>[]
-    : T extends object
-      ? { readonly [Field in keyof T]: Spoken<T[Field]> }
-      : T;
-
 /** Fields that may be left out are there, or null. */
 type Whole<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & {
   readonly [Field in Nullable]-?: Exclude<T[Field], undefined> | null;
 };
 
-/** A scene that was read and can be played: everything is there, in one language. */
+/** A scene that was read and can be played: everything is there. `sceneText` shows one of its texts. */
 export interface Scene extends Omit<
-  Spoken<Whole<SceneSource, 'minutes' | 'picture' | 'start'>>,
+  Whole<SceneSource, 'minutes' | 'picture' | 'start'>,
   'cluster' | 'script' | 'challenge' | 'show'
 > {
   /** A scene without it has no such field, so that the text of a stored scene stays the same. */
@@ -288,36 +272,36 @@ export interface Scene extends Omit<
 
 export interface Step
   extends
-    Omit<Spoken<Whole<StepSource, 'until' | 'title'>>, 'ask' | 'picture' | 'show' | 'try'>,
+    Omit<Whole<StepSource, 'until' | 'title'>, 'ask' | 'picture' | 'show' | 'try'>,
     Pick<StepSource, 'picture' | 'show'> {
   readonly ask: Ask | null;
   readonly try?: Try;
 }
 
-export interface Try extends Omit<Spoken<TrySource>, 'handles' | 'do'> {
+export interface Try extends Omit<TrySource, 'handles' | 'do'> {
   readonly handles: readonly Handle[];
   readonly do: readonly string[];
 }
 
-export interface Handle extends Omit<Spoken<HandleSource>, 'do'> {
+export interface Handle extends Omit<HandleSource, 'do'> {
   readonly do: readonly string[];
 }
 
-export interface Ask extends Omit<Spoken<Whole<AskSource, 'rule' | 'tag'>>, 'options'> {
+export interface Ask extends Omit<Whole<AskSource, 'rule' | 'tag'>, 'options'> {
   readonly options: readonly Option[];
 }
 
-export interface Option extends Omit<Spoken<Whole<OptionSource, 'note' | 'why'>>, 'world'> {
+export interface Option extends Omit<Whole<OptionSource, 'note' | 'why'>, 'world'> {
   readonly world: OtherWorld | null;
 }
 
 export interface OtherWorld {
-  readonly name: string;
+  readonly name: Text;
   readonly script: readonly Step[];
 }
 
-export interface Challenge extends Omit<Spoken<Required<ChallengeSource>>, 'budget' | 'because'> {
-  readonly because: readonly Spoken<ReasonSource>[];
+export interface Challenge extends Omit<Required<ChallengeSource>, 'budget' | 'because'> {
+  readonly because: readonly ReasonSource[];
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }
 

@@ -14,9 +14,12 @@ const MARK = '#s=';
 /** Many programs cut longer links off. */
 export const MADE_MAX = 16_000;
 
-/** The fragment of an address. Links go to students, so a challenge loses its solutions. */
+/** The fragment of an address, of any length. Links go to students, so a challenge loses its solutions. */
+export const sceneFragment = (scene: Scene): string =>
+  `${MARK}${writeBody(writeScene(packScene(forClass(scene))))}`;
+
 export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }> {
-  const fragment = `${MARK}${writeBody(writeScene(packScene(forClass(scene))))}`;
+  const fragment = sceneFragment(scene);
   return fragment.length <= MADE_MAX
     ? { ok: true, fragment }
     : refuse(

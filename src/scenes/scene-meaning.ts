@@ -1,29 +1,24 @@
 // Checks a scene before it is played: its cluster, its console lines, its expressions, its bound names, and what it
 // highlights.
 
-import { placedMistakeWords } from '../lab/conditions/evaluation.ts';
 import { withPds } from '../sim/cluster-config.ts';
-import { parseExpression } from '../base/expression-parser.ts';
-import type { Value, Vocabulary } from '../base/expression.ts';
-import { newWorld } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
-import { readLine, type LineRead } from '../lab/console/console.ts';
-import { JournalTail } from '../lab/conditions/journal-tail.ts';
-import { durationOf, type Names } from '../lab/syntax/line-args.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
-import { LONGEST_WAIT, type Ask, type Scene, type Step, type Try } from './scene-format.ts';
+import type { Ask, Scene, Step, Try } from './scene-format.ts';
 import { refereeFunctions } from './referee.ts';
 import { namesRead } from './scene-bindings.ts';
 import { refProblem } from './scene-refs.ts';
 import { boundNames, plainText, stretchesOf, textProblem } from './scene-words.ts';
+import { Check, joining } from './script-check.ts';
 import { VERBS } from '../lab/console/all.ts';
-import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
-import { type FieldPath, type FieldProblem, atCharacter } from '../lab/syntax/field-path.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
+import { mainText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 
 type Problem = FieldProblem | null;
 
+/** The referee’s functions are here only to be parsed. */
 const REFEREE = refereeFunctions(
   () => [],
   () => null,
@@ -58,7 +53,7 @@ const noRule = (name: string): string =>
     name: name.slice(0, 40),
   });
 
-function clusterWrong({ cluster }: Scene): Problem {
+export function clusterWrong({ cluster }: Pick<Scene, 'cluster'>): Problem {
   const { stores, clients, config, mutations } = cluster;
   const wrong = mutations.findIndex((name) => ruleIdOf(name) === null);
   if (wrong >= 0) return at(['cluster', 'mutations', wrong], noRule(mutations[wrong] ?? ''));
@@ -66,7 +61,7 @@ function clusterWrong({ cluster }: Scene): Problem {
 }
 
 function steerWrong(scene: Scene): Problem {
-  const check = new Check(scene);
+  const check = new Check(nodesIn(scene));
   for (const [i, steer] of scene.steer.entries()) {
     for (const line of steerLines(steer)) {
       const problem = check.line(line);
@@ -100,7 +95,7 @@ function scriptWrong(scene: Scene): Problem {
       ['script', 0, 'ask'],
       t('The first step cannot ask: nothing is on the screen yet. Add a step before it.'),
     );
-  const check = new Check(scene);
+  const check = new Check(nodesIn(scene));
   return stepsWrong(scene.script, ['script'], check) ?? challengeWrong(scene, check);
 }
 
@@ -151,8 +146,8 @@ function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
   );
 }
 
-const chipProblem = (text: string, check: Check): string | null =>
-  stretchesOf(text)
+const chipProblem = (text: Text, check: Check): string | null =>
+  stretchesOf(mainText(text))
     .map(({ ref }) => ref && refProblem(ref, check.nodes))
     .find(Boolean) ?? null;
 
@@ -182,7 +177,7 @@ function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Pr
   for (const [i, handle] of tried.handles.entries()) {
     const place = [...path, 'handles', i];
     const problem =
-      at([...place, 'label'], words.text([handle.label].flat().join(' '))) ??
+      at([...place, 'label'], words.text([handle.label].flat().map(mainText).join(' '))) ??
       linesWrong(handle.do, place);
     if (problem !== null) return problem;
   }
@@ -209,7 +204,8 @@ function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
     const texts = Object.entries({ text, note, why, name: world?.name });
     for (const [field, words] of texts) {
       // What is said of an answer comes after the step.
-      const problem = field === 'why' ? textProblem(words ?? '') : check.text(words ?? '');
+      const problem =
+        field === 'why' ? textProblem(mainText(words ?? '')) : check.text(words ?? '');
       if (problem !== null) return at([...place, field], problem);
     }
     const inside = stepsWrong(world?.script ?? [], [...place, 'world', 'script'], check.apart());
@@ -247,103 +243,7 @@ function challengeWrong({ challenge }: Scene, check: Check): Problem {
   return null;
 }
 
-/** Regions can appear while a scene runs, so a scene may name any of these. PD's ids begin above 1,000. */
-const REGIONS = Array.from({ length: 3000 }, (_, i) => i + 1);
-/** What an expression in a line may evaluate to. The real value is known only when the scene runs. */
-const STAND_INS = ['s1', 's1#1', 'c1', '1'];
-
-/** The store that a line brings into the cluster. */
-const joining = (line: string): string[] => {
-  const name = /^\s*join\s+(s[1-9]\d{0,3})\b/i.exec(line)?.[1];
-  return name === undefined ? [] : [name.toLowerCase()];
-};
-
-const WAITS: readonly string[] = ['wait', 'until', 'step'];
-
-class Check {
-  readonly nodes: readonly string[];
-  readonly #names: Record<string, () => Value>;
-  readonly #vocabulary: Vocabulary;
-
-  readonly #scene: Scene;
-
-  constructor(scene: Scene) {
-    const { cluster, script } = scene;
-    this.#scene = scene;
-    this.nodes = [
-      ...nodesOfCluster({ ...cluster, settings: withPds(cluster.config, cluster.pds) }),
-      ...script.flatMap((step) => step.do.flatMap(joining)),
-    ];
-    const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
-    this.#names = { ...known.names };
-    this.#vocabulary = { ...known, names: this.#names };
-  }
-
-  has(name: string): boolean {
-    return Object.hasOwn(this.#names, name);
-  }
-
-  bind(name: string): void {
-    this.#names[name] = () => null;
-  }
-
-  /** The same, for steps that bind only for themselves. */
-  apart(): Check {
-    const other = new Check(this.#scene);
-    for (const name of Object.keys(this.#names)) other.bind(name);
-    return other;
-  }
-
-  /** `more`: functions that only some expressions know. */
-  expression(text: string, more: Vocabulary['functions'] = {}): string | null {
-    const { names, functions } = this.#vocabulary;
-    const parsed = parseExpression(text, { names, functions: { ...functions, ...more } });
-    return parsed.ok ? null : placedMistakeWords(parsed.problem);
-  }
-
-  /** A duration, or an expression. */
-  until(text: string): string | null {
-    const passes = durationOf(text);
-    if (passes === null) return this.expression(text);
-    return passes <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
-  }
-
-  /** `mayWait`: in a solution time moves by lines, in a step only by `until`. */
-  line(text: string, mayWait = false): string | null {
-    let inside: string | null = null;
-    const readAs = (standIn: string): LineRead => {
-      const value: Names['value'] = (expression) => {
-        inside ??= this.expression(expression);
-        return { text: standIn };
-      };
-      // Only playing the scene can tell which timestamps PD will have issued.
-      const timestamp = (position: number): number => position;
-      return readLine(text, { nodes: this.nodes, regions: REGIONS, value, timestamp });
-    };
-    const [first = readAs('s1'), ...others] = STAND_INS.map(readAs);
-    const read = first.ok ? first : (others.find((other) => other.ok) ?? first);
-    if (inside !== null) return inside;
-    if (!read.ok) return atCharacter(read.reason, read.from);
-    const { action } = read;
-    if (action.type === 'command') return null;
-    if (!WAITS.includes(action.type)) return t('This line does not change the cluster. Remove it.');
-    if (!mayWait)
-      return t(
-        'In a scene, only `until` moves time. Write until: 500ms, or until: with an expression.',
-      );
-    return action.type === 'until' ? this.expression(action.expression) : null;
-  }
-
-  /** A text with `{{$name}}` in it. */
-  text(text: string): string | null {
-    const problem = textProblem(text);
-    if (problem !== null) return problem;
-    const stranger = boundNames(text).find((name) => !Object.hasOwn(this.#names, name));
-    return stranger === undefined
-      ? null
-      : t(
-          "{name} has no value yet. Bind it in this step or an earlier one: bind: '{' {name}: … '}'",
-          { name: stranger },
-        );
-  }
-}
+const nodesIn = ({ cluster, script }: Scene): string[] => [
+  ...nodesOfCluster({ ...cluster, settings: withPds(cluster.config, cluster.pds) }),
+  ...script.flatMap((step) => step.do.flatMap(joining)),
+];

@@ -3,52 +3,48 @@
 import * as v from 'valibot';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from '../lab/commands/atoms.ts';
-import { durationOf } from '../lab/syntax/line-args.ts';
-import { SEED_MAX } from '../lab/recording/recording-format.ts';
+import { SEED_MAX } from '../sim/recording.ts';
 import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
+import {
+  ACTING_FIELDS,
+  anyCase,
+  bindings,
+  bound,
+  duration,
+  line,
+  lines,
+  LINES_MAX,
+  slug,
+  text,
+  words,
+} from './field-schemas.ts';
 import { figureProblem } from './figure-meaning.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
-import {
-  inLanguage,
-  LONGEST_WAIT,
-  PICTURES,
-  SCENE_FORMAT,
-  type Scene,
-  type Text,
-} from './scene-format.ts';
+import { PICTURES, SCENE_FORMAT, type Scene } from './scene-format.ts';
 import { meaningProblem } from './scene-meaning.ts';
 
 export type SceneRead =
   | { readonly ok: true; readonly scene: Scene }
   | { readonly ok: false; readonly problem: FieldProblem };
 
-/** A scene from data, in the first of these languages that its texts have. Never throws for what it is given. */
-export function readScene(data: unknown, languages: readonly string[] = []): SceneRead {
+/** Never throws for what it is given. */
+export function readScene(data: unknown): SceneRead {
   const format = fieldOf(data, 'format');
   if (format !== SCENE_FORMAT) {
     const known = Object.keys(SceneSchema.entries);
-    const missing = { path: ['format'], message: formatProblem(format) };
+    const path = format === undefined ? [] : ['format'];
+    const missing = { path, message: formatProblem(format) };
     return { ok: false, problem: misspelled(data, ['format'], known) ?? missing };
   }
   const checked = readShape(SceneSchema, data, adviceFor);
   if (!checked.ok) return checked;
-  const given = spoken(checked.value, languages) as Scene;
+  const given = checked.value as Scene;
   const scene = { ...given, script: orderBindings(given.script) };
   const problem = meaningProblem(scene) ?? figureProblem(scene);
   return problem === null ? { ok: true, scene } : { ok: false, problem };
-}
-
-/** The same data, where each text is in one language. */
-function spoken(data: unknown, languages: readonly string[]): unknown {
-  if (Array.isArray(data)) return data.map((each) => spoken(each, languages));
-  if (typeof data !== 'object' || data === null) return data;
-  if ('en' in data) return inLanguage(data as Text, languages);
-  return Object.fromEntries(
-    Object.entries(data).map(([field, value]) => [field, spoken(value, languages)]),
-  );
 }
 
 /** Equal scenes are equal texts: fields are sorted, unless their order means something. */
@@ -76,6 +72,10 @@ function formatProblem(format: unknown): string {
       'This scene has format {given}, and this version of Loom reads only {format}. Open it with a newer version.',
       { given: text, format: SCENE_FORMAT },
     );
+  if (text.startsWith('loom-experiment/'))
+    return t(
+      'This is an experiment, not a scene. Drop it on the page, or run it with `loom experiment`.',
+    );
   if (text.startsWith('loom-assignment/'))
     return t('This is an assignment, not a scene. In the page, open it under Assignments.');
   return t('This is not a scene format. Write format: {format}', { format: SCENE_FORMAT });
@@ -84,55 +84,8 @@ function formatProblem(format: unknown): string {
 // ---- shape ---------------------------------------------------------------------------------------------------
 
 export const STEPS_MAX = 60;
-const LINES_MAX = 60;
-const LONGEST_LINE = 4000;
 export const LONGEST_SAY = 400;
 
-const slug = v.pipe(
-  v.string(() => t('must be a name')),
-  v.regex(/^[a-z][a-z0-9-]{0,39}$/, () =>
-    t('must be a name of lowercase letters, digits and hyphens, such as elect'),
-  ),
-);
-const text = (longest: number, wrong = (): string => t('must be text. Put it in quotes')) =>
-  v.pipe(
-    v.string(wrong),
-    v.check(
-      (value) => value.trim() !== '',
-      () => t('is empty. Fill it in or remove it'),
-    ),
-    v.maxLength(longest, () => t('is longer than {longest} characters', { longest })),
-  );
-const line = text(LONGEST_LINE);
-/** A word of Loom's own, in which letter case means nothing. */
-const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
-  v.pipe(
-    v.unknown(),
-    v.transform((given) => (typeof given === 'string' ? given.toLowerCase() : given)),
-    schema,
-  );
-const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
-const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
-const duration = v.pipe(v.string(notADuration), v.check(isDuration, notADuration));
-/** A list, or its only line. */
-const lines = v.optional(
-  v.pipe(
-    v.union(
-      [
-        v.array(line),
-        v.pipe(
-          line,
-          v.transform((one) => [one]),
-        ),
-      ],
-      () => t('must be a list of lines. If a line contains a colon, put it in quotes'),
-    ),
-    v.maxLength(LINES_MAX, () =>
-      t('has more than {most} lines. Divide this step in two', { most: LINES_MAX }),
-    ),
-  ),
-  [],
-);
 const node = v.pipe(
   v.string(() => t('must name a node')),
   v.maxLength(8, () => t('must name a node, such as s1')),
@@ -159,39 +112,6 @@ const steer = v.union(
     ),
 );
 
-const bound = v.pipe(
-  v.string(),
-  v.regex(/^\$[A-Za-z][A-Za-z0-9_]{0,30}$/, () =>
-    t('must be a name that starts with $, such as $term'),
-  ),
-);
-
-const LANGUAGE = /^[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
-const LANGUAGES_MAX = 20;
-
-/** Text in one language, or `{ en: …, de: … }`. */
-const words = (longest: number) =>
-  v.union(
-    [
-      text(longest),
-      v.pipe(
-        v.objectWithRest({ en: text(longest) }, text(longest)),
-        v.check(
-          (languages) =>
-            Object.keys(languages).length <= LANGUAGES_MAX &&
-            Object.keys(languages).every((code) => LANGUAGE.test(code)),
-          () => t("must have language codes, such as '{ en: …, de: … }'"),
-        ),
-      ),
-    ],
-    (issue) => inner(issue) ?? t("must be text in quotes, or '{ en: …, de: … }'"),
-  );
-
-/** What is wrong with a text that was meant as one. */
-function inner({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
-  return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
-}
-
 const picture = anyCase(
   v.picklist(PICTURES, () => t('must be {pictures}, or left out', { pictures: series(PICTURES) })),
 );
@@ -217,10 +137,6 @@ const handle = v.strictObject({
   do: lines,
 });
 
-const bindings = v.record(bound, line, () =>
-  t("must have names and values, such as '{ $term: … }'"),
-);
-
 const trial = v.strictObject({
   say: words(160),
   from: v.exactOptional(slug),
@@ -235,14 +151,7 @@ const trial = v.strictObject({
 
 const plain = {
   id: slug,
-  do: lines,
-  until: v.optional(
-    v.nullable(text(LONGEST_LINE, () => t('must be an expression, or a duration such as 500ms'))),
-    null,
-  ),
-  within: v.optional(duration, '30s'),
-  bind: v.optional(bindings, {}),
-  expect: lines,
+  ...ACTING_FIELDS,
   highlight: lines,
   title: v.optional(v.nullable(words(80)), null),
   say: words(LONGEST_SAY),

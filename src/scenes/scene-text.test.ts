@@ -3,6 +3,7 @@ import { playScene } from './play-scene.ts';
 import { writeScene } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';
 import { readSceneText } from './scene-text.ts';
+import { stepWords } from './scene-words.ts';
 
 const SCENE = `format: loom/1
 id: first-write
@@ -63,9 +64,12 @@ test('a scene is played step by step, with what it bound in its words', async ()
   const term = lab.world.replicas['s1']?.[1]?.term;
   expect(steps).toMatchObject([
     { ok: true, id: 'leads', lines: [], highlight: ['store:s1'] },
-    { ok: true, id: 'writes', lines: ['put ann 43'], say: 'The write is there.' },
+    { ok: true, id: 'writes', lines: ['put ann 43'] },
   ]);
-  expect(steps[0]).toMatchObject({ say: `S1 leads term ${term}.` });
+  expect(steps.map((step) => step.ok && stepWords(read.scene, step).say)).toEqual([
+    `S1 leads term ${term}.`,
+    'The write is there.',
+  ]);
 });
 
 test.each([

@@ -94,9 +94,9 @@ export function onLines(problems: readonly FieldProblem[], text: string): Mistak
   }));
 }
 
-/** The scene as its author would write it: without what may be left out. */
+/** The scene as its author would write it: without what may be left out. A text stays on one line, which the editor wraps. */
 export const writeSceneText = (scene: Scene): string =>
-  stringify(withoutDefaults(scene), { lineWidth: 100 });
+  stringify(withoutDefaults(scene), { lineWidth: 0 });
 
 export function withoutDefaults(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutDefaults);
@@ -108,10 +108,11 @@ export function withoutDefaults(value: unknown): unknown {
   return Object.fromEntries(fields.filter(([name, field]) => !isDefault(name, field)));
 }
 
+/** An empty `show` is not a default: it hides the parts that the lesson shows. */
 const isDefault = (name: string, field: unknown): boolean =>
   field === null ||
   (name === 'within' && field === '30s') ||
-  (typeof field === 'object' && Object.keys(field).length === 0);
+  (name !== 'show' && typeof field === 'object' && Object.keys(field).length === 0);
 
 function aliasIn(document: Document.Parsed): number | null {
   let found: number | null = null;

@@ -6,7 +6,7 @@ import type { Value } from '../base/expression.ts';
 import type { FigureRun } from '../projections/figures/kit/run.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { HandleValue, Scene, Try } from './scene-format.ts';
-import type { SceneLab } from './scene-run.ts';
+import type { SceneLab } from './step-parts.ts';
 import { boundNames, plainText } from './scene-words.ts';
 
 /** The learner has put the handle with this name on this value. */

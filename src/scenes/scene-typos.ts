@@ -31,7 +31,7 @@ export function typosOf({ script, challenge }: Scene): FieldProblem[] {
   return typos.found;
 }
 
-class Typos {
+export class Typos {
   readonly found: FieldProblem[] = [];
   readonly #known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
   readonly #functions = {

@@ -7,7 +7,7 @@ import { shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Scene } from './scene-format.ts';
 
-/** What `lab check` says about a scene. */
+/** What `loom check` says about a scene. */
 export interface Finding {
   readonly ok: boolean;
   readonly says: string;

@@ -1,10 +1,42 @@
 // Texts of a scene, with `{{$name}}` for a bound value. Nodes are written as they are on the screen.
 
 import type { Value } from '../base/expression.ts';
+import { clipped, escapeControls } from '../base/printable.ts';
+import { ownedText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { commas, listed, nodeName } from '../projections/state/format.ts';
 import { yesOrNo } from '../projections/rules/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
+import { WITHHELD_SAY, type Scene, type Step } from './scene-format.ts';
+
+/** Built-in scenes are translated by their ids. */
+type Owner = Pick<Scene, 'id'>;
+
+/** One of a scene's texts in the reader's language, with its placeholders and marks still in it. */
+export const sceneText = ({ id }: Owner, text: Text): string =>
+  text === WITHHELD_SAY
+    ? t('The picture shows what the cluster did. Your teacher has the answer.')
+    : ownedText('scene', id, text);
+
+export const sceneTitle = (scene: Pick<Scene, 'id' | 'title'>): string =>
+  sceneText(scene, scene.title);
+
+/** Returns a function that says a scene's texts in the reader's language, with these values. */
+export const sayerOf =
+  (scene: Owner, bound: Readonly<Record<string, Value>> = {}) =>
+  (text: Text): string =>
+    sayText(sceneText(scene, text), bound);
+
+/** The words of a step that was played. */
+export function stepWords(
+  scene: Owner,
+  { texts, bound }: { readonly texts: StepTexts; readonly bound: Readonly<Record<string, Value>> },
+): { readonly title: string | null; readonly say: string } {
+  const say = sayerOf(scene, bound);
+  return { title: texts.title === null ? null : say(texts.title), say: say(texts.say) };
+}
+
+export type StepTexts = Pick<Step, 'title' | 'say'>;
 
 const PLACE = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
 
@@ -60,7 +92,7 @@ export const sayText = (text: string, bound: Readonly<Record<string, Value>>): s
 const withValues = (text: string, bound: Readonly<Record<string, Value>>): string =>
   text.replace(PLACE, (_, name: string) => {
     const words = spoken(bound[name] ?? null);
-    return words.length <= LONGEST ? words : `${words.slice(0, LONGEST - 1)}…`;
+    return clipped(words, LONGEST);
   });
 
 /** The text with its values as they are, for names of things. */
@@ -72,7 +104,8 @@ export const plainText = (text: string, bound: Readonly<Record<string, Value>>):
 
 function spoken(value: Value): string {
   if (value === null) return t('nothing');
-  if (typeof value === 'string') return parseNodeId(value) === null ? value : nodeName(value);
+  if (typeof value === 'string')
+    return parseNodeId(value) === null ? escapeControls(value) : nodeName(value);
   if (typeof value === 'number')
     return Number.isSafeInteger(value) ? shortOf(value) : `${Math.round(value * 1000) / 1000}`;
   if (typeof value === 'boolean') return yesOrNo(value);

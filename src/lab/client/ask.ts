@@ -9,7 +9,7 @@ import type { Command } from '../../sim/command.ts';
 import { nextClient } from '../../sim/commands/nodes.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Lab } from '../lab.ts';
+import type { LabCore } from '../lab-core.ts';
 import type { Asked } from './answer.ts';
 import { Client } from './client.ts';
 
@@ -17,7 +17,11 @@ import { Client } from './client.ts';
 const WITHIN = '10m';
 
 /** If `client` is null, uses any client without an open transaction, and adds one if there is none. */
-export async function ask(lab: Lab, request: ClientRequest, client: NodeId | null): Promise<Asked> {
+export async function ask(
+  lab: LabCore,
+  request: ClientRequest,
+  client: NodeId | null,
+): Promise<Asked> {
   for (;;) {
     const given = await lab.give(() => commandFor(lab.world, request, client), inEnglish);
     if (!given.ok) return { ok: false, reason: given.reason };
@@ -54,7 +58,7 @@ function freeClient({ clients, nodes, transactions }: World): NodeId | null {
 const beginsTxn = ({ request }: Operation): boolean =>
   request.type === 'begin' || request.type === 'move';
 
-async function outcomeOf(lab: Lab, op: number): Promise<ClientOutcome | null> {
+async function outcomeOf(lab: LabCore, op: number): Promise<ClientOutcome | null> {
   // With very many operations, the oldest are forgotten.
   // Untranslated: This is an expression.
   await lab.until(`op(${op}) == null || op(${op}).ended`, { within: WITHIN });
@@ -66,5 +70,5 @@ async function outcomeOf(lab: Lab, op: number): Promise<ClientOutcome | null> {
 }
 
 /** A client for programs, over a lab in this thread. */
-export const clientOf = (lab: Lab): Client =>
+export const clientOf = (lab: LabCore): Client =>
   new Client((request, client) => ask(lab, request, client));

@@ -3,7 +3,7 @@
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { RawClientRequest } from '../../tikv/client/request.ts';
-import { KEYS_MAX } from '../syntax/line-args.ts';
+import { KEYS_MAX } from '../syntax/argument-limits.ts';
 import { answerOf, type Answer, type Asked } from './answer.ts';
 import { checkArguments } from './options.ts';
 

@@ -3,7 +3,8 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import { KEYS_MAX, type Args } from '../syntax/line-args.ts';
+import { type Args } from '../syntax/line-args.ts';
+import { KEYS_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { does, key, type Verb } from '../verbs/verb.ts';
 

@@ -28,7 +28,7 @@ test('an outside request is answered, undeliverable or timed out, and replays', 
 
 test.each([
   ['outside pd1 Tso nonsense', 'must be JSON'],
-  ['outside pd1 Tso null', 'must be a record'],
+  ['outside pd1 Tso null', '`message` is empty'],
   [`outside pd1 Tso '{"type":"pd-request","call":{"type":"alloc-id"}}'`, 'is not a call'],
   [TSO.replace('pd1', 's1'), 'goes to PD'],
 ])('`%s` is refused', async (line, words) => {

@@ -3,7 +3,7 @@
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/wording/line-word.ts';
-import { ruleGroupWords } from '../../projections/pd/operator-words.ts';
+import { ruleGroupWords } from '../../projections/pd/rule-group-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { AskPd } from '../../sim/commands/pd.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';

@@ -124,6 +124,7 @@ const raftCommand: fc.Arbitrary<Command> = fc.oneof(
     region: fc.constant(1),
     timers: fc.array(fc.tuple(store, micros), { minLength: 1, maxLength: 3 }),
   }),
+  fc.record({ type: fc.constant('reseed' as const), seed: fc.nat() }),
   fc.record({
     type: fc.constant('write-rule' as const),
     rule: fc.constant('vote'),

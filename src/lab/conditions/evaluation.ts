@@ -4,6 +4,7 @@
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
 import type { Expression, ExpressionProblem, Value, Vocabulary } from '../../base/expression.ts';
+import { clipped, escapeControls } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
 import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
@@ -131,5 +132,5 @@ export function valueWords(value: Value): string {
       : t('a large record');
   const words = JSON.stringify(value) ?? 'null';
   const shown = value === null ? t('nothing') : words.replace(/"/g, "'");
-  return shown.length <= LONGEST_VALUE ? shown : `${shown.slice(0, LONGEST_VALUE - 1)}…`;
+  return clipped(escapeControls(shown), LONGEST_VALUE);
 }

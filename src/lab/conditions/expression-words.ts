@@ -44,6 +44,11 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   op: () => t('an operation by its number'),
   messages: () => t('the messages in flight'),
   operators: () => t('PD’s current operators'),
+  sum: () => t('the sum of some numbers, or of one list'),
+  max: () => t('the largest of some numbers, or of one list'),
+  min: () => t('the smallest of some numbers, or of one list'),
+  pow: () => t('x to the power of the whole number n'),
+  choose: () => t('the number of ways to pick k of n things'),
 };
 
 /** Events worth waiting for, by name. */

@@ -7,7 +7,8 @@ import type { Expression, Vocabulary } from '../../base/expression.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { duration } from '../../projections/state/format.ts';
-import { durationOf, WITHIN_MAX } from '../syntax/line-args.ts';
+import { durationOf } from '../syntax/read-duration.ts';
+import { WITHIN_MAX } from '../syntax/argument-limits.ts';
 import type { UnmetKind, UntilAnswer } from '../verbs/answers.ts';
 import { placedMistakeWords } from './evaluation.ts';
 

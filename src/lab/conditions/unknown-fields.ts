@@ -6,6 +6,7 @@ import { closestWord } from '../../base/closest-word.ts';
 import type { Argument, Expression } from '../../base/expression.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { series, suggestion } from '../../projections/state/format.ts';
+import { MATH_FUNCTIONS } from './math-functions.ts';
 import type { Shape } from './shape.ts';
 import { EVENT_SHAPES, FUNCTION_SHAPES } from './shapes.ts';
 
@@ -45,6 +46,7 @@ const WITHOUT_FIELDS: ReadonlySet<string> = new Set([
   'position',
   'broken',
   'ruleOff',
+  ...Object.keys(MATH_FUNCTIONS),
 ]);
 
 class Walk {

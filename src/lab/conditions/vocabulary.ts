@@ -13,6 +13,7 @@ import {
   type Vocabulary,
   type VocabularyFunction,
 } from '../../base/expression.ts';
+import { remembering } from '../../base/remember.ts';
 import { inEnglish, paragraph, t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -38,6 +39,7 @@ import { whyWords } from '../../projections/clients/failure-words.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
 import { messageLabel } from '../../projections/network/message-label.ts';
 import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
+import { MATH_FUNCTIONS } from './math-functions.ts';
 import {
   keyArgument,
   lockView,
@@ -61,17 +63,21 @@ export interface Seen {
 export function vocabularyOf(seen: Seen): Vocabulary {
   return {
     names: { now: () => seen.now() / 1000 },
-    functions: { ...stateFunctions(seen), ...journalFunctions(seen) },
+    functions: Object.assign(stateFunctions(seen), MATH_FUNCTIONS, journalFunctions(seen)),
   };
 }
 
 type Call = (args: readonly CallArgument[]) => Value;
 
+const arityOf = remembering((usage) => {
+  const names = usage.match(/[[\w]+(?=[\],)])/g) ?? [];
+  return { min: names.filter((name) => !name.startsWith('[')).length, max: names.length };
+});
+
 /** Defines a function from its usage text, in which optional arguments are in brackets. */
 const fn = (usage: string, call: Call): VocabularyFunction => {
-  const names = usage.match(/[[\w]+(?=[\],)])/g) ?? [];
-  const min = names.filter((name) => !name.startsWith('[')).length;
-  return { usage, min, max: names.length, call };
+  const { min, max } = arityOf(usage);
+  return { usage, min, max, call };
 };
 
 function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
@@ -121,8 +127,8 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
   };
 }
 
-const messageView = ({ beads, ...flight }: Flight): Value => {
-  const { id, from, to, kind, region, term } = flight;
+const messageView = (flight: Flight): Value => {
+  const { id, from, to, kind, region, term, beads } = flight;
   // A condition may compare the label, so it must not depend on the reader's language.
   const label = inEnglish(() => messageLabel(flight.message));
   return { id, from, to, kind, label, region, term, entries: beads };
@@ -170,10 +176,12 @@ function othersOf(journal: JournalTail, type: Value): { text: string; value: str
     : { text: t('All that happened of {chapter}', { chapter }), value: series(others.toSorted()) };
 }
 
+const regionNumber = remembering((text) => Number(/^r?(\d+)$/i.exec(text)?.[1] ?? NaN));
+
 function regionId(value: CallArgument | undefined, otherwise?: number): number {
   if (value === undefined && otherwise !== undefined) return otherwise;
   const text = typeof value === 'number' ? `${value}` : typeof value === 'string' ? value : '';
-  const id = Number(/^r?(\d+)$/i.exec(text)?.[1] ?? NaN);
+  const id = regionNumber(text);
   if (Number.isNaN(id)) throw new BadArgument(t("Name a Region as 'r1' or 1."));
   return id;
 }

@@ -1,17 +1,18 @@
 // All console commands, in the order in which help lists them.
 
 import { closestWord } from '../../base/closest-word.ts';
+import { clipped, escapeControls } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { leaderOf } from '../../projections/cluster/questions.ts';
 import { series } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
+import { DATA_VERBS, TXN_VERBS } from '../commands/client-verbs.ts';
 import { LOAD_VERBS } from '../commands/load-verbs.ts';
-import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network.ts';
-import { NODE_VERBS } from '../commands/nodes.ts';
+import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network-verbs.ts';
+import { NODE_VERBS } from '../commands/node-verbs.ts';
 import { OUTSIDE } from '../commands/outside.ts';
-import { RAFT_VERBS } from '../commands/raft.ts';
-import { SETTING_VERBS } from '../commands/settings.ts';
+import { RAFT_VERBS } from '../commands/raft-verbs.ts';
+import { SETTING_VERBS } from '../commands/setting-verbs.ts';
 import { FIGURE } from '../verbs/figure.ts';
 import { HISTORY_VERBS } from '../verbs/histories.ts';
 import { MEMBER_VERBS } from '../verbs/pd-members.ts';
@@ -52,7 +53,7 @@ export const VERBS = GROUPS.flatMap(({ verbs }) => verbs);
 const wordsOf = ({ word, aliases }: NamedVerb): string[] => [word, ...aliases];
 
 export const verbOf = (word: string): NamedVerb | null =>
-  VERBS.find((verb) => wordsOf(verb).includes(word)) ?? null;
+  VERBS.find((verb) => verb.word === word || verb.aliases.includes(word)) ?? null;
 
 /** Characters of an unknown word that an answer repeats. */
 const LONGEST = 24;
@@ -76,7 +77,7 @@ export function unknownWord(word: string): string {
     near === null
       ? t('Type `help` to see all commands.')
       : t('Did you mean `{word}`?', { word: near });
-  const shown = word.length <= LONGEST ? word : `${word.slice(0, LONGEST - 1)}…`;
+  const shown = clipped(escapeControls(word), LONGEST);
   return paragraph([t('`{word}` is not a command.', { word: shown }), meant]);
 }
 

@@ -2,12 +2,16 @@
 //
 //   line = [ client ":" ] word { argument } [ "&" ] [ "#" remark ]
 
+import { bytesOf } from '../../base/bytes.ts';
+import { narrowed } from '../../base/full-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { CURLY, straightened } from '../syntax/curly-quotes.ts';
-import { Args, durationOf, nodeOf, type Names } from '../syntax/line-args.ts';
+import { readFullWidth } from './full-width-line.ts';
+import { Args, nodeOf, type Names } from '../syntax/line-args.ts';
+import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import type { LineRefused } from '../verbs/refusals.ts';
 import { unknownWord, verbOf } from './all.ts';
@@ -48,13 +52,22 @@ export function readLine(line: string, names: Names, edition = NEWEST_EDITION): 
     };
   const read = readAsTyped(line, names);
   const again = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
-  const today = again.ok ? again : read;
+  const today = again.ok ? again : narrowed(line) === line ? read : readInAnyWidth(line, names);
   return edition === FIRST_EDITION ? asFirstEdition(line, names, today) : today;
+}
+
+/** An input method that types full-width signs types curly quotes too. */
+function readInAnyWidth(line: string, names: Names): LineRead {
+  const readFrom = (typed: string): LineRead =>
+    readFullWidth(typed, (text) => readAsTyped(text, names, { typed }));
+  const read = readFrom(line);
+  const again = read.ok || !CURLY.test(line) ? read : readFrom(straightened(line));
+  return again.ok ? again : read;
 }
 
 /** A line that edition 1 accepted keeps its meaning. Any other line means what it means today. */
 function asFirstEdition(line: string, names: Names, today: LineRead): LineRead {
-  const then = readAsTyped(line, names, true);
+  const then = readAsTyped(line, names, { isFirstEdition: true });
   if (!then.ok) return today;
   const meant = commandLine(then.action);
   const first =
@@ -72,11 +85,20 @@ function asFirstEdition(line: string, names: Names, today: LineRead): LineRead {
 const commandLine = (action: Action): string | null =>
   action.type === 'command' ? printCommand(action.command) : null;
 
-function readAsTyped(line: string, names: Names, isFirstEdition = false): LineRead {
+/** `typed` is the line before its full-width signs were corrected. Keys and values get their bytes from it. */
+function readAsTyped(
+  line: string,
+  names: Names,
+  { isFirstEdition = false, typed = line } = {},
+): LineRead {
   const { text, typedAt } = withBraces(withoutTools(line));
   try {
     const { tokens, background } = readWords(text);
-    const action = actionOf(tokens, names, {
+    const withTypedBytes = (token: Token): Token =>
+      token.type === 'word'
+        ? { ...token, bytes: bytesOf(typed.slice(typedAt(token.from), typedAt(token.to))) }
+        : token;
+    const action = actionOf(typed === line ? tokens : tokens.map(withTypedBytes), names, {
       end: text.length,
       isPdCtl: PD_CTL.test(line),
       isFirstEdition,
@@ -122,7 +144,7 @@ function actionOf(
   if (word === undefined) return { type: 'nothing' };
   const verb = word.type === 'word' ? verbOf(word.text.toLowerCase()) : null;
   if (verb === null) throw new LineProblem(unknownWord(word.text), word);
-  const args = new Args(words, { ...line, usage: verb.usage, names });
+  const args = new Args(words, { usage: verb.usage, names, ...line });
   const action = verb.read(args, client);
   args.end();
   return action;

@@ -1,12 +1,13 @@
 // The verb of a line that may be unfinished, and what its usage still expects.
 
+import { narrowed } from '../../base/full-width.ts';
 import { usageFor } from '../syntax/line-usage.ts';
 import { verbOf, type NamedVerb } from './all.ts';
 import { withoutTools } from './console.ts';
 
 export interface LineVerb {
   readonly verb: NamedVerb;
-  /** What follows the verb. A quoted text or an expression is one word. */
+  /** What follows the verb, in ordinary width. A quoted text or an expression is one word. */
   readonly words: readonly string[];
 }
 
@@ -14,7 +15,7 @@ const WORD = /"[^"]*"?|'[^']*'?|\{[^}]*\}?|\S+/g;
 
 /** Null if the line does not begin with a verb. */
 export function verbIn(line: string): LineVerb | null {
-  const bare = withoutTools(line).replace(/^\s*c\d+:/i, '');
+  const bare = withoutTools(narrowed(line)).replace(/^\s*c\d+:/i, '');
   const [first = '', ...words] = bare.match(WORD) ?? [];
   const verb = verbOf(first.toLowerCase());
   return verb === null ? null : { verb, words };

@@ -104,6 +104,7 @@ test('every command that people can give has a row', async () => {
     'config-set': true,
     'power-cut': true,
     crash: true,
+    reseed: true,
     upgrade: true,
     'write-rule': true,
     outside: true,

@@ -10,7 +10,7 @@ export function namesIn(world: World): Omit<Names, 'value'> {
   const nodes = Object.values(world.nodes);
   return {
     nodes: nodes.map(({ id }) => id),
-    running: nodes.flatMap(({ id, status }) => (status === 'up' ? [id] : [])),
+    running: nodes.filter(({ status }) => status === 'up').map(({ id }) => id),
     pd: pdNode(world),
     regions: Object.keys(world.regions).map(Number),
     nextTransaction: () => nextTransaction(world),

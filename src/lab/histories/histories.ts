@@ -4,6 +4,7 @@
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
+import { clipped } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
@@ -354,7 +355,7 @@ const LINE_MAX = 60;
 /** A command's line, short enough for a list. */
 export function shortLine(command: Command): string {
   const line = printCommand(command);
-  return line.length <= LINE_MAX ? line : `${line.slice(0, LINE_MAX - 1)}…`;
+  return clipped(line, LINE_MAX);
 }
 
 const named = (name: string): { name?: string } =>

@@ -7,6 +7,7 @@ import type { PlacementRule } from '../../tikv/pd/placement-rules.ts';
 import { isPaused } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 import { hex, print } from './pd-json.ts';
+import { CONSOLE_NOTATION, type PdNotation } from './pd-notation.ts';
 
 /** `500ms`, `1.5s`, `30m0s`: as Go writes durations. */
 function goDuration(ms: number): string {
@@ -21,21 +22,29 @@ const SCHEDULE: Readonly<Partial<Record<SettingName, string>>> = {
   'pd.max-store-down-time': 'max-store-down-time',
 };
 
-function section({ settings }: World, prefix: string): Record<string, unknown> {
+function settingJson(name: SettingName, value: number | boolean, notation: PdNotation): unknown {
+  if (typeof value === 'boolean') return notation.flag(value);
+  if (name === 'schedule.max-merge-region-size') return notation.regionSize(value);
+  return SETTINGS[name].unit === 'ms' ? goDuration(value) : value;
+}
+
+function section(
+  { settings }: World,
+  prefix: string,
+  notation: PdNotation,
+): Record<string, unknown> {
   const names = Object.keys(SETTINGS) as SettingName[];
   return Object.fromEntries(
     names.flatMap((name) => {
       const own = name.startsWith(prefix) ? name.slice(prefix.length) : undefined;
       const word = own ?? (prefix === 'schedule.' ? SCHEDULE[name] : undefined);
-      const value = settings[name];
-      const isTime = SETTINGS[name].unit === 'ms' && typeof value === 'number';
-      return word === undefined ? [] : [[word, isTime ? goDuration(value) : value]];
+      return word === undefined ? [] : [[word, settingJson(name, settings[name], notation)]];
     }),
   );
 }
 
-const replication = (world: World) => ({
-  ...section(world, 'replication.'),
+const replication = (world: World, notation: PdNotation) => ({
+  ...section(world, 'replication.', notation),
   'max-replicas': world.pd.maxReplicas ?? world.settings['replication.max-replicas'],
   'location-labels': world.pd.locationLabels.join(','),
   'isolation-level': world.pd.isolationLevel,
@@ -43,10 +52,16 @@ const replication = (world: World) => ({
 });
 
 /** Null: both parts. */
-export function configJson(world: World, part: 'replication' | 'schedule' | null): string {
-  const schedule = section(world, 'schedule.');
-  if (part === 'replication') return print(replication(world));
-  return print(part === 'schedule' ? schedule : { replication: replication(world), schedule });
+export function configJson(
+  world: World,
+  part: 'replication' | 'schedule' | null,
+  notation: PdNotation = CONSOLE_NOTATION,
+): string {
+  const schedule = section(world, 'schedule.', notation);
+  if (part === 'replication') return print(replication(world, notation));
+  return print(
+    part === 'schedule' ? schedule : { replication: replication(world, notation), schedule },
+  );
 }
 
 const ruleJson = ({ role, count, constraints }: PlacementRule) => ({

@@ -20,6 +20,13 @@ async function printed(lab: Lab, line: string): Promise<unknown> {
 }
 
 describe('what PD knows', () => {
+  test('a range from a raw key to a transactional one names both kinds', async () => {
+    const lab = await ready('split m --txn', 'wait 2s', 'split t', 'wait 2s');
+    expect(await lab.run('regions')).toMatchObject({
+      text: expect.stringMatching(/\[−∞, t\)[^]*\[raw t, txn m\)[^]*\[m, \+∞\)/),
+    });
+  });
+
   test('stores and Regions', async () => {
     const lab = await ready();
     expect(await printed(lab, 'store 1')).toMatchObject({

@@ -1,29 +1,32 @@
-// What pd-ctl prints, with its own names: the answers to lines that begin with `pd-ctl`. Sizes are bytes, where PD says MiB.
+// What pd-ctl prints, with its own names: the answers to lines that begin with `pd-ctl`.
 // (PD: pkg/response/{store,region}.go, pkg/statistics/hot_regions_stat.go)
 
-import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import { hexOf, type Bytes } from '../../base/bytes.ts';
+import type { RegionId, StoreId } from '../../tikv/ids.ts';
 import type { Peer } from '../../tikv/raftstore/region.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
+import { CONSOLE_NOTATION, type PdNotation } from './pd-notation.ts';
 import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
 
 /** As pd-ctl indents it. */
 export const print = (value: unknown): string => JSON.stringify(value, null, 2);
 
 /** Two digits a byte, as pd-ctl shows keys. */
-export const hex = (bytes: string): string =>
-  Array.from({ length: bytes.length }, (_, i) =>
-    bytes.charCodeAt(i).toString(16).padStart(2, '0').toUpperCase(),
-  ).join('');
+export const hex = (bytes: Bytes): string => hexOf(bytes).toUpperCase();
+
+/** The numbers of metapb.PeerRole. PD leaves out the 0 of a voter. */
+const ROLES = { Voter: undefined, Learner: 1, IncomingVoter: 2, DemotingVoter: 3 };
 
 const peerJson = ({ id, storeId, role }: Peer) => ({
   id,
   store_id: storeId,
+  role: ROLES[role],
   role_name: role,
   ...(role === 'Learner' ? { is_learner: true } : {}),
 });
 
-function regionJson({ pd }: World, id: RegionId) {
+function regionJson({ pd }: World, id: RegionId, notation: PdNotation) {
   const known = pd.regions[id];
   if (known === undefined) return null;
   const { region, leader } = known;
@@ -33,8 +36,8 @@ function regionJson({ pd }: World, id: RegionId) {
     region.peers.filter(({ storeId }) => stores.includes(storeId)).map(peerJson);
   return {
     id,
-    start_key: hex(region.startKey),
-    end_key: hex(region.endKey),
+    start_key: hex(notation.bound(region.startKey)),
+    end_key: hex(notation.bound(region.endKey)),
     epoch: { conf_ver: region.epoch.confVer, version: region.epoch.version },
     peers: region.peers.map(peerJson),
     leader: peerJson(leader),
@@ -44,32 +47,40 @@ function regionJson({ pd }: World, id: RegionId) {
     read_bytes: flow?.readBytesRate ?? 0,
     written_keys: flow?.writtenKeysRate ?? 0,
     read_keys: flow?.readKeysRate ?? 0,
-    approximate_size: flow?.approximateSize ?? 0,
+    approximate_size: notation.regionSize(flow?.approximateSize ?? 0),
     approximate_keys: flow?.approximateKeys ?? 0,
   };
 }
 
-export const oneRegionJson = (world: World, id: RegionId): string => print(regionJson(world, id));
+export const oneRegionJson = (
+  world: World,
+  id: RegionId,
+  notation: PdNotation = CONSOLE_NOTATION,
+): string => print(regionJson(world, id, notation));
 
-export const regionsJson = (world: World, ids: readonly RegionId[]): string =>
-  print({ count: ids.length, regions: ids.map((id) => regionJson(world, id)) });
+export const regionsJson = (
+  world: World,
+  ids: readonly RegionId[],
+  notation: PdNotation = CONSOLE_NOTATION,
+): string =>
+  print({ count: ids.length, regions: ids.map((id) => regionJson(world, id, notation)) });
 
-function storeJson({ pd }: World, id: StoreId) {
+function storeJson({ pd }: World, id: StoreId, notation: PdNotation) {
   const store = pd.stores[id];
   const stats = pd.stats[id];
   const { regions, leaders } = storeCounts(pd, id);
   return {
     store: {
       id,
-      address: storeNode(id),
+      ...(store && notation.storeFields(store)),
       ...(store?.labels.length ? { labels: store.labels } : {}),
       state_name: store?.state,
     },
     status: {
       ...(stats && {
-        capacity: stats.capacityBytes,
-        available: stats.availableBytes,
-        used_size: stats.usedBytes,
+        capacity: notation.diskSize(stats.capacityBytes),
+        available: notation.diskSize(stats.availableBytes),
+        used_size: notation.diskSize(stats.usedBytes),
       }),
       leader_count: leaders,
       region_count: regions,
@@ -82,10 +93,18 @@ function storeJson({ pd }: World, id: StoreId) {
   };
 }
 
-export const oneStoreJson = (world: World, id: StoreId): string => print(storeJson(world, id));
+export const oneStoreJson = (
+  world: World,
+  id: StoreId,
+  notation: PdNotation = CONSOLE_NOTATION,
+): string => print(storeJson(world, id, notation));
 
-export function storesJson(world: World, ids: readonly StoreId[]): string {
-  const stores = ids.map((id) => storeJson(world, id));
+export function storesJson(
+  world: World,
+  ids: readonly StoreId[],
+  notation: PdNotation = CONSOLE_NOTATION,
+): string {
+  const stores = ids.map((id) => storeJson(world, id, notation));
   return print({ count: stores.length, stores });
 }
 

@@ -5,15 +5,14 @@ import { isPdGroup, pdLeader, pdMembers } from '../../projections/cluster/pd-gro
 import type { World } from '../../projections/state/world.ts';
 import { groupWords, memberWords } from '../../projections/pd/pd-group-words.ts';
 import { parseNodeId, PD_NODE, type NodeId } from '../../tikv/ids.ts';
-import { CLUSTER_ID } from '../../tikv/raftstore/bootstrap.ts';
+import { print } from './pd-json.ts';
+import type { PdNotation } from './pd-notation.ts';
 
-const json = (value: unknown): string => JSON.stringify(value, null, 2);
-
-const memberJson = (member: NodeId) => ({
+const memberJson = (member: NodeId, notation: PdNotation) => ({
   name: member,
   member_id: parseNodeId(member)?.number ?? 0,
-  peer_urls: [`http://${member}:2380`],
-  client_urls: [`http://${member}:2379`],
+  peer_urls: [notation.memberUrls(member).peer],
+  client_urls: [notation.memberUrls(member).client],
 });
 
 /** The running member that leads the group's Raft in the highest term. */
@@ -25,26 +24,26 @@ function etcdLeader(world: World): NodeId | null {
   return newest?.[0] ?? null;
 }
 
-export function membersJson(world: World): string {
+export function membersJson(world: World, notation: PdNotation): string {
   const leader = pdLeader(world);
   const etcd = etcdLeader(world);
-  return json({
-    header: { cluster_id: CLUSTER_ID },
-    members: pdMembers(world).map(memberJson),
-    ...(leader === null ? {} : { leader: memberJson(leader) }),
-    ...(etcd === null ? {} : { etcd_leader: memberJson(etcd) }),
+  return print({
+    header: { cluster_id: notation.clusterId },
+    members: pdMembers(world).map((member) => memberJson(member, notation)),
+    ...(leader === null ? {} : { leader: memberJson(leader, notation) }),
+    ...(etcd === null ? {} : { etcd_leader: memberJson(etcd, notation) }),
   });
 }
 
-export function leaderJson(world: World): string {
+export function leaderJson(world: World, notation: PdNotation): string {
   const leader = pdLeader(world);
-  return leader === null ? leaderText(world) : json(memberJson(leader));
+  return leader === null ? leaderText(world) : print(memberJson(leader, notation));
 }
 
-export function healthJson(world: World): string {
-  return json(
+export function healthJson(world: World, notation: PdNotation): string {
+  return print(
     pdMembers(world).map((member) => {
-      const { peer_urls: _, ...known } = memberJson(member);
+      const { peer_urls: _, ...known } = memberJson(member, notation);
       return { ...known, health: world.nodes[member]?.status === 'up' };
     }),
   );

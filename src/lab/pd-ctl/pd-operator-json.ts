@@ -65,8 +65,9 @@ function operatorText({ plan, step, createdAt, startedAt }: OperatorState): stri
   return `${desc} {${brief(plan)}} (kind:${kinds.join(',')}, ${region}, ${times}, currentStep:${step}, steps:[${words}])`;
 }
 
-export const operatorsJson = (world: World, kind: OperatorWord | null): string =>
-  print(operatorsOf(world, kind).map(operatorText));
+/** The kind null stands for all operators. */
+export const operatorsJson = (world: World, kinds: readonly (OperatorWord | null)[]): string =>
+  print(kinds.flatMap((kind) => operatorsOf(world, kind)).map(operatorText));
 
 /** The operator on a Region, or the last one that it had, with its status. */
 export function operatorStatusJson({ pd }: World, region: RegionId): string {

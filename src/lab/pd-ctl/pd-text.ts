@@ -5,7 +5,8 @@ import { journalWords } from '../../projections/journal/journal-sentences.ts';
 import { SETTINGS, type Setting, type SettingName, type Settings } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
-import type { Peer } from '../../tikv/raftstore/region.ts';
+import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
+import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import {
   isPaused,
   operatorOn,
@@ -22,8 +23,8 @@ import {
   reasonWords,
   rejectionWords,
   roomWords,
-  ruleGroupWords,
 } from '../../projections/pd/operator-words.ts';
+import { ruleGroupWords } from '../../projections/pd/rule-group-words.ts';
 import { duration, series } from '../../projections/state/format.ts';
 import { settingDescription } from '../../projections/cluster/setting-words.ts';
 import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
@@ -119,18 +120,25 @@ const REPLICAS: Readonly<Record<Peer['role'], (store: string) => string>> = {
   DemotingVoter: (store) => t('{store} (becoming a learner)', { store }),
 };
 
+/** Raw keys sort before transactional ones, so a range from one kind to the other would look backward without them. */
+function rangeText(region: Region): string {
+  const { from, to } = mapped(region);
+  const [start, end] = [region.startKey, region.endKey].map((bound) => keyOfBound(bound)?.space);
+  if (start === 'raw' && end === 'txn') return `[${start} ${from}, ${end} ${to})`;
+  return `[${from ?? '−∞'}, ${to ?? '+∞'})`;
+}
+
 function regionLine({ pd }: World, id: RegionId): string {
   const known = pd.regions[id];
   if (known === undefined) return '';
   const { region, leader, term } = known;
   const { epoch, peers } = region;
-  const { from, to } = mapped(region);
   const flow = pd.flow[id];
   const operator = operatorOn(pd, id);
   return row(
     t('r{region} {range} on {stores}', {
       region: id,
-      range: `[${from ?? '−∞'}, ${to ?? '+∞'})`,
+      range: rangeText(region),
       stores: series(peers.map(({ storeId, role }) => REPLICAS[role](storeNode(storeId)))),
     }),
     t('{store} is the leader in term {term}', { store: storeNode(leader.storeId), term }),

@@ -8,6 +8,7 @@ import { bytesOf, textOf } from '../../base/bytes.ts';
 import { digestOf } from '../../base/hash.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import type { RefusalKind, Refused } from '../verbs/refusals.ts';
+import { base64UrlOf, unitsOfBase64Url } from './base64.ts';
 import { refuse, type Read } from './recording-format.ts';
 
 const FORMAT = 1;
@@ -18,7 +19,7 @@ export const JSON_MAX = 8_000_000;
 
 export function writeBody(json: string): string {
   const packed = deflateSync(unitsOf(bytesOf(json)), { level: 9 });
-  const body = `${FORMAT}.${base64Of(packed)}`;
+  const body = `${FORMAT}.${base64UrlOf(packed)}`;
   return `${body}.${checksum(body)}`;
 }
 
@@ -29,6 +30,7 @@ const CONTENTS = {
   recording: () => t('the recording'),
   lesson: () => t('the lesson'),
   exercise: () => t('the exercise'),
+  experiment: () => t('the experiment'),
   assignment: () => t('the assignment'),
   'hand-in': () => t('the hand-in'),
   sheet: () => t('the sheet'),
@@ -90,7 +92,7 @@ const otherFormat = (version: number, holds: Content): string =>
       );
 
 function contentOf(payload: string): unknown {
-  const packed = unitsOfBase64(payload);
+  const packed = unitsOfBase64Url(payload);
   if (packed === null) return null;
   try {
     const units = inflateSync(packed, { out: new Uint8Array(JSON_MAX) });
@@ -121,38 +123,4 @@ function textOfUnits(units: Uint8Array): string {
   for (let at = 0; at < units.length; at += piece)
     text += String.fromCharCode(...units.subarray(at, at + piece));
   return text;
-}
-
-const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-
-function base64Of(units: Uint8Array): string {
-  let out = '';
-  for (let at = 0; at < units.length; at += 3) {
-    const [a = 0, b, c] = units.subarray(at, at + 3);
-    const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0);
-    const digits = b === undefined ? 2 : c === undefined ? 3 : 4;
-    for (let digit = 0; digit < digits; digit++)
-      out += DIGITS[(bits >>> (18 - 6 * digit)) & 63] ?? '';
-  }
-  return out;
-}
-
-/** Null if a character is not in the alphabet. */
-function unitsOfBase64(text: string): Uint8Array | null {
-  if (text.length % 4 === 1) return null;
-  const units = new Uint8Array(Math.floor((text.length * 3) / 4));
-  let bits = 0;
-  let held = 0;
-  let next = 0;
-  for (const char of text) {
-    const digit = DIGITS.indexOf(char);
-    if (digit < 0) return null;
-    bits = ((bits << 6) | digit) & 0xffffff;
-    held += 6;
-    if (held < 8) continue;
-    held -= 8;
-    units[next] = (bits >>> held) & 0xff;
-    next += 1;
-  }
-  return units;
 }

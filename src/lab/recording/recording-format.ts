@@ -11,7 +11,12 @@ import {
   type ClusterConfig,
 } from '../../sim/cluster-config.ts';
 import { compareKeys, type InputKey } from '../../sim/key.ts';
-import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../../sim/recording.ts';
+import {
+  RECORDING_FORMAT,
+  SEED_MAX,
+  type Recording,
+  type TimedCommand,
+} from '../../sim/recording.ts';
 import { nodesOf } from '../../sim/commands/all.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
 import { settingsProblem, type SettingChanges } from '../../tikv/config.ts';
@@ -27,7 +32,6 @@ import type { RefusalKind, Refused } from '../verbs/refusals.ts';
 
 /** Longer texts are refused before anything is looked at. (What a cluster's own recording may come to: gate.ts) */
 const LONGEST = 256 * 1024 * 1024;
-export const SEED_MAX = 2 ** 32 - 1;
 
 /** What was read or done, or else why it was not. */
 export type Read<T> = ({ readonly ok: true } & T) | Refused;
@@ -173,9 +177,12 @@ const cluster = v.strictObject({
   joined: v.exactOptional(listOf(v.strictTuple([node, labels]), STORE_NUMBER_MAX)),
   settings,
   begins: v.exactOptional(time),
+  destroyedKeys: v.exactOptional(v.strictObject({ from: bytes, to: bytes })),
   broken: v.exactOptional(listOf(rule, 100)),
   accounts: v.exactOptional(listOf(bytes, 100)),
-  program: v.exactOptional(v.strictObject({ client: node, origin: count })),
+  program: v.exactOptional(
+    v.strictObject({ client: node, origin: count, firstReserved: v.exactOptional(count) }),
+  ),
 } satisfies FieldsOf<ClusterConfig>);
 
 const diskKey = v.union([bytes, count, v.strictTuple([count, count])], () =>
@@ -324,10 +331,35 @@ const isBefore = (a: Place, b: Place): boolean =>
 export const writeRecording = (recording: Recording, hash: string | null = null): string =>
   canonicalJson(hash === null ? recording : { ...recording, hash });
 
+const sortedFields = (record: object): [string, unknown][] =>
+  Object.entries(record).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+
 /** JSON with the fields of every record in code-unit order. */
 export function canonicalJson(value: unknown): string {
   if (value === null || typeof value !== 'object') return JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
-  const fields = Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+  const fields = sortedFields(value);
   return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${canonicalJson(field)}`).join(',')}}`;
+}
+
+/** Each item of a longer list, such as a command or a row of a disk, is one piece. */
+const SHORT_LIST_MAX = 32;
+
+/** The text of `canonicalJson` in pieces, for a file that is too large to write in one go. */
+export function* canonicalPieces(value: unknown): Generator<string> {
+  if (value === null || typeof value !== 'object') return yield canonicalJson(value);
+  if (Array.isArray(value)) {
+    yield '[';
+    for (const [i, item] of value.entries()) {
+      if (i > 0) yield ',';
+      yield* value.length > SHORT_LIST_MAX ? [canonicalJson(item)] : canonicalPieces(item);
+    }
+    return yield ']';
+  }
+  yield '{';
+  for (const [i, [name, field]] of sortedFields(value).entries()) {
+    yield `${i > 0 ? ',' : ''}${JSON.stringify(name)}:`;
+    yield* canonicalPieces(field);
+  }
+  yield '}';
 }

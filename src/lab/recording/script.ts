@@ -14,7 +14,7 @@ import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
-import { durationOf } from '../syntax/line-args.ts';
+import { durationOf } from '../syntax/read-duration.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import {
   clusterProblem,

@@ -7,19 +7,13 @@ import { series, suggestion } from '../../projections/state/format.ts';
 import { parseNodeId, type Micros, type NodeId, type NodeKind } from '../../tikv/ids.ts';
 import { ARGUMENT_NAMES, EXPECTED, type Argument, type Expected } from './argument-words.ts';
 import { LineProblem, type Token } from './line-tokens.ts';
+import { KEYS_MAX, TXN_NAME } from './argument-limits.ts';
+import { durationOf } from './read-duration.ts';
 import { usageFor } from './line-usage.ts';
 import { EndOfLine, type Want } from './line-wants.ts';
 
-/** The name of a transaction: a letter, then letters, digits and hyphens. */
-export const TXN_NAME = /^[A-Za-z][A-Za-z0-9-]{0,30}$/;
+const REGION_NAME = /^r[1-9][0-9]*$/i;
 
-/** Keys that one request may name. */
-export const KEYS_MAX = 64;
-
-/** Money that one transfer may move. */
-export const AMOUNT_MAX = 999_999_999;
-
-/** What names in a line may mean. */
 export interface Names {
   /** PD's own number of the timestamp at this position; null: it is too old, or was never issued. */
   timestamp?(position: number): number | null;
@@ -40,7 +34,8 @@ type LinePlace = Pick<Token, 'from' | 'to'>;
 export class Args {
   readonly #tokens: Token[];
   readonly #end: number;
-  readonly #usage: string;
+  readonly #wholeUsage: string;
+  readonly #typed: readonly Token[];
   readonly names: Names;
   /** The line begins with `pd-ctl`: it wants what pd-ctl prints. */
   readonly isPdCtl: boolean;
@@ -67,12 +62,20 @@ export class Args {
   ) {
     this.#tokens = tokens.flatMap(optionParts);
     this.#end = options.end;
-    const words = tokens.flatMap(({ type, text }) => (type === 'word' ? [text.toLowerCase()] : []));
-    this.#usage = usageFor(options.usage, words);
+    this.#wholeUsage = options.usage;
+    this.#typed = tokens;
     this.names = options.names;
     this.isPdCtl = options.isPdCtl === true;
     this.isFirstEdition = options.isFirstEdition === true;
     this.#wants = options.wants ?? null;
+  }
+
+  /** The part of the verb's usage that fits this line. */
+  get #usage(): string {
+    const words = this.#typed.flatMap(({ type, text }) =>
+      type === 'word' ? [text.toLowerCase()] : [],
+    );
+    return usageFor(this.#wholeUsage, words);
   }
 
   /** Whether no word is left. While a line is being completed, more can always come. */
@@ -97,7 +100,10 @@ export class Args {
     }
     if (token === undefined)
       throw new LineProblem(
-        t('Missing {argument}: {usage}', { argument: ARGUMENT_NAMES[what](), usage: this.#usage }),
+        t('Missing {argument}: {usage}', {
+          argument: ARGUMENT_NAMES[what](),
+          usage: this.#usage,
+        }),
         {
           from: this.#end,
           to: this.#end,
@@ -171,9 +177,11 @@ export class Args {
   isRegion(after: RegExp = /^s?\d+$/i): boolean {
     if (this.#atEnd) this.#note({ type: 'region' });
     const [token, next] = this.#tokens.slice(this.#next, this.#next + 2);
-    if (token?.type !== 'word') return false;
-    if (/^r[1-9][0-9]*$/i.test(token.text)) return true;
-    return /^[1-9][0-9]*$/.test(token.text) && next?.type === 'word' && after.test(next.text);
+    if (token === undefined || token.type === 'quoted') return false;
+    const meant = token.type === 'braces' ? this.names.value?.(token.text) : token;
+    if (meant === undefined || 'problem' in meant) return false;
+    if (REGION_NAME.test(meant.text)) return true;
+    return /^[1-9][0-9]*$/.test(meant.text) && next?.type === 'word' && after.test(next.text);
   }
 
   /** The next word in lowercase, if there is one. It is neither taken nor offered for completion. */
@@ -337,7 +345,7 @@ export class Args {
 
   count(what: Expected, most: number, least = 1): number {
     const read = (text: string) => {
-      const value = /^-?\d{1,9}$/.test(text) ? Number(text) : NaN;
+      const value = /^-?\d{1,10}$/.test(text) ? Number(text) : NaN;
       return value >= least && value <= most ? value || 0 : null;
     };
     return this.value({ type: 'free', what }, read, (word) =>
@@ -447,25 +455,6 @@ function optionParts(token: Token): Token[] {
 export const notADuration = (word: string): string =>
   t('`{word}` is not a duration. Try 500ms or 2s.', { word });
 
-/** In whole microseconds. Null if the text is not a duration. */
-export function durationOf(text: string): Micros | null {
-  const parts = /^(\d{1,9}(?:\.\d{1,6})?)\s*(\p{L}+)$/u.exec(text);
-  if (parts === null) return null;
-  const unit = DURATION_UNITS.find(([names]) => names.test(parts[2] as string))?.[1] ?? Number.NaN;
-  const micros = Number(parts[1]) * unit;
-  const whole = Math.round(micros);
-  return Math.abs(micros - whole) < 1e-6 * Math.max(1, whole) && Number.isSafeInteger(whole)
-    ? whole
-    : null;
-}
-
-const DURATION_UNITS: readonly (readonly [names: RegExp, micros: Micros])[] = [
-  [/^(?:[uµμ]s|microseconds?)$/i, 1],
-  [/^(?:ms|msecs?|milliseconds?)$/i, 1000],
-  [/^(?:s|secs?|seconds?)$/i, 1_000_000],
-  [/^(?:m|mins?|minutes?)$/i, 60_000_000],
-];
-
 /** Regions that a refusal names, of all that there are. */
 const NAMED = 12;
 
@@ -489,12 +478,14 @@ function meantBy(token: Token, names: Names): string {
   return value.text;
 }
 
-/** `r2` or `2`. `remedy`: what to write instead of something that is not even like a Region. */
+/** `r2`, `2` or an expression. `remedy`: what to write instead of something that is not even like a Region. */
 export function regionOf(token: Token, names: Names, remedy?: (text: string) => string): number {
-  const number = /^r?([1-9][0-9]*)$/i.exec(token.text)?.[1];
+  const isExpression = token.type === 'braces' && !REGION_NAME.test(token.text);
+  const named = isExpression ? meantBy(token, names) : token.text;
+  const number = /^r?([1-9][0-9]*)$/i.exec(named)?.[1];
   if (number !== undefined && names.regions.includes(Number(number))) return Number(number);
-  const advice = number === undefined ? remedy?.(token.text) : null;
-  throw new LineProblem(paragraph([noSuchRegion(token.text, names), advice ?? null]), token);
+  const advice = number === undefined ? remedy?.(named) : null;
+  throw new LineProblem(paragraph([noSuchRegion(named, names), advice ?? null]), token);
 }
 
 /** Only `r2` is a Region there, not a bare `2`. */
@@ -548,6 +539,3 @@ function noSuchNode(word: string, kind: NodeKind | undefined, names: Names): str
   if (kind === 'client') return t('There is no client {word}. Clients: {nodes}.', { word, nodes });
   return t('There is no placement driver {word}. Placement drivers: {nodes}.', { word, nodes });
 }
-
-/** The longest that one wait may last: a day. */
-export const WITHIN_MAX: Micros = 86_400_000_000;

@@ -2,6 +2,7 @@
 // comment, and `{ … }` holds an expression.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
+import { escapeControls } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 
 export interface Token {
@@ -24,7 +25,8 @@ export class LineProblem extends Error {
     message: string,
     place: { readonly from: number; readonly to: number } | null = null,
   ) {
-    super(message);
+    // The message may quote a word of the line, which can hold any bytes.
+    super(escapeControls(message));
     this.from = place?.from ?? null;
     this.to = place?.to ?? null;
   }

@@ -25,7 +25,10 @@ export function readShape<Value>(
   const path = (issue.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key)));
   const last = issue.path?.at(-1);
   if (issue.type !== 'strict_object' || last?.origin !== 'key')
-    return { ok: false, problem: { path, message: asSentence(issue.message) } };
+    return {
+      ok: false,
+      problem: { path, message: typingProblem(issue) ?? asSentence(issue.message) },
+    };
   const known = fieldsAround(schema, issue);
   const field = String(last.key);
   const problem =
@@ -33,6 +36,18 @@ export function readShape<Value>(
       ? { path, message: advice(field) ?? unknownField(closestWord(field, known)) }
       : (misspelled(last.input, path, known) ?? { path, message: t('is missing. Add it.') });
   return { ok: false, problem };
+}
+
+/** A schema's message would miss these causes: to its author, `"70"` already is a number, and `title:` needs no quotes. */
+function typingProblem({ type, input, path }: Issue): string | null {
+  if (input === null && path !== undefined) return t('is empty. Fill it in.');
+  if (typeof input !== 'string') return null;
+  const isQuoted =
+    (type === 'number' && /^-?\d{1,16}(?:\.\d{1,16})?$/.test(input)) ||
+    (type === 'boolean' && /^(?:true|false)$/.test(input));
+  return isQuoted
+    ? t('is in quotes, which makes it text. Write {value} without them.', { value: input })
+    : null;
 }
 
 /** A missing field may be among `fields` in another spelling, such as `Say`. The `known` names are not misspellings. */

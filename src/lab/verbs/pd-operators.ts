@@ -12,7 +12,8 @@ import {
   schedulerNamed,
   type SchedulerName,
 } from '../../tikv/pd/schedulers.ts';
-import { durationOf, notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
+import { notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
+import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { schedulerConfigJson, schedulersJson } from '../pd-ctl/pd-config-json.ts';
 import {
@@ -73,7 +74,7 @@ function shown(args: Args): Action {
     ? null
     : args.oneOf(OPERATOR_WORDS, 'kind-of-operator');
   return args.isPdCtl
-    ? knows(operatorsJson, kind)
+    ? knows(operatorsJson, [kind])
     : knows((world) => operatorsText(operatorsOf(world, kind)), null);
 }
 

@@ -5,6 +5,7 @@ import { SETTINGS } from '../../tikv/config.ts';
 import { parseNodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { noSuchRegion, type Args } from '../syntax/line-args.ts';
@@ -165,7 +166,7 @@ function regionOf(args: Args): Action {
   return knows((world) => {
     const [id] = regionsBetween(key, `${key}\0`, 1)(world);
     if (id === undefined)
-      return t('PD does not know which Region holds {key}.', { key: token.text });
+      return t('PD does not know which Region holds {key}.', { key: printable(token.bytes) });
     return (args.isPdCtl ? oneRegionJson : regionText)(world, id);
   }, null);
 }

@@ -1,6 +1,6 @@
 // The console's list of the calls that outside programs have made.
 
-import { textOf } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { CALL_EVENTS } from '../../projections/programs/program-calls.ts';
 import { callsText } from '../../projections/programs/program-words.ts';
@@ -16,7 +16,7 @@ export const CALLS: Verb = {
   read(args) {
     const slow = args.flag('slow');
     const errors = args.flag('errors');
-    const filter = { key: args.done ? '' : textOf(key(args)), slow, errors };
+    const filter = { key: args.done ? '' : printable(key(args)), slow, errors };
     return {
       type: 'look',
       tell: ({ world, records }) =>

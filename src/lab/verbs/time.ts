@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { WITHIN_MAX } from '../syntax/line-args.ts';
+import { WITHIN_MAX } from '../syntax/argument-limits.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import type { Action, Verb } from './verb.ts';

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import { locksText, mvccText, transactionsText } from '../../projections/clients/versions-text.ts';
-import { AMOUNT_MAX } from '../syntax/line-args.ts';
+import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { looks, type Verb, key } from './verb.ts';
 

@@ -54,7 +54,8 @@ function subjectOf(args: Args): WhySubject {
   if (args.isWord('leader'))
     return { type: 'store', store: args.node(['store']), region: regionOr1(args) };
   const token = args.take('subject', { type: 'subject' });
-  const id = token.type === 'braces' ? nodeOf(token, ['store', 'client'], args.names) : token.text;
+  const id =
+    token.type === 'braces' ? nodeOf(token, ['store', 'client', 'pd'], args.names) : token.text;
   const kind = token.type === 'quoted' ? undefined : parseNodeId(id.toLowerCase())?.kind;
   if (kind === 'client') return { type: 'client', client: nodeOf(token, ['client'], args.names) };
   if (kind === 'store') {
@@ -63,6 +64,11 @@ function subjectOf(args: Args): WhySubject {
   }
   if (kind === 'pd' && args.names.nodes.includes('pd2'))
     return { type: 'member', member: nodeOf(token, ['pd'], args.names) };
+  if (kind === 'pd')
+    throw new LineProblem(
+      t('PD has only one member here, so it holds no elections. To ask about its routes: why pd'),
+      token,
+    );
   if (token.bytes === '' || /^(pd\d+|r\d+)$/i.test(token.text))
     throw new LineProblem(
       t(

@@ -48,7 +48,9 @@ function whenWords(
   if (change.type === 'move') {
     if (change.at === at) return t('at the same time');
     const time = duration(Math.abs(change.at - at));
-    return change.at < at ? t('{time} earlier', { time }) : t('{time} later', { time });
+    return change.at < at
+      ? t('{time} earlier', { time })
+      : t('{time} later (context: postponed)', { time });
   }
   const by =
     COMMIT_STEPS.indexOf(change.step) - COMMIT_STEPS.indexOf(stepOf(command) ?? change.step);

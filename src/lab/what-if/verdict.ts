@@ -135,6 +135,7 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
   storm: () => t('the storm’s run'),
   bank: () => t('your run'),
   referee: () => t('the referee’s run'),
+  experiment: () => t('the experiment’s run'),
 };
 
 /** `harm` is what went wrong with the first invariant, if Loom has words for it. */

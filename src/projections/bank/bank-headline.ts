@@ -156,7 +156,7 @@ function phaseWords(world: World, bank: Bank, txn: Transaction): string {
       if (!isTransfer) return t('The transaction is complete.');
       return paragraph([t('The transfer is complete.'), totalWords(world, bank, txn)]);
     case 'deadlocked':
-      return t('Two transactions are waiting for each other, so {txn} has to give way.', {
+      return t('Two transactions are in a deadlock, so {txn} has to give way.', {
         txn: name,
       });
     case 'failed': {

@@ -131,7 +131,7 @@ function txnRefusalWords(error: PlainTxnError): string {
       return t('{key} exists already (AlreadyExist)', { key: shown(error.key) });
     case 'Deadlock':
       return t(
-        'waiting for the lock on {key} would never end, because its holder waits for this transaction (Deadlock)',
+        'waiting for {key} would be a deadlock, because its holder waits for this transaction (Deadlock)',
         { key: shown(error.lockKey) },
       );
     case 'PessimisticLockNotFound':
@@ -196,7 +196,7 @@ const REFUSALS: Readonly<Partial<Record<StoreError, () => string>>> = {
   WriteConflict: () => t('another transaction changed one of its keys first'),
   TxnLockNotFound: () => t('its lock is gone'),
   PessimisticLockNotFound: () => t('its lock is gone, and another transaction wrote the key'),
-  Deadlock: () => t('two transactions waited for each other'),
+  Deadlock: () => t('there was a deadlock'),
 };
 
 const RETRIES: Readonly<Partial<Record<BackoffKind, () => string>>> = {

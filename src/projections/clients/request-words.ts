@@ -129,6 +129,14 @@ const LOADS: Readonly<Record<Load['kind'], () => string>> = {
   append: () => t('writes to increasing keys'),
 };
 
+const LOAD_NAMES: Readonly<Record<Load['kind'], () => string>> = {
+  uniform: () => t('uniform (context: a kind of load)'),
+  hot: () => t('hot (context: a kind of load)'),
+  append: () => t('append (context: a kind of load)'),
+};
+
+export const loadName = ({ kind }: Pick<Load, 'kind'>): string => LOAD_NAMES[kind]();
+
 /** A noun phrase: `reads and writes of random keys, 10 a second, for 5 s`. */
 export function loadWords({ kind, rate, duration: time }: Load): string {
   const requests = LOADS[kind]();

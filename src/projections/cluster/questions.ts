@@ -1,6 +1,6 @@
 // What views, sentences and conditions ask of a world. Everything here is derived on the spot and stored nowhere.
 
-import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { nodeRank, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { instantOf } from '../../sim/clock.ts';
 import type { Operation } from '../state/clients.ts';
@@ -36,16 +36,31 @@ export function isAlive(world: StableWorld, node: NodeId): boolean {
 export const isPaused = (world: StableWorld, node: NodeId): boolean =>
   world.nodes[node]?.status === 'paused';
 
+const leads = (world: StableWorld, { role, store }: Replica): boolean =>
+  role === 'leader' && isAlive(world, store);
+
 /** Every replica that believes it leads, the newest term first. A leader that is cut off may not know better. */
 export function leadersOf(world: StableWorld, region: RegionId): Replica[] {
   return replicasOf(world, region)
-    .filter((replica) => replica.role === 'leader' && isAlive(world, replica.store))
+    .filter((replica) => leads(world, replica))
     .toSorted((a, b) => b.term - a.term);
 }
 
 /** The leader of the newest term that has one; null where nobody leads. */
-export const leaderOf = (world: StableWorld, region: RegionId): Replica | null =>
-  leadersOf(world, region)[0] ?? null;
+export function leaderOf(world: StableWorld, region: RegionId): Replica | null {
+  let newest: Replica | null = null;
+  for (const store in world.replicas) {
+    const replica = world.replicas[store]?.[region];
+    if (replica === undefined || !leads(world, replica)) continue;
+    // Two leaders of one term exist only under a broken rule. The first store then counts.
+    if (
+      newest === null ||
+      (replica.term - newest.term || nodeRank(newest.store) - nodeRank(store)) > 0
+    )
+      newest = replica;
+  }
+  return newest;
+}
 
 /** The newest term that anybody is in. */
 export const newestTerm = (world: World, region: RegionId): number =>

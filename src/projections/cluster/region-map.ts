@@ -1,8 +1,9 @@
 // The Regions as a map of the keyspace: in the order of their keys, who holds each, and which of them ask for attention.
 // Everything is derived on the spot; only what follows from a Region's description alone is kept beside it.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
+import { printable } from '../../base/printable.ts';
 import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../tikv/mvcc/key.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
@@ -48,7 +49,7 @@ export function mapped(region: Region): MappedRegion {
 export function keyText(bound: Bytes): string {
   const plain = decodeBytes(bound) ?? bound;
   const prefixed = plain.startsWith(RAW_PREFIX) || plain.startsWith(TXN_PREFIX);
-  return textOf(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
+  return printable(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
 }
 
 /** Each world's newest map and its input. A description is replaced, never mutated, so equal references mean the same map. */

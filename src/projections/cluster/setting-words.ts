@@ -7,13 +7,19 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
   'raftstore.raft-base-tick-interval': () => t('The length of one Raft tick.'),
   'raftstore.raft-heartbeat-ticks': () => t('How many ticks pass between a leader’s heartbeats.'),
   'raftstore.raft-election-timeout-ticks': () =>
+    t('The fewest ticks that a store waits for a leader before it starts an election.'),
+  'raftstore.raft-max-election-timeout-ticks': () =>
     t(
-      'How many ticks a store waits for a leader before it starts an election. The real wait is random, up to twice as long.',
+      'A store waits for a leader for a random number of ticks below this one. 0 means twice the election timeout.',
     ),
   'raftstore.raft-max-size-per-msg': () => t('The most bytes of entries in one append message.'),
   'raftstore.raft-max-inflight-msgs': () =>
     t('How many append messages to one follower may be unanswered.'),
   'raftstore.raft-entry-max-size': () => t('The largest entry that a leader accepts.'),
+  'raftstore.messages-per-tick': () =>
+    t(
+      'How many writes that reach a leader at the same instant share one append and one disk write.',
+    ),
   'raftstore.prevote': () => t('A store asks whether it could win before it starts an election.'),
   'raftstore.check-quorum': () => t('A leader steps down if no majority answers.'),
   'raftstore.pd-heartbeat-tick-interval': () => t('How often a leader reports its Region to PD.'),

@@ -24,7 +24,7 @@ const COMMANDS: WordsTable<Command['type']> = {
 };
 
 /** An entry fits its own command, which the compiler cannot see in a look-up. */
-export const commandWords = ({ type }: Command): CommandWords<Command> =>
+const commandWords = ({ type }: Command): CommandWords<Command> =>
   COMMANDS[type] as unknown as CommandWords<Command>;
 
 /** A command in two or three words. */

@@ -4,13 +4,13 @@ import { rich, t } from '../../language/translate.ts';
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { mending } from '../wording/event-line.ts';
 import { nodeName } from '../state/format.ts';
-import { loadWords } from '../clients/request-words.ts';
-import { asks, notTakenBack, type WordsTable } from './table.ts';
+import { loadName, loadWords } from '../clients/request-words.ts';
+import { asks, type WordsTable } from './table.ts';
 
 export const clients: WordsTable<ClientsCommand['type']> = {
   // The client's own events tell these two.
-  request: { line: null, mark: ({ request }) => asks(request.type), back: notTakenBack },
-  outside: { line: null, mark: ({ rpc }) => asks(rpc), back: notTakenBack },
+  request: { line: null, mark: ({ request }) => asks(request.type) },
+  outside: { line: null, mark: ({ rpc }) => asks(rpc) },
   load: {
     line: ({ client, load }, { actor }) =>
       mending(
@@ -22,8 +22,7 @@ export const clients: WordsTable<ClientsCommand['type']> = {
           load: loadWords(load),
         }),
       ),
-    mark: ({ load }) => asks(t('load {kind}', { kind: load.kind })),
-    back: notTakenBack,
+    mark: ({ load }) => asks(t('load {kind}', { kind: loadName(load) })),
   },
   'load-stop': {
     line: ({ client }, { actor }) =>
@@ -36,6 +35,5 @@ export const clients: WordsTable<ClientsCommand['type']> = {
         }),
       ),
     mark: () => asks(t('load stop')),
-    back: notTakenBack,
   },
 };

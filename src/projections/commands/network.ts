@@ -1,17 +1,13 @@
 // Links, and messages under way.
 
 import { rich, t, type Part } from '../../language/translate.ts';
-import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { fault, mending, type EventLine } from '../wording/event-line.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../state/format.ts';
 import { messageLabel } from '../network/message-label.ts';
-import { linkKey, type World } from '../state/world.ts';
-import { asks, breaks, mends, type Back, type Telling, type WordsTable } from './table.ts';
-
-const onItsWay = (): Back => ({ type: 'on-its-way' });
+import { asks, breaks, mends, type Telling, type WordsTable } from './table.ts';
 
 export const network: WordsTable<NetworkCommand['type']> = {
   partition: {
@@ -37,7 +33,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
     },
     mark: ({ groups }, world) =>
       breaks(t('cut {sides}', { sides: groups.map((group) => namesIn(world, group)).join(' | ') })),
-    back: ({ groups, oneWay }, world) => opening(world, partitioned(groups, oneWay), null),
   },
   isolate: {
     line: ({ node }, told) =>
@@ -49,10 +44,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         }),
       ),
     mark: ({ node }, world) => breaks(t('isolate {node}', { node: nameIn(world, node) })),
-    back: ({ node }, world) => {
-      const others = Object.keys(world.nodes).filter((other) => other !== node);
-      return opening(world, partitioned([[node], others], false), node);
-    },
   },
   heal: {
     line: ({ node }, told) => {
@@ -70,10 +61,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
     },
     mark: ({ node }, world) =>
       mends(node === null ? t('heal') : t('heal {node}', { node: nameIn(world, node) })),
-    back: ({ node }, { links }) =>
-      Object.values(links)
-        .filter(({ from, to, cut }) => cut && (node === null || from === node || to === node))
-        .map(({ from, to }) => ({ type: 'cut', from, to })),
   },
   latency: {
     line: ({ a, b, latency, jitter }, told) => {
@@ -89,7 +76,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
       return fault([a, b], parts);
     },
     mark: ({ a, b }, world) => breaks(t('slow {link}', { link: bothWays(world, a, b) })),
-    back: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
   },
   lag: {
     line: ({ node, latency }, told) =>
@@ -102,10 +88,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         }),
       ),
     mark: ({ node }, world) => breaks(t('lag {node}', { node: nameIn(world, node) })),
-    back: ({ node }, world) =>
-      Object.keys(world.nodes)
-        .filter((other) => other !== node)
-        .flatMap((other) => [asItWas(world, node, other), asItWas(world, other, node)]),
   },
   loss: {
     line: ({ a, b, perMillion }, told) => {
@@ -130,7 +112,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
     },
     mark: ({ a, b, perMillion }, world) =>
       (perMillion === 0 ? mends : breaks)(t('loss {link}', { link: bothWays(world, a, b) })),
-    back: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
   },
   cut: {
     line: ({ from, to }, told) =>
@@ -142,7 +123,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         }),
       ),
     mark: ({ from, to }, world) => breaks(t('cut {link}', { link: way(world, from, to) })),
-    back: ({ from, to }, world) => opening(world, [[from, to]], null),
   },
   mend: {
     line: ({ from, to }, told) =>
@@ -155,8 +135,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         }),
       ),
     mark: ({ from, to }, world) => mends(t('mend {link}', { link: way(world, from, to) })),
-    back: ({ from, to }, world) =>
-      world.links[linkKey(from, to)]?.cut === true ? [{ type: 'cut', from, to }] : [],
   },
   link: {
     line: ({ from, to, latency: micros, lossPerMillion }, told) => {
@@ -179,7 +157,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
       return fault([from, to], parts);
     },
     mark: ({ from, to }, world) => breaks(t('link {link}', { link: way(world, from, to) })),
-    back: ({ from, to }, world) => [asItWas(world, from, to)],
   },
   drop: {
     line: ({ message: sent }, told) =>
@@ -187,7 +164,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         t('{actor} dropped {message}', { actor, message }),
       ),
     mark: () => breaks(t('drop')),
-    back: () => ({ type: 'message-lost' }),
   },
   'drop-kind': {
     line: (command, told) => {
@@ -200,7 +176,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
       return fault([], withEnds(deed, command, told));
     },
     mark: ({ kind }) => breaks(kind === null ? t('drop all') : t('drop {kind}', { kind })),
-    back: () => ({ type: 'messages-lost' }),
   },
   duplicate: {
     line: ({ message: sent }, told) =>
@@ -208,7 +183,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         t('{actor} duplicated {message}', { actor, message }),
       ),
     mark: () => breaks(t('duplicate')),
-    back: onItsWay,
   },
   delay: {
     line: ({ message: sent, by }, told) =>
@@ -218,7 +192,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
           : t('{actor} delayed {message} by {delay}', { actor, message, delay: duration(by) }),
       ),
     mark: () => breaks(t('delay')),
-    back: onItsWay,
   },
   deliver: {
     line: ({ message: sent }, told) =>
@@ -226,7 +199,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         t('{actor} delivered {message}', { actor, message }),
       ),
     mark: () => asks(t('deliver')),
-    back: onItsWay,
   },
   hold: {
     line: ({ message: sent }, told) =>
@@ -234,7 +206,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
         t('{actor} held back {message}', { actor, message }),
       ),
     mark: () => breaks(t('hold')),
-    back: ({ message }) => [{ type: 'release', message }],
   },
   'hold-kind': {
     line: (command, told) => {
@@ -243,7 +214,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
       return fault([], withEnds(deed, command, told));
     },
     mark: ({ kind }) => breaks(kind === null ? t('hold all') : t('hold {kind}', { kind })),
-    back: (command) => [{ ...command, type: 'release-kind' }],
   },
   'release-kind': {
     line: (command, told) => {
@@ -252,7 +222,6 @@ export const network: WordsTable<NetworkCommand['type']> = {
       return mending('heal', [], withEnds(deed, command, told));
     },
     mark: () => mends(t('release')),
-    back: (command) => [{ ...command, type: 'hold-kind' }],
   },
   release: {
     line: ({ message: sent }, told) =>
@@ -266,11 +235,8 @@ export const network: WordsTable<NetworkCommand['type']> = {
             t('{actor} released {message}', { actor, message }),
           ),
     mark: () => mends(t('release')),
-    back: onItsWay,
   },
 };
-
-// ---- words ---------------------------------------------------------------------------------------------------
 
 const way = (world: WithPds, from: NodeId, to: NodeId): string =>
   t('{from} to {to}', { from: nameIn(world, from), to: nameIn(world, to) });
@@ -313,33 +279,4 @@ function messageLine(
     link: way(told, from, to),
   });
   return fault([from, to], parts);
-}
-
-// ---- back ----------------------------------------------------------------------------------------------------
-
-type Way = readonly [from: NodeId, to: NodeId];
-
-function partitioned(groups: readonly (readonly NodeId[])[], oneWay: boolean): Way[] {
-  const ways: Way[] = [];
-  groups.forEach((group, i) => {
-    const others = groups.flatMap((other, j) => (j === i || (oneWay && i > 0) ? [] : other));
-    for (const from of group) for (const to of others) ways.push([from, to]);
-  });
-  return ways;
-}
-
-/** Opens what these ways close; in one command where nothing else was cut. */
-function opening(world: World, ways: readonly Way[], node: NodeId | null): Command[] {
-  const links = Object.values(world.links).filter((link) => link.cut);
-  const fresh = ways.filter(([from, to]) => world.links[linkKey(from, to)]?.cut === false);
-  if (fresh.length > 1 && links.length === 0) return [{ type: 'heal', node }];
-  return fresh.map(([from, to]) => ({ type: 'mend', from, to }));
-}
-
-function asItWas(world: World, from: NodeId, to: NodeId): Command {
-  const link = world.links[linkKey(from, to)];
-  const { latency = 0, jitter = 0, lossPerMillion = 0 } = link ?? {};
-  const { duplicatePerMillion = 0, reorderPerMillion = 0 } = link ?? {};
-  const faithful = { lossPerMillion, duplicatePerMillion, reorderPerMillion };
-  return { type: 'link', from, to, latency, jitter, ...faithful };
 }

@@ -8,7 +8,7 @@ import { commitMoment } from '../transactions/commit-step-words.ts';
 import { fault, mending, type EventLine } from '../wording/event-line.ts';
 import { duration, nameIn } from '../state/format.ts';
 import { labelsWords } from './labels.ts';
-import { asks, breaks, mends, notTakenBack, type Telling, type WordsTable } from './table.ts';
+import { asks, breaks, mends, type Telling, type WordsTable } from './table.ts';
 
 export const nodes: WordsTable<NodesCommand['type']> = {
   kill: {
@@ -17,7 +17,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
       return fault([node], withStanding(deed, told));
     },
     mark: ({ node }, world) => breaks(t('kill {node}', { node: nameIn(world, node) })),
-    back: ({ node }) => [{ type: 'restart', node }],
   },
   'kill-at': {
     line: ({ node, step }, told) => {
@@ -43,7 +42,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
       step === null
         ? mends(t('disarm {client}', { client: nameIn(world, node) }))
         : asks(t('plan to kill {client}', { client: nameIn(world, node) })),
-    back: ({ node }, { clients }) => [{ type: 'kill-at', node, step: clients[node]?.trap ?? null }],
   },
   restart: {
     line: ({ node }, told) =>
@@ -56,7 +54,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
         }),
       ),
     mark: ({ node }, world) => mends(t('restart {node}', { node: nameIn(world, node) })),
-    back: ({ node }) => [{ type: 'kill', node }],
   },
   pause: {
     line: ({ node }, told) => {
@@ -64,7 +61,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
       return fault([node], withStanding(deed, told));
     },
     mark: ({ node }, world) => breaks(t('pause {node}', { node: nameIn(world, node) })),
-    back: ({ node }) => [{ type: 'resume', node }],
   },
   resume: {
     line: ({ node }, told) =>
@@ -77,7 +73,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
         }),
       ),
     mark: ({ node }, world) => mends(t('resume {node}', { node: nameIn(world, node) })),
-    back: ({ node }) => [{ type: 'pause', node }],
   },
   destroy: {
     line: ({ node }, told) => {
@@ -86,7 +81,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
       return fault([node], rich('{sentence}. Its disk is gone', { sentence }));
     },
     mark: ({ node }, world) => breaks(t('destroy {node}', { node: nameIn(world, node) })),
-    back: ({ node }) => ({ type: 'disk-gone', node }),
   },
   join: {
     line: ({ node, labels }, told) => {
@@ -101,26 +95,15 @@ export const nodes: WordsTable<NodesCommand['type']> = {
       return mending('start', [node], parts);
     },
     mark: ({ node }, world) => asks(t('join {node}', { node: nameIn(world, node) })),
-    back: notTakenBack,
   },
   disk: {
     line: ({ node, fault: given }, told) => diskLine(node, given, told),
     mark: ({ node, fault: given }, world) =>
       (given.type === 'none' ? mends : breaks)(t('disk {node}', { node: nameIn(world, node) })),
-    back: (command, { nodes: known }) => {
-      const node = known[command.node];
-      return node === undefined ? [] : [{ ...command, fault: node.diskFault }];
-    },
   },
   skew: {
     line: (command, told) => fault([command.node], skewParts(command, told)),
     mark: ({ node }, world) => breaks(t('skew {node}', { node: nameIn(world, node) })),
-    back: (command, { nodes: known }) => {
-      const node = known[command.node];
-      if (node === undefined) return [];
-      const { offset, ppm } = node.clock;
-      return [{ ...command, offset, ppm }];
-    },
   },
   'power-cut': {
     line: () =>
@@ -129,7 +112,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
         rich('<strong>Power cut</strong>: this cluster was closed, so every node lost its memory'),
       ),
     mark: () => breaks(t('reload')),
-    back: notTakenBack,
   },
   crash: {
     line: ({ node }, told) =>
@@ -140,7 +122,6 @@ export const nodes: WordsTable<NodesCommand['type']> = {
         }),
       ),
     mark: ({ node }, world) => breaks(t('crash {node}', { node: nameIn(world, node) })),
-    back: notTakenBack,
   },
 };
 

@@ -1,14 +1,14 @@
 // What PD is asked. The answer, or the refusal, is an event of PD's own.
 
-import { textOf } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { rich, t } from '../../language/translate.ts';
 import type { AskPd } from '../../sim/commands/pd.ts';
 import { storeNode, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { duration, listed, nodeName } from '../state/format.ts';
-import { ruleGroupWords } from '../pd/operator-words.ts';
+import { ruleGroupWords } from '../pd/rule-group-words.ts';
 import { labelsWords } from './labels.ts';
-import { asks, notTakenBack, type WordsTable } from './table.ts';
+import { asks, type WordsTable } from './table.ts';
 
 export const pd: WordsTable<AskPd['type']> = {
   pd: {
@@ -24,7 +24,6 @@ export const pd: WordsTable<AskPd['type']> = {
       };
     },
     mark: ({ request }) => asks(wordsOf(request).mark),
-    back: notTakenBack,
   },
 };
 
@@ -210,7 +209,7 @@ const wordsOf = (request: PdCommand): RequestWords =>
 function splitWords({ region, keys: [bytes] }: Of<'split-region'>): string {
   if (bytes === undefined)
     return region === null ? t('split the Region') : t('split Region {region}', { region });
-  const key = textOf(bytes);
+  const key = printable(bytes);
   return region === null
     ? t('split the Region at {key}', { key })
     : t('split Region {region} at {key}', { region, key });

@@ -1,6 +1,7 @@
 // Elections, timers, and what a replica is asked.
 
 import { byType, type ByType } from '../../base/by-type.ts';
+import { printable } from '../../base/printable.ts';
 import { rich, t } from '../../language/translate.ts';
 import type { RaftCommand } from '../../sim/commands/raft.ts';
 import { storeNode } from '../../tikv/ids.ts';
@@ -8,9 +9,7 @@ import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-comm
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { mending } from '../wording/event-line.ts';
 import { listed, nodeName, nodeNames } from '../state/format.ts';
-import { asks, type Back, type WordsTable } from './table.ts';
-
-const movedOn = (): Back => ({ type: 'moved-on' });
+import { asks, type WordsTable } from './table.ts';
 
 export const raft: WordsTable<RaftCommand['type']> = {
   campaign: {
@@ -24,7 +23,6 @@ export const raft: WordsTable<RaftCommand['type']> = {
         }),
       ),
     mark: ({ node }) => asks(t('campaign {store}', { store: nodeName(node) })),
-    back: movedOn,
   },
   admin: {
     line: ({ node, request }, { actor }) => {
@@ -32,7 +30,6 @@ export const raft: WordsTable<RaftCommand['type']> = {
       return mending('start', [node], [{ text: sentence, tone: 'strong' }]);
     },
     mark: ({ request }) => asks(byType(MARKS, request)),
-    back: movedOn,
   },
   'set-timer': {
     line: ({ timers }, { actor }) => {
@@ -43,8 +40,12 @@ export const raft: WordsTable<RaftCommand['type']> = {
       );
       return mending('start', nodes, parts);
     },
-    mark: () => asks(t('timers')),
-    back: movedOn,
+    mark: ({ timers: [first, ...others] }) =>
+      asks(
+        first === undefined || others.length > 0
+          ? t('set timers')
+          : t('set {store}’s timer', { store: nodeName(first[0]) }),
+      ),
   },
 };
 
@@ -68,7 +69,7 @@ const REQUESTS: ByType<AdminRequest, string, [actor: string, store: string]> = {
   split: ({ keys: bounds, policy }, actor, store) => {
     if (policy !== 'usekey')
       return t('{actor} asked {store} to split its Region in the middle', { actor, store });
-    const keys = listed(bounds.map((bound) => `"${keyOfBound(bound)?.key ?? ''}"`));
+    const keys = listed(bounds.map((bound) => `"${printable(keyOfBound(bound)?.key ?? '')}"`));
     return t('{actor} asked {store} to split its Region at {keys}', { actor, store, keys });
   },
   'change-peer': ({ changes }, actor, store) => {

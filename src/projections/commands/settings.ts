@@ -1,4 +1,4 @@
-// Settings, and rules that are broken on purpose.
+// Settings, the seed, and rules that are broken on purpose.
 
 import { rich, t, type Part } from '../../language/translate.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
@@ -6,7 +6,7 @@ import { fault, mending } from '../wording/event-line.ts';
 import { withoutStop } from '../wording/line.ts';
 import { brokenWords } from '../rules/mutation-words.ts';
 import { secretRuleWords } from '../wording/voice.ts';
-import { asks, breaks, mends, notTakenBack, type Telling, type WordsTable } from './table.ts';
+import { asks, breaks, mends, type Telling, type WordsTable } from './table.ts';
 
 export const settings: WordsTable<SettingsCommand['type']> = {
   mutate: {
@@ -19,7 +19,6 @@ export const settings: WordsTable<SettingsCommand['type']> = {
             rich('<strong>{actor} restored a rule</strong> on every node', { actor: told.actor }),
           ),
     mark: ({ on }) => (on ? breaks(t('break a rule')) : mends(t('restore a rule'))),
-    back: ({ type, rule, on }) => [{ type, rule, on: !on }],
   },
   'write-rule': {
     line: ({ rule, text }, { actor }) =>
@@ -41,7 +40,6 @@ export const settings: WordsTable<SettingsCommand['type']> = {
             }),
           ),
     mark: ({ text }) => (text === null ? mends(t('restore a rule')) : breaks(t('write a rule'))),
-    back: ({ type, rule }, world) => [{ type, rule, text: world.written[rule] ?? null }],
   },
   'config-set': {
     line: ({ name, value }, { actor }) =>
@@ -55,7 +53,18 @@ export const settings: WordsTable<SettingsCommand['type']> = {
         }),
       ),
     mark: () => asks(t('setting')),
-    back: ({ type, name }, world) => [{ type, name, value: world.settings[name] }],
+  },
+  reseed: {
+    line: ({ seed }, { actor }) =>
+      mending(
+        'start',
+        [],
+        rich('<strong>{actor} changed the seed to {seed}</strong> for all further random draws', {
+          actor,
+          seed,
+        }),
+      ),
+    mark: () => asks(t('new seed')),
   },
   upgrade: {
     line: ({ edition }) =>
@@ -68,7 +77,6 @@ export const settings: WordsTable<SettingsCommand['type']> = {
         ),
       ),
     mark: () => asks(t('upgrade')),
-    back: notTakenBack,
   },
 };
 

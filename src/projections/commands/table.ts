@@ -1,11 +1,9 @@
-// What people read of each command, and what takes it back: a table per family. A command without an entry does not compile.
+// What people read of each command: a table per family. A command without an entry does not compile.
 
 import type { Command } from '../../sim/command.ts';
 import type { EventLine } from '../wording/event-line.ts';
 import type { Circumstances } from '../state/acts.ts';
-import type { Irreversible } from '../state/timeline.ts';
 import type { WithPds } from '../state/format.ts';
-import type { World } from '../state/world.ts';
 
 /** A command in two or three words: it breaks something, mends something, or asks for something. */
 export interface CommandMark {
@@ -17,10 +15,10 @@ export const breaks = (text: string): CommandMark => ({ text, kind: 'fault' });
 export const mends = (text: string): CommandMark => ({ text, kind: 'mend' });
 export const asks = (text: string): CommandMark => ({ text, kind: 'asked' });
 
-/** The commands that lead back, in order; or why there are none. Null: nobody would want to take it back. */
-export type Back = readonly Command[] | Irreversible | null;
-
-/** What a line says besides the command itself. */
+/**
+ * What a line says besides the command itself. A line never sees the world, so that the page can write it again in a
+ * lesson's voice. If it needs another fact, add that in given.ts.
+ */
 export interface Telling extends Circumstances {
   /** Who gave the command, as a sentence begins: `You`, `The lesson`. */
   readonly actor: string;
@@ -31,12 +29,8 @@ export interface CommandWords<C> {
   /** Its line in the event list, or null if an event tells it. */
   readonly line: ((command: C, told: Telling) => EventLine) | null;
   readonly mark: (command: C, world: WithPds) => CommandMark;
-  /** The fold calls this with the world before the command, so it returns facts and never a sentence. */
-  readonly back: (command: C, world: World) => Back;
 }
 
 export type WordsTable<Type extends Command['type']> = {
   readonly [Each in Type]: CommandWords<Extract<Command, { readonly type: Each }>>;
 };
-
-export const notTakenBack = (): null => null;

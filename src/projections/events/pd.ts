@@ -9,13 +9,8 @@ import type { RuleGroup } from '../../tikv/pd/placement-rules.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import type { EventLine } from '../wording/event-line.ts';
 import { duration, listed, nameIn, nodeName } from '../state/format.ts';
-import {
-  planWords,
-  rangeWords,
-  reasonWords,
-  ruleGroupWords,
-  stepDoneWords,
-} from '../pd/operator-words.ts';
+import { planWords, rangeWords, reasonWords, stepDoneWords } from '../pd/operator-words.ts';
+import { ruleGroupWords } from '../pd/rule-group-words.ts';
 import { stepDownReason } from '../pd/pd-group-words.ts';
 import { verdictWords } from '../rules/rule-words.ts';
 import type { Actor } from '../wording/voice.ts';

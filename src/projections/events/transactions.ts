@@ -4,6 +4,7 @@
 import { rich, t, type Part } from '../../language/translate.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
+import { keyRangeWords } from '../clients/request-words.ts';
 import { asksPrimary } from '../transactions/read-at.ts';
 import { txnOf } from '../transactions/transaction.ts';
 import type { World } from '../state/world.ts';
@@ -36,6 +37,13 @@ export const transactions = {
             primary: shown(event.primary),
           });
     return ofOperation(site, event.op, 'client', parts);
+  },
+  'raftstore/range-destroyed': ({ from, to }, site) => {
+    const parts = rich('{store} destroyed its own copy of {keys}, without Raft', {
+      store: site.name,
+      keys: keyRangeWords({ from, to, space: 'txn' }),
+    });
+    return serves(site, 'commit', parts);
   },
   'client/txn-fell-back': ({ op, startTs, to, why }, site) => {
     const txn = txnName(site.world, startTs);
@@ -220,7 +228,7 @@ export const transactions = {
         holder: txnName(site.world, lockTs),
       }),
     ),
-} satisfies LinesTable<'client' | 'txn' | 'mvcc'>;
+} satisfies LinesTable<'raftstore' | 'client' | 'txn' | 'mvcc'>;
 
 /** The evidence on which a client resolved a lock. */
 function whyResolved(world: World, startTs: PlainTs, commits: boolean): string {

@@ -1,7 +1,7 @@
 // The guide's activity. What the cluster does by itself is merged by kind, but never across something that the user did, so
 // that causes stay before their effects.
 
-import { equalPlain } from '../../base/plain.ts';
+import { equalPlain, withFields } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
@@ -9,7 +9,6 @@ import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/i
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
-import { commandWords } from '../commands/all.ts';
 import { givenIn } from '../commands/given.ts';
 import { hasManyRegions, leaderOf, termSpans } from '../cluster/questions.ts';
 import { mapped } from '../cluster/region-map.ts';
@@ -32,7 +31,7 @@ type Item<Type> = ActivityItem & { readonly type: Type };
 function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
   const activity: Own<World['history']> = own(world, world, 'history');
   if (earlier !== undefined) activity.splice(activity.lastIndexOf(earlier), 1);
-  activity.push({ ...facts, at, count: (earlier?.count ?? 0) + 1 });
+  activity.push(withFields(facts, { at, count: (earlier?.count ?? 0) + 1 }));
   if (activity.length > ACTIVITY_KEPT) activity.shift();
 }
 
@@ -56,7 +55,8 @@ function putSingle(world: World, at: Micros, topic: Topic, single: Single): void
 
 /** Call before the command has changed the world. */
 export function noteCommand(world: World, at: Micros, command: Command): void {
-  if (commandWords(command).line === null) return;
+  // The client's own events tell these two.
+  if (command.type === 'request' || command.type === 'outside') return;
   const given = givenIn(world, command);
   const hitsLeader =
     (command.type === 'kill' || command.type === 'pause') && isTheLeader(world, command.node);

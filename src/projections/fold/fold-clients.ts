@@ -1,5 +1,6 @@
 // Clients: caches and operations.
 
+import { withFields } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
@@ -102,7 +103,7 @@ function goOn(
 
 function noteTry(operation: Own<Operation>, call: number, news: Partial<Try>): void {
   const { tries = [] } = operation;
-  operation.tries = tries.map((each) => (each.call === call ? { ...each, ...news } : each));
+  operation.tries = tries.map((each) => (each.call === call ? withFields(each, news) : each));
 }
 
 /** The same, for the open operation of this client that made the call. */

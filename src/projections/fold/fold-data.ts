@@ -1,14 +1,13 @@
 // The data of a Region, carried forward by the first replica that applies an entry.
 
-import { isInRange } from '../../base/bytes.ts';
 import { NONE } from '../../base/lists.ts';
+import { countWhile } from '../../base/sorted.ts';
 import { APPLIED_KEPT, type AppliedEntry } from '../state/recovery.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { EntryContent, RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { RegionState } from '../state/cluster.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { regionHolds } from '../../tikv/raftstore/region.ts';
 import { entryAt } from '../state/log-window.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
@@ -46,8 +45,16 @@ function overwritten(region: RegionState, content: EntryContent): AppliedEntry['
   if ('key' in content) return [[content.key, dataAt(region, content.key)]];
   if (content.type === 'batch') return content.writes.map(([key]) => [key, dataAt(region, key)]);
   return content.type === 'delete-range' && content.space === 'raw'
-    ? region.data.filter(([key]) => isInRange(key, content))
+    ? region.data.slice(...placesOf(region, content))
     : NONE;
+}
+
+/** Where a range begins and ends in the data. */
+function placesOf(
+  region: RegionState,
+  { from, to }: { from: string; to: string },
+): [number, number] {
+  return [placeOf(region, from), to === '' ? region.data.length : placeOf(region, to)];
 }
 
 /** An unsafe recovery may have to name the entry, and to take it back. */
@@ -63,7 +70,9 @@ function remember(world: World, entry: AppliedEntry): void {
 /** The data go with their keys; `parts` are what has become of the Region. */
 export function splitData(world: World, from: RegionState, parts: readonly Region[]): void {
   const { data, whole } = from;
-  const dataOf = (part: Region) => data.filter(([key]) => regionHolds(part, boundOf('raw', key)));
+  const below = (bound: string): number => countWhile(data, ([key]) => boundOf('raw', key) < bound);
+  const dataOf = ({ startKey, endKey }: Region): RegionState['data'] =>
+    data.slice(below(startKey), endKey === '' ? data.length : below(endKey));
   const regions = own(world, world, 'regions');
   for (const part of parts) {
     const parted = { region: part, data: dataOf(part) };
@@ -79,12 +88,13 @@ function apply(world: World, region: Own<RegionState>, content: EntryContent): v
     case 'delete':
       return setData(world, region, content.key, null);
     case 'batch':
-      for (const [key, value] of content.writes) setData(world, region, key, value);
+      region.data = merged(region, new Map(content.writes));
       return;
-    case 'delete-range':
-      if (content.space === 'raw')
-        region.data = region.data.filter(([key]) => !isInRange(key, content));
+    case 'delete-range': {
+      const [first, end] = placesOf(region, content);
+      if (content.space === 'raw') own(world, region, 'data').splice(first, end - first);
       return;
+    }
     case 'cas':
       if (dataAt(region, content.key) === content.previous)
         setData(world, region, content.key, content.value);
@@ -92,6 +102,24 @@ function apply(world: World, region: Own<RegionState>, content: EntryContent): v
     default:
       return;
   }
+}
+
+/** One pass, because inserting the keys one by one would move the others each time. */
+function merged(
+  region: RegionState,
+  writes: ReadonlyMap<string, string | null>,
+): RegionState['data'] {
+  const { data } = region;
+  const pairs: Own<RegionState['data']> = [];
+  let next = 0;
+  for (const key of [...writes.keys()].toSorted()) {
+    const place = placeOf(region, key);
+    while (next < place) pairs.push(data[next++]!);
+    if (data[next]?.[0] === key) next += 1;
+    const value = writes.get(key) ?? null;
+    if (value !== null) pairs.push([key, value]);
+  }
+  return pairs.concat(data.slice(next));
 }
 
 function setData(world: World, region: Own<RegionState>, key: string, value: string | null): void {

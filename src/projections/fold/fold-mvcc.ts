@@ -1,6 +1,6 @@
 // Versions and timestamps, from what stores have applied and what PD tells.
 
-import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { isInRange, type Bytes, type BytesRange } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
@@ -15,36 +15,48 @@ import {
   VERSIONS_KEPT,
   valueOf,
   type KeyVersions,
+  type LockRow,
   type Transactions,
   type WriteRow,
 } from '../state/mvcc.ts';
 import { foldCollected, foldUnlocked } from './fold-transactions.ts';
+import { removeRow, rowOf, setRow } from './keyed-rows.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 
+/** A store has removed all versions and locks of a range. */
+export function foldRangeGone(world: World, at: Micros, node: NodeId, range: BytesRange): void {
+  const all = world.transactions.versions[node] ?? [];
+  for (const { key, lock } of all)
+    if (lock !== null && isInRange(key, range)) foldUnlocked(world, at, key, lock.startTs);
+  if (all.length > 0) ownVersions(world)[node] = all.filter(({ key }) => !isInRange(key, range));
+}
+
+/** These rows are on the store's disk after all. They replace what it has applied to their keys since. */
+export function foldReturned(world: World, node: NodeId, rows: readonly KeyVersions[]): void {
+  const returned = new Set(rows.map(({ key }) => key));
+  const others = (world.transactions.versions[node] ?? []).filter(({ key }) => !returned.has(key));
+  ownVersions(world)[node] = [...rows, ...others].slice(-KEYS_KEPT);
+}
+
 /** A store has applied a change of a key's versions. Other events of the chapter change nothing here. */
 export function foldVersions(world: World, at: Micros, node: NodeId, event: RegionTxnEvent): void {
-  if (event.type === 'mvcc/range-deleted') {
-    const all = world.transactions.versions[node] ?? [];
-    for (const { key, lock } of all)
-      if (lock !== null && isInRange(key, event)) foldUnlocked(world, at, key, lock.startTs);
-    if (all.length > 0) ownVersions(world)[node] = all.filter(({ key }) => !isInRange(key, event));
-    return;
-  }
+  if (event.type === 'mvcc/range-deleted') return foldRangeGone(world, at, node, event);
   if (!CHANGES.includes(event.type) || !('key' in event)) return;
-  const { type: _type, region, key, ...row } = event;
+  const { region, key } = event;
   const versions = versionsOf(world, node, key);
-  Object.assign(versions, { region, changedAt: at });
+  versions.region = region;
+  versions.changedAt = at;
   switch (event.type) {
     case 'mvcc/lock-written':
-      versions.lock = row as KeyVersions['lock'];
+      versions.lock = lockRowOf(event);
       return;
     case 'mvcc/lock-removed':
       if (versions.lock !== null) foldUnlocked(world, at, key, versions.lock.startTs);
       versions.lock = null;
       return;
     case 'mvcc/write-written':
-      putRow(versions, 'writes', row as KeyVersions['writes'][0], (each) => each.commitTs);
+      putRow(versions, 'writes', writeRowOf(event), (each) => each.commitTs);
       return;
     case 'mvcc/write-removed':
       for (const { commitTs, startTs } of versions.writes)
@@ -53,7 +65,12 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
       versions.writes = versions.writes.filter(({ commitTs }) => commitTs !== event.commitTs);
       return;
     case 'mvcc/value-written':
-      putRow(versions, 'values', row as KeyVersions['values'][0], (each) => each.startTs);
+      putRow(
+        versions,
+        'values',
+        { startTs: event.startTs, value: event.value },
+        (each) => each.startTs,
+      );
       return;
     case 'mvcc/value-removed':
       noteCollected(versions, (write) => write.startTs === event.startTs);
@@ -63,6 +80,32 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
       return;
   }
 }
+
+// These two name each field, because a rest pattern is many times slower, and every replica reports every key.
+
+const lockRowOf = (lock: LockRow): LockRow => ({
+  lockType: lock.lockType,
+  primary: lock.primary,
+  startTs: lock.startTs,
+  ttl: lock.ttl,
+  forUpdateTs: lock.forUpdateTs,
+  minCommitTs: lock.minCommitTs,
+  txnSize: lock.txnSize,
+  useAsyncCommit: lock.useAsyncCommit,
+  secondaries: lock.secondaries,
+  rollbackTs: lock.rollbackTs,
+  shortValue: lock.shortValue,
+});
+
+const writeRowOf = (write: WriteRow): WriteRow => ({
+  commitTs: write.commitTs,
+  startTs: write.startTs,
+  writeType: write.writeType,
+  protected: write.protected,
+  overlappedRollback: write.overlappedRollback,
+  gcFence: write.gcFence,
+  shortValue: write.shortValue,
+});
 
 /** Only garbage collection removes a Put or a Delete. A long value is noted with whichever of its two records goes first. */
 function noteCollected(versions: Own<KeyVersions>, isRemoved: (write: WriteRow) => boolean): void {
@@ -90,11 +133,11 @@ function versionsOf(world: World, node: NodeId, key: Bytes): Own<KeyVersions> {
   const all = ownVersions(world);
   const store = all[node] === undefined ? [] : own(world, all, node);
   all[node] = store;
-  const place = store.findIndex((each) => each.key === key);
-  const [found] = place < 0 ? [] : store.splice(place, 1);
+  const found = rowOf(store, key);
+  if (found !== undefined) removeRow(store, found);
   const kept = found === undefined ? newVersions(key) : { ...found };
-  store.push(kept);
-  if (store.length > KEYS_KEPT) store.shift();
+  setRow(store, kept);
+  if (store.length > KEYS_KEPT) removeRow(store, store[0]!);
   return kept;
 }
 
@@ -137,7 +180,7 @@ export function foldTimestamps(world: World, event: PdEvent): void {
   const before = world.pd.given - count;
   for (let i = Math.max(0, count - TIMESTAMPS_KEPT); i < count; i++)
     given.push({ timestamp: timestamp - count + 1 + i, n: before + i + 1 });
-  given.splice(0, Math.max(0, given.length - TIMESTAMPS_KEPT));
+  while (given.length > TIMESTAMPS_KEPT) given.shift();
 }
 
 /**

@@ -1,7 +1,9 @@
 // The life of nodes and their disks.
 
+import { withFields } from '../../base/plain.ts';
+import { nodesOfCluster } from '../../sim/simulation.ts';
 import type { SimEvent } from '../../sim/event.ts';
-import { nodeRank, parseNodeId, pdNodes, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf, settingsFrom } from '../../tikv/config.ts';
 import type { NodeState, NodeStatus } from '../state/cluster.ts';
 import { doomFlightsTo, hear, saveFlightsTo } from './fold-network.ts';
@@ -28,11 +30,7 @@ export function foldStarted(world: Own<World>, at: Micros, event: Started): void
   world.cluster = cluster;
   world.settings = settingsFrom(cluster.settings);
   world.broken = [...(cluster.broken ?? [])];
-  const joined = (cluster.joined ?? []).map(([id]) => id);
-  const stores = [...numbered('s', cluster.stores), ...joined];
-  const members = pdNodes(world.settings['pd.members']);
-  for (const id of [...stores, ...members, ...numbered('c', cluster.clients)])
-    addNode(world, id, at);
+  for (const id of nodesOfCluster(cluster)) addNode(world, id, at);
   linkNodes(world);
 }
 
@@ -45,7 +43,7 @@ function addNode(world: World, id: NodeId, at: Micros): void {
   own(world, world, 'nodes')[id] = node;
   if (node.kind === 'store') own(world, world, 'replicas')[id] = {};
   if (node.kind === 'client')
-    own(world, world, 'clients')[id] = { ...newClient(), node: id, ended: [] };
+    own(world, world, 'clients')[id] = { node: id, ended: [], ...newClient() };
 }
 
 /** Both directions of each pair that has no links yet. */
@@ -55,9 +53,6 @@ function linkNodes(world: World): void {
   for (const from of ids)
     for (const to of ids) if (from !== to) links[linkKey(from, to)] ??= newLink(world, from, to);
 }
-
-const numbered = (prefix: string, count: number): NodeId[] =>
-  Array.from({ length: count }, (_, i) => `${prefix}${i + 1}`);
 
 function newNode(id: NodeId, at: Micros): NodeState {
   const parsed = parseNodeId(id);
@@ -206,6 +201,6 @@ export function foldDisk(world: World, at: Micros, id: NodeId, event: DiskEvent)
 function settleHardState(replica: Own<Replica> | undefined, write: number): void {
   const done = replica?.hardStates.findLast((each) => each.write <= write);
   if (replica === undefined || done === undefined) return;
-  replica.disk = { ...replica.disk, term: done.term, vote: done.vote };
+  replica.disk = withFields(replica.disk, { term: done.term, vote: done.vote });
   replica.hardStates = replica.hardStates.filter((each) => each.write > write);
 }

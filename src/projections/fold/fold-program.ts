@@ -5,6 +5,7 @@ import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { OutsideEvent } from '../../tikv/client/outside.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { physicalOf } from '../../tikv/mvcc/timestamp.ts';
+import { isReadOnly } from '../../tikv/txn/request.ts';
 import type { TxnStatus } from '../../tikv/txn/response.ts';
 import {
   endedBy,
@@ -81,8 +82,9 @@ function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange
 
 /** What Loom's own client would have reported when it sent this request. */
 function stepsAsked(world: World, { op, message }: Exchange): ClientEvent[] {
+  if (message.type !== 'txn-request' || isReadOnly(message.request)) return [];
   const txn = txnOf(world, startTsAsked(message));
-  if (message.type !== 'txn-request' || txn === undefined || isDecided(txn)) return [];
+  if (txn === undefined || isDecided(txn)) return [];
   const { request } = message;
   const told = { op, startTs: txn.startTs, keys: keysAsked(message) };
   switch (request.type) {
@@ -131,6 +133,8 @@ function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
     const { key, primary, lockVersion } = error;
     return [{ type: 'client/lock-met', op, startTs, key, primary, lockTs: Number(lockVersion) }];
   });
+  // A transaction that has only read is not listed, and finding that out would take the whole list.
+  if (message.type === 'txn-request' && isReadOnly(message.request)) return steps;
   const txn = txnOf(world, startTs);
   if (txn === undefined) return steps;
   const met = txn.met.at(-1);

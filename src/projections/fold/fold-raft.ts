@@ -1,6 +1,7 @@
 // What happens in a replica: roles, votes, the timer, the log, the disk, what a leader knows of its peers.
 
 import { mapped } from '../../base/lists.ts';
+import { inOrder } from '../../base/sorted.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { RaftEvent } from '../../tikv/raft/event.ts';
@@ -246,7 +247,10 @@ function campaign(
 function votersOf(world: World, replica: Replica): Peer[] {
   const known = world.regions[replica.region]?.region.peers ?? [];
   const voters = votersIn(replica.members);
-  return known.filter(({ id }) => voters.includes(id)).toSorted((a, b) => a.storeId - b.storeId);
+  return inOrder(
+    known.filter(({ id }) => voters.includes(id)),
+    (a, b) => a.storeId - b.storeId,
+  );
 }
 
 function countVote(
@@ -258,7 +262,8 @@ function countVote(
   const votes = replica.campaign.votes.map((vote) =>
     vote.peer === from && vote.answer !== 'own' ? { ...vote, answer } : vote,
   );
-  replica.campaign = { ...replica.campaign, votes };
+  const { kind, term, startedAt, majorities } = replica.campaign;
+  replica.campaign = { kind, term, startedAt, votes, majorities };
 }
 
 function setTimer(

@@ -1,12 +1,14 @@
 // Transactions: what their clients tell, and what stores do with their keys.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { countWhile } from '../../base/sorted.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
 import { expiryOf } from '../transactions/transaction.ts';
 import {
+  KEYS_KEPT,
   MEETINGS_KEPT,
   READS_KEPT,
   STEPS_KEPT,
@@ -19,6 +21,7 @@ import {
 } from '../state/mvcc.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
+import { rowOf, setRow } from './keyed-rows.ts';
 
 type Begun = Extract<ClientEvent, { type: 'client/txn-begun' }>;
 
@@ -181,7 +184,7 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
   switch (event.type) {
     case 'mvcc/lock-written': {
       const txn = ownTxn(world, event.startTs);
-      if (txn !== undefined) lockKey(txn, at, event);
+      if (txn !== undefined) lockKey(world, txn, at, event);
       return;
     }
     case 'txn/status-checked': {
@@ -207,7 +210,15 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
       const lockedAt = before?.lockedAt ?? null;
       const expiresAt = before?.expiresAt ?? null;
       const kept = before?.minCommitTs !== undefined && { minCommitTs: before.minCommitTs };
-      put(txn, { key, region, lockedAt, expiresAt, endedAt: before?.endedAt ?? at, end, ...kept });
+      put(world, txn, {
+        key,
+        region,
+        lockedAt,
+        expiresAt,
+        endedAt: before?.endedAt ?? at,
+        end,
+        ...kept,
+      });
       if (end === 'rolled-back') return;
       txn.commitTs ??= Number(event.commitTs);
       if (key === txn.primary || txn.path !== '2pc') txn.committedAt ??= at;
@@ -253,7 +264,9 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
 }
 
 function noteChecked(txn: Own<Transaction> | undefined, keys: readonly Bytes[]): void {
-  if (txn !== undefined) txn.checkedKeys = [...new Set([...(txn.checkedKeys ?? []), ...keys])];
+  if (txn === undefined) return;
+  const followed = keys.filter((key) => isFollowed(txn, key));
+  txn.checkedKeys = [...new Set([...(txn.checkedKeys ?? []), ...followed])];
 }
 
 const CHECKED: Readonly<Record<string, Transaction['checked']>> = {
@@ -262,6 +275,7 @@ const CHECKED: Readonly<Record<string, Transaction['checked']>> = {
 };
 
 function lockKey(
+  world: World,
   txn: Own<Transaction>,
   at: Micros,
   event: Extract<RegionTxnEvent, { type: 'mvcc/lock-written' }>,
@@ -272,14 +286,15 @@ function lockKey(
   const kind = event.useAsyncCommit && ({ isAsync: true, minCommitTs: event.minCommitTs } as const);
   if (before !== undefined && before.lockedAt !== null) {
     // Its client keeps the lock alive, or turns a pessimistic lock into a prewrite.
-    put(txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });
+    put(world, txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });
   } else {
-    put(txn, { key, region, lockedAt: at, expiresAt, endedAt: null, end: null, ...kind });
+    put(world, txn, { key, region, lockedAt: at, expiresAt, endedAt: null, end: null, ...kind });
     if (txn.waits?.key === key) endWait(txn, at);
   }
   // An async commit is decided when its last key is prewritten, unless another one has been rolled back by then.
   const isReady = ([each]: Transaction['buffer'][number]) => keyOf(txn, each)?.isAsync === true;
-  if (event.useAsyncCommit && txn.buffer.every(isReady)) txn.committedAt ??= at;
+  if (event.useAsyncCommit && txn.committedAt === null && txn.buffer.every(isReady))
+    txn.committedAt = at;
 }
 
 /**
@@ -308,14 +323,15 @@ export function foldUnlocked(world: World, at: Micros, key: Bytes, startTs: numb
   if (held === undefined || keyOf(held, key)?.endedAt !== null) return;
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
-  if (before !== undefined) put(txn, { ...before, endedAt: at, end: before.end ?? 'unlocked' });
+  if (before !== undefined)
+    put(world, txn, { ...before, endedAt: at, end: before.end ?? 'unlocked' });
 }
 
 /** Garbage collection has removed the record that this transaction left on the key. */
 export function foldCollected(world: World, at: Micros, key: Bytes, startTs: number | 'max'): void {
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
-  if (before?.end === 'committed') put(txn, { collectedAt: at, ...before });
+  if (before?.end === 'committed') put(world, txn, { collectedAt: at, ...before });
 }
 
 /** A client has sent a request. It takes the place of any earlier one of its kind for the same keys. */
@@ -324,11 +340,13 @@ export function foldTxnRequest(world: Own<World>, { id: call, request }: TxnKvRe
   const txn = ownTxn(world, request.startTs);
   if (txn === undefined) return;
   const does = request.type;
-  const keys = request.type === 'commit' ? request.keys : request.mutations.map(({ key }) => key);
+  const asked = request.type === 'commit' ? request.keys : request.mutations.map(({ key }) => key);
+  const keys = asked.filter((key) => isFollowed(txn, key));
+  if (keys.length === 0) return;
+  const replaced = new Set(keys);
+  const stays = (key: Bytes): boolean => !replaced.has(key) && isFollowed(txn, key);
   const earlier = txn.calls
-    .map((each) =>
-      each.does === does ? { ...each, keys: each.keys.filter((key) => !keys.includes(key)) } : each,
-    )
+    .map((each) => (each.does === does ? { ...each, keys: each.keys.filter(stays) } : each))
     .filter((each) => each.keys.length > 0);
   txn.calls = [...earlier, { call, does, keys, hasSucceeded: false }];
   world.changes += 1;
@@ -353,12 +371,17 @@ export function foldTxnAnswer(
 }
 
 const keyOf = ({ keys }: Pick<Transaction, 'keys'>, key: Bytes): TxnKey | undefined =>
-  keys.find((each) => each.key === key);
+  rowOf(keys, key);
 
-function put(txn: Own<Transaction> | undefined, row: TxnKey): void {
-  if (txn === undefined) return;
-  const place = txn.keys.findIndex(({ key }) => key === row.key);
-  txn.keys = place < 0 ? [...txn.keys, row] : txn.keys.with(place, row);
+/** A program's transaction can have any number of keys. Beyond the limit, only its primary and its buffer are followed. */
+function isFollowed(txn: Transaction, key: Bytes): boolean {
+  const { keys, primary, buffer } = txn;
+  if (keys.length < KEYS_KEPT || key === primary || keyOf(txn, key) !== undefined) return true;
+  return buffer[countWhile(buffer, ([each]) => each < key)]?.[0] === key;
+}
+
+function put(world: World, txn: Own<Transaction> | undefined, row: TxnKey): void {
+  if (txn !== undefined && isFollowed(txn, row.key)) setRow(own(world, txn, 'keys'), row);
 }
 
 /** A client's memory is gone with its transactions. */

@@ -6,6 +6,7 @@ import { isPdNode, PD_NODE, type Micros } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
 import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
+import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-destroyed-ranges.ts';
 import {
   foldDestroyed,
   foldInstalled,
@@ -78,6 +79,7 @@ const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked
 ) => {
   const { type, node } = event;
   foldNode(world, at, event);
+  foldDestroyLost(world, at, node);
   if (type === 'node/destroyed') foldDestroyed(world, node);
   foldAbandoned(world, at, node);
   foldProgramCut(world, at, node);
@@ -88,6 +90,7 @@ const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked
 
 const inDisk: Fold<EventOf<`disk/${string}`>> = (world, at, { node }, event) => {
   foldDisk(world, at, node, event);
+  foldDestroyWrite(world, at, node, event);
   if (node === PD_NODE) foldPdDisk(world, event);
 };
 
@@ -281,6 +284,8 @@ const FOLDS: { readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent>]: Fold
     'mvcc/value-written': inKeys,
     'mvcc/value-removed': inKeys,
     'mvcc/range-deleted': inKeys,
+    'raftstore/range-destroyed': (world, at, { node }, event) =>
+      foldRangeDestroyed(world, at, node, event),
     'mvcc/key-read': inKeys,
     'txn/status-checked': inKeys,
     'txn/secondaries-checked': inKeys,

@@ -1,11 +1,11 @@
-// Undo: for each command that changed the cluster, the ordinary commands that lead back from it (commands/), as the world
+// Undo: for each command that changed the cluster, the ordinary commands that lead back from it (commands/inverse.ts), as the world
 // was when it was given; or why there are none. Time is not undone: a store that is started again has its disk, not its
 // memory. Giving the inverse by hand undoes the command too.
 
 import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { commandWords } from '../commands/all.ts';
+import { inverseOf } from '../commands/inverse.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { UndoStep } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
@@ -25,7 +25,7 @@ export function foldUndo(world: World, command: Command): void {
     else steps[answered] = { ...step, done };
     return;
   }
-  const inverse = commandWords(command).back(command, world);
+  const inverse = inverseOf(command, world);
   if (inverse === null) return;
   const why = 'type' in inverse ? inverse : null;
   const back = 'type' in inverse ? [] : inverse;

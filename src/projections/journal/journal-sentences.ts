@@ -1,6 +1,7 @@
 // The engine writes its refusals and reasons into the journal as English, and the hash pins that text for good. This is the
 // only code that reads a sentence: it finds the kind and the values, from which a message says it in the reader's language.
 
+import { escapeControls } from '../../base/printable.ts';
 import type { Entry, Values } from './entry.ts';
 import { PD_COMMANDS } from './pd-commands.ts';
 import { PD_REASONS } from './pd-reasons.ts';
@@ -57,5 +58,6 @@ export function journalWords(sentence: string): string {
   const fact = readJournalSentence(sentence);
   if (fact === null) return sentence;
   const [, words]: Entry = JOURNAL_SENTENCES[fact.kind];
-  return words(fact.values as Values, journalWords);
+  const values: readonly string[] = fact.values.map(escapeControls);
+  return words(values as Values, journalWords);
 }

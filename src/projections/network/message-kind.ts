@@ -38,7 +38,8 @@ export function traitsOf(message: Message): MessageTraits {
     }
     case 'kv-request':
     case 'txn-request':
-      return { ...PLAIN, kind: 'client', region: message.context.regionId };
+      // A request for the whole store has the Region 0.
+      return { ...PLAIN, kind: 'client', region: message.context.regionId || null };
     case 'deadlock-request':
       return { ...PLAIN, kind: 'client' };
     case 'deadlock-response':
@@ -46,7 +47,7 @@ export function traitsOf(message: Message): MessageTraits {
     case 'txn-response':
     case 'kv-response': {
       const sign = signOf(refusalOf(message) === null);
-      return { ...PLAIN, kind: 'client-answer', region: message.regionId, sign };
+      return { ...PLAIN, kind: 'client-answer', region: message.regionId || null, sign };
     }
     case 'pd-request':
       return { ...PLAIN, kind: 'pd' };

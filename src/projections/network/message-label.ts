@@ -1,7 +1,7 @@
 // The few words beside a message in a picture or a list: `vote request, term 7`.
 
 import { assertNever } from '../../base/assert.ts';
-import { textOf } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
@@ -126,15 +126,15 @@ function chunkLabel({ head, chunk, of, bytes }: SnapshotChunk): string {
 function rawLabel(request: RawRequest): string {
   switch (request.type) {
     case 'raw-get':
-      return t('get {key}', { key: textOf(request.key) });
+      return t('get {key}', { key: printable(request.key) });
     case 'raw-put':
-      return t('put {key}', { key: textOf(request.key) });
+      return t('put {key}', { key: printable(request.key) });
     case 'raw-delete':
-      return t('delete {key}', { key: textOf(request.key) });
+      return t('delete {key}', { key: printable(request.key) });
     case 'raw-scan':
       return request.reverse === true
-        ? t('scan back from {key}', { key: textOf(request.startKey) || t('the last key') })
-        : t('scan from {key}', { key: textOf(request.startKey) || t('the first key') });
+        ? t('scan back from {key}', { key: printable(request.startKey) || t('the last key') })
+        : t('scan from {key}', { key: printable(request.startKey) || t('the first key') });
     case 'raw-batch-get':
       return t('get {count, plural, one {# key} other {# keys}}', { count: request.keys.length });
     case 'raw-batch-put':
@@ -144,9 +144,11 @@ function rawLabel(request: RawRequest): string {
         count: request.keys.length,
       });
     case 'raw-delete-range':
-      return t('delete from {key}', { key: textOf(request.startKey) || t('the first key') });
+      return t('delete from {key}', { key: printable(request.startKey) || t('the first key') });
+    case 'raw-checksum':
+      return t('checksum from {key}', { key: printable(request.startKey) || t('the first key') });
     case 'raw-cas':
-      return t('compare and swap {key}', { key: textOf(request.key) });
+      return t('compare and swap {key}', { key: printable(request.key) });
   }
   return assertNever(request);
 }
@@ -169,7 +171,7 @@ function txnLabel(request: TxnRequest): string {
   const operation = TXN_REQUESTS[request.type]?.() ?? request.type.replaceAll('-', ' ');
   const [first, ...others] = request.type === 'get' ? [request.key] : keysOf(request);
   if (first === undefined) return operation;
-  const key = textOf(first);
+  const key = printable(first);
   return others.length === 0
     ? t('{operation} {key}', { operation, key })
     : t('{operation} {key} and {others} more', { operation, key, others: others.length });

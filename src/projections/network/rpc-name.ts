@@ -15,6 +15,7 @@ const TXN_CALLS: Readonly<Partial<Record<string, string>>> = {
   rollback: 'KvBatchRollback',
   'resolve-lock-lite': 'KvResolveLock',
   gc: 'KvGC',
+  'unsafe-destroy-range': 'UnsafeDestroyRange',
   'acquire-pessimistic-lock': 'KvPessimisticLock',
   'pessimistic-rollback': 'KVPessimisticRollback',
   'mvcc-get-by-key': 'MvccGetByKey',

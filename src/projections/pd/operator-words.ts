@@ -10,7 +10,7 @@ import type {
   PeerAt,
 } from '../../tikv/pd/operator-types.ts';
 import { mergeStepOf } from '../../tikv/pd/operator.ts';
-import type { KeyRange, RuleGroup } from '../../tikv/pd/placement-rules.ts';
+import type { KeyRange } from '../../tikv/pd/placement-rules.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import type { OperatorState, withoutRoom } from '../state/pd.ts';
 import { keyText } from '../cluster/region-map.ts';
@@ -242,15 +242,6 @@ export const rejectionWords = ({ rejected }: OperatorState): string | null =>
         store: nodeName(rejected.store),
         reason: journalWords(rejected.reason),
       });
-
-/** Placement rules as a line sets them: `leader=1 zone=z1 follower=2`. */
-export const ruleGroupWords = ({ rules }: Pick<RuleGroup, 'rules'>): string =>
-  rules
-    .flatMap(({ role, count, constraints }) => [
-      `${role}=${count}`,
-      ...constraints.map(({ key, op, value }) => `${key}${op === 'in' ? '=' : '!='}${value}`),
-    ])
-    .join(' ');
 
 /** `every Region`, `keys from b up to m`. */
 export function rangeWords({ startKey, endKey }: KeyRange): string {

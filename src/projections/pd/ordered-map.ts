@@ -2,7 +2,7 @@
 // come before transactional ones, as their prefixes do on disk.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { t } from '../../language/translate.ts';
+import { perLanguage, t } from '../../language/translate.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, keyOfBound, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { Operation } from '../state/clients.ts';
@@ -45,13 +45,15 @@ export interface OrderedMap {
 }
 
 /** Several views ask between two records, and most records only move a message. */
-const answers = new WeakMap<World, { readonly changes: number; readonly map: OrderedMap }>();
+const answers = perLanguage(
+  () => new WeakMap<World, { readonly changes: number; readonly map: OrderedMap }>(),
+);
 
 export function orderedMap(world: World): OrderedMap {
-  const known = answers.get(world);
+  const known = answers().get(world);
   if (known?.changes === world.changes) return known.map;
   const map = readMap(world);
-  answers.set(world, { changes: world.changes, map });
+  answers().set(world, { changes: world.changes, map });
   return map;
 }
 

@@ -99,7 +99,11 @@ function workWords({ name, startTs, requests }: Call, deciding: readonly Exchang
       keys: subjectOf(deciding.map(({ message }) => message)),
     });
   if (name === 'rollback') return t('{store} removed the transaction’s locks.', { store });
-  if (/get|scan/.test(name))
+  if (name === 'unsafe-destroy-range')
+    return t(
+      'Each store that was asked deleted the range from its own disk. Nothing went through Raft, so any other store keeps the keys.',
+    );
+  if (/get|scan|checksum/.test(name))
     return paragraph([
       startTs === null
         ? t('{store} answered from its own copy.', { store })

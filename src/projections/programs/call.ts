@@ -41,6 +41,9 @@ export interface CallNote {
 
 export type CallItem = Call | CallNote;
 
+/** Such a call has a request for each store, where others have one for each Region. */
+export const asksEveryStore = ({ name }: Call): boolean => name === 'unsafe-destroy-range';
+
 /** The requests whose answers the program waits for, without those that were sent again. */
 export const decidingOf = ({ requests }: Call): CallRequest[] =>
   requests.filter(({ part, isRetried }) => (part === 'call' || part === 'start-ts') && !isRetried);

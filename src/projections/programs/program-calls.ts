@@ -6,6 +6,7 @@ import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Exchange } from '../state/program.ts';
 import {
+  asksEveryStore,
   hasTrouble,
   isCommitted,
   tookOf,
@@ -167,7 +168,10 @@ export class CallLog {
       part = 'cleanup';
     } else call = this.#callFor(name, startTs, exchange);
     if (call === undefined) return null;
-    const repeated = call.requests.findLast((other) => isRepeatedBy(other, exchange));
+    const earlier = asksEveryStore(call)
+      ? call.requests.filter((other) => other.exchange.to === exchange.to)
+      : call.requests;
+    const repeated = earlier.findLast((other) => isRepeatedBy(other, exchange));
     if (repeated !== undefined) repeated.isRetried = true;
     if (type === 'commit') {
       this.#claimStamp(call, message.request.commitTs, 'commit-ts');
@@ -325,6 +329,8 @@ const newRequest = (exchange: Exchange, part: CallRequest['part']): CallRequest 
 /** Whether a request of the same shape still belongs to this call. */
 function goesOn(call: Call, next: Exchange): boolean {
   if (call.name === 'commit' || call.name === 'rollback') return true;
+  if (asksEveryStore(call) && call.requests.every(({ exchange }) => exchange.to !== next.to))
+    return next.sentAt - call.at <= RETRY_WITHIN;
   // A transaction's batch is sent to all its Regions at once.
   const isBatch = call.startTs !== null && call.name.startsWith('batch-');
   return call.requests.some(

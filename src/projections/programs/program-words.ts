@@ -1,11 +1,12 @@
 // Words for the calls of outside programs: the rows of their list, and the console's table.
 
-import { textOf } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import {
+  asksEveryStore,
   decidingOf,
   fateOfCall,
   hasRetries,
@@ -38,7 +39,9 @@ export function callAnswer(world: World, call: Call): string {
   if (fate === 'ok' && call.name === 'commit') return t('committed');
   const deciding = decidingOf(call).map(({ exchange }) => exchange);
   if (fate === 'ok' && deciding.length > 1)
-    return t('answered by {count} Regions', { count: deciding.length });
+    return asksEveryStore(call)
+      ? t('answered by {count} stores', { count: deciding.length })
+      : t('answered by {count} Regions', { count: deciding.length });
   const last = deciding.findLast((each) => fateOf(each) !== 'ok');
   const told = last ?? (fate === 'ok' ? deciding.at(-1) : undefined);
   return told === undefined ? t('rolled back') : answerWords(world, told);
@@ -94,7 +97,7 @@ export function callsMatching(log: CallLog, filter: CallFilter, now: Micros): re
   const { key, slow, errors } = filter;
   if (key === '' && !slow && !errors) return log.items;
   const names = ({ exchange }: CallRequest): boolean =>
-    keysAsked(exchange.message).some((each) => textOf(each).includes(key));
+    keysAsked(exchange.message).some((each) => printable(each).includes(key));
   return log.items.filter((item) =>
     item.type === 'note'
       ? slow || errors

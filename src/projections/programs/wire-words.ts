@@ -106,6 +106,11 @@ const keyCount = (count: number): string =>
 function rawWords(response: RawResponse): string {
   if (response.type === 'raw-get') return valueWord(response.value);
   if ('pairs' in response) return keyCount(response.pairs.length);
+  if (response.type === 'raw-checksum')
+    return t('{count, plural, one {# key} other {# keys}}, checksum {checksum}', {
+      count: response.totalKvs,
+      checksum: response.checksum,
+    });
   if (response.type === 'raw-cas')
     return response.succeeded
       ? t('swapped')
@@ -155,6 +160,8 @@ function txnWords(answer: TxnAnswer, count: number): string {
     case 'resolve-lock':
     case 'resolve-lock-lite':
       return t('the lock is gone');
+    case 'unsafe-destroy-range':
+      return t('deleted');
     case 'scan-lock':
       return t('{count, plural, one {# lock} other {# locks}}', { count: answer.locks.length });
     default:
@@ -206,6 +213,10 @@ const PURPOSES: Readonly<Partial<Record<string, (rpc: string) => string>>> = {
   'scan-lock': (rpc) =>
     t('{rpc} lists old locks, which must be resolved before garbage collection.', { rpc }),
   gc: (rpc) => t('{rpc} removes versions that nobody can read any more.', { rpc }),
+  'unsafe-destroy-range': (rpc) =>
+    t('{rpc} deletes a range from one store’s disk, without Raft.', { rpc }),
+  'raw-checksum': (rpc) =>
+    t('{rpc} computes a checksum of a range of one Region on its leader.', { rpc }),
   'raw-get': (rpc) => t('{rpc} reads a key’s newest value from the Region’s leader.', { rpc }),
   'raw-batch-get': (rpc) => t('{rpc} reads several keys of one Region from its leader.', { rpc }),
   'raw-scan': (rpc) => t('{rpc} reads a range of one Region from its leader.', { rpc }),

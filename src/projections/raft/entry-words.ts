@@ -10,6 +10,7 @@ import type { World } from '../state/world.ts';
 import { shown } from '../state/format.ts';
 import { keyRangeWords } from '../clients/request-words.ts';
 import { txnEntryWords } from '../transactions/txn-words.ts';
+import { adminCommandWord } from './entry-kinds.ts';
 
 const CONTENTS: ByType<EntryContent, string, [world: World]> = {
   empty: () =>
@@ -21,7 +22,7 @@ const CONTENTS: ByType<EntryContent, string, [world: World]> = {
     t('a batch of {count, plural, one {# write} other {# writes}}', { count: writes.length }),
   'delete-range': (range) => t('delete {keys}', { keys: keyRangeWords(range) }),
   txn: (content, world) => txnEntryWords(world, content),
-  admin: ({ command }) => command,
+  admin: ({ command }) => adminCommandWord(command),
 };
 
 /** `put ann = 43` */

@@ -1,6 +1,7 @@
 // A range of the space-time diagram as a Mermaid sequence diagram. People put it on slides, so its labels are in their
 // language. Only Mermaid's keywords are not.
 
+import { clipped, escapeControls } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { PD_NODE, type Micros } from '../../tikv/ids.ts';
 import { clock, duration, nameAmong } from '../state/format.ts';
@@ -15,15 +16,14 @@ const LONGEST_TEXT = 60;
 const LONGEST_ESCAPED = 150;
 
 /** Anything that could be syntax, markup or a formula becomes an entity, so keys and values stay text. */
+const withEntities = (text: string): string =>
+  text.replace(/[^\p{L}\p{N} ,.?=()'’…-]/gu, (char) => `#${char.codePointAt(0)};`);
+
 function escaped(text: string): string {
-  let result = '';
-  let length = 0;
-  for (const char of text) {
-    if (length++ === LONGEST_TEXT || result.length >= LONGEST_ESCAPED) return `${result}…`;
-    const visible = /\p{Cc}/u.test(char) ? '\ufffd' : char;
-    result += /[\p{L}\p{N} ,.?=()'’…-]/u.test(visible) ? visible : `#${visible.codePointAt(0)};`;
-  }
-  return result;
+  const visible = escapeControls(text);
+  let most = LONGEST_TEXT;
+  while (withEntities(clipped(visible, most)).length > LONGEST_ESCAPED) most--;
+  return withEntities(clipped(visible, most));
 }
 
 // Untranslated: this is Mermaid's syntax.

@@ -78,6 +78,7 @@ export function ownReplica(
 
 /** All replicas of a store, to be changed. */
 export function ownReplicas(world: World, store: NodeId): Own<Replica>[] {
-  const regions = Object.values(world.replicas[store] ?? {}).map(({ region }) => region);
-  return regions.flatMap((region) => ownReplica(world, store, region) ?? []);
+  return Object.values(world.replicas[store] ?? {})
+    .map(({ region }) => ownReplica(world, store, region))
+    .filter((replica) => replica !== undefined);
 }

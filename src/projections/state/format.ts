@@ -1,6 +1,7 @@
 // How names, numbers, times and lists are written, everywhere on the screen.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { clipped, printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 
@@ -115,9 +116,9 @@ const LONGEST = 24;
 
 /** A key or a value as it is shown: text, and not too long. */
 export function shown(bytes: Bytes): string {
-  const text = textOf(bytes);
+  const text = printable(bytes);
   if (text === '') return t('(empty)');
-  return text.length <= LONGEST ? text : `${text.slice(0, LONGEST - 1)}…`;
+  return clipped(text, LONGEST);
 }
 
 /** `entry 12`, `entries 12 to 14`. */
@@ -131,4 +132,5 @@ export function percent(perMillion: number): string {
 }
 
 /** With a full stop, unless it has an end already. */
-export const withStop = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);
+export const withStop = (text: string): string =>
+  /[.?!。？！]$/.test(text) ? text : t('{text}.', { text });

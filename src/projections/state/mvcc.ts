@@ -62,7 +62,7 @@ export function newestValue(versions: KeyVersions): Bytes | null {
 /** In the order of their last change. */
 export type StoreVersions = KeyVersions[];
 
-/** Kept per store, and per key. */
+/** Keys are kept per store and per transaction, and versions per key. */
 export const KEYS_KEPT = 512;
 export const VERSIONS_KEPT = 48;
 export const COLLECTED_KEPT = 12;
@@ -223,16 +223,33 @@ export interface GivenTimestamp {
 /** The newest kept. */
 export const TIMESTAMPS_KEPT = 2048;
 
+/** What UnsafeDestroyRange has removed from a store, while a power loss could still bring it back. */
+export interface DestroyedRows {
+  readonly store: NodeId;
+  readonly rows: readonly KeyVersions[];
+  /** The number of its disk write, once that has begun. */
+  readonly write: number | null;
+  /** Null until the disk reports the write. A lying disk reports it too early. */
+  readonly durableAt: Micros | null;
+}
+
 export interface Transactions {
   /** By store. */
   readonly versions: Readonly<Record<NodeId, StoreVersions>>;
+  /** Oldest first. */
+  readonly destroyed: readonly DestroyedRows[];
   /** Oldest first. */
   readonly list: readonly Transaction[];
   /** Ascending. */
   readonly given: readonly GivenTimestamp[];
 }
 
-export const newTransactions = (): Transactions => ({ versions: {}, list: [], given: [] });
+export const newTransactions = (): Transactions => ({
+  versions: {},
+  destroyed: [],
+  list: [],
+  given: [],
+});
 
 /** What a store has applied of a key; null where that is nothing. */
 export function versionsOn(

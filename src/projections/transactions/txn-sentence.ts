@@ -67,8 +67,8 @@ function circleWords(circle: readonly Transaction[]): string {
   const txns = listed(circle.map(({ name }) => name).toSorted());
   return paragraph([
     circle.length === 2
-      ? t('{txns} wait for each other.', { txns })
-      : t('{txns} wait in a circle.', { txns }),
+      ? t('{txns} wait for each other, which is a deadlock.', { txns })
+      : t('{txns} wait in a circle, which is a deadlock.', { txns }),
     refused === undefined
       ? null
       : t('{txn} closed the circle, so {txn} has to give way.', { txn: refused.name }),

@@ -2,7 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 
-import type { RegionId } from '../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { nameIn } from '../state/format.ts';
 import { withoutStop } from '../wording/line.ts';
 import { stepOf } from './brief-steps.ts';
@@ -69,12 +69,12 @@ export function blameOn(
   const effect = effectAlong(asked, path);
   if (cause.kind === 'action') {
     const because = aggravation(asked, suspect);
-    const reason = {
-      root: commandRoot(asked, cause, region),
-      effect,
-      because,
-      more: others.length,
-    };
+    const root = commandRoot(asked, cause, region);
+    const killed = killedWith(cause, base.others);
+    const reason =
+      root.kind === 'command' && killed.length > 1
+        ? { root: { ...root, killed }, effect, because, more: others.length + 1 - killed.length }
+        : { root, effect, because, more: others.length };
     return { ...base, reason, isWhole: false };
   }
   const whole = wholeReason(asked, cause);
@@ -94,6 +94,14 @@ export function blameOn(
     others: [],
     isWhole: false,
   };
+}
+
+/** Kills at one instant are one deed to the reader, so they are named together. */
+function killedWith(cause: Cause, others: readonly Cause[]): NodeId[] {
+  const kills = [cause, ...others]
+    .filter((each) => commandOf(each)?.type === 'kill' && each.record.at === cause.record.at)
+    .toSorted((a, b) => a.record.n - b.record.n);
+  return kills.includes(cause) ? kills.flatMap((kill) => nodesNamed(commandOf(kill))) : [];
 }
 
 function chanceWords({ world }: Asked, { kind, record, sentence }: Cause): string {
@@ -150,5 +158,5 @@ export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reaso
   if (name === null) return reason;
   return reason.root.kind === 'chance' || reason.root.kind === 'none'
     ? { ...reason, root: settingRoot(asked, name, at) }
-    : { ...reason, because: timeoutClause(asked, at) };
+    : { ...reason, because: timeoutClause(asked) };
 }

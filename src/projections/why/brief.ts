@@ -8,6 +8,7 @@ import { commandText } from '../commands/all.ts';
 import { brokenName } from '../rules/mutation-words.ts';
 import { yesOrNo } from '../rules/written-words.ts';
 import type { Act, GivenCommand } from '../state/acts.ts';
+import { namesIn } from '../state/format.ts';
 import { asSentence } from '../wording/line.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../wording/voice.ts';
 import { actWords } from './acts.ts';
@@ -23,7 +24,8 @@ export interface Deed {
 
 /** A root that is a `Deed` is the command that “What if you had not?” leaves out. */
 export type BriefRoot =
-  | ({ readonly kind: 'command' } & Deed)
+  /** If the command is one of several kills at one instant, `killed` has all their nodes. */
+  | ({ readonly kind: 'command'; readonly killed?: readonly NodeId[] } & Deed)
   /** A written rule gave another answer than TiKV's own. */
   | ({ readonly kind: 'written'; readonly rule: string; readonly said: boolean } & Deed)
   /** The cluster began with this rule switched off. */
@@ -84,7 +86,12 @@ export const reasonOf = (root: BriefRoot, effect: string | null = null): Reason 
 function rootWords(root: BriefRoot, voiceAt: VoiceAt): string {
   switch (root.kind) {
     case 'command':
-      return withStanding(deedWords(root.given, voiceAt(root.at)), root.given);
+      return root.killed === undefined
+        ? withStanding(deedWords(root.given, voiceAt(root.at)), root.given)
+        : t('{actor} killed {nodes}', {
+            actor: actorSubject(voiceAt(root.at).actor),
+            nodes: namesIn(root.given, root.killed),
+          });
     case 'written':
       return t('{actor} rewrote the rule “{rule}”, which said {said} where TiKV says {tikvSays}', {
         actor: actorSubject(voiceAt(root.at).actor),

@@ -213,7 +213,11 @@ function whyEnded(
 function howServed(asked: Asked, found: Operation): Root[] {
   const isOurs = isOfNewestCall(asked, found);
   const read = newest(asked, 'raftstore/read-served', isOurs);
-  if (read !== null) return howRead(asked, read);
+  // A store reads before every step of a transaction. How it read does not explain a lock, a commit or a refusal.
+  const isStep =
+    ['lock', 'commit', 'rollback'].includes(found.request.type) ||
+    (found.outcome?.status === 'failed' && found.outcome.why.type === 'txn-refused');
+  if (read !== null && !isStep) return howRead(asked, read);
   // Unless it succeeded, its index may hold another leader's entry by now.
   if (found.outcome?.status !== 'ok') return lastRefusal(asked, found);
   const proposed = newest(asked, 'raftstore/proposed', isOurs);

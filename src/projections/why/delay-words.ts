@@ -1,7 +1,7 @@
 // The wait that cost an operation the most, as the second half of a sentence.
 
 import { t } from '../../language/translate.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { hasManyRegions } from '../cluster/questions.ts';
 import { duration, nameIn, nodeName, seconds, shown } from '../state/format.ts';
 import type { Delay, Journey } from './delays.ts';
@@ -9,11 +9,12 @@ import type { LeaderGap } from './leader-gaps.ts';
 import type { Asked } from './search.ts';
 import { lengthOf } from './time-bar.ts';
 
-export function gapEffect({ world }: Asked, gap: LeaderGap): string {
+export const regionWords = ({ world }: Asked, region: RegionId): string =>
+  hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');
+
+export function gapEffect(asked: Asked, gap: LeaderGap): string {
   const time = duration(lengthOf(gap));
-  const region = hasManyRegions(world)
-    ? t('Region {region}', { region: gap.region })
-    : t('the Region');
+  const region = regionWords(asked, gap.region);
   const isOver = gap.next !== null;
   if (gap.kind === 'vacant')
     return t('{region} {isOver, select, true {had} other {has had}} no leader for {time}', {

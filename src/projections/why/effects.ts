@@ -75,7 +75,7 @@ const EFFECTS: Readonly<Record<CauseKind, Effect>> = {
   conflict: ({ details: [key] }) =>
     typeof key === 'string'
       ? t('that transaction wrote {key} first', { key: shown(key) })
-      : t('the two transactions waited for each other'),
+      : t('there was a deadlock'),
   'rolled-back': (_, client) =>
     t('{client} found this transaction’s lock expired and rolled it back', { client }),
   operator: ({ act }) =>

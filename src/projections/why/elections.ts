@@ -47,7 +47,7 @@ const memberOf = ({ id, event }: Won | Campaign | RecordOf<'raft/became-follower
 export const lastElection = (asked: Asked, region: RegionId, limit: Limit): Won | null =>
   last(asked, 'raft/became-leader', limit, ({ event }) => event.region === region);
 
-/** The shortest election timeout. A store draws its own between this and twice this. */
+/** The shortest election timeout. A store draws its own between this and the maximum. */
 export const electionTimeout = ({ world: { settings } }: Asked): Micros =>
   microsOf(settings['raftstore.raft-base-tick-interval']) *
   settings['raftstore.raft-election-timeout-ticks'];

@@ -15,6 +15,7 @@ import { dearestDelay } from './costs.ts';
 import { delayEffect } from './delay-words.ts';
 import { delaysOf, ofKind, type Delay, type Journey } from './delays.ts';
 import { faultSpan, gapSpan, lockSpan, repairOf } from './fault-spans.ts';
+import { lostMajority } from './lost-majority.ts';
 import { commandCause } from './obstacles.ts';
 import { harmTo } from './operation-harms.ts';
 import { endOf, symptomOf, turnsOf } from './operation-steps.ts';
@@ -33,7 +34,7 @@ import {
   type Slice,
 } from './time-bar.ts';
 import type { OperationKind, TimeBar } from './time-parts.ts';
-import { whyFailed } from './transactions.ts';
+import { deadlockWords, whyFailed } from './transactions.ts';
 
 const KINDS: readonly (readonly [RegExp, OperationKind])[] = [
   [/put|delete|cas|insert/, 'write'],
@@ -198,9 +199,11 @@ function refused(asked: Asked, measured: Measured): Answer | null {
     .map((each) => stepOf(asked, each));
   const turns = [...path, ...blame.others.map((each) => stepOf(asked, each)), request];
   const why = outcome.status === 'ok' ? null : whyWords(outcome);
+  const error = isRefused && outcome.why.type === 'txn-refused' ? outcome.why.error : null;
+  const effect = error?.kind === 'Deadlock' ? deadlockWords(asked, error) : blame.reason.effect;
   return {
     ...(outcome.status === 'ok' && { question: t('What went wrong with this operation?') }),
-    reason: withEffect(blame, blame.reason.effect ?? why),
+    reason: withEffect(blame, effect ?? why),
     bar,
     ...chosenSteps({ root: blame.step, symptom: path[0] ?? null, turns, end }),
   };
@@ -293,6 +296,8 @@ function delayReason(
   }
   if (blame === null || (delay.gap === undefined && blame.suspect.cause.kind === 'timeout-drawn'))
     return reasonOf({ kind: 'none', clause: t('No fault is behind this: {effect}', { effect }) });
+  const lost = delay.gap === undefined ? null : lostMajority(asked, blame, delay.gap.region);
+  if (lost !== null) return withEffect(blame, lost);
   const reason = withEffect(blame, effect);
   if (delay.gap !== undefined) return withLongTimeout(asked, reason, at);
   const outcome = ended?.event.outcome;

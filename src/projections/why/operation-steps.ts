@@ -34,7 +34,7 @@ function exchangeOf({ sent, node, refusal, repliedAt }: Call): Exchange {
     return { ...ends, isAnswered: true, isRefused: true, words };
   }
   // The step shows the moment of the call, when even a late answer had not left.
-  const words = repliedAt === null ? t('No answer') : t('No answer yet');
+  const words = repliedAt === null ? t('No answer (context: from a store)') : t('No answer yet');
   return { ...ends, isAnswered: false, isRefused: repliedAt === null, words };
 }
 

@@ -57,12 +57,20 @@ export function operationOfCall(
   return (routed[place] ?? routed.at(-1))?.event.op ?? null;
 }
 
-/** Tests whether a store's record is about the newest call that this operation has sent. */
+/** Tests whether a store's record is about this operation's newest call. The cleanup that follows its end does not count. */
 export function isOfNewestCall(
   asked: Asked,
   { op, client }: { op: number; client: NodeId },
 ): (record: { event: { client: NodeId; request: number } }) => boolean {
-  const routed = newest(asked, 'client/routed', ({ event }) => event.op === op);
+  const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
+  const ended = newest(asked, 'client/op-ended', isOurs);
+  // The cleanup may begin in the very step that ends the operation, and no answer comes that fast.
+  const routed = last(
+    asked,
+    'client/routed',
+    ended === null ? asked.world.at : ended.at - 1,
+    isOurs,
+  );
   const sent = routed === null ? null : callOf(asked, routed);
   const call = sent === null ? null : callId(sent);
   return ({ event }) => event.client === client && event.request === call;

@@ -1,7 +1,13 @@
 // Settings as reasons: what one was at a moment, whether it is unusual, and who set it.
 
 import { t } from '../../language/translate.ts';
-import { SETTINGS, settingsFrom, type SettingName, type Settings } from '../../tikv/config.ts';
+import {
+  maxElectionTicks,
+  SETTINGS,
+  settingsFrom,
+  type SettingName,
+  type Settings,
+} from '../../tikv/config.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { duration } from '../state/format.ts';
 import type { BriefRoot } from './brief.ts';
@@ -55,11 +61,31 @@ const TIMEOUT_SETTINGS = [
   'raftstore.raft-base-tick-interval',
 ] as const;
 
-/** The setting that makes elections late, if one does. */
-export const longTimeout = (asked: Asked, at: Micros): SettingName | null =>
-  TIMEOUT_SETTINGS.find((name) => isRaised(asked, name, at)) ?? null;
+const LONGEST_TIMEOUT = 'raftstore.raft-max-election-timeout-ticks';
 
-export function timeoutClause(asked: Asked, at: Micros): string {
-  const [ticks = 0, tick = 0] = TIMEOUT_SETTINGS.map((name) => settingAt(asked, name, at));
-  return t('the election timeout is set to {time}', { time: duration(ticks * tick * 1000) });
+/** The bounds of a store's election timeout, in milliseconds. They hold for the life of a cluster. */
+function timeoutsOf(settings: Settings): { readonly shortest: number; readonly longest: number } {
+  const [ticks = 0, tick = 0] = TIMEOUT_SETTINGS.map((name) => settings[name]);
+  return { shortest: ticks * tick, longest: maxElectionTicks(settings) * tick };
+}
+
+/** The setting that makes elections late, if one does. Many ticks are not a long time if each is short. */
+export function longTimeout(asked: Asked, at: Micros): SettingName | null {
+  const { settings } = asked.world;
+  const own = timeoutsOf(settings);
+  const usual = timeoutsOf(settingsFrom({}));
+  if (own.shortest >= 2 * usual.shortest)
+    return TIMEOUT_SETTINGS.find((name) => isRaised(asked, name, at)) ?? null;
+  return own.longest >= 2 * usual.longest ? LONGEST_TIMEOUT : null;
+}
+
+export function timeoutClause({ world: { settings } }: Asked): string {
+  const { shortest, longest } = timeoutsOf(settings);
+  const time = duration(shortest * 1000);
+  return settings[LONGEST_TIMEOUT] === 0
+    ? t('the election timeout is set to {time}', { time })
+    : t('the election timeout is set to between {time} and {longest}', {
+        time,
+        longest: duration(longest * 1000),
+      });
 }

@@ -1,8 +1,10 @@
 // The other transaction in the way: the one that held a lock, committed first, or rolled this one back.
 
+import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import { pdNode } from '../cluster/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { nodeName, shown } from '../state/format.ts';
 import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 import { cause, type Cause } from './cause.ts';
@@ -38,17 +40,22 @@ export function locksMet(asked: Asked, op: number, span: Span): Cause[] {
         txn: txnLabel(asked.world, lockTs),
       });
       return cause('locked', record, sentence, () =>
-        whyLocked(asked, lockTs, { from: record.at, to: span.to }),
+        whyLocked(asked, lockTs, { from: record.at, to: span.to }, key),
       );
     });
 }
 
-/** Why a transaction held its locks during this time: what it was asked to do, and what kept it from finishing. */
-export function whyLocked(asked: Asked, startTs: number | 'max', span: Span): Cause[] {
+/**
+ * Why a transaction held its locks during this time: what it was asked to do, and what kept it from finishing. With a `key`,
+ * it is about the request that locked that key.
+ */
+export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key?: Bytes): Cause[] {
   const isOurs = ({ event }: { event: { startTs: number } }): boolean => event.startTs === startTs;
+  const isOfKey = (record: RecordOf<'client/txn-locking'>): boolean =>
+    isOurs(record) && (key === undefined || record.event.keys.includes(key));
   const locking =
     last(asked, 'client/txn-prewriting', span.to, isOurs) ??
-    last(asked, 'client/txn-locking', span.from, isOurs);
+    last(asked, 'client/txn-locking', span.from, isOfKey);
   if (locking === null) return [];
   const client = locking.id.node;
   const since = whileAlive(asked, client, { from: locking.at, to: span.to });
@@ -77,7 +84,6 @@ export function whyFailed(asked: Asked, ended: RecordOf<'client/op-ended'>): Cau
   const { outcome } = ended.event;
   if (outcome.status !== 'failed') return [];
   const { why } = outcome;
-  const { world } = asked;
   if (why.type === 'aborted-by-gc')
     return commandCause(
       lastCommand(
@@ -90,22 +96,50 @@ export function whyFailed(asked: Asked, ended: RecordOf<'client/op-ended'>): Cau
     return whyLocked(asked, why.lockTs, { from: ended.at, to: ended.at });
   if (why.type !== 'txn-refused') return [];
   const { error } = why;
-  if (error.kind === 'Deadlock') {
-    const sentence = t('Transaction {txn} held {key}, and was waiting for this one.', {
-      txn: txnLabel(world, error.lockTs),
-      key: shown(error.lockKey),
-    });
-    return [
-      cause('conflict', ended, sentence, () =>
-        whyLocked(asked, error.lockTs, { from: ended.at, to: ended.at }),
-      ),
-    ];
-  }
+  if (error.kind === 'Deadlock') return waitsIn(asked, error, ended);
   if (error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs)
     return cameFirst(asked, error.key, error.conflictStartTs, ended);
   if (error.kind === 'AlreadyExist')
     return cameFirst(asked, error.key, error.existingStartTs, ended);
   return 'startTs' in error ? rolledBack(asked, error.startTs, ended) : [];
+}
+
+type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
+
+/** Each transaction holds the key that the one before it wants. The last is the one that was refused. */
+const circleOf = ({ waitChain }: Deadlock) =>
+  waitChain.map(({ txn, key }, i) => ({ txn, wanted: key, held: waitChain.at(i - 1)?.key ?? key }));
+
+/** Who held what, as a clause. */
+export function deadlockWords({ world }: Asked, error: Deadlock): string {
+  const holdings = circleOf(error).map(({ txn, held }) =>
+    t('{txn} held {key}', { txn: txnLabel(world, txn), key: shown(held) }),
+  );
+  return t('there was a deadlock: {holdings}', {
+    holdings: holdings.reduce((before, next) => t('{before}; {next}', { before, next })),
+  });
+}
+
+/** The waits of the other transactions, which the refused request would have closed to a circle. */
+function waitsIn(asked: Asked, error: Deadlock, ended: JournalRecord): Cause[] {
+  return circleOf(error)
+    .slice(0, -1)
+    .map(({ txn, held, wanted }) => {
+      const waiting = last(
+        asked,
+        'txn/lock-wait-started',
+        ended,
+        ({ event }) => event.startTs === txn && event.key === wanted,
+      );
+      const sentence = t('Transaction {txn} held {key}, and was waiting for {wanted}.', {
+        txn: txnLabel(asked.world, txn),
+        key: shown(held),
+        wanted: shown(wanted),
+      });
+      return cause('conflict', waiting ?? ended, sentence, () =>
+        whyLocked(asked, txn, { from: ended.at, to: ended.at }, wanted),
+      );
+    });
 }
 
 function cameFirst(

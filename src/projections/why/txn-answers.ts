@@ -1,6 +1,7 @@
 // Answers why a key is locked or has its value, and why a transaction is where it is.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { printable } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { storeOfKey } from '../transactions/key-home.ts';
 import { txnOf } from '../transactions/transaction.ts';
@@ -25,7 +26,9 @@ export function whyKey(asked: Asked, key: Bytes): Root[] {
   const because = (): Cause[] => {
     const lost = whyKeyLost(asked, key);
     if (lost.length > 0) return lost;
-    return lock === null ? whyWritten(asked, key) : whyLocked(asked, lock.startTs, present(asked));
+    return lock === null
+      ? whyWritten(asked, key)
+      : whyLocked(asked, lock.startTs, present(asked), key);
   };
   if (versions === null) return [answer(null, noVersionsWords(world, key), because)];
   const root =
@@ -61,7 +64,7 @@ function whyWritten(asked: Asked, key: Bytes): Cause[] {
 
 function lockWords(world: World, key: Bytes, lock: LockRow): string {
   const owner = txnOf(world, lock.startTs);
-  const primary = textOf(lock.primary);
+  const primary = printable(lock.primary);
   const left = lifeLeft(world, lock);
   return paragraph([
     owner === null

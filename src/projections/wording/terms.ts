@@ -301,7 +301,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
     why: t('So the reader can take the old value, and does not have to wait.'),
   }),
   primary: () => ({
-    forms: t('primary|primarys'),
+    forms: t('primary|primaries'),
     is: t(
       'The one key whose commit decides the whole transaction. In an async commit, its lock lists the other keys instead.',
     ),
@@ -350,7 +350,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   'async commit': () => ({
     forms: t('async commit|async commits'),
     is: t('A commit that is final as soon as all keys are locked.'),
-    why: t('It saves the client one round trip.'),
+    why: t('The client need not wait for the commit records to reach the leader and a majority.'),
   }),
 };
 
@@ -388,14 +388,17 @@ export interface Piece {
 }
 
 /**
- * English words with a second meaning. Each pattern is tried on the word's sentence, in which the word is replaced by `§`. Null is
+ * Words with a second meaning. Each pattern is tried on the word's sentence, in which the word is replaced by `§`. Null is
  * the everyday meaning, which gets no link.
  */
 // Untranslated: these are the ids of terms.
 const OTHER_SENSES: Readonly<Record<string, readonly [RegExp, string | null]>> = {
-  version: [/epoch|conf_ver|§ of (?:its|the|a) Region|Region[^§]*§ \d|Region’s §/i, 'epoch'],
-  heartbeat: [/\bPD\b|§ of Region/, 'region heartbeat'],
-  snapshot: [/transaction|timestamp/i, 'snapshot isolation'],
+  version: [
+    /epoch|conf_ver|§ of (?:its|the|a) Region|Region[^§]*§ \d|Region’s §|Region 的§/i,
+    'epoch',
+  ],
+  heartbeat: [/\bPD\b|§ of Region|Region (?:\d+ )?的§/, 'region heartbeat'],
+  snapshot: [/transaction|timestamp|事务|时间戳/i, 'snapshot isolation'],
   split: [/(?:network|cluster|votes?) (?:is |are )?§|§ (?:votes?|brain)/i, null],
   store: [
     /(?:\b(?:to|can|must|we|they|it|TiKV)) § (?:the|an?|its|their|them|it|each|every|all)\b/i,
@@ -409,7 +412,7 @@ function termAt(finder: Finder, text: string, { 0: word, index }: RegExpExecArra
   if (name === undefined) return null;
   const [pattern, other = null] = OTHER_SENSES[name] ?? [];
   const marked = `${text.slice(0, index)}§${text.slice(index + word.length)}`;
-  const sentence = marked.split(/[.?!]\s/).find((each) => each.includes('§')) ?? marked;
+  const sentence = marked.split(/[.?!]\s|[。？！]/).find((each) => each.includes('§')) ?? marked;
   return pattern?.test(sentence) === true ? other : name;
 }
 

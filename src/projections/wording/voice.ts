@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
-export type Actor = 'you' | 'lesson' | 'storm' | 'bank' | 'referee';
+export type Actor = 'you' | 'lesson' | 'storm' | 'bank' | 'referee' | 'experiment';
 
 export interface Voice {
   readonly actor: Actor;
@@ -24,6 +24,7 @@ const NAMES: Readonly<Record<Actor, { first: () => string; inside: () => string 
   storm: { first: () => t('The storm'), inside: () => t('the storm') },
   bank: { first: () => t('The bank’s setup'), inside: () => t('the bank’s setup') },
   referee: { first: () => t('The referee'), inside: () => t('the referee') },
+  experiment: { first: () => t('The experiment'), inside: () => t('the experiment') },
 };
 
 /** The actor at the start of a sentence: `You`, `The lesson`. */

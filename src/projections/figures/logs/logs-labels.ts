@@ -3,6 +3,7 @@
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { adminCommandWord, txnStepWord } from '../../raft/entry-kinds.ts';
 import { standingWord } from '../../raft/replica-words.ts';
 import { writeWords } from '../../recovery/recovery-words.ts';
 import { shown } from '../../state/format.ts';
@@ -20,8 +21,8 @@ const CONTENTS: ByType<EntryContent, string> = {
   batch: ({ writes }) =>
     t('{count, plural, one {# write} other {# writes}}', { count: writes.length }),
   'delete-range': () => t('delete a range'),
-  txn: ({ does }) => does,
-  admin: ({ command }) => command,
+  txn: ({ does }) => txnStepWord(does),
+  admin: ({ command }) => adminCommandWord(command),
 };
 
 export const contentLabel = ({ content }: Entry): string => byType(CONTENTS, content);

@@ -47,8 +47,9 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
     case 'wait':
       return waitWords(stage, round);
     case 'lock':
-      if (round.keys.length > 1 && keys !== '') return [t('Lock {keys}', { keys }), t('Lock')];
-      if (values === '') return [t('Lock')];
+      if (round.keys.length > 1 && keys !== '')
+        return [t('Lock {keys}', { keys }), t('Lock (context: verb)')];
+      if (values === '') return [t('Lock (context: verb)')];
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
     case 'check':
       return [t('Check and lock'), t('Check')];
@@ -60,7 +61,7 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
         return [t('Commit {what}', { what: pairsWords(pairs) }), t('Commit')];
       return [t('Commit {what}', { what: values }), t('Commit')];
     case 'rollback':
-      return [t('Give up'), t('Undo')];
+      return [t('Give up'), t('Undo (context: a transaction)')];
   }
 }
 
@@ -73,8 +74,9 @@ function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): st
     case 'late':
       return [t('Commit refused: timestamp too early'), t('Commit refused'), t('Refused')];
     case 'silence':
-      if (stage.does === 'commit') return [t('Commit: no answer'), t('No answer')];
-      return [t('Tries again and again: no answer'), t('No answer')];
+      if (stage.does === 'commit')
+        return [t('Commit: no answer'), t('No answer (context: from a store)')];
+      return [t('Tries again and again: no answer'), t('No answer (context: from a store)')];
     case 'refused': {
       if (conflict === null) return [t('Fails')];
       const key = shown(conflict.key);
@@ -88,7 +90,7 @@ function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): st
 
 function askWords({ keys: [primary = ''], answer }: Stage): string[] {
   const key = shown(primary);
-  const short = [t('Ask {key}', { key }), t('Ask')];
+  const short = [t('Ask {key}', { key }), t('Ask (context: the primary)')];
   if (answer === null || answer === 'unlocked') return short;
   if (answer === 'committed') return [t('Ask {key}: committed', { key }), ...short];
   if (answer === 'rolled-back') return [t('Ask {key}: rolled back', { key }), ...short];

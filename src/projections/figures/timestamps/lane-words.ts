@@ -61,7 +61,7 @@ export function spanWords({ kind, from, to, other = '' }: Span): string[] {
 
 export function instantWords({ kind, others }: Instant): string[] {
   const stores = nodeNames(others);
-  if (kind === 'vote') return [t('votes for {stores}', { stores }), t('votes')];
+  if (kind === 'vote') return [t('votes for {stores}', { stores }), t('votes (context: verb)')];
   if (kind === 'cut') return [t('cut off from {stores}', { stores }), t('cut')];
   return [kind === 'died' ? t('dies') : t('restarts')];
 }

@@ -1,0 +1,79 @@
+// The arithmetic functions of expressions. They use only + - * and /, which every JavaScript engine rounds alike.
+// (determinism.md#integers)
+
+import { BadArgument, type CallArgument, type VocabularyFunction } from '../../base/expression.ts';
+import { t } from '../../language/translate.ts';
+
+const ARGUMENTS_MAX = 100;
+
+/** As in the rest of the language, a result is null if an argument is null or the result is not a finite number. */
+export const MATH_FUNCTIONS: Readonly<Record<string, VocabularyFunction>> = {
+  sum: overNumbers('sum', 0, (a, b) => a + b),
+  max: overNumbers('max', -Infinity, (a, b) => Math.max(a, b)),
+  min: overNumbers('min', Infinity, (a, b) => Math.min(a, b)),
+  // Untranslated: a usage is an expression.
+  pow: overPair('pow(x, n)', power),
+  // Untranslated: a usage is an expression.
+  choose: overPair('choose(n, k)', binomial),
+};
+
+type Operation = (a: number, b: number) => number;
+
+/** A function that takes numbers, or one list of them. */
+function overNumbers(name: string, start: number, combine: Operation): VocabularyFunction {
+  const usage = `${name}(numbers)`;
+  return {
+    usage,
+    min: 1,
+    max: ARGUMENTS_MAX,
+    call: (args) => {
+      const [first] = args;
+      const numbers = numbersOf(usage, args.length === 1 && Array.isArray(first) ? first : args);
+      return numbers && finite(numbers.reduce(combine, start));
+    },
+  };
+}
+
+function overPair(usage: string, compute: Operation): VocabularyFunction {
+  return {
+    usage,
+    min: 2,
+    max: 2,
+    call: (args) => {
+      const [a, b] = numbersOf(usage, args) ?? [];
+      return a === undefined || b === undefined ? null : finite(compute(a, b));
+    },
+  };
+}
+
+function numbersOf(usage: string, values: readonly CallArgument[]): readonly number[] | null {
+  if (values.some((value) => value !== null && typeof value !== 'number'))
+    throw new BadArgument(t('{usage} works only with numbers.', { usage }));
+  return values.includes(null) ? null : (values as readonly number[]);
+}
+
+const finite = (value: number): number | null => (Number.isFinite(value) ? value : null);
+
+/** Exponentiation by squaring. */
+function power(base: number, exponent: number): number {
+  if (!Number.isSafeInteger(exponent))
+    throw new BadArgument(t('The exponent must be a whole number, as in pow(0.8, 3).'));
+  let result = 1;
+  let square = base;
+  for (let rest = Math.abs(exponent); rest > 0; rest = Math.floor(rest / 2)) {
+    if (rest % 2 === 1) result *= square;
+    square *= square;
+  }
+  return exponent < 0 ? 1 / result : result;
+}
+
+function binomial(n: number, k: number): number {
+  if (!Number.isSafeInteger(n) || !Number.isSafeInteger(k) || n < 0)
+    throw new BadArgument(t('Use whole numbers and an n of at least 0, as in choose(5, 3).'));
+  if (k < 0 || k > n) return 0;
+  const fewer = Math.min(k, n - k);
+  let ways = 1;
+  // Each round at least doubles the result, so even a huge n overflows within about a thousand rounds.
+  for (let i = 1; i <= fewer && ways < Infinity; i++) ways = (ways * (n - fewer + i)) / i;
+  return Math.round(ways);
+}

@@ -1,0 +1,15 @@
+// The part of Papa Parse that Loom uses. Its published types would bring all of Node's into the floors that have no host.
+
+declare module 'papaparse' {
+  const papa: {
+    parse(
+      text: string,
+      options: { delimiter: string; newline: string; preview?: number },
+    ): { data: string[][]; errors: { type: string }[] };
+    unparse(
+      rows: readonly (readonly string[])[],
+      options: { delimiter: string; newline: string; escapeFormulae: false },
+    ): string;
+  };
+  export default papa;
+}

@@ -1,0 +1,32 @@
+// Lets many runs go on from one moment of a cluster in memory, so that their common beginning is played only once.
+
+import { keepWorld } from '../projections/state/copy-on-write.ts';
+import { Conductor } from '../sim/conductor.ts';
+import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { planOf } from '../sim/recording.ts';
+import { Lab } from './lab.ts';
+
+/** Each call starts a copy of the cluster, without the names that were bound in it. */
+export type Fork = (onRecords: (records: readonly JournalRecord[]) => void) => Promise<Lab>;
+
+/** The copies share the original's state, so the original must not run any further. */
+export async function forkPoint(original: Lab, disks: MemoryHosts): Promise<Fork> {
+  const recording = original.conductor.recording();
+  const saved = await original.conductor.save();
+  const images = disks.images();
+  return async (onRecords) => {
+    const lab = new Lab(original.version);
+    lab.load(original.save());
+    // The two worlds share their parts now, so a fold has to copy each before it changes it.
+    keepWorld(lab.world);
+    lab.journal.recall(original.journal);
+    const take = (records: readonly JournalRecord[]): void => {
+      lab.take(records);
+      onRecords(records);
+    };
+    const options = { ...planOf(recording), hosts: memoryHosts({ images }), onRecords: take };
+    lab.attach(await Conductor.load(options, saved, recording.commands));
+    return lab;
+  };
+}

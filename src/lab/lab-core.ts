@@ -1,0 +1,416 @@
+// A lab without its console and links, which the page's first screen does not need. It gives commands to the conductor, moves time until
+// a condition holds, and knows the current state. It owns no clock and no thread: the page calls it through `browser`,
+// and the command line and tests call it directly.
+//
+// While a condition waits, inputs run one at a time, and the next command comes directly after the input that met it
+// (determinism.md#single-steps). Calls are served in order. A waiting condition lets other calls in between its inputs,
+// and their commands are recorded at that point.
+
+import { isDrawnFrom, type FigureRun } from '../projections/figures/kit/run.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { refusalWords } from '../projections/commands/refusal-words.ts';
+import { assert, must } from '../base/assert.ts';
+import { evaluate } from '../base/expression-interpreter.ts';
+import { parseExpression } from '../base/expression-parser.ts';
+import type { Value, Vocabulary } from '../base/expression.ts';
+import { journalWords, readJournalSentence } from '../projections/journal/journal-sentences.ts';
+import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
+import type { Micros } from '../tikv/ids.ts';
+import type { Command } from '../sim/command.ts';
+import type { Conductor } from '../sim/conductor.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { RECORDING_FORMAT, type Recording } from '../sim/recording.ts';
+import { foldRecord } from '../projections/fold/fold.ts';
+import { openOperations } from '../projections/cluster/questions.ts';
+import { worldOnDisks } from '../projections/fold/world-on-disks.ts';
+import { newWorld, type World } from '../projections/state/world.ts';
+import { namesIn } from './console/world-names.ts';
+import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
+import type { Upstream } from './recording/feed.ts';
+import { Gate, limitProblem } from './recording/gate.ts';
+import { Goal, readGoal, WITHIN } from './conditions/goal.ts';
+import { JournalTail } from './conditions/journal-tail.ts';
+import type { Names } from './syntax/line-args.ts';
+import type {
+  EventsAnswer,
+  IdleAnswer,
+  LabVersion,
+  RunAnswer,
+  UntilAnswer,
+} from './verbs/answers.ts';
+import { printCommand } from './commands/print-command.ts';
+import { refuse, writeRecording, type Read } from './recording/recording-format.ts';
+import { lineRefused, type LineRefused, type RefusalKind, type Refused } from './verbs/refusals.ts';
+import type { Action, HistoryRequest } from './verbs/verb.ts';
+import { vocabularyOf } from './conditions/vocabulary.ts';
+
+/** A challenge's referee, as far as the lab needs to know it. */
+interface Supervisor {
+  /** Until it has begun, every command is allowed. */
+  readonly hasBegun: boolean;
+  take(record: JournalRecord): void;
+  refusal(command: Command): string | null;
+}
+
+export interface LabOptions {
+  readonly loom: string;
+  readonly build: string;
+  /** The edition that a script named, whose console then reads the lines. The default is the newest. */
+  readonly edition?: number;
+  /** Conditions know these functions besides the usual ones. */
+  readonly functions?: Vocabulary['functions'];
+  /** The page runs time itself, and handles `run`, `stop` and `speed`. */
+  readonly paced?: boolean;
+  /** How far the recording has been run again for a link to a past moment; null: to the end. May give the thread away. */
+  readonly onLinking?: (place: Linking | null) => Promise<void>;
+}
+
+/** A recording is run again for a link: `done` of `of` microseconds. */
+export interface Linking {
+  readonly done: Micros;
+  readonly of: Micros;
+  /** It runs for `what-if` instead. */
+  readonly comparing?: true;
+}
+
+/** How many inputs run before another call gets its turn. */
+const SLICE = 256;
+
+export class LabCore {
+  readonly version: LabVersion;
+  readonly world: World = newWorld();
+  readonly journal = new JournalTail();
+  /** Carries out the console lines about histories. Null if the cluster has only one. */
+  histories: { run(request: HistoryRequest): Promise<Read<{ text: string }>> } | null = null;
+  upstream: Upstream | null = null;
+  /** The edition whose console reads the lines. */
+  readonly edition: number;
+  readonly #options: LabOptions;
+  readonly #vocabulary: Vocabulary;
+  /** What is remembered under a name, beside what the vocabulary knows. */
+  readonly #bound: Record<string, () => Value> = {};
+  #gate = new Gate();
+  #supervisor: Supervisor | null = null;
+  #conductor: Conductor | null = null;
+  /** The call that is being served; the next one waits for it. */
+  #turn: Promise<unknown> = Promise.resolve();
+  #waiting = 0;
+  #cancelled = 0;
+  /** An expression has asked for `now` since this was last cleared. */
+  #wasClockRead = false;
+
+  constructor(options: LabOptions) {
+    const { loom, build, edition = NEWEST_EDITION } = options;
+    this.edition = edition;
+    this.version = { loom, build, recording: RECORDING_FORMAT };
+    this.#options = options;
+    const { world, journal } = this;
+    const now = (): Micros => {
+      this.#wasClockRead = true;
+      return this.conductor.now;
+    };
+    const known = vocabularyOf({ world, journal, edition, now });
+    this.#vocabulary = {
+      names: Object.assign(this.#bound, known.names),
+      functions: Object.assign(known.functions, options.functions),
+    };
+  }
+
+  /** The conductor's `onRecords`: everything that happened, in order, from the first record on. */
+  take(records: readonly JournalRecord[]): void {
+    for (const record of records) {
+      foldRecord(this.world, record);
+      this.journal.take(record);
+      this.#supervisor?.take(record);
+    }
+  }
+
+  /** Forgets every record, so that the lab can take another history. Conditions that wait end. */
+  reset(): void {
+    this.cancel();
+    Object.assign(this.world, newWorld());
+    this.journal.clear();
+    this.#gate = new Gate();
+  }
+
+  /** For a lab that has taken nothing yet: the history begins with these disks. */
+  begin(disks: NonNullable<Recording['base']>): void {
+    Object.assign(this.world, worldOnDisks(disks));
+  }
+
+  /** What the lab knows of the journal, for a structured clone. */
+  save() {
+    return { world: this.world, journal: this.journal.save() };
+  }
+
+  /** For a lab that has taken nothing yet: it goes on from a clone of what `save` gave. */
+  load({ world, journal }: ReturnType<LabCore['save']>): void {
+    Object.assign(this.world, world);
+    this.journal.load(journal);
+  }
+
+  /** For a lab that has taken nothing yet: from now on, what `create` returns sees every record and may refuse commands. */
+  supervise<Its extends Supervisor>(create: (world: World, vocabulary: Vocabulary) => Its): Its {
+    assert(this.world.records === 0, 'a supervisor sees every record');
+    const supervisor = create(this.world, this.#vocabulary);
+    this.#supervisor = supervisor;
+    return supervisor;
+  }
+
+  /** From here on the lab serves this conductor, whose records it has been taking. */
+  attach(conductor: Conductor): void {
+    assert(conductor.records === this.world.records, 'a lab takes every record of its conductor');
+    this.#conductor = conductor;
+  }
+
+  get isPaced(): boolean {
+    return this.#options.paced === true;
+  }
+
+  get conductor(): Conductor {
+    return must(this.#conductor, 'a conductor');
+  }
+
+  /** Serves one call after another. Everything else that moves the conductor (pace, step) must use this too. */
+  async serve<T>(work: () => Promise<T> | T): Promise<T> {
+    this.#waiting += 1;
+    const turn = this.#turn.then(work);
+    this.#turn = turn.catch(() => undefined);
+    try {
+      return await turn;
+    } finally {
+      this.#waiting -= 1;
+    }
+  }
+
+  /** Ends every condition that waits now, unmet. */
+  cancel(): void {
+    this.#cancelled += 1;
+    this.upstream?.wake();
+  }
+
+  /** Milliseconds of virtual time. */
+  now(): number {
+    return this.conductor.now / 1000;
+  }
+
+  hash(): string {
+    return this.conductor.hash();
+  }
+
+  state(): World {
+    return this.world;
+  }
+
+  events(since = 0): EventsAnswer {
+    return {
+      first: this.journal.first,
+      next: this.journal.total,
+      records: this.journal.since(since),
+    };
+  }
+
+  #pdRefused(sentence: string): LineRefused {
+    const detail = readJournalSentence(sentence)?.kind;
+    return { ...this.refuse('pd-refused', journalWords(sentence)), ...(detail && { detail }) };
+  }
+
+  refuse(kind: RefusalKind, reason: string): LineRefused {
+    return lineRefused({ kind, reason }, this.now());
+  }
+
+  /** Carries out `wait until`. A mistake is reported at its place in the line. */
+  async runUntil({ expression, from, within }: Action & { type: 'until' }): Promise<RunAnswer> {
+    const parsed = parseExpression(expression, this.#vocabulary);
+    if (!parsed.ok) {
+      const { mistake, ...place } = parsed.problem;
+      return {
+        ...this.refuse('bad-expression', mistakeWords(mistake)),
+        from: from + place.from,
+        to: from + place.to,
+      };
+    }
+    const time = { now: this.conductor.now, within: within ?? WITHIN };
+    const goal = new Goal(parsed.expression, this.#vocabulary, time);
+    const answer = await this.reach(goal);
+    return answer.met
+      ? { ok: true, kind: 'time', at: answer.at }
+      : this.refuse(answer.kind, answer.why);
+  }
+
+  /**
+   * Gives any command: from a button, a line, a script, a scene or `undo`. Only replays, whose commands were
+   * read from a recording, and what hosts report go past this gate. A command that depends on what is true when its turn
+   * comes is a function. The client for programs passes `inEnglish` as `inLanguage`.
+   */
+  async give(
+    wanted: Command | (() => Command),
+    inLanguage = <T>(write: () => T): T => write(),
+  ): Promise<RunAnswer> {
+    const made = (): Command => (typeof wanted === 'function' ? wanted() : wanted);
+    if (this.upstream !== null) return this.upstream.give(made());
+    return this.serve(async () => {
+      const command = made();
+      const unfit = inLanguage(() => this.#unfit(command));
+      if (unfit !== null) return lineRefused(unfit, this.now());
+      // Only edition 1 gets here with a command that exceeds a limit.
+      const beyond = this.edition === FIRST_EDITION ? this.#beyondLimit(command) : null;
+      const { refused } = this.world.pd;
+      const before = this.journal.total;
+      const given = await this.conductor.give(command);
+      const at = this.now();
+      const { pd } = this.world;
+      // PD received the command and refused it. That is its answer, so the command stays in the recording.
+      if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
+        return this.#pdRefused(pd.refused.reason);
+      if (!given.ok)
+        return this.refuse(
+          given.refusal.kind,
+          inLanguage(() => refusalWords(given.refusal)),
+        );
+      // An upgrade may have come first.
+      const told = this.journal
+        .since(before)
+        .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
+      const record = must(told, 'the record of a command').n;
+      const line = printCommand(command);
+      const warned = beyond !== null && {
+        warning: paragraph([
+          t('Edition 1 accepts this line.'),
+          t('Later editions refuse it: {reason}', { reason: beyond.reason }),
+        ]),
+      };
+      return { ok: true, kind: 'command', line, command, record, op: given.op, at, ...warned };
+    });
+  }
+
+  /** Why the command must not reach the cluster at all; null if it may. */
+  #unfit(command: Command): Refused | null {
+    const forbidden =
+      this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
+    if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
+    const problem = this.#gate.problem(command, this.conductor.commands);
+    return problem ?? (this.edition === FIRST_EDITION ? null : this.#beyondLimit(command));
+  }
+
+  #beyondLimit(command: Command): Refused | null {
+    return limitProblem(command, Object.keys(this.world.regions).length);
+  }
+
+  /** Lets so much virtual time pass. */
+  async pass(micros: Micros): Promise<void> {
+    const end = this.conductor.now + micros;
+    const cancelled = this.#cancelled;
+    if (!this.upstream) await this.serve(() => this.conductor.advance(this.conductor.now + micros));
+    while (this.upstream && this.conductor.now < end && this.#cancelled === cancelled)
+      await this.upstream.more();
+  }
+
+  async step(): Promise<{ moved: boolean; at: number }> {
+    if (this.upstream !== null) return { moved: await this.upstream.step(), at: this.now() };
+    return this.serve(async () => ({ moved: await this.conductor.step(), at: this.now() }));
+  }
+
+  /** What an expression is worth now. */
+  evaluate(expression: string): Evaluation {
+    return evaluateText(expression, this.#vocabulary);
+  }
+
+  /** From now on expressions know this value by this name, such as `$term`. */
+  bind(name: string, value: Value): void {
+    assert(/^\$[A-Za-z]\w*$/.test(name), 'a bound name begins with $');
+    // V8 keeps a closure that is assigned directly to a property in its old generation, and the whole lab with it.
+    const read = (): Value => value;
+    this.#bound[name] = read;
+  }
+
+  /** A condition for a caller that moves time itself; a text says what is wrong with it. */
+  goal(expression: string, within: number | string | undefined): Goal | string {
+    return readGoal(expression, { vocabulary: this.#vocabulary, now: this.conductor.now, within });
+  }
+
+  /** Moves time until the expression holds. */
+  async until(
+    expression: string,
+    options: { readonly within?: number | string } = {},
+  ): Promise<UntilAnswer> {
+    const goal = this.goal(expression, options.within);
+    return typeof goal === 'string'
+      ? { met: false, kind: 'bad-expression', at: this.now(), why: goal }
+      : this.reach(goal);
+  }
+
+  /** Moves time until the goal is settled, as fast as it goes. */
+  async reach(goal: Goal): Promise<UntilAnswer> {
+    const cancelled = this.#cancelled;
+    while (!goal.lookAt(this.conductor.now)) {
+      if (this.#cancelled === cancelled)
+        await (this.upstream?.more() ?? this.serve(() => this.#slice(goal)));
+      else goal.end('canceled', t('You stopped waiting.'));
+    }
+    return goal.answer(this.now());
+  }
+
+  /** Runs some inputs, one at a time. Most of them leave no record, and then only the clock can change a condition. */
+  async #slice(goal: Goal): Promise<void> {
+    let left = SLICE;
+    let seen = -1;
+    const isUnchanged = (): boolean => seen === this.journal.total && !this.#wasClockRead;
+    const isSettled = (): boolean => {
+      if (isUnchanged()) return false;
+      seen = this.journal.total;
+      this.#wasClockRead = false;
+      return goal.look();
+    };
+    const stop = (): boolean => isSettled() || --left === 0;
+    await this.conductor.advance(goal.limit, stop, 'input', isUnchanged);
+  }
+
+  /** Whether the lab has nothing left to wait for. The page adds what it has yet to draw. */
+  idle(): IdleAnswer {
+    if (this.#waiting > 0)
+      return {
+        idle: false,
+        why: t('A command is still running, or a condition is still waiting.'),
+      };
+    const [open, ...others] = openOperations(this.world);
+    if (open === undefined) return { idle: true };
+    const why = t(
+      'Operation {op} of {client} has no answer yet{more, plural, =0 {} other { (and {more} more)}}.',
+      { op: open.op, client: open.client, more: others.length },
+    );
+    return { idle: false, why };
+  }
+
+  /** The recording with its hash, as canonical JSON text. */
+  export(): string {
+    return writeRecording(this.conductor.recording(), this.hash());
+  }
+
+  /** Watches a replay that starts now. */
+  watcher() {
+    const cancelled = this.#cancelled;
+    return { onProgress: this.#options.onLinking, isCanceled: () => this.#cancelled !== cancelled };
+  }
+
+  /** What a figure is drawn from at this moment. */
+  figureRun(): FigureRun {
+    const records = this.journal.since(0).filter(isDrawnFrom);
+    return { world: this.world, records, now: this.conductor.now };
+  }
+
+  names(): Names {
+    return { value: (expression) => this.#nameMeant(expression), ...namesIn(this.world) };
+  }
+
+  /** Resolves an expression to a name, as in `kill {leader('r1')}`. The recording holds the name. */
+  #nameMeant(expression: string): { text: string } | { problem: string } {
+    const parsed = parseExpression(expression, this.#vocabulary);
+    const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
+    if (!result.ok) return { problem: mistakeWords(result.problem.mistake) };
+    const { value } = result;
+    if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
+    return { problem: t('`{expression}` has no name as its value right now.', { expression }) };
+  }
+}

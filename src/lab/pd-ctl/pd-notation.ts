@@ -1,0 +1,28 @@
+// What differs between PD's JSON in the console and on a playground's port: addresses, keys and units.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { storeNode, type NodeId } from '../../tikv/ids.ts';
+import type { StoreInfo } from '../../tikv/pd/message.ts';
+import { CLUSTER_ID } from '../../tikv/raftstore/bootstrap.ts';
+
+export interface PdNotation {
+  readonly clusterId: number;
+  readonly memberUrls: (member: NodeId) => { readonly peer: string; readonly client: string };
+  /** The fields of a store besides its id, labels and state name. */
+  readonly storeFields: (store: StoreInfo) => object;
+  readonly bound: (bound: Bytes) => Bytes;
+  readonly diskSize: (bytes: number) => number | string;
+  readonly regionSize: (bytes: number) => number;
+  readonly flag: (isOn: boolean) => boolean | string;
+}
+
+/** Sizes are in bytes, because a Region of a teaching cluster is far smaller than PD's unit of 1 MiB. */
+export const CONSOLE_NOTATION: PdNotation = {
+  clusterId: CLUSTER_ID,
+  memberUrls: (member) => ({ peer: `http://${member}:2380`, client: `http://${member}:2379` }),
+  storeFields: ({ id }) => ({ address: storeNode(id) }),
+  bound: (bound) => bound,
+  diskSize: (bytes) => bytes,
+  regionSize: (bytes) => bytes,
+  flag: (isOn) => isOn,
+};

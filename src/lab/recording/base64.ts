@@ -1,0 +1,39 @@
+// Bytes as text, without padding. Pure code has no `btoa`, and a link needs the alphabet that is safe in an address.
+
+const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+
+export function base64UrlOf(units: Uint8Array): string {
+  let out = '';
+  for (let at = 0; at < units.length; at += 3) {
+    const [a = 0, b, c] = units.subarray(at, at + 3);
+    const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0);
+    const digits = b === undefined ? 2 : c === undefined ? 3 : 4;
+    for (let digit = 0; digit < digits; digit++)
+      out += DIGITS[(bits >>> (18 - 6 * digit)) & 63] ?? '';
+  }
+  return out;
+}
+
+/** Null if a character is not in the alphabet. */
+export function unitsOfBase64Url(text: string): Uint8Array | null {
+  if (text.length % 4 === 1) return null;
+  const units = new Uint8Array(Math.floor((text.length * 3) / 4));
+  let bits = 0;
+  let held = 0;
+  let next = 0;
+  for (const char of text) {
+    const digit = DIGITS.indexOf(char);
+    if (digit < 0) return null;
+    bits = ((bits << 6) | digit) & 0xffffff;
+    held += 6;
+    if (held < 8) continue;
+    held -= 8;
+    units[next] = (bits >>> held) & 0xff;
+    next += 1;
+  }
+  return units;
+}
+
+/** In the standard alphabet, which `atob` and `data:` addresses read. */
+export const base64Of = (units: Uint8Array): string =>
+  base64UrlOf(units).replaceAll('-', '+').replaceAll('_', '/');

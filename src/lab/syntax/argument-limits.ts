@@ -1,0 +1,16 @@
+// The limits that a console line, a recording and a program's call share.
+
+import type { Micros } from '../../tikv/ids.ts';
+
+/** The name of a transaction: a letter, then letters, digits and hyphens. */
+export const TXN_NAME = /^[A-Za-z][A-Za-z0-9-]{0,30}$/;
+
+/** Keys that one request may name. */
+export const KEYS_MAX = 64;
+
+/** Money that one transfer may move. */
+export const AMOUNT_MAX = 999_999_999;
+
+/** What names in a line may mean. */
+/** The longest that one wait may last: a day. */
+export const WITHIN_MAX: Micros = 86_400_000_000;

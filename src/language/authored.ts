@@ -1,0 +1,65 @@
+// Texts that an author wrote, in one language or in several. They are kept whole, and a language is chosen only to show one.
+
+import { languageNow } from './translate.ts';
+import { translatedText } from './texts.ts';
+
+/** A plain string does not name its language. Otherwise the keys are language codes, such as `en` and `zh`. */
+export type Text = string | Translations;
+
+type Translations = { readonly [language: string]: string };
+
+const baseOf = (code: string): string => code.split('-')[0] ?? code;
+
+/** The codes are sorted, because a link sorts them and must show what its file shows. */
+const codesOf = (text: Text): string[] =>
+  typeof text === 'string' ? [] : Object.keys(text).toSorted();
+
+/** A reader of `zh-Hans` is content with `zh`, and then with `zh-CN`. */
+function codeFor(text: Text, locale: string): string | undefined {
+  const codes = codesOf(text);
+  return codes.includes(locale) ? locale : codes.find((code) => baseOf(code) === baseOf(locale));
+}
+
+const shownCode = (text: Translations, locale: string): string =>
+  codeFor(text, locale) ?? codeFor(text, 'en') ?? codesOf(text)[0] ?? 'en';
+
+/** The text in the reader's language, or else in English, or else in a language that it has. */
+export const inLanguage = (text: Text, locale = languageNow().locale): string =>
+  typeof text === 'string' ? text : (text[shownCode(text, locale)] ?? '');
+
+/** What must not depend on the reader uses this, as a file's name does. */
+export const mainText = (text: Text): string => inLanguage(text, 'en');
+
+export const languagesOf = (texts: readonly Text[]): string[] => [
+  ...new Set(texts.flatMap(codesOf)),
+];
+
+/** A changed copy of a built-in has the id `my-ID`, or `my-ID-older-1`, and shares its translations. */
+const originalId = (id: string): string => /^my-(.+?)(?:-older-\d+)?$/.exec(id)?.[1] ?? id;
+
+/** The same as `inLanguage`, with Loom's translation where the author has none and the text is a built-in's. */
+export function ownedText(kind: 'scene' | 'experiment', id: string, text: Text): string {
+  const words = inLanguage(text);
+  const isTranslated = codeFor(text, languageNow().locale) !== undefined;
+  return isTranslated ? words : translatedText(`${kind}:${originalId(id)}`, words);
+}
+
+/** A form shows one language of a text, so typing replaces only that one. */
+export const retyped = (text: Text, typed: string): Text =>
+  typeof text === 'string' ? typed : { ...text, [shownCode(text, languageNow().locale)]: typed };
+
+/** Leaves out the languages that are blank. Returns null if all are. */
+export function trimmed(text: Text): Text | null {
+  if (typeof text === 'string') return text.trim() || null;
+  const filled = Object.entries(text)
+    .map(([code, words]) => [code, words.trim()] as const)
+    .filter(([, words]) => words !== '');
+  return filled.length === 0 ? null : Object.fromEntries(filled);
+}
+
+/** Whether stored data is a text. */
+export const isText = (data: unknown): data is Text =>
+  typeof data === 'string' ||
+  (typeof data === 'object' &&
+    data !== null &&
+    Object.values(data).every((words) => typeof words === 'string'));

@@ -1,0 +1,51 @@
+// A language as the page downloads it. The English is already in the page, so short hashes of it are the keys.
+
+import { hashPlain, newHash } from '../base/hash.ts';
+import { withSpacing } from './spacing.ts';
+import type { Language } from './translate.ts';
+
+export interface Catalog {
+  readonly locale: string;
+  /** The translations of messages and of texts. */
+  readonly words: Readonly<Record<string, string>>;
+  readonly pages: Readonly<Record<string, string>>;
+}
+
+/** A language's file in `translations`. An empty translation is a missing one. */
+export interface Translations {
+  readonly name: string;
+  readonly locale: string;
+  readonly messages: Readonly<Record<string, string>>;
+  readonly texts?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+}
+
+/** Eight characters make a clash unlikely among tens of thousands of keys. A message has no owner. */
+function keyOf(owner: string, english: string): string {
+  const hash = newHash();
+  hashPlain(hash, [owner, english]);
+  return ((hash.a >>> 0) * 512 + (hash.b >>> 23)).toString(36);
+}
+
+/** A line must not end between a number and its unit. */
+const withBoundUnits = (text: string): string =>
+  text.replaceAll(/(?<=\d) (?=(?:ms|s|min|kB|MiB)\b)/g, '\u00a0');
+
+export function catalogOf(file: Translations, pages: Catalog['pages'] = {}): Catalog {
+  const words: Record<string, string> = {};
+  for (const [owner, table] of Object.entries({ '': file.messages, ...file.texts }))
+    for (const [english, translation] of Object.entries(table)) {
+      const key = keyOf(owner, english);
+      // Untranslated: the build reports it.
+      if (key in words) throw new Error(`Another text has the same key. Reword “${english}”.`);
+      if (translation !== '') words[key] = withBoundUnits(translation);
+    }
+  return { locale: file.locale, words, pages };
+}
+
+export const languageOf = ({ locale, words, pages }: Catalog): Language => ({
+  locale,
+  pages,
+  translate: (message) => words[keyOf('', message)],
+  translateText: (owner, english) => words[keyOf(owner, english)],
+  refine: withSpacing,
+});

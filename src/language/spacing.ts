@@ -1,0 +1,120 @@
+// A Chinese translation has a space beside each value, because most values are Latin. This drops it beside one that is not.
+
+import { TYPE, type MessageFormatElement } from '@formatjs/icu-messageformat-parser';
+import { IntlMessageFormat } from 'intl-messageformat';
+import type { Formatter } from './translate.ts';
+
+const WIDE = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
+/** These marks have their own room on both sides. */
+const FULL_WIDTH =
+  /[\u3001-\u3003\u3008-\u301f\uff01-\uff0f\uff1a-\uff20\uff3b-\uff40\uff5b-\uff65]/;
+/** English has these marks too, so they count as wide only beside a wide character. */
+const SHARED = /[“”‘’…—]/;
+
+function needsSpace(before: string, after: string): boolean {
+  const pair = before + after;
+  if (FULL_WIDTH.test(pair)) return false;
+  const isWide = (char: string): boolean => WIDE.test(char) || SHARED.test(char);
+  return !(WIDE.test(pair) && isWide(before) && isWide(after));
+}
+
+/** A space of the message's own becomes a value with this name, which no message can use. */
+const GAP_NAME = ' ';
+const GAP = Symbol('gap');
+
+/** These values are data. A Chinese key would run into its sentence without its spaces. */
+const DATA_NAMES: ReadonlySet<string> = new Set(['key', 'value', 'primary']);
+
+function isData(element: MessageFormatElement | undefined, edge: 0 | -1): boolean {
+  if (element?.type === TYPE.tag) return isData(element.children.at(edge), edge);
+  return element?.type === TYPE.argument && DATA_NAMES.has(element.value);
+}
+
+function withGaps(elements: readonly MessageFormatElement[]): MessageFormatElement[] {
+  return elements.flatMap((element, i): MessageFormatElement[] => {
+    if (element.type === TYPE.tag) return [{ ...element, children: withGaps(element.children) }];
+    if ('options' in element)
+      for (const option of Object.values(element.options)) option.value = withGaps(option.value);
+    if (element.type !== TYPE.literal) return [element];
+    const pieces = element.value.split(/(^ | $)/).filter(Boolean);
+    return pieces.map((value, at) => {
+      const isKept =
+        (at === 0 && isData(elements[i - 1], -1)) ||
+        (at === pieces.length - 1 && isData(elements[i + 1], 0));
+      return { type: value === GAP_NAME && !isKept ? TYPE.argument : TYPE.literal, value };
+    });
+  });
+}
+
+type Tag = (chunks: unknown[]) => unknown;
+
+/** A tag waits until its gaps are decided, because their neighbors may be outside it. */
+class Tagged {
+  readonly tag: Tag;
+  readonly chunks: readonly unknown[];
+
+  constructor(tag: Tag, chunks: readonly unknown[]) {
+    this.tag = tag;
+    this.chunks = chunks;
+  }
+}
+
+const leavesOf = (chunks: readonly unknown[]): unknown[] =>
+  chunks.flatMap((chunk) => (chunk instanceof Tagged ? leavesOf(chunk.chunks) : [chunk]));
+
+/** It stands for a value whose text is unknown, such as an icon. */
+const OBJECT = '\ufffc';
+
+/** A value is text, the parts of `rich`, or an element of `sentence`. */
+function textOf(value: unknown): string {
+  if (typeof value === 'string' || typeof value === 'number') return String(value);
+  if (Array.isArray(value)) return value.map(textOf).join('');
+  if (typeof value !== 'object' || value === null) return '';
+  const { text, props } = value as { text?: string; props?: { children?: unknown } };
+  return text ?? (textOf(props?.children) || OBJECT);
+}
+
+/** What each gap becomes, in the order of the text. */
+function spacesOf(chunks: readonly unknown[]): string[] {
+  const leaves = leavesOf(chunks);
+  const texts = leaves.map(textOf);
+  return leaves.flatMap((leaf, i) => {
+    if (leaf !== GAP) return [];
+    const before = /.$/su.exec(texts.slice(0, i).findLast(Boolean)?.slice(-2) ?? '')?.[0] ?? '';
+    const [after = ''] = texts.slice(i).find(Boolean) ?? '';
+    return needsSpace(before, after) ? ' ' : '';
+  });
+}
+
+/** It takes the spaces that it uses out of `spaces`. */
+function filled(chunks: readonly unknown[], spaces: string[]): unknown[] {
+  const result: unknown[] = [];
+  for (const chunk of chunks) {
+    const untagged = chunk instanceof Tagged ? chunk.tag(filled(chunk.chunks, spaces)) : chunk;
+    const piece = untagged === GAP ? spaces.shift() : untagged;
+    const last = result.at(-1);
+    if (typeof piece === 'string' && typeof last === 'string')
+      result[result.length - 1] = last + piece;
+    else result.push(piece);
+  }
+  return result;
+}
+
+/** Formats as `plain` does, but keeps a space beside a value or a tag only where the script wants one. */
+export function withSpacing(plain: IntlMessageFormat): Formatter {
+  const gapped = new IntlMessageFormat(withGaps(plain.getAst()), plain.resolvedOptions().locale);
+  return {
+    format(values = {}) {
+      const waiting: Record<string, unknown> = { [GAP_NAME]: GAP };
+      for (const [name, value] of Object.entries(values))
+        waiting[name] =
+          typeof value === 'function'
+            ? (chunks: unknown[]) => new Tagged(value as Tag, chunks)
+            : value;
+      const chunks = gapped.formatToParts<unknown>(waiting).map(({ value }) => value);
+      const pieces = filled(chunks, spacesOf(chunks));
+      const [only = ''] = pieces;
+      return pieces.length <= 1 && typeof only === 'string' ? only : pieces;
+    },
+  };
+}

@@ -1,0 +1,108 @@
+// How wide a text will be in the page's fonts, close enough to choose between two wordings before anything is drawn.
+
+import { clipped, cutsAround } from '../base/printable.ts';
+import { unbreakablePieces, WIDE } from './line-breaks.ts';
+
+/** Advances of the characters from space to tilde, in hundredths of an em, at weight 500 with tabular figures. */
+const ADVANCES = (
+  '27 30 49 64 65 99 65 31 39 39 65 65 27 65 27 37 65 65 65 65 65 65 65 65 65 65 27 27 65 65 65 53 ' +
+  '98 72 66 73 72 60 59 75 74 27 58 69 57 91 76 77 64 77 65 65 65 74 72 102 70 70 64 39 33 39 48 46 ' +
+  '34 57 62 58 62 59 34 62 60 25 25 56 25 89 60 60 62 62 40 54 34 60 57 83 56 58 56 39 35 39 65'
+)
+  .split(' ')
+  .map(Number);
+
+/** Of a character that the table does not have. */
+const OTHER = 70;
+const SQUARE = 100;
+const CODE_LETTER = 60;
+/** Estimates for characters that drawings often use. Inter draws them in Chinese text too, because it comes first. */
+const SPECIAL: Readonly<Record<string, number>> = { '·': 29, '’': 26, '…': 88, '“': 45, '”': 45 };
+
+type Face = 'text' | 'code';
+
+/** Returns a character's advance in hundredths of an em, or null if it cannot tell yet. */
+export type Measurer = (char: string, face: Face) => number | null;
+
+let measurer: Measurer | null = null;
+const measured = { text: new Map<string, number>(), code: new Map<string, number>() };
+
+/** From now on, `next` measures what the table lacks. Without one, such characters are estimated. */
+export function measureWith(next: Measurer | null): void {
+  measurer = next;
+  measured.text.clear();
+  measured.code.clear();
+}
+
+function advanceBeyondTable(char: string, face: Face): number {
+  const advance = measured[face].get(char) ?? measurer?.(char, face) ?? null;
+  if (advance !== null) {
+    measured[face].set(char, advance);
+    return advance;
+  }
+  if (WIDE.test(char)) return SQUARE;
+  return face === 'text' ? (SPECIAL[char] ?? OTHER) : CODE_LETTER * char.length;
+}
+
+/** Pixels that `text` takes at `size`; a few per cent more for bold. */
+export function textWidth(text: string, size: number, bold = false): number {
+  let sum = 0;
+  for (const char of text) {
+    const code = char === '\u00a0' ? 32 : (char.codePointAt(0) ?? 0);
+    sum += ADVANCES[code - 32] ?? advanceBeyondTable(char, 'text');
+  }
+  return (sum / 100) * size * (bold ? 1.04 : 1);
+}
+
+/** The text in lines that are no wider than `room`, unless a single word is. */
+export function wrapped(text: string, size: number, room: number): string[] {
+  const lines: string[] = [];
+  let line = '';
+  for (const word of text.split(' '))
+    for (const [i, piece] of unbreakablePieces(word).entries()) {
+      const longer = line === '' || i > 0 ? line + piece : `${line} ${piece}`;
+      if (line !== '' && textWidth(longer, size) > room) {
+        lines.push(line);
+        line = piece;
+      } else line = longer;
+    }
+  return line === '' ? lines : [...lines, line];
+}
+
+/** All letters of the font for code are equally wide. Other scripts come from the system's fonts. */
+export function codeWidth(text: string, size: number): number {
+  let letters = 0;
+  for (const char of text)
+    letters += char <= '\xff' ? 1 : advanceBeyondTable(char, 'code') / CODE_LETTER;
+  return letters * size * (CODE_LETTER / 100);
+}
+
+/** The length of a text for a limit that was chosen for Latin letters. A wide character takes the room of two. */
+export function lengthInLetters(text: string): number {
+  let letters = 0;
+  for (const char of text) letters += WIDE.test(char) ? 2 : char.length;
+  return letters;
+}
+
+/** How much of the text's beginning, or of its end, fits in the room of so many Latin letters. It is an offset for `slice`. */
+export function fittingLength(text: string, letters: number, side: 'start' | 'end'): number {
+  let kept = Math.max(0, Math.min(text.length, letters));
+  const part = (): string => (side === 'start' ? text.slice(0, kept) : text.slice(-kept));
+  while (kept > 1 && lengthInLetters(part()) > letters) kept--;
+  return kept;
+}
+
+/** The text, cut short with an ellipsis if it needs more room than `most` Latin letters. */
+export function clippedToLetters(text: string, most: number): string {
+  if (!WIDE.test(text)) return clipped(text, most);
+  if (lengthInLetters(text) <= most) return text;
+  return `${text.slice(0, cutsAround(text, fittingLength(text, most - 1, 'start')).before)}…`;
+}
+
+/** The text, cut short with an ellipsis if it would be wider than `room`. */
+export function clippedTo(text: string, size: number, room: number, bold = false): string {
+  if (textWidth(text, size, bold) <= room) return text;
+  let kept = text.length - 1;
+  while (kept > 1 && textWidth(`${text.slice(0, kept)}…`, size, bold) > room) kept--;
+  return `${text.slice(0, cutsAround(text, kept).before)}…`;
+}

@@ -1,0 +1,60 @@
+// UnsafeDestroyRange goes around the log, so nothing repeats it after a power loss. Until its write is on the disk, the
+// world keeps the rows that would come back.
+
+import { isInRange, type BytesRange } from '../../base/bytes.ts';
+import { UNSYNCED_AFTER } from '../../sim/disk.ts';
+import type { SimEvent } from '../../sim/event.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { own } from '../state/copy-on-write.ts';
+import type { DestroyedRows } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { foldRangeGone, foldReturned } from './fold-mvcc.ts';
+
+type DiskEvent = Extract<SimEvent, { type: `disk/${string}` }>;
+
+function keep(world: World, destroyed: readonly DestroyedRows[]): void {
+  own(world, world, 'transactions').destroyed = [...destroyed];
+}
+
+const isUndecided = ({ durableAt }: DestroyedRows, at: Micros): boolean =>
+  durableAt === null || durableAt > at;
+
+export function foldRangeDestroyed(
+  world: World,
+  at: Micros,
+  store: NodeId,
+  range: BytesRange,
+): void {
+  const { versions, destroyed } = world.transactions;
+  const rows = (versions[store] ?? []).filter(({ key }) => isInRange(key, range));
+  if (rows.length > 0) keep(world, [...destroyed, { store, rows, write: null, durableAt: null }]);
+  foldRangeGone(world, at, store, range);
+}
+
+/** The first synced write to the kv queue after a range was destroyed is the one that carries it. */
+export function foldDestroyWrite(world: World, at: Micros, store: NodeId, event: DiskEvent): void {
+  const { destroyed } = world.transactions;
+  if (destroyed.length === 0 || event.type === 'disk/fault-set' || event.queue !== 'kv') return;
+  const delay = world.nodes[store]?.diskFault.type === 'lying' ? UNSYNCED_AFTER : 0;
+  const afterEvent = (each: DestroyedRows): DestroyedRows => {
+    if (each.store !== store || each.durableAt !== null) return each;
+    if (event.type === 'disk/write-started') return { ...each, write: each.write ?? event.write };
+    return each.write === event.write ? { ...each, durableAt: at + delay } : each;
+  };
+  keep(
+    world,
+    destroyed.map(afterEvent).filter((each) => isUndecided(each, at)),
+  );
+}
+
+/** The store has lost power. Of two ranges that hold the same key, the earlier one has the row that is on the disk. */
+export function foldDestroyLost(world: World, at: Micros, store: NodeId): void {
+  const { destroyed } = world.transactions;
+  if (destroyed.length === 0) return;
+  for (const each of destroyed.toReversed())
+    if (each.store === store && isUndecided(each, at)) foldReturned(world, store, each.rows);
+  keep(
+    world,
+    destroyed.filter((each) => each.store !== store),
+  );
+}

@@ -1,0 +1,37 @@
+// Finds a key's row in a long list without comparing keys. The index lives beside the world, which stays plain data, so a
+// fold that changes such a list in place must do it here.
+
+import type { Bytes } from '../../base/bytes.ts';
+
+interface Keyed {
+  readonly key: Bytes;
+}
+
+/** A shorter list is cheaper to search than to index. */
+const INDEXED_FROM = 16;
+
+const indexes = new WeakMap<readonly Keyed[], Map<Bytes, Keyed>>();
+
+export function rowOf<Row extends Keyed>(rows: readonly Row[], key: Bytes): Row | undefined {
+  if (rows.length < INDEXED_FROM) return rows.find((row) => row.key === key);
+  let index = indexes.get(rows);
+  if (index === undefined) {
+    index = new Map(rows.map((row) => [row.key, row]));
+    indexes.set(rows, index);
+  }
+  return index.get(key) as Row | undefined;
+}
+
+/** Replaces the row that has the same key, or appends this one. */
+export function setRow<Row extends Keyed>(rows: Row[], row: Row): void {
+  const old = rowOf(rows, row.key);
+  rows[old === undefined ? rows.length : rows.indexOf(old)] = row;
+  indexes.get(rows)?.set(row.key, row);
+}
+
+export function removeRow<Row extends Keyed>(rows: Row[], row: Row): void {
+  if (row === rows.at(-1)) rows.pop();
+  else if (row === rows[0]) rows.shift();
+  else rows.splice(rows.indexOf(row), 1);
+  indexes.get(rows)?.delete(row.key);
+}

@@ -1,0 +1,112 @@
+// The kinds of fields that scenes and experiments have in common.
+
+import * as v from 'valibot';
+import { durationOf } from '../lab/syntax/read-duration.ts';
+import { t } from '../language/translate.ts';
+import { LONGEST_WAIT } from './scene-format.ts';
+
+export const LINES_MAX = 60;
+const LONGEST_LINE = 4000;
+
+export const slug = v.pipe(
+  v.string(() => t('must be a name')),
+  v.regex(/^[a-z][a-z0-9-]{0,39}$/, () =>
+    t('must be a name of lowercase letters, digits and hyphens, such as elect'),
+  ),
+);
+export const text = (longest: number, wrong = (): string => t('must be text. Put it in quotes')) =>
+  v.pipe(
+    v.string(wrong),
+    v.check(
+      (value) => value.trim() !== '',
+      () => t('is empty. Fill it in or remove it'),
+    ),
+    v.maxLength(longest, () => t('is longer than {longest} characters', { longest })),
+  );
+export const line = text(LONGEST_LINE);
+/** A word of Loom's own, in which letter case means nothing. */
+export const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
+  v.pipe(
+    v.unknown(),
+    v.transform((given) => (typeof given === 'string' ? given.toLowerCase() : given)),
+    schema,
+  );
+const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
+const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
+export const duration = v.pipe(v.string(notADuration), v.check(isDuration, notADuration));
+/** A list, or its only line. */
+export const lines = v.optional(
+  v.pipe(
+    v.union(
+      [
+        v.array(line),
+        v.pipe(
+          line,
+          v.transform((one) => [one]),
+        ),
+      ],
+      () => t('must be a list of lines. If a line contains a colon, put it in quotes'),
+    ),
+    v.maxLength(LINES_MAX, () =>
+      t('has more than {most} lines. Divide this step in two', { most: LINES_MAX }),
+    ),
+  ),
+  [],
+);
+
+export const bound = v.pipe(
+  v.string(),
+  v.regex(/^\$[A-Za-z][A-Za-z0-9_]{0,30}$/, () =>
+    t('must be a name that starts with $, such as $term'),
+  ),
+);
+
+const LANGUAGE = /^[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
+const LANGUAGES_MAX = 20;
+
+const hasLanguage = (given: unknown): boolean =>
+  typeof given === 'object' &&
+  given !== null &&
+  Object.keys(given).some((code) => LANGUAGE.test(code));
+
+/** Allows a text in several languages, `{ en: …, zh: … }`, wherever `one` is allowed. */
+export const inLanguages = (one: v.GenericSchema<string>) =>
+  v.union(
+    [
+      one,
+      v.pipe(
+        v.custom<Record<string, string>>(hasLanguage),
+        v.record(v.string(), one),
+        v.check(
+          (languages) =>
+            Object.keys(languages).length <= LANGUAGES_MAX &&
+            Object.keys(languages).every((code) => LANGUAGE.test(code)),
+          () => t("must have language codes, such as '{ en: …, de: … }'"),
+        ),
+      ),
+    ],
+    (issue) => inner(issue) ?? t("must be text in quotes, or '{ en: …, de: … }'"),
+  );
+
+export const words = (longest: number) => inLanguages(text(longest));
+
+/** What is wrong with a text that was meant as one. */
+function inner({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
+  return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
+}
+
+export const bindings = v.record(bound, line, () =>
+  t("must have names and values, such as '{ $term: … }'"),
+);
+
+/** These fields of a step act on the cluster, or ask about it. */
+export const ACTING_FIELDS = {
+  do: lines,
+  until: v.optional(
+    v.nullable(text(LONGEST_LINE, () => t('must be an expression, or a duration such as 500ms'))),
+    null,
+  ),
+  within: v.optional(duration, '30s'),
+  bind: v.optional(bindings, {}),
+  expect: lines,
+};

@@ -1,0 +1,23 @@
+// Checks the placeholders and marks of a scene in each of its languages. The reader checks only a text's main language, so
+// that a slip in a translation does not keep a lesson from opening.
+
+import type { FieldProblem } from '../lab/syntax/field-path.ts';
+import { inLanguage, languagesOf } from '../language/authored.ts';
+import { t } from '../language/translate.ts';
+import { figureProblem } from './figure-meaning.ts';
+import type { Scene } from './scene-format.ts';
+import { meaningProblem } from './scene-meaning.ts';
+import { textsOfScene, withTexts } from './scene-texts.ts';
+
+/** The first problem of each language. */
+export const translationProblems = (scene: Scene): FieldProblem[] =>
+  languagesOf(textsOfScene(scene)).flatMap((language) => {
+    const translated = withTexts(scene, (text) => inLanguage(text, language));
+    const found = meaningProblem(translated) ?? figureProblem(translated);
+    if (found === null) return [];
+    const message = t('In the language {language}: {problem}', {
+      language,
+      problem: found.message,
+    });
+    return [{ ...found, message }];
+  });

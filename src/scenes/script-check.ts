@@ -1,0 +1,111 @@
+// Checks console lines, expressions and texts without playing them. It knows the nodes, and the names bound so far.
+
+import { parseExpression } from '../base/expression-parser.ts';
+import type { Value, Vocabulary } from '../base/expression.ts';
+import { placedMistakeWords } from '../lab/conditions/evaluation.ts';
+import { JournalTail } from '../lab/conditions/journal-tail.ts';
+import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
+import { readLine, type LineRead } from '../lab/console/console.ts';
+import { atCharacter } from '../lab/syntax/field-path.ts';
+import type { Names } from '../lab/syntax/line-args.ts';
+import { durationOf } from '../lab/syntax/read-duration.ts';
+import { mainText, type Text } from '../language/authored.ts';
+import { t } from '../language/translate.ts';
+import { newWorld } from '../projections/state/world.ts';
+import { LONGEST_WAIT } from './scene-format.ts';
+import { boundNames, textProblem } from './scene-words.ts';
+
+/** Regions can appear while a scene runs, so a scene may name any of these. PD's ids begin above 1,000. */
+const REGIONS = Array.from({ length: 3000 }, (_, i) => i + 1);
+/** What an expression in a line may evaluate to. The real value is known only when the scene runs. */
+const STAND_INS = ['s1', 's1#1', 'c1', '1'];
+
+/** The store that a line brings into the cluster. */
+export const joining = (line: string): string[] => {
+  const name = /^\s*join\s+(s[1-9]\d{0,3})\b/i.exec(line)?.[1];
+  return name === undefined ? [] : [name.toLowerCase()];
+};
+
+const WAITS: readonly string[] = ['wait', 'until', 'step'];
+
+export class Check {
+  readonly nodes: readonly string[];
+  readonly #names: Record<string, () => Value>;
+  readonly vocabulary: Vocabulary;
+
+  constructor(nodes: readonly string[], functions: Vocabulary['functions'] = {}) {
+    this.nodes = nodes;
+    const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
+    this.#names = { ...known.names };
+    this.vocabulary = { names: this.#names, functions: { ...known.functions, ...functions } };
+  }
+
+  has(name: string): boolean {
+    return Object.hasOwn(this.#names, name);
+  }
+
+  bind(name: string): void {
+    this.#names[name] = () => null;
+  }
+
+  /** The same, for steps that bind only for themselves. */
+  apart(): Check {
+    const other = new Check(this.nodes, this.vocabulary.functions);
+    for (const name of Object.keys(this.#names)) other.bind(name);
+    return other;
+  }
+
+  /** `more`: functions that only some expressions know. */
+  expression(text: string, more: Vocabulary['functions'] = {}): string | null {
+    const { names, functions } = this.vocabulary;
+    const parsed = parseExpression(text, { names, functions: { ...functions, ...more } });
+    return parsed.ok ? null : placedMistakeWords(parsed.problem);
+  }
+
+  /** A duration, or an expression. */
+  until(text: string): string | null {
+    const passes = durationOf(text);
+    if (passes === null) return this.expression(text);
+    return passes <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
+  }
+
+  /** `mayWait`: in a solution time moves by lines, in a step only by `until`. */
+  line(text: string, mayWait = false): string | null {
+    let inside: string | null = null;
+    const readAs = (standIn: string): LineRead => {
+      const value: Names['value'] = (expression) => {
+        inside ??= this.expression(expression);
+        return { text: standIn };
+      };
+      // Only playing the scene can tell which timestamps PD will have issued.
+      const timestamp = (position: number): number => position;
+      return readLine(text, { nodes: this.nodes, regions: REGIONS, value, timestamp });
+    };
+    const [first = readAs('s1'), ...others] = STAND_INS.map(readAs);
+    const read = first.ok ? first : (others.find((other) => other.ok) ?? first);
+    if (inside !== null) return inside;
+    if (!read.ok) return atCharacter(read.reason, read.from);
+    const { action } = read;
+    if (action.type === 'command') return null;
+    if (!WAITS.includes(action.type)) return t('This line does not change the cluster. Remove it.');
+    if (!mayWait)
+      return t(
+        'In a scene, only `until` moves time. Write until: 500ms, or until: with an expression.',
+      );
+    return action.type === 'until' ? this.expression(action.expression) : null;
+  }
+
+  /** A text with `{{$name}}` in it. `translationProblems` comes back for its other languages. */
+  text(written: Text): string | null {
+    const text = mainText(written);
+    const problem = textProblem(text);
+    if (problem !== null) return problem;
+    const stranger = boundNames(text).find((name) => !Object.hasOwn(this.#names, name));
+    return stranger === undefined
+      ? null
+      : t(
+          "{name} has no value yet. Bind it in this step or an earlier one: bind: '{' {name}: … '}'",
+          { name: stranger },
+        );
+  }
+}

@@ -1,0 +1,86 @@
+// The parts of a step that scenes and experiments play in the same way. Each returns null, or what went wrong.
+
+import type { Value } from '../base/expression.ts';
+import type { Evaluation, PartValue } from '../lab/conditions/evaluation.ts';
+import { atCharacter } from '../lab/syntax/field-path.ts';
+import { durationOf } from '../lab/syntax/read-duration.ts';
+import type { RunAnswer, UnmetKind, UntilAnswer } from '../lab/verbs/answers.ts';
+import { t } from '../language/translate.ts';
+import type { Micros } from '../tikv/ids.ts';
+
+/** What a scene needs of a lab. */
+export interface SceneLab {
+  run(line: string): MaybeLater<RunAnswer>;
+  until(expression: string, options: { readonly within: string }): MaybeLater<UntilAnswer>;
+  /** Lets so much time pass. */
+  pass(micros: Micros): MaybeLater<void>;
+  evaluate(expression: string): MaybeLater<Evaluation>;
+  bind(name: string, value: Value): MaybeLater<void>;
+  /** Milliseconds of virtual time. */
+  now(): MaybeLater<number>;
+}
+
+type MaybeLater<T> = T | Promise<T>;
+
+export interface StepProblem {
+  /** The place is a field of the step, such as `do[1]`, `until` or `bind.$term`. */
+  readonly place: string;
+  /** This is the line or the expression in that field. */
+  readonly text: string;
+  readonly reason: string;
+  /** The parts of a false expression had these values. */
+  readonly values: readonly PartValue[];
+}
+
+export const lineProblem = (
+  place: string,
+  text: string,
+  { reason, from }: RunAnswer & { ok: false },
+): StepProblem => ({ place, text, reason: atCharacter(reason, from), values: [] });
+
+/** `until` is a duration or a condition. */
+export async function waitFor(
+  lab: SceneLab,
+  until: string | null,
+  within: string,
+): Promise<(StepProblem & { readonly kind: UnmetKind }) | null> {
+  if (until === null) return null;
+  const passes = durationOf(until);
+  if (passes !== null) {
+    await lab.pass(passes);
+    return null;
+  }
+  const answer = await lab.until(until, { within });
+  if (answer.met) return null;
+  const found = await lab.evaluate(until);
+  const values = found.ok ? found.parts : [];
+  return { kind: answer.kind, place: 'until', text: until, reason: answer.why, values };
+}
+
+/** Each value goes to the lab, and into `bound`. */
+export async function bindValues(
+  lab: SceneLab,
+  bind: Readonly<Record<string, string>>,
+  bound: Record<string, Value>,
+): Promise<StepProblem | null> {
+  for (const [name, text] of Object.entries(bind)) {
+    const found = await lab.evaluate(text);
+    if (!found.ok) return { place: `bind.${name}`, text, reason: found.reason, values: [] };
+    bound[name] = found.value;
+    await lab.bind(name, found.value);
+  }
+  return null;
+}
+
+export async function checkExpectations(
+  lab: SceneLab,
+  expect: readonly string[],
+): Promise<StepProblem | null> {
+  for (const [i, text] of expect.entries()) {
+    const place = `expect[${i}]`;
+    const found = await lab.evaluate(text);
+    if (!found.ok) return { place, text, reason: found.reason, values: [] };
+    if (!found.value) return { place, text, reason: t('This is false.'), values: found.parts };
+  }
+  return null;
+}
