@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { questionCount } from '../grading/assignment.ts';
 import { lessonRevisionOf, revisionOfQuestions } from '../grading/lesson-revision.ts';
-import { questionsOf, type Question } from '../grading/marks.ts';
+import { questionsOf, type PlayedQuestion } from '../grading/marks.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 
@@ -12,9 +12,9 @@ const LESSONS = LIBRARY.sceneIds
   .map((id) => must(LIBRARY.revisions(id).at(-1), id))
   .filter((scene) => scene.challenge === null && questionCount(scene) > 0);
 
-function rowOf(lesson: string, questions: readonly Question[]): string {
+function rowOf(lesson: string, questions: readonly PlayedQuestion[]): string {
   const fields = questions.map(({ id, options, right }) => {
-    const wrong = options.map((option) => option.id).filter((option) => option !== right);
+    const wrong = options.filter((option) => option !== right);
     return [id, [right, ...wrong].join(' ')];
   });
   return JSON.stringify([lesson, Object.fromEntries(fields)]);

@@ -1,14 +1,13 @@
-// The built-in scenes and rule exercises, as assignments name them.
+// The built-in scenes, rule exercises and experiments, as assignments name them.
 
-import { must } from '../base/assert.ts';
-import { findExercise } from '../exercises/catalog.ts';
 import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
-import type { Library, RuleTask } from '../grading/assignment.ts';
+import type { Library } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';
+import { builtInExperiment, EXPERIMENT_IDS } from './experiments/all.ts';
 import { ITEMS } from './road.ts';
 
 const read = new Map<string, Scene[]>();
@@ -27,13 +26,12 @@ export const LIBRARY: Library = {
   },
   answerKeys: answerKeysOf,
   needFixedSeed: ['lose-a-write', 'read-old', 'full-disk'],
-  get rules() {
-    return ITEMS.filter(({ kind }) => kind === 'rule').map(({ id }): RuleTask => ({
-      kind: 'rule',
-      id,
-      title: must(findExercise(id), 'a rule of the road').title,
-      own: null,
-    }));
-  },
+  rules: ITEMS.filter(({ kind }) => kind === 'rule').map(({ id }) => ({
+    kind: 'rule',
+    id,
+    own: null,
+  })),
   ownRule: readOwnRule,
+  experimentIds: EXPERIMENT_IDS,
+  experiment: builtInExperiment,
 };

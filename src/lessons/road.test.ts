@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';
 import { BUILT_IN, SCENE_GROUPS } from './catalogue.ts';
+import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { KEYWORDS, keywordsOf } from './keywords.ts';
 import { LIBRARY } from './library.ts';
 import { comesBefore, familyOf, ITEMS, placeLabel, placeOf, type Family } from './road.ts';
@@ -10,7 +11,7 @@ import { comesBefore, familyOf, ITEMS, placeLabel, placeOf, type Family } from '
 const idsOf = (family: Family): string[] =>
   ITEMS.filter((item) => familyOf(item) === family).map(({ id }) => id);
 
-test('every built-in scene and rule appears exactly once, and the lists have the road’s order', () => {
+test('every built-in scene, rule and experiment appears exactly once, and the lists have the road’s order', () => {
   const scenes = idsOf('scene');
   expect(new Set(scenes).size).toBe(scenes.length);
   expect(BUILT_IN.map(({ id }) => id)).toEqual(scenes);
@@ -18,6 +19,7 @@ test('every built-in scene and rule appears exactly once, and the lists have the
   const rules = builtInExercises().map(({ name }) => name);
   expect(idsOf('rule').toSorted()).toEqual(rules.toSorted());
   expect(LIBRARY.rules.map(({ id }) => id)).toEqual(idsOf('rule'));
+  expect(idsOf('experiment')).toEqual([...EXPERIMENT_SOURCES.map(({ id }) => id), 'bank']);
 });
 
 test('twelve stops are numbered in order, and each asks a question', () => {

@@ -27,6 +27,7 @@ export const CHAPTERS: readonly Chapter[] = [
     stops: ['elect', 'lose-the-leader'],
     deeper: {
       lesson: ['split-vote', 'disruptive', 'pre-vote'],
+      experiment: ['election-range', 'split-chance'],
       rule: ['vote-again'],
       challenge: ['no-winner'],
     },
@@ -57,6 +58,7 @@ export const CHAPTERS: readonly Chapter[] = [
         'two-of-three-lost',
         'three-zones',
       ],
+      experiment: ['replicas', 'distance'],
       rule: ['read'],
       challenge: ['stop-writes', 'two-leaders', 'read-old'],
       story: ['story-witness', 'story-letter'],
@@ -69,6 +71,7 @@ export const CHAPTERS: readonly Chapter[] = [
     stops: ['one-map', 'first-split'],
     deeper: {
       lesson: ['range-or-hash', 'split-under-a-write', 'merge', 'merge-fails'],
+      experiment: ['hot-keys'],
       story: ['story-region'],
     },
   },
@@ -102,7 +105,7 @@ export const CHAPTERS: readonly Chapter[] = [
         'txn-async',
         'txn-async-recovery',
       ],
-      experiment: ['bank'],
+      experiment: ['commit-paths', 'bank'],
       rule: ['conflict', 'lock', 'commit-key'],
       challenge: ['leave-a-lock', 'case-wrong-total', 'wrong-total'],
       story: ['story-transfer', 'story-reader', 'story-oracle'],
@@ -182,6 +185,9 @@ export const familyOf = ({ kind }: ItemPlace): Family =>
 /** Null for an item that does not come with Loom, such as a teacher's own lesson. */
 export const placeOf = (id: string, family: Family = 'scene'): ItemPlace | null =>
   ITEMS.find((item) => item.id === id && familyOf(item) === family) ?? null;
+
+/** An experiment's progress is stored like a lesson's, under a name that no lesson can have. */
+export const experimentProgressId = (id: string): string => `experiment:${id}`;
 
 const KIND_NAMES: Readonly<Record<ItemKind, () => string>> = {
   lesson: () => t('Lesson'),

@@ -11,6 +11,7 @@ import { sayText } from '../scenes/scene-words.ts';
 import type { Lab } from '../lab/lab.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
 import { falseClaims, misreadTerms } from '../testing/harness/lesson-claims.ts';
+import { mainText } from '../language/authored.ts';
 import { SCENES, SCRIPTED } from './catalogue.ts';
 
 const golden = JSON.parse(
@@ -34,8 +35,13 @@ async function playAndRead(scene: Scene) {
       if (!step.ok || world === null) return;
       const replies = scene.script[done]?.ask?.options.map(({ why }) => why) ?? [];
       done += 1;
-      for (const text of [step.title, step.say, ...replies, scene.script[done]?.ask?.question])
-        for (const claim of falseClaims(world, sayText(text ?? '', step.bound)))
+      for (const text of [
+        step.texts.title,
+        step.texts.say,
+        ...replies,
+        scene.script[done]?.ask?.question,
+      ])
+        for (const claim of falseClaims(world, sayText(mainText(text ?? ''), step.bound)))
           contradictions.push(`${step.id}: ${claim}`);
     },
   });
@@ -68,10 +74,10 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
     expect(source.script.length).toBeGreaterThanOrEqual(4);
     expect(source.script.length).toBeLessThanOrEqual(8);
     for (const { id, say } of read(source).script) {
-      expect(say.split(/\s+/).length, id).toBeLessThanOrEqual(40);
+      expect(mainText(say).split(/\s+/).length, id).toBeLessThanOrEqual(40);
       // Numbers of a run are bound: a literal term or index would be wrong with the next engine.
-      expect(say, id).not.toMatch(/(term|entry|index|timestamp) \d/);
-      expect(say, id).not.toMatch(/[!]|please|oops|successfully/i);
+      expect(mainText(say), id).not.toMatch(/(term|entry|index|timestamp) \d/);
+      expect(mainText(say), id).not.toMatch(/[!]|please|oops|successfully/i);
     }
   },
 );

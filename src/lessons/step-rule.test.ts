@@ -1,8 +1,8 @@
 // The rule for every built-in step: it has a headline, it points at something, and its words wear that thing's mark.
 
 import { expect, test } from 'vitest';
-import { inLanguage } from '../scenes/scene-format.ts';
 import { stretchesOf } from '../scenes/scene-words.ts';
+import { inLanguage } from '../language/authored.ts';
 import { SCRIPTED } from './catalogue.ts';
 
 test('every step has a headline, a highlight, and words that wear its mark', () => {

@@ -10,6 +10,7 @@ const WIDTH = 1280;
 const PICTURE = 720;
 /** Captions have a band below the picture, so they cover nothing. */
 const BAND = 88;
+export const PICTURE_SIZE = { width: WIDTH, height: PICTURE };
 export const STAGE_SIZE = { width: WIDTH, height: PICTURE + BAND };
 
 const STAGE = `<!doctype html><meta charset="utf-8"><style>
@@ -57,7 +58,9 @@ export class Demo {
     const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(query) ?? [];
     const given = new URLSearchParams(search);
     const address = new URL(hash, this.#address);
-    const all = { storage: 'memory', present: '1', ...Object.fromEntries(given) };
+    // A demo finds things by their words, so the machine's language must not decide.
+    const lang = address.searchParams.get('lang') ?? 'en';
+    const all = { storage: 'memory', present: '1', lang, ...Object.fromEntries(given) };
     for (const [name, value] of Object.entries(all)) address.searchParams.set(name, value);
     await this.#load(address);
     // The bank is set up after the first picture, and the last client's read ends that.

@@ -4,7 +4,12 @@ import * as library from './library.ts';
 const { clientOf, startInMemory } = library;
 
 test('the library exports what it has promised, and no more', () => {
-  expect(Object.keys(library).toSorted()).toEqual(['clientOf', 'startInMemory']);
+  expect(Object.keys(library).toSorted()).toEqual([
+    'clientOf',
+    'measureOdds',
+    'runExperiment',
+    'startInMemory',
+  ]);
 });
 
 test.each([
@@ -21,4 +26,12 @@ test.each([
 
 test('clientOf notices a forgotten await', () => {
   expect(() => clientOf(startInMemory() as never)).toThrow('await startInMemory()');
+});
+
+test('measureOdds names a wrong argument', async () => {
+  const recording = (await startInMemory()).export();
+  const { measureOdds } = library;
+  await expect(measureOdds(recording, undefined as never)).rejects.toThrow('and an outcome');
+  await expect(measureOdds('{', { outcome: 'true' })).rejects.toThrow(TypeError);
+  await expect(measureOdds(recording, { outcome: 'true', runs: 0 })).rejects.toThrow('runs:');
 });

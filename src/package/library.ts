@@ -17,9 +17,16 @@ import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 
+export {
+  runExperiment,
+  type ExperimentOptions,
+  type ExperimentResults,
+  type ExperimentRow,
+} from './experiments.ts';
 export type { Answer, ClientError } from '../lab/client/answer.ts';
 export type { Transaction } from '../lab/client/transaction.ts';
 export type { Client, JournalRecord };
+export { measureOdds, type MeasuredOdds, type OddsOptions } from './odds.ts';
 
 /** A cluster in memory. Its time is virtual, counts in milliseconds, and moves only while a call waits. */
 export interface Lab {

@@ -6,6 +6,7 @@ import { playScene } from '../../scenes/play-scene.ts';
 import { readScene } from '../../scenes/scene-reader.ts';
 import { runAll } from '../../testing/harness/lab-of.ts';
 import { CHALLENGES } from '../catalogue.ts';
+import { mainText } from '../../language/authored.ts';
 
 /** The reason that is given for the win; null if these lines do not win. */
 async function outcomeOf(id: string, lines: string): Promise<string | null> {
@@ -16,7 +17,7 @@ async function outcomeOf(id: string, lines: string): Promise<string | null> {
   for (const line of lines.split(' / '))
     if (referee?.attempt.failed === null) await runAll(lab, [line]);
   const { solvedAt, because } = must(referee, 'a referee').attempt;
-  return solvedAt === null ? null : (because ?? 'no reason');
+  return solvedAt === null ? null : mainText(because ?? 'no reason');
 }
 
 const move = 'move 30 ann bob / wait 1s';

@@ -2,17 +2,20 @@
 
 import type { SceneSource, StepSource } from '../../scenes/scene-format.ts';
 
+/** Links and disks have no jitter, and PD balances neither leaders nor replicas. */
+export const STEADY = {
+  'network.jitter': 0,
+  'disk.fsync-jitter': 0,
+  'schedule.leader-schedule-limit': 0,
+  'schedule.region-schedule-limit': 0,
+};
+
 export const BANK: Pick<SceneSource, 'cluster' | 'steer' | 'picture'> = {
   picture: 'bank',
   cluster: {
     stores: 3,
     clients: 2,
-    config: {
-      'network.jitter': 0,
-      'disk.fsync-jitter': 0,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
-    },
+    config: STEADY,
     accounts: ['ann', 'bob'],
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],

@@ -1,6 +1,7 @@
 // A merge whose target splits first. The frozen source can never join it, so a majority of its replicas roll the merge back.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { STEADY } from './accounts.ts';
 
 const SETTLED = 'ops().every(o => o.ended) && regions().every(r => r.leader != null)';
 
@@ -14,10 +15,7 @@ export const mergeFails = defineScene({
     stores: 3,
     clients: 2,
     config: {
-      'network.jitter': 0,
-      'disk.fsync-jitter': 0,
-      'schedule.leader-schedule-limit': 0,
-      'schedule.region-schedule-limit': 0,
+      ...STEADY,
       'schedule.hot-region-schedule-limit': 0,
       // These limits make the first step's seven keys split at joe.
       'coprocessor.region-split-keys': 3,

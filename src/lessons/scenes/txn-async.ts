@@ -31,7 +31,7 @@ export const txnAsync = defineScene({
       within: '10s',
       expect: ['op(5).ok', "txn('A').path == 'async'"],
       highlight: ['lock:ann', 'lock:bob'],
-      title: 'Async commit answers one round trip earlier.',
+      title: 'Async commit answers one phase earlier.',
       say: 'c1 moves 10 from ann to bob, with async commit. It gets its answer as soon as [ann](lock:ann) and [bob](lock:bob) are locked. The commit records follow in the background.',
     },
     {

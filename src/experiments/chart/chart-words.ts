@@ -1,0 +1,56 @@
+// The words of a chart: how to read it, and the names of its parts.
+
+import { clippedTo } from '../../language/text-width.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import type { Varied } from '../experiment.ts';
+import { variedWords } from '../value-words.ts';
+import { spacingOf } from './columns.ts';
+import type { Plotted, ShelfKind } from './plotted.ts';
+
+export const SHELF_NAMES: Readonly<Record<ShelfKind, () => string>> = {
+  late: () => t('Late'),
+  yes: () => t('Yes'),
+  no: () => t('No'),
+  empty: () => t('No value'),
+  failed: () => t('Failed'),
+};
+
+/** A word speaks for itself, but a number needs its label. A long label is cut, so that the number stays. */
+export function seriesName(series: Varied, index: number): string {
+  const value = variedWords(series, index);
+  if (series.names !== null || typeof series.values[index] === 'string') return value;
+  return t('{label}: {value}', { label: clippedTo(series.label, 14, 130), value });
+}
+
+export function scaleWords({ experiment, span }: Plotted): string {
+  const spacing = spacingOf(experiment.x);
+  if (spacing === 'log')
+    return span.isLog ? t('Both axes are logarithmic.') : t('The horizontal axis is logarithmic.');
+  return paragraph([
+    span.isLog ? t('The vertical axis is logarithmic.') : null,
+    spacing === 'even' ? t('The columns are not to scale.') : null,
+  ]);
+}
+
+/** The page adds an `invitation` to click, which a file lacks. */
+export function readingWords(plotted: Plotted, invitation: string | null = null): string {
+  const { measure, points, series, dotsEach } = plotted;
+  const isShare = measure.summary === 'share';
+  const bands = isShare
+    ? t('The bars are 95% confidence intervals.')
+    : t('Large marks are medians, and a colored band holds 80% of runs.');
+  return paragraph([
+    t('Each dot is one run.'),
+    invitation,
+    points.some(({ runs }) => runs.length > dotsEach)
+      ? t('About {count, number} runs are drawn for each point, but all of them count.', {
+          count: dotsEach,
+        })
+      : null,
+    !isShare && points.some(({ summary }) => summary.late > 0)
+      ? t('An arrow is a run that hit its time limit.')
+      : null,
+    series.length > 1 ? bands : null,
+    scaleWords(plotted),
+  ]);
+}

@@ -1,0 +1,87 @@
+// The horizontal axis: where each varied value has its column, and how the columns are labeled.
+
+import { extent, pairs, rank, scaleLinear, scaleLog } from 'd3';
+import { clippedTo, textWidth } from '../../language/text-width.ts';
+import type { Varied } from '../experiment.ts';
+import { variedWords } from '../value-words.ts';
+
+/** `even` is for numbers that no scale can keep apart, and `named` for values that are not numbers. */
+export type Spacing = 'linear' | 'log' | 'even' | 'named';
+
+export interface Column {
+  /** This is a position in the varied values. */
+  readonly index: number;
+  readonly x: number;
+  /** Its dots may spread this wide without touching a neighbor's. */
+  readonly room: number;
+}
+
+export interface ColumnLabel {
+  readonly text: string;
+  readonly x: number;
+  readonly row: number;
+}
+
+/** Columns that are closer than this share of the axis cannot be told apart. */
+const GAP_MIN = 0.02;
+const ROOM_MAX = 104;
+const LABEL_GAP = 8;
+/** Among more numbers than these, a reader fills in the gaps more easily than reading two rows. */
+const STAGGERED_MAX = 12;
+
+/** Each value gets a place from 0 to 1. */
+function placesOf({ values }: Varied, spacing: Spacing): number[] {
+  if (spacing === 'named')
+    return values.map((_, i) => scaleLinear([0, values.length - 1], [0, 1])(i));
+  const numbers = spacing === 'even' ? [...rank(values.map(Number))] : values.map(Number);
+  const [low = 0, high = 0] = extent(numbers);
+  return numbers.map((spacing === 'log' ? scaleLog() : scaleLinear()).domain([low, high]));
+}
+
+export function spacingOf(varied: Varied): Spacing {
+  if (!varied.values.every((value) => typeof value === 'number')) return 'named';
+  const isPositive = varied.values.every((value) => value > 0);
+  const keepsApart = (spacing: Spacing): boolean =>
+    pairs(placesOf(varied, spacing).toSorted((a, b) => a - b)).every(([a, b]) => b - a >= GAP_MIN);
+  if (varied.scale === 'linear' && keepsApart('linear')) return 'linear';
+  return isPositive && keepsApart('log') ? 'log' : 'even';
+}
+
+/** They are in order from left to right. */
+export function columnsOf(varied: Varied, left: number, right: number): Column[] {
+  const spacing = spacingOf(varied);
+  const share = (right - left) / varied.values.length;
+  const widest = spacing === 'named' ? share : Math.min(share, ROOM_MAX);
+  const toX = scaleLinear([left + widest / 2, right - widest / 2]);
+  const placed = placesOf(varied, spacing)
+    .map((place, index) => ({ index, x: toX(place) }))
+    .toSorted((a, b) => a.x - b.x);
+  return placed.map(({ index, x }, i) => {
+    const before = x - (placed[i - 1]?.x ?? -Infinity);
+    const after = (placed[i + 1]?.x ?? Infinity) - x;
+    return { index, x, room: 0.86 * Math.min(widest, before, after, 3 * ROOM_MAX) };
+  });
+}
+
+/** A label that would touch its neighbor moves to a second row. If that is taken too, it is left out. */
+export function columnLabels(
+  varied: Varied,
+  columns: readonly Column[],
+  { width, type }: { readonly width: number; readonly type: number },
+): ColumnLabel[] {
+  const isDense = columns.length > STAGGERED_MAX && spacingOf(varied) !== 'named';
+  const rowEnds = isDense ? [-Infinity] : [-Infinity, -Infinity];
+  return columns.flatMap((column) => {
+    const text = clippedTo(
+      variedWords(varied, column.index),
+      type,
+      Math.min(width / 2, Math.max(ROOM_MAX, 2 * column.room)),
+    );
+    const half = textWidth(text, type) / 2;
+    const x = Math.max(half, Math.min(column.x, width - half));
+    const row = rowEnds.findIndex((end) => end + LABEL_GAP <= x - half);
+    if (row < 0) return [];
+    rowEnds[row] = x + half;
+    return [{ text, x, row }];
+  });
+}

@@ -1,0 +1,144 @@
+// Draws what goes through the dots: each series' band and line, the theories, and the guess.
+
+import { area, groups, line, pairs } from 'd3';
+import type { Guess, Theory } from '../experiment.ts';
+import type { Axes } from './axes.ts';
+import { FEW } from './dots.ts';
+import { isContinuous, isLine } from './labels.ts';
+import { GUESS_LINE, seriesLook, theoryLine, theoryMarker } from './looks.ts';
+import { lineMark, type Mark, type Spot } from './marks.ts';
+import type { PlacedPoint } from './places.ts';
+import type { Plotted } from './plotted.ts';
+
+const LINE_WIDTH = 3;
+const STRIPE = 14;
+const BAND_OPACITY = 0.12;
+
+const bySeries = (points: readonly PlacedPoint[]): [number, PlacedPoint[]][] =>
+  groups(points, ({ series }) => series);
+
+/** A missing spot leaves a gap. */
+const pathThrough = (spots: readonly (Spot | null)[]): string =>
+  line<Spot | null>(
+    (spot) => spot?.x ?? 0,
+    (spot) => spot?.y ?? 0,
+  )
+    .defined((spot) => spot !== null)
+    .digits(1)(spots) ?? '';
+
+/** A share has an error bar, and a median that is not part of a line has a box. */
+function intervalMarks(
+  { measure }: Plotted,
+  { summary, marker, series, room }: PlacedPoint,
+  { value }: Axes,
+): Mark[] {
+  if (summary.estimate === null || marker === null) return [];
+  const { x } = marker;
+  const { paint } = seriesLook(series);
+  const top = value.y(summary.estimate.high);
+  const bottom = value.y(summary.estimate.low);
+  if (measure.summary === 'share') {
+    const look = { stroke: paint, strokeWidth: 1.5 };
+    const caps = [top, bottom].map((y) => lineMark({ x: x - 5, y }, { x: x + 5, y }, look));
+    return [lineMark({ x, y: top }, { x, y: bottom }, look), ...caps];
+  }
+  const width = Math.min(room, 72);
+  return [
+    {
+      kind: 'rect',
+      x: x - width / 2,
+      y: top,
+      width,
+      height: bottom - top,
+      radius: 3,
+      fill: paint,
+      opacity: BAND_OPACITY,
+    },
+  ];
+}
+
+export function bandMarks(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes): Mark[] {
+  if (plotted.measure.summary === 'share' || !isContinuous(plotted))
+    return points.flatMap((point) => intervalMarks(plotted, point, axes));
+  const band = area<PlacedPoint>()
+    .defined(({ summary }) => summary.estimate !== null)
+    .x(({ x }) => x)
+    .y0(({ summary }) => axes.value.y(summary.estimate?.low ?? 0))
+    .y1(({ summary }) => axes.value.y(summary.estimate?.high ?? 0))
+    .digits(1);
+  return bySeries(points).map(([series, own]) => ({
+    kind: 'path',
+    d: band(own) ?? '',
+    fill: seriesLook(series).paint,
+    opacity: BAND_OPACITY,
+  }));
+}
+
+/** Where series coincide, their common stretch is striped in all of their colors. */
+export function seriesLines({ experiment }: Plotted, points: readonly PlacedPoint[]): Mark[] {
+  // A few runs often lie right on their line, where a thick one would hide them.
+  const strokeWidth = experiment.seeds <= FEW ? LINE_WIDTH / 2 : LINE_WIDTH;
+  const stretches = bySeries(points).flatMap(([series, own]) =>
+    pairs(own).flatMap(([a, b]) =>
+      a.marker === null || b.marker === null
+        ? []
+        : [{ series, from: { x: a.x, y: a.marker.y }, to: { x: b.x, y: b.marker.y } }],
+    ),
+  );
+  const meet = (a: Spot, b: Spot): boolean => a.x === b.x && Math.abs(a.y - b.y) < LINE_WIDTH;
+  return stretches.map((stretch) => {
+    const { series, from, to } = stretch;
+    const common = stretches.filter((other) => meet(other.from, from) && meet(other.to, to));
+    const covered = common.indexOf(stretch);
+    const look = { stroke: seriesLook(series).paint, strokeWidth };
+    const dash = [(common.length - covered) * STRIPE - LINE_WIDTH, covered * STRIPE + LINE_WIDTH];
+    return lineMark(from, to, covered === 0 ? look : { ...look, dash });
+  });
+}
+
+function predicted({ values }: Theory, { index, x }: PlacedPoint, axes: Axes): Spot | null {
+  const value = values[index] ?? null;
+  return value === null ? null : { x, y: axes.value.y(value) };
+}
+
+/** A theory's lines are one path, so that they are no darker where they coincide. */
+export function theoryLines(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes): Mark[] {
+  return plotted.theories.flatMap((theory, i): Mark[] => {
+    if (!isLine(plotted, theory)) return [];
+    const paths = bySeries(points).map(([, own]) =>
+      pathThrough(own.map((point) => predicted(theory, point, axes))),
+    );
+    return [{ kind: 'path', d: paths.join(''), ...theoryLine(i) }];
+  });
+}
+
+export function theoryMarkers(
+  plotted: Plotted,
+  points: readonly PlacedPoint[],
+  axes: Axes,
+): Mark[] {
+  return plotted.theories.flatMap((theory, i) => {
+    if (isLine(plotted, theory)) return [];
+    return points
+      .flatMap((point) => predicted(theory, point, axes) ?? [])
+      .map((spot) => theoryMarker(i, spot));
+  });
+}
+
+export function guessMarks(
+  guess: Guess,
+  places: readonly Pick<PlacedPoint, 'column' | 'x'>[],
+  axes: Axes,
+): Mark[] {
+  const spots = places.map(({ column, x }) => {
+    const value = guess[column] ?? null;
+    return value === null ? null : { x, y: axes.value.y(value) };
+  });
+  const [first = null] = spots;
+  // One spot makes no line, so it is widened.
+  const through =
+    spots.length === 1 && first !== null
+      ? [-40, 40].map((dx) => ({ ...first, x: first.x + dx }))
+      : spots;
+  return [{ kind: 'path', d: pathThrough(through), ...GUESS_LINE }];
+}

@@ -1,0 +1,174 @@
+// Places every run as a dot: in a swarm at the height of its value, or in a block on a shelf.
+
+import { groups, least, max, range } from 'd3';
+import { must } from '../../base/assert.ts';
+import type { Run } from '../experiment.ts';
+import type { Axes, Shelf } from './axes.ts';
+import { MARKER_RADIUS, seriesLook } from './looks.ts';
+import { rounded, type Mark, type Spot } from './marks.ts';
+import type { Lane, PlacedPoint } from './places.ts';
+import { shelfOf, type Plotted, type ShelfKind } from './plotted.ts';
+
+export interface Dot extends Spot {
+  readonly run: Run;
+  readonly series: number;
+  readonly size: number;
+  readonly shape: keyof typeof SHAPES;
+}
+
+// Untranslated: these are SVG paths. A line without length is drawn as its round cap.
+const SHAPES = { dot: 'h0', arrow: 'v-11m-3,3l3,-3l3,3', cross: 'm-2.5,-2.5l5,5m0,-5l-5,5' };
+
+/** Up to this many runs in a column, the dots are large and keep clear of the markers. */
+export const FEW = 40;
+const MANY = 300;
+const SIZE_MIN = 3;
+const SHELF_PITCH_MAX = 8;
+
+/** Picks evenly from sorted runs, so that the dots keep their distribution and both of its ends. */
+function thinned(runs: readonly Run[], share: number): readonly Run[] {
+  const count = Math.max(2, Math.round(runs.length * share));
+  if (count >= runs.length) return runs;
+  return range(count).map((i) =>
+    must(runs[Math.round((i * (runs.length - 1)) / (count - 1))], 'a run'),
+  );
+}
+
+function runsOn(plotted: Plotted, { runs }: PlacedPoint, shelf: ShelfKind | null): readonly Run[] {
+  const there = runs.filter((run) => shelfOf(plotted, run) === shelf);
+  return there.length === 0 ? there : thinned(there, plotted.dotsEach / runs.length);
+}
+
+const squaredDistance = (a: Spot, b: Spot): number =>
+  (a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y);
+
+/** Moves each dot sideways to the first free track. If the tracks need more than the room, the swarm shrinks. */
+function swarm(dots: readonly Dot[], { x, room }: Lane, markers: readonly Spot[]): Dot[] {
+  const lastOnTrack: number[] = [];
+  const spread = dots
+    .toSorted((a, b) => a.y - b.y)
+    .map((dot) => {
+      const pitch = dot.size + 0.6;
+      const reach = MARKER_RADIUS + dot.size / 2;
+      const offsetOf = (track: number): number =>
+        (track % 2 === 0 ? track / 2 : -(track + 1) / 2) * pitch;
+      const isTaken = (track: number): boolean =>
+        dot.y - (lastOnTrack[track] ?? -Infinity) < pitch ||
+        markers.some(
+          (marker) => squaredDistance(marker, { x: x + offsetOf(track), y: dot.y }) < reach * reach,
+        );
+      let track = 0;
+      while (isTaken(track)) track++;
+      lastOnTrack[track] = dot.y;
+      return { dot, offset: offsetOf(track) };
+    });
+  const squeeze = Math.min(1, room / 2 / (max(spread, ({ offset }) => Math.abs(offset)) ?? 0));
+  return spread.map(({ dot, offset }) => ({
+    ...dot,
+    x: x + offset * squeeze,
+    size: Math.max(SIZE_MIN, dot.size * squeeze),
+  }));
+}
+
+function swarmDots(
+  plotted: Plotted,
+  points: readonly PlacedPoint[],
+  axes: Axes,
+  most: number,
+): Dot[] {
+  const isFew = most * plotted.series.length <= FEW;
+  const size = (isFew ? 5 : 4) * (axes.hasLegend || most > MANY ? 0.75 : 1);
+  return groups(points, ({ x }) => x).flatMap(([x, together]) => {
+    const dots = together.flatMap((point) =>
+      runsOn(plotted, point, null).map((run): Dot => {
+        const y = axes.value.y(plotted.valueOf(run) ?? 0);
+        return {
+          run,
+          series: point.series,
+          x,
+          y,
+          size,
+          shape: run.ok && run.isLate ? 'arrow' : 'dot',
+        };
+      }),
+    );
+    const markers = isFew ? together.flatMap(({ marker }) => marker ?? []) : [];
+    return swarm(dots, must(together[0], 'a point'), markers);
+  });
+}
+
+/** All blocks have the same width and pitch, so their heights can be compared. */
+function shelfDots(
+  plotted: Plotted,
+  points: readonly PlacedPoint[],
+  shelf: Shelf,
+  most: number,
+): Dot[] {
+  const { kind, top, height } = shelf;
+  const width = Math.min(...points.map(({ lane }) => lane.room));
+  const pitch = Math.min(SHELF_PITCH_MAX, Math.sqrt((width * (height - 6)) / most));
+  const rows = Math.max(1, Math.floor((height - 6) / pitch));
+  const perRow = Math.max(Math.ceil(most / rows), Math.min(most, 10, Math.floor(width / pitch)));
+  const step = Math.min(pitch, width / perRow);
+  return points.flatMap((point) =>
+    runsOn(plotted, point, kind).map((run, i): Dot => {
+      const x = point.lane.x + ((i % perRow) - (perRow - 1) / 2) * step;
+      const depth = 3 + (Math.floor(i / perRow) + 0.5) * pitch;
+      const y = kind === 'yes' ? top + height - depth : top + depth;
+      return { run, series: point.series, x, y, size: Math.max(1, step * 0.8), shape: 'dot' };
+    }),
+  );
+}
+
+/** Runs without a value are the exception, so one row holds them. */
+function rowDots(
+  plotted: Plotted,
+  points: readonly PlacedPoint[],
+  { kind, top, height }: Shelf,
+): Dot[] {
+  const shape = kind === 'late' ? 'arrow' : kind === 'failed' ? 'cross' : 'dot';
+  const y = top + height / 2 + (shape === 'arrow' ? 5 : 0);
+  return points.flatMap((point) => {
+    const runs = runsOn(plotted, point, kind);
+    const step = Math.min(SHELF_PITCH_MAX, point.lane.room / runs.length);
+    return runs.map((run, i): Dot => {
+      const x = point.lane.x + (i - (runs.length - 1) / 2) * step;
+      return { run, series: point.series, x, y, size: 5, shape };
+    });
+  });
+}
+
+export function dotsOf(plotted: Plotted, points: readonly PlacedPoint[], axes: Axes): Dot[] {
+  // The planned seeds count too, so that the dots keep their size while the runs come in.
+  const most = Math.min(
+    plotted.dotsEach,
+    Math.max(plotted.experiment.seeds, ...points.map(({ runs }) => runs.length)),
+  );
+  const shelved = axes.shelves.flatMap((shelf) =>
+    shelf.kind === 'yes' || shelf.kind === 'no'
+      ? shelfDots(plotted, points, shelf, most)
+      : rowDots(plotted, points, shelf),
+  );
+  return [...swarmDots(plotted, points, axes, most), ...shelved];
+}
+
+/** A point's dots are one path, because thousands of elements would slow the page down. */
+export function dotMarks(dots: readonly Dot[]): Mark[] {
+  return groups(dots, ({ run, shape, size }) => [run.point, shape, size].join()).map(
+    ([, alike]) => {
+      const { series, shape, size } = must(alike[0], 'a dot');
+      return {
+        kind: 'path',
+        d: alike.map(({ x, y }) => `M${rounded(x)},${rounded(y)}${SHAPES[shape]}`).join(''),
+        stroke: shape === 'cross' ? 'fa' : seriesLook(series).paint,
+        strokeWidth: shape === 'dot' ? rounded(size) : 1.5,
+        opacity: shape === 'dot' ? 0.62 : 1,
+      };
+    },
+  );
+}
+
+export function dotNear(dots: readonly Dot[], spot: Spot, reach: number): Dot | null {
+  const nearest = least(dots, (dot) => squaredDistance(dot, spot));
+  return nearest !== undefined && squaredDistance(nearest, spot) <= reach * reach ? nearest : null;
+}

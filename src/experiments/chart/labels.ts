@@ -1,0 +1,147 @@
+// Names the lines of a chart. Each label is beside the end of its line, or in a legend where the chart has no room for that.
+
+import { sum } from 'd3';
+import { clippedTo, textWidth, wrapped } from '../../language/text-width.ts';
+import { t } from '../../language/translate.ts';
+import type { Theory } from '../experiment.ts';
+import { seriesName } from './chart-words.ts';
+import { spacingOf } from './columns.ts';
+import { GUESS_LINE, seriesLook, seriesMarker, theoryLine, theoryMarker } from './looks.ts';
+import { lineMark, type Look, type Mark, type Paint, type Size, type Spot } from './marks.ts';
+import type { Plotted, PlottedPoint } from './plotted.ts';
+
+export interface Label {
+  readonly name: string;
+  readonly note: string;
+  readonly paint: Paint;
+  readonly swatch: (at: Spot) => Mark;
+  /** Returns the value that the label's line has at a point, if it has one. */
+  readonly valueAt: (point: PlottedPoint) => number | null | undefined;
+}
+
+export const LABELS_WIDTH = 138;
+const CHART_WIDTH_MIN = 600;
+const SWATCH = 24;
+const SIZE = 14;
+const LEGEND_SIZE = 12;
+const LINE = 18;
+const GAP = 8;
+
+/** A line between two columns would claim values between them, which names do not have. */
+export const isContinuous = ({ experiment: { x } }: Plotted): boolean =>
+  x.values.length > 1 && spacingOf(x) !== 'named';
+
+export const isLine = (plotted: Plotted, { kind }: Theory): boolean =>
+  kind === 'formula' && isContinuous(plotted);
+
+const lineSwatch = ({ x, y }: Spot, look: Look): Mark =>
+  lineMark({ x: x - 7, y }, { x: x + 7, y }, look);
+
+function seriesWords(
+  { experiment, measure, series }: Plotted,
+  index: number,
+): Pick<Label, 'name' | 'note'> {
+  if (experiment.series !== null && series.length > 1)
+    return { name: seriesName(experiment.series, index), note: '' };
+  return measure.summary === 'share'
+    ? { name: t('Measured'), note: t('with its 95% confidence interval') }
+    : { name: t('Median'), note: t('80% of runs are in the band') };
+}
+
+export const guessLabel = ({ guess }: Plotted): Label => ({
+  name: t('Your guess'),
+  note: '',
+  paint: 'ink',
+  swatch: (at) => lineSwatch(at, GUESS_LINE),
+  valueAt: ({ column }) => guess?.[column],
+});
+
+export function resultLabels(plotted: Plotted): Label[] {
+  const series = plotted.series.map((index): Label => ({
+    ...seriesWords(plotted, index),
+    paint: seriesLook(index).text,
+    swatch: (at) => seriesMarker(index, at),
+    valueAt: (point) => (point.series === index ? point.summary.estimate?.value : null),
+  }));
+  const theories = plotted.theories.map((theory, i): Label => ({
+    name: theory.name,
+    note: '',
+    paint: 'ink',
+    swatch: (at) => (isLine(plotted, theory) ? lineSwatch(at, theoryLine(i)) : theoryMarker(i, at)),
+    valueAt: ({ index }) => theory.values[index],
+  }));
+  return [...series, ...theories];
+}
+
+/** What does not fit into three lines is cut. */
+function linesOf(text: string): string[] {
+  const room = LABELS_WIDTH - SWATCH - GAP;
+  const [first = '', second = '', ...rest] = wrapped(text, SIZE, room - 4);
+  return [first, second, rest.join(' ')]
+    .filter(Boolean)
+    .map((line) => clippedTo(line, SIZE, room + 1, true));
+}
+
+const heightOf = ({ name, note }: Label): number =>
+  (linesOf(name).length + linesOf(note).length) * LINE + GAP;
+
+export const fitBeside = (labels: readonly Label[], { width, height }: Size): boolean =>
+  width >= CHART_WIDTH_MIN && sum(labels, heightOf) <= height;
+
+function labelMarks(label: Label, { x, y }: Spot): Mark[] {
+  const names = linesOf(label.name);
+  const lines = [...names, ...linesOf(label.note)].map((text, i): Mark => {
+    const isBold = i < names.length;
+    return {
+      kind: 'text',
+      x: x + SWATCH,
+      y: y + i * LINE,
+      text,
+      size: SIZE,
+      fill: isBold ? label.paint : 'muted',
+      isBold,
+    };
+  });
+  return [label.swatch({ x: x + 8, y }), ...lines];
+}
+
+/** Each label gets as close to its wanted `y` as the others and the `bottom` allow. */
+export function labelsBeside(
+  wanted: readonly { readonly label: Label; readonly y: number }[],
+  left: number,
+  bottom: number,
+): Mark[] {
+  const sorted = wanted.toSorted((a, b) => a.y - b.y);
+  let free = LINE / 2;
+  return sorted.flatMap(({ label, y }, i) => {
+    const lowest = bottom + LINE / 2 - sum(sorted.slice(i), (each) => heightOf(each.label));
+    const placed = Math.max(free, Math.min(y, lowest));
+    free = placed + heightOf(label);
+    return labelMarks(label, { x: left + GAP, y: placed });
+  });
+}
+
+/** The labels flow in rows along the top. */
+export function legendOf(
+  labels: readonly Label[],
+  width: number,
+): { marks: Mark[]; height: number } {
+  let x = 0;
+  let y = LINE / 2;
+  const marks = labels.flatMap(({ name, note, paint, swatch }): Mark[] => {
+    const words = note === '' ? name : t('{name} ({note})', { name, note });
+    const text = clippedTo(words, LEGEND_SIZE, width - SWATCH);
+    const needed = SWATCH + textWidth(text, LEGEND_SIZE);
+    if (x > 0 && x + needed > width) {
+      x = 0;
+      y += LINE;
+    }
+    const start = x;
+    x += needed + 2 * GAP;
+    return [
+      swatch({ x: start + 9, y }),
+      { kind: 'text', x: start + SWATCH, y, text, size: LEGEND_SIZE, fill: paint },
+    ];
+  });
+  return { marks, height: y + LINE / 2 };
+}

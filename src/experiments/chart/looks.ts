@@ -1,0 +1,67 @@
+// The colors and shapes that tell series, theories and the guess apart. Each has a shape too, for those who see no colors.
+
+import {
+  symbol,
+  symbolCircle,
+  symbolCross,
+  symbolDiamond,
+  symbolDiamond2,
+  symbolSquare,
+  symbolStar,
+  symbolTriangle,
+  symbolWye,
+  type SymbolType,
+} from 'd3';
+import { must } from '../../base/assert.ts';
+import type { Look, Mark, Paint, Spot } from './marks.ts';
+
+interface SeriesLook {
+  readonly paint: Paint;
+  readonly text: Paint;
+  readonly shape: SymbolType;
+}
+
+const SERIES: readonly SeriesLook[] = [
+  { paint: 'el', text: 'el-text', shape: symbolCircle },
+  { paint: 'co', text: 'co-text', shape: symbolSquare },
+  { paint: 'lo', text: 'lo-text', shape: symbolTriangle },
+  { paint: 're', text: 're-text', shape: symbolDiamond },
+  { paint: 'muted', text: 'muted', shape: symbolCross },
+  { paint: 'fa', text: 'fa-text', shape: symbolStar },
+  { paint: 'term2', text: 'el-text', shape: symbolWye },
+  { paint: 'ink', text: 'ink', shape: symbolSquare },
+];
+
+const THEORY_SHAPES = [symbolDiamond2, symbolCross, symbolStar, symbolWye];
+/** The first is wider than a series' line, so that it still shows where the runs agree with it. */
+const THEORY_LINES: readonly Look[] = [
+  { stroke: 'muted', strokeWidth: 8, opacity: 0.25 },
+  { stroke: 'muted', strokeWidth: 5, dash: [0.1, 8] },
+  { stroke: 'ink', strokeWidth: 1 },
+  { stroke: 'ink', strokeWidth: 2, dash: [0.1, 5] },
+];
+
+const inTurn = <T>(all: readonly T[], index: number): T => must(all[index % all.length], 'a look');
+
+export const seriesLook = (series: number): SeriesLook => inTurn(SERIES, series);
+
+export const MARKER_RADIUS = 6;
+
+const shapeMark = (shape: SymbolType, at: Spot, fill: Paint): Mark => ({
+  kind: 'path',
+  d: symbol(shape, 96)() ?? '',
+  at,
+  fill,
+  stroke: 'paper',
+  strokeWidth: 1.25,
+});
+
+export const seriesMarker = (series: number, at: Spot): Mark =>
+  shapeMark(seriesLook(series).shape, at, seriesLook(series).paint);
+
+export const theoryMarker = (theory: number, at: Spot): Mark =>
+  shapeMark(inTurn(THEORY_SHAPES, theory), at, 'ink');
+
+export const theoryLine = (theory: number): Look => inTurn(THEORY_LINES, theory);
+
+export const GUESS_LINE: Look = { stroke: 'ink', strokeWidth: 2, dash: [5, 5] };

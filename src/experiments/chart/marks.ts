@@ -1,0 +1,122 @@
+// A chart is a list of plain marks. The page shows them in its theme, and `svg-text.ts` writes them as a file.
+
+/** These are the page's color tokens with their values in the light theme, which a file uses. */
+export const PAINTS = {
+  paper: '#fbfaf7',
+  panel: '#f4f2ec',
+  raised: '#ffffff',
+  line: '#dedad0',
+  line2: '#bdb6a8',
+  cloth: '#e4e0d6',
+  ink: '#1b1f24',
+  ink2: '#3b424a',
+  muted: '#5b636c',
+  el: '#6a1b8a',
+  'el-text': '#6a1b8a',
+  re: '#2a55cf',
+  're-text': '#2a55cf',
+  lo: '#b5790a',
+  'lo-text': '#8a5a00',
+  co: '#2b9b84',
+  'co-text': '#12705d',
+  fa: '#ae1410',
+  'fa-text': '#ae1410',
+  term2: '#d783c4',
+} as const;
+
+export type Paint = keyof typeof PAINTS;
+
+export interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface Spot {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Look {
+  readonly fill?: Paint;
+  readonly stroke?: Paint;
+  readonly strokeWidth?: number;
+  readonly dash?: readonly number[];
+  readonly opacity?: number;
+}
+
+/** Its `y` is the middle of the line of text. */
+export interface TextMark extends Spot {
+  readonly kind: 'text';
+  readonly text: string;
+  readonly size: number;
+  readonly fill: Paint;
+  readonly anchor?: 'start' | 'middle' | 'end';
+  readonly isBold?: boolean;
+}
+
+export type Mark =
+  | TextMark
+  /** With `at`, the path's origin moves there. */
+  | (Look & { readonly kind: 'path'; readonly d: string; readonly at?: Spot })
+  | (Look & Spot & { readonly kind: 'circle'; readonly radius: number })
+  | (Look & Spot & Size & { readonly kind: 'rect'; readonly radius?: number });
+
+export interface Drawing extends Size {
+  /** Later marks cover earlier ones. */
+  readonly marks: readonly Mark[];
+}
+
+/** A tenth of a pixel is as exact as anyone can see, and keeps files short. */
+export const rounded = (pixels: number): number => Math.round(pixels * 10) / 10;
+
+export const lineMark = (from: Spot, to: Spot, look: Look): Mark => ({
+  kind: 'path',
+  d: `M${rounded(from.x)},${rounded(from.y)}L${rounded(to.x)},${rounded(to.y)}`,
+  ...look,
+});
+
+export type Attributes = Readonly<Record<string, string | number | undefined>>;
+
+/** A mark's kind is its SVG element, and these are that element's attributes under their names in the DOM. */
+export function attributesOf(mark: Mark, colorOf: (paint: Paint) => string): Attributes {
+  if (mark.kind === 'text')
+    return {
+      x: rounded(mark.x),
+      // Not every program that opens SVG knows `dominant-baseline`.
+      y: rounded(mark.y + mark.size * 0.36),
+      fill: colorOf(mark.fill),
+      fontSize: mark.size,
+      fontWeight: mark.isBold === true ? 600 : undefined,
+      textAnchor: mark.anchor,
+    };
+  return {
+    ...geometryOf(mark),
+    fill: mark.fill === undefined ? 'none' : colorOf(mark.fill),
+    stroke: mark.stroke && colorOf(mark.stroke),
+    strokeWidth: mark.strokeWidth,
+    strokeDasharray: mark.dash?.join(' '),
+    opacity: mark.opacity,
+  };
+}
+
+function geometryOf(mark: Exclude<Mark, TextMark>): Attributes {
+  switch (mark.kind) {
+    case 'path':
+      return {
+        d: mark.d,
+        transform: mark.at && `translate(${rounded(mark.at.x)},${rounded(mark.at.y)})`,
+        strokeLinecap: 'round',
+        strokeLinejoin: 'round',
+      };
+    case 'circle':
+      return { cx: rounded(mark.x), cy: rounded(mark.y), r: mark.radius };
+    case 'rect':
+      return {
+        x: rounded(mark.x),
+        y: rounded(mark.y),
+        width: rounded(mark.width),
+        height: rounded(mark.height),
+        rx: mark.radius,
+      };
+  }
+}

@@ -1,0 +1,45 @@
+// Gives each point of an experiment its place in its column.
+
+import type { Axes } from './axes.ts';
+import type { Column } from './columns.ts';
+import { isContinuous } from './labels.ts';
+import { MARKER_RADIUS } from './looks.ts';
+import type { Spot } from './marks.ts';
+import type { Plotted, PlottedPoint } from './plotted.ts';
+
+export type Lane = Pick<Column, 'x' | 'room'>;
+
+/** Series that are lines share their column, so that their `x` stays true. Other series stand side by side. */
+export interface PlacedPoint extends PlottedPoint, Lane {
+  /** This part of the column belongs to the point alone. */
+  readonly lane: Lane;
+  /** The median or share is marked here. Markers that would cover each other move apart. */
+  readonly marker: Spot | null;
+}
+
+/** They are in order from left to right. */
+export function placePoints(plotted: Plotted, { columns, value }: Axes): PlacedPoint[] {
+  const sharesColumn = isContinuous(plotted);
+  const heightOf = ({ summary }: PlottedPoint): number | null =>
+    summary.estimate && value.y(summary.estimate.value);
+  return columns.flatMap((column) => {
+    const points = plotted.points.filter((point) => point.column === column.index);
+    const width = column.room / points.length;
+    const among = (all: readonly PlottedPoint[], point: PlottedPoint, step: number): number =>
+      column.x + (all.indexOf(point) - (all.length - 1) / 2) * step;
+    return points.map((point) => {
+      const lane = {
+        x: among(points, point, width),
+        room: points.length > 1 ? width * 0.85 : width,
+      };
+      const { x, room } = sharesColumn ? column : lane;
+      const y = heightOf(point);
+      if (y === null) return { ...point, x, room, lane, marker: null };
+      const close = points.filter(
+        (other) => Math.abs((heightOf(other) ?? Infinity) - y) < MARKER_RADIUS,
+      );
+      const aside = among(close, point, Math.min(width, 2 * MARKER_RADIUS));
+      return { ...point, x, room, lane, marker: { x: sharesColumn ? aside : x, y } };
+    });
+  });
+}

@@ -1,0 +1,90 @@
+// What a chart shows of an experiment's runs, whatever its size.
+
+import { group, range } from 'd3';
+import { must } from '../../base/assert.ts';
+import type { Experiment, Guess, Measure, Point, Run, Theory } from '../experiment.ts';
+import { summarize, type PointSummary } from '../results.ts';
+import { givenEnds, spanOf, type Ends, type Span } from './value-axis.ts';
+
+export interface View {
+  /** This is a position in the experiment's measures. */
+  readonly measure: number;
+  /** Only this series is shown. With null, all are. */
+  readonly series: number | null;
+  readonly guess: Guess | null;
+  /** The first measure's axis had these ends while the learner guessed. */
+  readonly ends: Ends | null;
+}
+
+export interface PlottedPoint extends Point {
+  /** This is a position in the experiment's points. */
+  readonly index: number;
+  readonly summary: PointSummary;
+  /** They are sorted by value, and those without one come first. */
+  readonly runs: readonly Run[];
+}
+
+export interface Plotted {
+  readonly experiment: Experiment;
+  readonly measure: Measure;
+  readonly series: readonly number[];
+  readonly points: readonly PlottedPoint[];
+  readonly theories: readonly Theory[];
+  readonly guess: Guess | null;
+  readonly span: Span;
+  readonly valueOf: (run: Run) => number | null;
+  /** A point has at most this many dots. */
+  readonly dotsEach: number;
+}
+
+export const WHOLE_VIEW: View = { measure: 0, series: null, guess: null, ends: null };
+
+/** More dots than these only cover each other, and slow the page down. */
+const DOTS_MAX = 8000;
+const COLUMN_DOTS_MAX = 1200;
+
+export function plottedOf(experiment: Experiment, runs: readonly Run[], view: View): Plotted {
+  const measure = must(experiment.measures[view.measure], 'a measure of the experiment');
+  const valueOf = (run: Run): number | null => (run.ok ? (run.values[view.measure] ?? null) : null);
+  const byValue = (a: Run, b: Run): number =>
+    (valueOf(a) ?? -Infinity) - (valueOf(b) ?? -Infinity) || a.seed - b.seed;
+  const series =
+    view.series === null ? range(experiment.series?.values.length ?? 1) : [view.series];
+  const summaries = summarize(experiment, runs, view.measure);
+  const runsAt = group(runs, (run) => run.point);
+  const points = experiment.points.flatMap((point, index): PlottedPoint[] => {
+    if (!series.includes(point.series)) return [];
+    const summary = must(summaries[index], 'a summary for each point');
+    return [{ ...point, index, summary, runs: runsAt.get(index)?.toSorted(byValue) ?? [] }];
+  });
+  const isFirst = view.measure === 0;
+  const theories = experiment.theories.filter(
+    ({ values }) => isFirst && points.some(({ index }) => values[index] !== null),
+  );
+  const guess = isFirst && series.includes(0) ? view.guess : null;
+  const measured = points.flatMap(({ runs, summary: { estimate } }) =>
+    measure.summary === 'share' ? [estimate?.low, estimate?.high] : runs.map(valueOf),
+  );
+  // Before the first run, an axis that made room for a theory would give it away.
+  const predicted =
+    runs.length === 0
+      ? []
+      : theories.flatMap(({ values }) => points.map(({ index }) => values[index]));
+  const values = [...measured, ...predicted, ...(guess ?? [])].filter(
+    (value) => typeof value === 'number',
+  );
+  const span = spanOf(measure, values, (isFirst ? view.ends : null) ?? givenEnds(measure));
+  const dotsEach = Math.floor(Math.min(DOTS_MAX / points.length, COLUMN_DOTS_MAX / series.length));
+  return { experiment, measure, series, points, theories, guess, span, valueOf, dotsEach };
+}
+
+/** A run that has no place on the axis lies on a shelf above or below it. */
+export type ShelfKind = 'late' | 'yes' | 'no' | 'empty' | 'failed';
+
+export function shelfOf({ measure, valueOf }: Plotted, run: Run): ShelfKind | null {
+  if (!run.ok) return 'failed';
+  const value = valueOf(run);
+  if (value === null) return run.isLate ? 'late' : 'empty';
+  if (measure.summary !== 'share') return null;
+  return value === 0 ? 'no' : 'yes';
+}

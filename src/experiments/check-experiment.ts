@@ -1,0 +1,87 @@
+// What `loom check` finds out about an experiment by running it: whether its runs end, and whether its words are true.
+
+import { languagesOf } from '../language/authored.ts';
+import { t } from '../language/translate.ts';
+import type { Experiment, Remark, Run } from './experiment.ts';
+import { resultVocabulary, sayRemark } from './remarks.ts';
+import { summarize } from './results.ts';
+import { failureWords } from './value-words.ts';
+import { experimentIn, textsOfExperiment } from './experiment-file.ts';
+
+export interface ExperimentCheck {
+  readonly ok: boolean;
+  readonly says: string;
+}
+
+const FAILURES_NAMED = 5;
+
+/** A mistake in the script usually fails every run, so only the first failures are named. */
+export function failureLines(experiment: Experiment, runs: readonly Run[]): string[] {
+  const failed = runs.filter((run) => !run.ok);
+  if (failed.length === 0) return [];
+  return [
+    ...failed.slice(0, FAILURES_NAMED).map((run) => failureWords(experiment, run)),
+    t('{failed, number} of {runs, plural, one {# run} other {# runs}} failed.', {
+      failed: failed.length,
+      runs: runs.length,
+    }),
+  ];
+}
+
+export function checkExperiment(experiment: Experiment, runs: readonly Run[]): ExperimentCheck[] {
+  const failures = failureLines(experiment, runs);
+  if (failures.length > 0) return failures.map((says) => ({ ok: false, says }));
+  const { measures, conclusions, notes, ask } = experiment;
+  const empty = measures.filter((_, i) =>
+    summarize(experiment, runs, i).every(({ estimate }) => estimate === null),
+  );
+  return [
+    {
+      ok: true,
+      says: t(
+        '{runs, plural, one {The run reaches} other {All # runs reach}} the end of the script.',
+        { runs: runs.length },
+      ),
+    },
+    ...empty.map(({ name }) => ({
+      ok: false,
+      says: t('The measure {name} is null in every run.', { name }),
+    })),
+    ...[...conclusions, ...notes].map((remark) => checkRemark(experiment, runs, remark)),
+    ...checkLanguages(experiment, runs),
+    ...(ask?.answer === null
+      ? [{ ok: false, says: t('The question has no `answer`. Add the id of the right option.') }]
+      : []),
+  ];
+}
+
+/** A translation has placeholders of its own. What is wrong in every language is reported only once, above. */
+function checkLanguages(experiment: Experiment, runs: readonly Run[]): ExperimentCheck[] {
+  const checksOf = (worded: Experiment): ExperimentCheck[] =>
+    [...worded.conclusions, ...worded.notes].map((remark) => checkRemark(worded, runs, remark));
+  return languagesOf(textsOfExperiment(experiment)).flatMap((language) => {
+    const shown = checksOf(experiment);
+    return checksOf(experimentIn(experiment, language))
+      .filter(({ ok }, i) => !ok && shown[i]?.ok)
+      .map(({ says: problem }) => ({
+        ok: false,
+        says: t('In the language {language}: {problem}', { language, problem }),
+      }));
+  });
+}
+
+function checkRemark(
+  experiment: Experiment,
+  runs: readonly Run[],
+  remark: Remark,
+): ExperimentCheck {
+  const shown = experiment.series?.apart === true ? [...experiment.series.values.keys()] : [0];
+  const { title } = remark;
+  let reason = '';
+  for (const series of shown) {
+    const said = sayRemark(experiment, remark, resultVocabulary(experiment, runs, series));
+    if (said.ok) return { ok: true, says: t('The runs bear out “{title}”', { title: said.title }) };
+    reason = said.reason;
+  }
+  return { ok: false, says: t('“{title}” is never shown. {reason}', { title, reason }) };
+}

@@ -1,0 +1,37 @@
+// An experiment's results as a table with one row for each measured run. The bytes depend only on which runs there are.
+
+import { must } from '../base/assert.ts';
+import { csvRow } from '../lab/files/csv-row.ts';
+import {
+  variedIn,
+  type Experiment,
+  type MeasuredRun,
+  type Run,
+  type VariedValue,
+} from './experiment.ts';
+import { inRowOrder } from './results.ts';
+
+export const variedColumns = (experiment: Experiment): string[] =>
+  variedIn(experiment).map(({ name }) => name.slice(1));
+
+export const columnsOf = (experiment: Experiment): string[] => [
+  ...variedColumns(experiment),
+  'seed',
+  ...experiment.measures.map(({ name }) => name),
+];
+
+export const cellsOf = (
+  { points }: Experiment,
+  { point, seed, values }: MeasuredRun,
+): (VariedValue | null)[] => [
+  ...Object.values(must(points[point], 'a point').values),
+  seed,
+  ...values,
+];
+
+export function experimentCsv(experiment: Experiment, runs: readonly Run[]): string {
+  const rows = inRowOrder(runs)
+    .filter((run) => run.ok)
+    .map((run) => cellsOf(experiment, run));
+  return [columnsOf(experiment), ...rows].map((row) => `${csvRow(row)}\n`).join('');
+}

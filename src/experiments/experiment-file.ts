@@ -1,0 +1,221 @@
+// Reads an experiment from data. It is accepted whole, or refused with the place, the problem and a remedy.
+
+import { must } from '../base/assert.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { fieldOf, problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
+import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
+import { inLanguage, mainText, ownedText, type Text } from '../language/authored.ts';
+import { perLanguage, t } from '../language/translate.ts';
+import { capital } from '../projections/state/format.ts';
+import { checkMeaning, isCondition } from './experiment-meaning.ts';
+import { FILE_SCHEMA, type FileFields } from './experiment-schema.ts';
+import {
+  EXPERIMENT_FORMAT,
+  type ClusterTemplate,
+  type Experiment,
+  type Measure,
+  type Point,
+  type Remark,
+  type Varied,
+} from './experiment.ts';
+import { FieldError, refuseField } from './field-error.ts';
+import { MEASURES_MAX, SERIES_MAX } from './limits.ts';
+import { theoryOf } from './theory.ts';
+import { unitOf, withUnit } from './value-words.ts';
+
+export type ExperimentRead = Read<{ readonly experiment: Experiment }> & {
+  readonly path?: FieldPath;
+  /** This is the reason without its place, for a form that shows it beside the field. */
+  readonly problem?: string;
+};
+
+/** Never throws for what it is given. */
+export function readExperiment(data: unknown): ExperimentRead {
+  try {
+    const file = data as Experiment['file'];
+    checkMeaning(experimentOf(file, mainText));
+    return { ok: true, experiment: reworded({ file }) };
+  } catch (error) {
+    if (!(error instanceof FieldError)) throw error;
+    return { ...refuse(problemWords(error, data)), path: error.path, problem: error.message };
+  }
+}
+
+/** The file changes too, so that a link or a saved copy has the same seeds. */
+export const withSeeds = ({ file }: Experiment, seeds: number): ExperimentRead =>
+  readExperiment({ ...file, seeds });
+
+const wordings = perLanguage(() => new WeakMap<object, Experiment>());
+
+/** An experiment's words are in the language in which it was read. This gives it in the present one. */
+export function reworded({ file }: Pick<Experiment, 'file'>): Experiment {
+  const say: Say = (text) => ownedText('experiment', String(file['id']), text);
+  const experiment = wordings().get(file) ?? experimentOf(file, say);
+  wordings().set(file, experiment);
+  return experiment;
+}
+
+export const experimentIn = ({ file }: Experiment, language: string): Experiment =>
+  experimentOf(file, (text) => inLanguage(text, language));
+
+/** Every text that people read, as its author wrote it. */
+export function textsOfExperiment({ file }: Pick<Experiment, 'file'>): Text[] {
+  const texts: Text[] = [];
+  experimentOf(file, (text) => {
+    texts.push(text);
+    return mainText(text);
+  });
+  return texts;
+}
+
+/** The fields in their long forms, with every language. */
+export function fieldsOf(data: unknown): FileFields {
+  const format = fieldOf(data, 'format');
+  if (format !== EXPERIMENT_FORMAT) {
+    const typo = misspelled(data, ['format'], Object.keys(FILE_SCHEMA.entries));
+    throw new FieldError(typo?.path ?? [], typo?.message ?? formatProblem(format));
+  }
+  const read = readShape(FILE_SCHEMA, data);
+  if (!read.ok) throw new FieldError(read.problem.path, read.problem.message);
+  return read.value;
+}
+
+const formatProblem = (format: unknown): string =>
+  typeof format === 'string' && /^loom-experiment\/\d+$/.test(format)
+    ? t('A newer version of Loom made this experiment. Open it with that version.')
+    : t('This is not an experiment. An experiment begins with format: {format}', {
+        format: EXPERIMENT_FORMAT,
+      });
+
+/** Chooses the language of a text. */
+type Say = (text: Text) => string;
+
+/** Values in `ms` are converted from and to seconds, so that unit is never translated. */
+const unitWords = (unit: Text, say: Say): string => (unit === 'ms' ? unit : say(unit));
+
+function experimentOf(file: Experiment['file'], say: Say): Experiment {
+  const fields = fieldsOf(file);
+  const { id, about, same, cluster, seeds, script, ask } = fields;
+  const heading = {
+    title: say(fields.title),
+    question: say(fields.question ?? fields.title),
+    about: about === null ? null : say(about),
+    same: same?.map(({ label, value }) => [say(label), say(value)] as const) ?? fixedIn(cluster),
+  };
+  const { x, series } = axesOf(fields, say);
+  const points = pointsOf(x, series);
+  const remarkOf = (remark: FileFields['note'][number]): Remark => ({
+    when: remark.when,
+    title: say(remark.title),
+    say: remark.say.map(say),
+  });
+  return {
+    id,
+    ...heading,
+    cluster,
+    x,
+    series,
+    points,
+    seeds,
+    script,
+    measures: measuresOf(fields, say),
+    theories: fields.theory.map(({ name, source, ...theory }, i) =>
+      theoryOf(
+        { ...theory, name: say(name), source: source === null ? null : say(source) },
+        { x, points },
+        ['theory', i],
+      ),
+    ),
+    conclusions: fields.conclusion.map(remarkOf),
+    notes: fields.note.map(remarkOf),
+    ask: ask && {
+      question: say(ask.question),
+      options: ask.options.map((option) => ({ id: option.id, text: say(option.text) })),
+      answer: ask.answer,
+    },
+    file,
+  };
+}
+
+function axesOf({ vary }: FileFields, say: Say): Pick<Experiment, 'x' | 'series'> {
+  const [x, series = null, third] = Object.entries(vary).map(([name, fields]) =>
+    variedOf(name, fields, say),
+  );
+  if (x === undefined || third !== undefined)
+    throw new FieldError(
+      ['vary'],
+      t('must have one or two names: the x axis, and then the series.'),
+    );
+  if (series !== null && series.values.length > SERIES_MAX)
+    refuseField(
+      ['vary', series.name],
+      t('A chart has at most {most} series. List fewer values, or put this name first.', {
+        most: SERIES_MAX,
+      }),
+    );
+  return { x, series };
+}
+
+function variedOf(name: string, fields: FileFields['vary'][string], say: Say): Varied {
+  const { values, names, scale, label = capital(name.slice(1)), unit = '' } = fields;
+  const path = ['vary', name];
+  const twice = values.map(String).find((value, i, all) => all.indexOf(value) < i);
+  if (name === '$seed')
+    refuseField(path, t('Loom varies the seed by itself. Say how many under `seeds`.'));
+  if (twice !== undefined)
+    refuseField(path, t('{value} is listed twice. Remove one.', { value: twice }));
+  if (names !== null && names.length !== values.length)
+    refuseField([...path, 'names'], t('must have one name for each value.'));
+  if (scale === 'log' && !values.every((value) => typeof value === 'number' && value > 0))
+    refuseField([...path, 'scale'], logProblem());
+  return {
+    ...fields,
+    name,
+    label: say(label),
+    unit: unitWords(unit, say),
+    names: names && names.map(say),
+  };
+}
+
+const logProblem = (): string =>
+  t('A logarithmic axis needs numbers above 0. Change them, or remove `scale`.');
+
+function pointsOf(x: Varied, second: Varied | null): Point[] {
+  const others = second?.values.map((value) => ({ [second.name]: value })) ?? [{}];
+  return x.values.flatMap((value, column) =>
+    others.map((other, series) => ({ column, series, values: { [x.name]: value, ...other } })),
+  );
+}
+
+function measuresOf(fields: FileFields, say: Say): Experiment['measures'] {
+  const names = Object.keys(fields.measure);
+  if (names.length === 0 || names.length > MEASURES_MAX)
+    refuseField(['measure'], t('must have 1 to {most} measures.', { most: MEASURES_MAX }));
+  const [first, ...others] = names.map((name) => measureOf(name, fields, say));
+  return [must(first, 'a measure'), ...others];
+}
+
+function measureOf(name: string, file: FileFields, say: Say): Measure {
+  const fields = must(file.measure[name], 'the fields of a measure');
+  const { value, range, scale, label = capital(name), unit = '' } = fields;
+  const path = ['measure', name];
+  if (name === 'seed' || Object.hasOwn(file.vary, `$${name}`))
+    refuseField(
+      path,
+      t('The results already have a column {name}. Choose another name.', { name }),
+    );
+  if (range !== null && range[0] >= range[1])
+    refuseField([...path, 'range'], t('must go from the lower number to the higher one.'));
+  if (range !== null && range[0] <= 0 && scale === 'log')
+    refuseField([...path, 'range'], logProblem());
+  const summary = fields.summary ?? (isCondition(value) ? 'share' : 'median');
+  const percent = fields.percent || summary === 'share';
+  return { ...fields, name, label: say(label), unit: unitWords(unit, say), summary, percent };
+}
+
+/** Without an author's own list, the page lists whatever has no placeholder in the cluster. */
+function fixedIn({ stores, config }: ClusterTemplate): Experiment['same'] {
+  return [[t('Stores'), stores] as const, ...Object.entries(config)]
+    .filter(([, value]) => typeof value !== 'string')
+    .map(([label, value]) => [label, withUnit(`${value}`, unitOf(label))]);
+}

@@ -1,0 +1,33 @@
+// An experiment as a link. The whole file is in the fragment, so nothing has to be stored anywhere.
+//
+//   #e=1.<the file's fields as JSON, deflated, base64url>.<checksum>
+
+import { readBody, writeBody } from '../lab/recording/link-body.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+import { MADE_MAX } from '../scenes/scene-link.ts';
+import { readExperiment, type ExperimentRead } from './experiment-file.ts';
+import type { Experiment } from './experiment.ts';
+
+export const EXPERIMENT_MARK = '#e=';
+
+/** The fields are not sorted, because their order decides the x axis and the plotted measure. */
+export const experimentFragment = ({ file }: Experiment): string =>
+  `${EXPERIMENT_MARK}${writeBody(JSON.stringify(file))}`;
+
+export function writeExperimentLink(experiment: Experiment): Read<{ readonly fragment: string }> {
+  const fragment = experimentFragment(experiment);
+  if (fragment.length <= MADE_MAX) return { ok: true, fragment };
+  return refuse(
+    t(
+      'This link would have {length} characters, and many programs cut off links longer than {most}. Share the experiment as a file.',
+      { length: fragment.length, most: MADE_MAX },
+    ),
+  );
+}
+
+/** Never throws for bad input. */
+export function readExperimentLink(fragment: string): ExperimentRead {
+  const body = readBody(fragment.slice(EXPERIMENT_MARK.length).trim(), 'experiment');
+  return body.ok ? readExperiment(body.content) : body;
+}

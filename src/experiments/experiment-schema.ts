@@ -1,0 +1,196 @@
+// The shape of a `loom-experiment/1` file, with its short forms and defaults. (experiments.md#the-file)
+
+import * as v from 'valibot';
+import { whole } from '../lab/commands/atoms.ts';
+import { t } from '../language/translate.ts';
+import {
+  ACTING_FIELDS,
+  anyCase,
+  bound,
+  line,
+  lines,
+  slug,
+  text,
+  words,
+} from '../scenes/field-schemas.ts';
+import { STEPS_MAX } from '../scenes/scene-reader.ts';
+import { EXPERIMENT_FORMAT } from './experiment.ts';
+import { COLUMNS_MAX, RUNS_MAX } from './limits.ts';
+
+const isRecord = (given: unknown): boolean =>
+  typeof given === 'object' && given !== null && !Array.isArray(given);
+
+/** Rewrites a short form as the long one before the schema sees it. */
+const after = <Schema extends v.GenericSchema>(
+  rewrite: (given: unknown) => unknown,
+  schema: Schema,
+) => v.pipe(v.unknown(), v.transform(rewrite), schema);
+
+/** A single item is short for a list of one. */
+const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
+  after(
+    (given) => (Array.isArray(given) ? given : [given]),
+    v.pipe(
+      v.array(item),
+      v.maxLength(most, () => t('has more than {most} items. Remove some', { most })),
+    ),
+  );
+
+const either = <const Word extends string>(one: Word, other: Word) =>
+  anyCase(v.picklist([one, other], () => t('must be {one} or {other}', { one, other })));
+
+/** YAML reads `20` and `true` as values, although they may be meant as expressions or labels. */
+const asText = (given: unknown): unknown =>
+  typeof given === 'number' || typeof given === 'boolean' ? `${given}` : given;
+
+const expression = after(asText, line);
+const bindings = v.optional(v.record(bound, expression), {});
+const prose = (longest: number) => after(asText, words(longest));
+const number = v.pipe(
+  v.number(() => t('must be a number')),
+  v.finite(() => t('must be a number')),
+);
+const variedValue = v.union([number, v.boolean(), v.pipe(v.string(), v.maxLength(200))], () =>
+  t('must be a number, a word, true or false'),
+);
+
+const unquoted = (): string =>
+  t('must be a value, or a placeholder in quotes, such as "\'{{$stores}}\'"');
+const count = v.union([number, line], unquoted);
+
+const cluster = v.strictObject({
+  stores: v.optional(count, 3),
+  clients: v.optional(count, 1),
+  pds: v.optional(count, 1),
+  config: v.optional(v.record(v.string(), v.union([number, v.boolean(), line], unquoted)), {}),
+  mutations: lines,
+  accounts: lines,
+});
+
+const AXIS_FIELDS = {
+  label: v.optional(prose(80)),
+  unit: v.optional(prose(20)),
+  scale: v.optional(either('linear', 'log'), 'linear'),
+};
+
+const varied = after(
+  (given) => (isRecord(given) ? given : { values: given }),
+  v.strictObject({
+    values: v.pipe(
+      v.array(variedValue, () => t('must be a list of values, such as [1, 2, 3]')),
+      v.minLength(1, () => t('is empty. List the values to try')),
+      v.maxLength(COLUMNS_MAX, () => t('has more than {most} values', { most: COLUMNS_MAX })),
+    ),
+    ...AXIS_FIELDS,
+    names: v.nullish(listOf(prose(40), COLUMNS_MAX), null),
+    apart: v.optional(v.boolean(), false),
+  }),
+);
+
+const draw = v.union(
+  [v.strictObject({ below: expression }), v.strictObject({ of: expression, percent: expression })],
+  () => t("must be '{ below: 100 }', or '{ of: \"stores().map(s => s.id)\", percent: 20 }'"),
+);
+
+const step = v.strictObject({
+  ...ACTING_FIELDS,
+  id: v.optional(slug),
+  draw: v.optional(v.record(bound, draw), {}),
+  late: v.optional(either('fail', 'measure'), 'fail'),
+  bind: bindings,
+});
+
+const measure = after(
+  (given) => (isRecord(given) ? given : { value: given }),
+  v.strictObject({
+    value: expression,
+    ...AXIS_FIELDS,
+    summary: v.optional(either('median', 'share')),
+    percent: v.optional(v.boolean(), false),
+    range: v.nullish(
+      v.strictTuple([number, number], () => t('must be two numbers, such as [0, 500]')),
+      null,
+    ),
+  }),
+);
+
+const measureName = v.pipe(
+  v.string(),
+  v.regex(/^\p{L}[\p{L}\d_ -]{0,39}$/u, () =>
+    t('must be a name of letters and digits, such as latency'),
+  ),
+);
+
+const theoryPoint = v.strictTuple([variedValue, number], () =>
+  t('must be a varied value and a result, such as [3, 0.9]'),
+);
+
+const theory = v.strictObject({
+  name: prose(80),
+  source: v.nullish(words(300), null),
+  points: v.optional(listOf(theoryPoint, 200)),
+  value: v.optional(expression),
+  bind: bindings,
+});
+
+const remark = v.strictObject({
+  when: v.optional(expression, 'true'),
+  title: prose(100),
+  say: listOf(prose(500), 4),
+});
+
+const optionId = after(
+  asText,
+  v.pipe(
+    text(40),
+    v.regex(/^[a-z0-9][a-z0-9-]*$/, () =>
+      t('must be a name of lowercase letters and digits, such as four'),
+    ),
+  ),
+);
+
+const ask = v.strictObject({
+  question: prose(200),
+  options: v.pipe(
+    listOf(v.strictObject({ id: optionId, text: prose(120) }), 5),
+    v.minLength(2, () => t('needs at least two options')),
+  ),
+  answer: v.nullish(optionId, null),
+});
+
+/** A key has only one language, so the rows may also be a list. */
+const same = v.lazy((given) =>
+  Array.isArray(given)
+    ? v.array(v.strictObject({ label: prose(40), value: prose(80) }))
+    : v.pipe(
+        v.record(text(40), prose(80)),
+        v.transform((rows) => Object.entries(rows).map(([label, value]) => ({ label, value }))),
+      ),
+);
+
+export const FILE_SCHEMA = v.strictObject({
+  format: v.literal(EXPERIMENT_FORMAT),
+  id: slug,
+  title: prose(120),
+  question: v.optional(prose(300)),
+  about: v.nullish(prose(500), null),
+  same: v.optional(same),
+  cluster: v.nullish(cluster, {}),
+  vary: v.record(bound, varied, () =>
+    t("must give a name its values, such as '{ $stores: [3, 5, 7] }'"),
+  ),
+  seeds: whole(1, RUNS_MAX),
+  script: v.pipe(
+    listOf(step, STEPS_MAX),
+    v.minLength(1, () => t('is empty. Add a step, such as - until: 2s')),
+  ),
+  measure: v.record(measureName, measure, () =>
+    t("must give a name its expression, such as '{ time: now }'"),
+  ),
+  theory: v.optional(listOf(theory, 4), []),
+  conclusion: v.optional(listOf(remark, 8), []),
+  note: v.optional(listOf(remark, 8), []),
+  ask: v.nullish(ask, null),
+});
+
+export type FileFields = v.InferOutput<typeof FILE_SCHEMA>;

@@ -1,0 +1,145 @@
+// An experiment plays one script at many points, with many seeds at each, and measures every run. These types describe a
+// `loom-experiment/1` file once it has been read. (experiments.md#the-file)
+
+export const EXPERIMENT_FORMAT = 'loom-experiment/1';
+
+export type VariedValue = number | string | boolean;
+
+export type Scale = 'linear' | 'log';
+
+export interface Varied {
+  /** The name includes its `$`. */
+  readonly name: string;
+  readonly values: readonly VariedValue[];
+  readonly label: string;
+  readonly unit: string;
+  readonly scale: Scale;
+  /** These words replace the values on the chart, one for each value. */
+  readonly names: readonly string[] | null;
+  /** The chart shows one series at a time. */
+  readonly apart: boolean;
+}
+
+export interface Measure {
+  readonly name: string;
+  /** This expression is evaluated at the end of a run. */
+  readonly value: string;
+  readonly label: string;
+  readonly unit: string;
+  readonly scale: Scale;
+  readonly summary: 'median' | 'share';
+  /** A value of 1 reads as 100%. That is always so for a share. */
+  readonly percent: boolean;
+  /** The axis has these ends while the learner guesses. */
+  readonly range: readonly [number, number] | null;
+}
+
+/** Each field is an expression. */
+export type Draw = { readonly below: string } | { readonly of: string; readonly percent: string };
+
+/** A step's fields take effect in this order. */
+export interface Step {
+  readonly draw: Readonly<Record<string, Draw>>;
+  readonly do: readonly string[];
+  readonly until: string | null;
+  readonly within: string;
+  /** With `measure`, a run that misses `within` goes on and is marked as late. */
+  readonly late: 'fail' | 'measure';
+  readonly bind: Readonly<Record<string, string>>;
+  readonly expect: readonly string[];
+}
+
+/** A string here is a placeholder, such as `{{$stores}}`. */
+export interface ClusterTemplate {
+  readonly stores: number | string;
+  readonly clients: number | string;
+  readonly pds: number | string;
+  readonly config: Readonly<Record<string, number | boolean | string>>;
+  readonly mutations: readonly string[];
+  readonly accounts: readonly string[];
+}
+
+/** A theory predicts the first measure. */
+export interface Theory {
+  readonly name: string;
+  readonly source: string | null;
+  /** A formula is drawn as a line, and points as marks. */
+  readonly kind: 'formula' | 'points';
+  /** It has one value for each point of the experiment, or null where it predicts nothing. */
+  readonly values: readonly (number | null)[];
+}
+
+/** An author's words about the results. They are shown only if the results bear out `when`. */
+export interface Remark {
+  readonly when: string;
+  readonly title: string;
+  readonly say: readonly string[];
+}
+
+/** The learner answers this question after seeing the results. */
+export interface Ask {
+  readonly question: string;
+  readonly options: readonly { readonly id: string; readonly text: string }[];
+  /** This is the id of the right option. A student's copy withholds it. */
+  readonly answer: string | null;
+}
+
+/** One combination of the varied values. */
+export interface Point {
+  /** These are positions in the values of the x axis and of the series. */
+  readonly column: number;
+  readonly series: number;
+  readonly values: Readonly<Record<string, VariedValue>>;
+}
+
+/** Its words are in one language, which `reworded` changes. Only `file` is ever stored. */
+export interface Experiment {
+  readonly id: string;
+  readonly title: string;
+  readonly question: string;
+  /** This paragraph follows the question. */
+  readonly about: string | null;
+  /** Each row is a label and a value that all runs have in common. */
+  readonly same: readonly (readonly [string, string])[];
+  readonly cluster: ClusterTemplate;
+  readonly x: Varied;
+  readonly series: Varied | null;
+  /** They are in the order of the CSV: by column, then by series. */
+  readonly points: readonly Point[];
+  readonly seeds: number;
+  readonly script: readonly Step[];
+  readonly measures: readonly [Measure, ...Measure[]];
+  readonly theories: readonly Theory[];
+  readonly conclusions: readonly Remark[];
+  readonly notes: readonly Remark[];
+  readonly ask: Ask | null;
+  /** These are the fields as the author wrote them, in every language, which read again as the same experiment. */
+  readonly file: Readonly<Record<string, unknown>>;
+}
+
+/** The x axis comes first, and then the series, if there is one. */
+export const variedIn = ({ x, series }: Experiment): Varied[] =>
+  series === null ? [x] : [x, series];
+
+export interface RunId {
+  /** This is a position in the experiment's `points`. */
+  readonly point: number;
+  readonly seed: number;
+}
+
+export interface MeasuredRun extends RunId {
+  readonly ok: true;
+  /** There is one value for each measure. */
+  readonly values: readonly (number | null)[];
+  readonly isLate: boolean;
+}
+
+export interface FailedRun extends RunId {
+  readonly ok: false;
+  readonly reason: string;
+}
+
+export type Run = MeasuredRun | FailedRun;
+
+/** A learner guesses the first measure of the first series, with one value for each column. */
+export type Guess = readonly (number | null)[];

@@ -1,0 +1,235 @@
+// The sentences beside an experiment's chart. The author's conclusion comes first if the runs bear it out. Otherwise
+// Loom describes the curve, and claims no reason for it.
+
+import { rich, t, type Part } from '../language/translate.ts';
+import { listed } from '../projections/state/format.ts';
+import {
+  curveOf,
+  farthestMiss,
+  liesBelow,
+  shapeOf,
+  type CurvePoint,
+  type CurveShape,
+} from './curve.ts';
+import type { Experiment, Guess, Measure, Remark, Run } from './experiment.ts';
+import { resultVocabulary, sayRemark, type Said } from './remarks.ts';
+import { lateHeadline, lateWords } from './late-words.ts';
+import { summarize, type PointSummary } from './results.ts';
+import { labeledWords, measureWords, pointWords } from './value-words.ts';
+
+export interface Findings extends Said {
+  /** The note says where the runs differ from a theory, and why. */
+  readonly note: Said | null;
+}
+
+export interface FindingsView {
+  readonly guess?: Guess | null;
+  /** These are the positions of the series and of the measure that the chart shows. */
+  readonly series?: number;
+  readonly measure?: number;
+}
+
+interface Curve {
+  readonly series: number;
+  readonly points: readonly CurvePoint[];
+  readonly shape: CurveShape;
+}
+
+export function findingsOf(
+  experiment: Experiment,
+  runs: readonly Run[],
+  view: FindingsView = {},
+): Findings {
+  const { guess = null, series = 0, measure = 0 } = view;
+  const summaries = summarize(experiment, runs, measure);
+  const curves = shownCurves(experiment, summaries, series);
+  const described = describe(
+    experiment,
+    experiment.measures[measure] ?? experiment.measures[0],
+    curves,
+    summaries,
+  );
+  const caveats = [...lateWords(experiment, runs, measure), ...emptyWords(summaries)];
+  // The guess, the theories and the author's remarks are all about the first measure.
+  if (measure > 0)
+    return {
+      ...described,
+      paragraphs: [...described.paragraphs, ...caveats],
+      note: null,
+    };
+  const vocabulary = resultVocabulary(experiment, runs, series);
+  const firstTrue = (remarks: readonly Remark[]): Said | null =>
+    remarks.map((remark) => sayRemark(experiment, remark, vocabulary)).find((said) => said.ok) ??
+    null;
+  const { title, paragraphs } = firstTrue(experiment.conclusions) ?? described;
+  return {
+    title,
+    paragraphs: [...paragraphs, ...guessWords(experiment, curves, guess), ...caveats],
+    note: firstTrue(experiment.notes) ?? theoryNote(experiment, curves),
+  };
+}
+
+function shownCurves(
+  experiment: Experiment,
+  summaries: readonly PointSummary[],
+  chosen: number,
+): Curve[] {
+  const shown =
+    experiment.series?.apart === false ? [...experiment.series.values.keys()] : [chosen];
+  return shown.flatMap((series) => {
+    const points = curveOf(experiment, summaries, series);
+    return points.length === 0 ? [] : [{ series, points, shape: shapeOf(experiment, points) }];
+  });
+}
+
+function describe(
+  experiment: Experiment,
+  measure: Measure,
+  curves: readonly Curve[],
+  summaries: readonly PointSummary[],
+): Said {
+  const { series } = experiment;
+  const paragraphs = curves.map((curve) => {
+    const range = rangeWords(experiment, measure, curve.shape);
+    return series === null
+      ? range
+      : rich('{series}: {range}', { series: labeledWords(series, curve.series), range });
+  });
+  const shown = curves.flatMap(({ points }) => points.map(({ point }) => point));
+  const late = curves.every(isFlat) ? lateHeadline(experiment, summaries, shown) : null;
+  if (late !== null) return { title: late, paragraphs };
+  const apart = curves.every(isFlat) ? apartWords(experiment, curves) : null;
+  if (apart !== null)
+    return {
+      title: apart,
+      paragraphs: [...paragraphs, [{ text: flatWords(experiment), tone: 'plain' }]],
+    };
+  if (curves.length > 0 && curves.every(({ shape }) => shape.kind === 'unclear'))
+    paragraphs.push(rich('Chance alone could cause a gap of that size. More runs may settle it.'));
+  return { title: headline(experiment, measure, curves), paragraphs };
+}
+
+const isFlat = ({ shape }: Curve): boolean => shape.kind === 'constant' || shape.kind === 'unclear';
+
+const flatWords = ({ x }: Experiment): string =>
+  t('“{label}” makes no clear difference.', { label: x.label });
+
+/** Sets the lowest series against those that lie clearly above them, if any do. */
+function apartWords({ series }: Experiment, curves: readonly Curve[]): string | null {
+  const [lowest] = curves.toSorted((a, b) => a.shape.lowest.value - b.shape.lowest.value);
+  if (series === null || lowest === undefined) return null;
+  const high = curves.filter(({ points }) => liesBelow(lowest.points, points));
+  if (high.length === 0) return null;
+  const low = curves.filter(({ points }) => high.every((each) => liesBelow(points, each.points)));
+  const names = (some: readonly Curve[]): string =>
+    listed(some.map((curve) => labeledWords(series, curve.series)));
+  return t('The result is lower for {low} than for {high}.', {
+    low: names(low),
+    high: names(high),
+  });
+}
+
+function headline(experiment: Experiment, measure: Measure, curves: readonly Curve[]): string {
+  const all = curves.flatMap(({ points }) => points);
+  const [first] = curves;
+  if (first === undefined) return t('No run has a result.');
+  const { lowest, highest } = shapeOf(experiment, all);
+  const isAlike = curves.every(({ shape }) => shape.kind === first.shape.kind);
+  const kind = isAlike || curves.every(isFlat) ? first.shape.kind : 'uneven';
+  const low = measureWords(measure, lowest.value);
+  const high = measureWords(measure, highest.value);
+  const isOne = curves.length === 1;
+  if (lowest.value === highest.value) return t('The result is {value} throughout.', { value: low });
+  switch (kind) {
+    case 'constant':
+    case 'unclear':
+      return flatWords(experiment);
+    case 'rising':
+      return isOne
+        ? t('The curve rises from {low} to {high}.', { low, high })
+        : t('Every curve rises.');
+    case 'falling':
+      return isOne
+        ? t('The curve falls from {high} to {low}.', { low, high })
+        : t('Every curve falls.');
+    case 'valley':
+      return t('The result is lowest at {point}.', { point: pointWords(experiment, lowest.point) });
+    case 'uneven':
+      return t('The result is highest at {point}.', {
+        point: pointWords(experiment, highest.point),
+      });
+  }
+}
+
+function rangeWords(
+  { x }: Experiment,
+  measure: Measure,
+  { kind, lowest, highest }: CurveShape,
+): Part[] {
+  const { summary } = measure;
+  const low = measureWords(measure, lowest.value);
+  if (kind === 'constant')
+    return rich(
+      '{summary, select, share {The share} other {The median}} is <strong>{low}</strong> in every column.',
+      { summary, low },
+    );
+  return rich(
+    '{summary, select, share {The share} other {The median}} is lowest at {lowAt} (<strong>{low}</strong>), and highest at {highAt} (<strong>{high}</strong>).',
+    {
+      summary,
+      low,
+      high: measureWords(measure, highest.value),
+      lowAt: labeledWords(x, lowest.column),
+      highAt: labeledWords(x, highest.column),
+    },
+  );
+}
+
+function guessWords(
+  { x, measures: [measure] }: Experiment,
+  curves: readonly Curve[],
+  guess: Guess | null,
+): Part[][] {
+  const guessed = curves.find(({ series }) => series === 0)?.points ?? [];
+  const miss = farthestMiss(measure, guessed, ({ column }) => guess?.[column]);
+  if (miss === null) return [];
+  const expected = measureWords(measure, miss.expected);
+  const result = measureWords(measure, miss.at.value);
+  if (expected === result) return [rich('Your guess matches the runs.')];
+  return [
+    rich(
+      'Your guess was farthest off at {point}: you drew {expected}, and the runs gave <strong>{result}</strong>.',
+      { point: labeledWords(x, miss.at.column), expected, result },
+    ),
+  ];
+}
+
+function theoryNote(experiment: Experiment, curves: readonly Curve[]): Said | null {
+  const [measure] = experiment.measures;
+  const all = curves.flatMap(({ points }) => points);
+  const paragraphs = experiment.theories.flatMap(({ name, values }) => {
+    const miss = farthestMiss(measure, all, ({ point }) => values[point]);
+    if (miss === null) return [];
+    const expected = measureWords(measure, miss.expected);
+    const result = measureWords(measure, miss.at.value);
+    if (expected === result) return [rich('“{name}” matches the runs.', { name })];
+    return [
+      rich('“{name}” is farthest off at {point}: it says {expected}, and the runs gave {result}.', {
+        name,
+        point: pointWords(experiment, miss.at.point),
+        expected,
+        result,
+      }),
+    ];
+  });
+  return paragraphs.length === 0 ? null : { title: t('How close is the theory?'), paragraphs };
+}
+
+function emptyWords(summaries: readonly PointSummary[]): Part[][] {
+  const count = summaries.reduce((sum, { empty }) => sum + empty, 0);
+  const words = rich(
+    '{count, plural, one {# run has no value and is} other {# runs have no value and are}} left out.',
+    { count },
+  );
+  return count > 0 ? [words] : [];
+}

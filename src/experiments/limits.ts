@@ -1,0 +1,39 @@
+// How large an experiment may be. Somebody waits for it, so a larger one is refused before its first run.
+
+import { durationOf } from '../lab/syntax/read-duration.ts';
+import { t } from '../language/translate.ts';
+import type { Experiment, Step } from './experiment.ts';
+
+export const RUNS_MAX = 100_000;
+export const COLUMNS_MAX = 40;
+export const SERIES_MAX = 8;
+export const MEASURES_MAX = 12;
+/** Both limits count virtual seconds: of one run, and of the fixed waits in all runs together. */
+export const RUN_SECONDS_MAX = 600;
+export const TOTAL_SECONDS_MAX = 1_000_000;
+/** A heavy load makes a run expensive long before its time is up. */
+export const RUN_RECORDS_MAX = 2_000_000;
+/** The lists in one line's placeholders may give this many lines. */
+export const EXPANDED_LINES_MAX = 1000;
+
+/** A condition counts as no time, because only a run can tell how long it takes. */
+export const secondsOf = (until: Step['until']): number => (durationOf(until ?? '') ?? 0) / 1e6;
+
+/** Returns why the experiment cannot run with this many seeds at each point, or null if it can. */
+export function seedsProblem({ points, script }: Experiment, seeds: number): string | null {
+  const runs = seeds * points.length;
+  if (runs > RUNS_MAX)
+    return t(
+      'That makes {runs, number} runs, and an experiment has at most {most, number}. Use {fit, number} seeds or fewer.',
+      { runs, most: RUNS_MAX, fit: Math.floor(RUNS_MAX / points.length) },
+    );
+  const seconds = runs * script.reduce((sum, { until }) => sum + secondsOf(until), 0);
+  if (seconds <= TOTAL_SECONDS_MAX) return null;
+  return t(
+    'The runs would wait {seconds, number} virtual seconds together, and the limit is {most, number}. Use fewer seeds or shorter waits.',
+    { seconds, most: TOTAL_SECONDS_MAX },
+  );
+}
+
+export const runTooLongWords = (): string =>
+  t('A run takes at most {most} virtual seconds. Shorten the waits.', { most: RUN_SECONDS_MAX });

@@ -1,0 +1,251 @@
+// Answers “When was it decided?” from the measured odds. It speaks of the runs that were made, and never of certainty.
+
+import { must } from '../../base/assert.ts';
+import { paragraph, rich, t, type Part } from '../../language/translate.ts';
+import { duration, nameIn, nodeName } from '../../projections/state/format.ts';
+import { actorName, type Actor } from '../../projections/wording/voice.ts';
+import { drawLabel, drawSentence, timeWords } from './draw-words.ts';
+import {
+  biggestStep,
+  momentOf,
+  oddsOf,
+  samplesOf,
+  settledPoint,
+  type Odds,
+  type Step,
+} from './odds.ts';
+import { oddsWords, outcomeWords } from './outcome-words.ts';
+import { firstToAsk, latenessOf, timeoutsAt, type Timeout } from './rivals.ts';
+import type { Survey } from './work/survey.ts';
+
+export type Verdict =
+  | { readonly kind: 'step'; readonly step: Step }
+  /** With `earlier`, all continuations agreed as with `no-chance`, but the search did not reach the run's beginning. */
+  | { readonly kind: 'no-chance' | 'earlier' | 'gradual' };
+
+export function verdictOf(odds: Odds): Verdict {
+  const step = biggestStep(odds);
+  if (step !== null) return { kind: 'step', step };
+  if (settledPoint(odds) !== odds.points[0]) return { kind: 'gradual' };
+  return { kind: odds.survey.question.first.records === 0 ? 'no-chance' : 'earlier' };
+}
+
+export interface Answer {
+  readonly headline: string;
+  readonly paragraphs: readonly (readonly Part[])[];
+}
+
+const plain = (text: string): Part[] => (text === '' ? [] : [{ text, tone: 'plain' }]);
+
+const nounOf = ({ survey }: Odds): string => outcomeWords(survey.question.outcome).noun;
+
+function stepHeadline({ survey }: Odds, step: Step, actor: Actor): string {
+  const { happened, question, shownAt, end } = survey;
+  const at = timeWords(step.at);
+  if (!happened) return t('It did not happen. The odds fell at {at}.', { at });
+  const kill = question.recording.commands.findLast(
+    (timed) =>
+      timed.command.type === 'kill' && timed.at > step.at && timed.at <= (shownAt ?? end.at),
+  );
+  if (kill?.command.type === 'kill')
+    return t('The odds jumped {time} before {actor} killed {node}.', {
+      time: duration(kill.at - step.at),
+      actor: actorName(actor),
+      node: nameIn(survey, kill.command.node),
+    });
+  return shownAt !== null && shownAt > step.at
+    ? t('The odds jumped {time} before it happened.', { time: duration(shownAt - step.at) })
+    : t('The odds jumped at {at}.', { at });
+}
+
+/** Says what else was drawn at the step, or what its draw was up against. */
+function besideWords(survey: Survey, step: Step): string | null {
+  const [, second, ...more] = step.draws;
+  const [, rival] = timeoutsAt(survey, step);
+  if (second !== undefined)
+    return t(
+      '{count, plural, one {Another draw of that instant may matter too} other {# other draws of that instant may matter too, such as this one}}: {label}.',
+      {
+        count: more.length + 1,
+        label: drawLabel(survey, second),
+      },
+    );
+  return rival === undefined
+    ? null
+    : t('{store} had drawn {ticks}.', { store: nodeName(rival.node), ticks: rival.ticks });
+}
+
+function raceWords(survey: Survey, step: Step): string | null {
+  const lateness = latenessOf(survey, step);
+  if (lateness !== null)
+    return t('The receiver began to ask for votes {time} before the message arrived.', {
+      time: duration(lateness),
+    });
+  const [own, rival] = timeoutsAt(survey, step);
+  if (own === undefined) return null;
+  return paragraph([
+    t('A store keeps its timeout until the next election.'),
+    survey.question.outcome.kind === 'split-vote'
+      ? t('If several run out at almost the same time, the vote can split.')
+      : t('The store whose timeout runs out first usually wins it.'),
+    askingWords(own, rival, firstToAsk(survey, step)),
+  ]);
+}
+
+function askingWords(own: Timeout, rival?: Timeout, first?: Timeout): string | null {
+  const store = nodeName(own.node);
+  if (own.askedAt === null)
+    return first === undefined || first.askedAt === null || first.ticks >= own.ticks
+      ? null
+      : t(
+          '{store}’s timeout was too long to get ahead of {first}, which asked for votes at {at}.',
+          {
+            store,
+            first: nodeName(first.node),
+            at: timeWords(first.askedAt),
+          },
+        );
+  return rival === undefined || rival.askedAt === null
+    ? t('{store} asked for votes at {at}.', { store, at: timeWords(own.askedAt) })
+    : t('{store} and {rival} asked for votes {time} apart.', {
+        store,
+        rival: nodeName(rival.node),
+        time: duration(Math.abs(own.askedAt - rival.askedAt)),
+      });
+}
+
+function settledWords(odds: Odds): string | null {
+  const settled = settledPoint(odds);
+  if (settled === null) return null;
+  return t(
+    'From {at} on, {runs, plural, one {the one run} other {all # runs}} ended like this one.',
+    {
+      at: timeWords(momentOf(odds.survey, settled.index).at),
+      runs: odds.runs,
+    },
+  );
+}
+
+function stepAnswer(odds: Odds, step: Step, actor: Actor): Answer {
+  const { survey } = odds;
+  const change = rich(
+    '{draws} The odds of {outcome} {happened, select, true {rose} other {fell}} from <strong>{before}</strong> to <strong>{after}</strong>.',
+    {
+      draws: paragraph([drawSentence(survey, step), besideWords(survey, step)]),
+      outcome: nounOf(odds),
+      happened: survey.happened,
+      before: oddsWords(oddsOf(step.before)),
+      after: oddsWords(oddsOf(step.after)),
+    },
+  );
+  const rest = plain(paragraph([raceWords(survey, step), settledWords(odds)]));
+  return { headline: stepHeadline(odds, step, actor), paragraphs: [change, rest] };
+}
+
+function gradualAnswer(odds: Odds): Answer {
+  const first = must(odds.points[0], 'a point');
+  return {
+    headline: odds.survey.happened
+      ? t('No single draw made a clear difference.')
+      : t('It did not happen, and no single draw made a clear difference.'),
+    paragraphs: [
+      rich(
+        'At {at}, the odds of {outcome} were <strong>{odds}</strong>. Loom found no draw that moved them far toward this run’s result. More runs can show smaller steps.',
+        { at: timeWords(first.at), outcome: nounOf(odds), odds: oddsWords(oddsOf(first)) },
+      ),
+      plain(paragraph([settledWords(odds)])),
+    ],
+  };
+}
+
+const unanimousWords = ({ survey, runs }: Odds): Part[] =>
+  survey.happened
+    ? rich(
+        'From every moment that Loom tried, it happened in <strong>{runs, plural, one {the one run} other {all # runs}}</strong>.',
+        { runs },
+      )
+    : rich(
+        'From every moment that Loom tried, it happened in <strong>0 of {runs, plural, one {# run} other {# runs}}</strong>.',
+        { runs },
+      );
+
+function noChanceAnswer(odds: Odds): Answer {
+  const { happened, question } = odds.survey;
+  const cause =
+    question.recording.commands.length > 0
+      ? t(
+          'Look for the cause among the commands, which all runs share. “What if” replays the run without one of them.',
+        )
+      : t('Look for the cause in the cluster’s setup, which all runs share.');
+  return {
+    headline: happened
+      ? t('Chance played no part in these runs.')
+      : t('It did not happen in any run.'),
+    paragraphs: [unanimousWords(odds), plain(cause)],
+  };
+}
+
+const earlierAnswer = (odds: Odds): Answer => ({
+  headline: t('Chance played no part after {at}.', {
+    at: timeWords(odds.survey.question.first.at),
+  }),
+  paragraphs: [
+    unanimousWords(odds),
+    plain(
+      t('An earlier draw or a command decided it. “What if” replays the run without a command.'),
+    ),
+  ],
+});
+
+export function answerOf(odds: Odds, actor: Actor = 'you'): Answer {
+  const verdict = verdictOf(odds);
+  switch (verdict.kind) {
+    case 'step':
+      return stepAnswer(odds, verdict.step, actor);
+    case 'gradual':
+      return gradualAnswer(odds);
+    case 'no-chance':
+      return noChanceAnswer(odds);
+    case 'earlier':
+      return earlierAnswer(odds);
+  }
+}
+
+/** Says how the odds were measured, and where the continuations could not follow the run. */
+export function methodWords(odds: Odds): string {
+  const { recording, first, outcome } = odds.survey.question;
+  const samples = samplesOf(odds);
+  const all = samples.flatMap(({ continued }) => continued);
+  const skipped = all.filter(({ hasSkipped }) => hasSkipped).length;
+  const unreadable = all.filter(({ holds }) => holds === null).length;
+  const later = recording.commands.slice(first.commands).map(({ command }) => command.type);
+  return paragraph([
+    t(
+      'Loom went back to {moments, plural, one {# moment} other {# moments}} of the run and continued each {runs, plural, one {once} other {# times}} with new random numbers.',
+      { moments: samples.length, runs: odds.runs },
+    ),
+    odds.points.length > samples.length
+      ? t('The other points repeat the one before, because nothing was drawn in between.')
+      : null,
+    first.records > 0
+      ? t('The run is long, so the search began at {at}.', { at: timeWords(first.at) })
+      : null,
+    later.some((type) => type !== 'reseed')
+      ? t('Later commands kept their times and targets.')
+      : null,
+    later.includes('reseed') ? t('A later reseed was left out.') : null,
+    skipped > 0
+      ? t(
+          'In {skipped, number} of {all, number} runs, a command no longer applied and was skipped.',
+          { skipped, all: all.length },
+        )
+      : null,
+    unreadable > 0
+      ? t(
+          'In {unreadable, number} of {all, number} runs, the condition had an error and counted as false.',
+          { unreadable, all: all.length },
+        )
+      : null,
+    outcome.kind === 'failed-op' ? t('An unknown result counts as a failure.') : null,
+  ]);
+}

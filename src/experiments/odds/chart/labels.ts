@@ -1,0 +1,77 @@
+// Places the labels of the odds chart. A label takes the first free place that it is offered, and is left out if there is none.
+
+import { textWidth } from '../../../language/text-width.ts';
+import type { Spot, TextMark } from '../../chart/marks.ts';
+
+export interface Box {
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+export type Line = Pick<TextMark, 'text' | 'size' | 'fill' | 'isBold'>;
+export type Place = Spot & { readonly anchor: NonNullable<TextMark['anchor']> };
+
+export const LINE_HEIGHT = 1.35;
+const GAP = 3;
+const SHARE_LEFT = { start: 0, middle: 0.5, end: 1 };
+
+function boxOf({ text, size, isBold, x, y, anchor = 'start' }: TextMark): Box {
+  const width = textWidth(text, size, isBold);
+  const left = x - width * SHARE_LEFT[anchor];
+  return { left, right: left + width, top: y - size / 2, bottom: y + size / 2 };
+}
+
+const touch = (a: Box, b: Box): boolean =>
+  a.left < b.right + GAP &&
+  b.left < a.right + GAP &&
+  a.top < b.bottom + GAP &&
+  b.top < a.bottom + GAP;
+
+export class Labels {
+  readonly #room: Box;
+  readonly #taken: Box[] = [];
+
+  constructor(room: Box) {
+    this.#room = room;
+  }
+
+  /** Later labels stay out of the box with these corners. */
+  avoid(from: Spot, to: Spot): void {
+    this.#taken.push({
+      left: Math.min(from.x, to.x),
+      right: Math.max(from.x, to.x),
+      top: Math.min(from.y, to.y),
+      bottom: Math.max(from.y, to.y),
+    });
+  }
+
+  /** A place is that of the first line. */
+  place(lines: readonly Line[], places: readonly Place[]): TextMark[] {
+    const tries = places.map((place) =>
+      lines.map((line, i): TextMark => ({
+        kind: 'text',
+        ...line,
+        ...place,
+        y: place.y + i * line.size * LINE_HEIGHT,
+      })),
+    );
+    const marks = tries.find((each) => each.every((mark) => this.#isFree(boxOf(mark)))) ?? [];
+    this.#taken.push(...marks.map(boxOf));
+    return marks;
+  }
+
+  #isFree(box: Box): boolean {
+    const { left, right, top, bottom } = this.#room;
+    const isInside =
+      box.left >= left && box.right <= right && box.top >= top && box.bottom <= bottom;
+    return isInside && !this.#taken.some((other) => touch(box, other));
+  }
+}
+
+/** The places to the right and to the left of a spot. */
+export const beside = ({ x, y }: Spot, gap = 12): Place[] => [
+  { x: x + gap, y, anchor: 'start' },
+  { x: x - gap, y, anchor: 'end' },
+];

@@ -1,0 +1,47 @@
+// Divides the room between the odds and the stores' timeline, which share one time axis.
+
+import { scaleLinear, type ScaleLinear } from 'd3';
+import type { Size } from '../../chart/marks.ts';
+import { lanesOf, type Lane } from '../lanes.ts';
+import type { Odds } from '../odds.ts';
+
+export interface Layout extends Size {
+  /** This scale takes microseconds. */
+  readonly x: ScaleLinear<number, number>;
+  readonly y: ScaleLinear<number, number>;
+  readonly left: number;
+  readonly textSize: number;
+  readonly lanes: readonly Lane[];
+  readonly lanesTop: number;
+  readonly lanesBottom: number;
+  readonly lanePitch: number;
+}
+
+const NARROW = 560;
+const AXIS_HEIGHT = 32;
+/** The timeline goes on a little beyond the outcome, to show what came of it. */
+const AFTERMATH = 0.08;
+
+export function layoutOf(odds: Odds, { width, height }: Size): Layout {
+  const { question, end } = odds.survey;
+  const isNarrow = width < NARROW;
+  const left = isNarrow ? 40 : 56;
+  const from = question.first.at;
+  const to = Math.min(question.recording.end?.at ?? 0, end.at + (end.at - from) * AFTERMATH);
+  const lanes = lanesOf(odds);
+  const lanePitch = Math.min(42, Math.max(15, (height * 0.22) / Math.max(3, lanes.length)));
+  const lanesBottom = height - AXIS_HEIGHT;
+  const lanesTop = lanesBottom - lanes.length * lanePitch;
+  return {
+    width,
+    height,
+    x: scaleLinear([from, Math.max(to, from + 1000)], [left, width]).clamp(true),
+    y: scaleLinear([0, 1], [lanesTop - (isNarrow ? 40 : 56), 44]),
+    left,
+    textSize: isNarrow ? 12 : 14,
+    lanes,
+    lanesTop,
+    lanesBottom,
+    lanePitch,
+  };
+}

@@ -1,0 +1,211 @@
+// Draws the odds along a run, with each step named after its random draw.
+
+import { area, groups, line, pairs } from 'd3';
+import { must } from '../../../base/assert.ts';
+import { clippedTo, textWidth, wrapped } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import { commandMark } from '../../../projections/commands/all.ts';
+import { lineMark, type Drawing, type Mark, type Size, type Spot } from '../../chart/marks.ts';
+import { svgText } from '../../chart/svg-text.ts';
+import { shareOf } from '../../statistics.ts';
+import { stepLabel } from '../draw-words.ts';
+import {
+  biggestStep,
+  oddsOf,
+  settledPoint,
+  type Odds,
+  type Point,
+  type Sample,
+  type Step,
+} from '../odds.ts';
+import { oddsHeading, oddsWords } from '../outcome-words.ts';
+import { beside, Labels, LINE_HEIGHT, type Line } from './labels.ts';
+import { layoutOf, type Layout } from './layout.ts';
+import { timelineMarks } from './timeline.ts';
+
+const FILE_SIZE: Size = { width: 944, height: 620 };
+const PILL_HEIGHT = 30;
+/** More commands than this would hide the odds, so only the last ones are drawn. */
+const COMMANDS_MAX = 8;
+/** A step's label is wrapped more and more narrowly until it fits somewhere. */
+const LABEL_WIDTHS = [300, 200, 130, 105];
+/** A narrower label has no room for its note. */
+const NOTE_WIDTH = 200;
+
+const spotAt = ({ x, y }: Layout, at: number, sample: Sample): Spot => ({
+  x: x(at),
+  y: y(oddsOf(sample)),
+});
+
+const gridMarks = ({ y, left, width, textSize }: Layout): Mark[] =>
+  [0, 0.25, 0.5, 0.75, 1].flatMap((share): Mark[] => [
+    lineMark(
+      { x: left, y: y(share) },
+      { x: width, y: y(share) },
+      { stroke: share === 0 ? 'line2' : 'line' },
+    ),
+    {
+      kind: 'text',
+      x: left - 8,
+      y: y(share),
+      text: oddsWords(share),
+      size: textSize,
+      fill: 'muted',
+      anchor: 'end',
+    },
+  ]);
+
+function curveMarks({ points, runs }: Odds, layout: Layout, labels: Labels): Mark[] {
+  const { x, y } = layout;
+  const spots = points.map((point) => spotAt(layout, point.at, point));
+  for (const [from, to] of pairs(spots)) labels.avoid(from, to);
+  for (const { at, hits } of points) {
+    const { low, high } = shareOf(hits, runs);
+    labels.avoid({ x: x(at), y: y(low) }, { x: x(at), y: y(high) });
+  }
+  const band = area<Point>(
+    ({ at }) => x(at),
+    ({ hits }) => y(shareOf(hits, runs).low),
+    ({ hits }) => y(shareOf(hits, runs).high),
+  );
+  const curve = line<Spot>(
+    (spot) => spot.x,
+    (spot) => spot.y,
+  );
+  return [
+    { kind: 'path', d: band.digits(1)(points) ?? '', fill: 'el', opacity: 0.15 },
+    { kind: 'path', d: curve.digits(1)(spots) ?? '', stroke: 'el', strokeWidth: 2.5 },
+    ...spots.map((spot): Mark => ({ kind: 'circle', ...spot, radius: 3, fill: 'el' })),
+  ];
+}
+
+function pillMarks(words: string, at: number, { width: room, textSize: size }: Layout): Mark[] {
+  const text = clippedTo(words, size, room - PILL_HEIGHT, true);
+  const width = textWidth(text, size, true) + PILL_HEIGHT;
+  const x = Math.max(0, Math.min(room - width, at - width / 2));
+  const radius = PILL_HEIGHT / 2;
+  return [
+    { kind: 'rect', x, y: 0, width, height: PILL_HEIGHT, radius, fill: 'ink' },
+    {
+      kind: 'text',
+      x: x + width / 2,
+      y: radius,
+      text,
+      size,
+      fill: 'paper',
+      anchor: 'middle',
+      isBold: true,
+    },
+  ];
+}
+
+function biggestMarks({ survey }: Odds, step: Step, layout: Layout, labels: Labels): Mark[] {
+  const before = spotAt(layout, step.at, step.before);
+  const after = spotAt(layout, step.at, step.after);
+  const top = { x: after.x, y: PILL_HEIGHT / 2 };
+  const bottom = { x: after.x, y: layout.lanesBottom };
+  labels.avoid(top, bottom);
+  const figure = (sample: Sample, spot: Spot): Mark[] =>
+    labels.place(
+      [
+        {
+          text: oddsWords(oddsOf(sample)),
+          size: layout.textSize + 4,
+          fill: 'el-text',
+          isBold: true,
+        },
+      ],
+      [0, -24, 24, -48, 48].flatMap((shift) => beside({ x: spot.x, y: spot.y + shift })),
+    );
+  return [
+    lineMark(top, bottom, { stroke: 'ink', strokeWidth: 1.5 }),
+    lineMark(before, after, { stroke: 'el', strokeWidth: 6 }),
+    ...pillMarks(t('Biggest step: {draw}', { draw: stepLabel(survey, step) }), after.x, layout),
+    ...figure(step.before, before),
+    ...figure(step.after, after),
+  ];
+}
+
+function stepMarks(odds: Odds, step: Step, layout: Layout, labels: Labels): Mark[] {
+  const size = layout.textSize;
+  const settles = settledPoint(odds)?.index === step.after.index;
+  const note = t('From here, all {runs, number} runs agree.', { runs: odds.runs });
+  const x = layout.x(step.at);
+  const top = layout.y(Math.max(oddsOf(step.before), oddsOf(step.after)));
+  const bottom = layout.y(Math.min(oddsOf(step.before), oddsOf(step.after)));
+  for (const room of LABEL_WIDTHS) {
+    const lines = wrapped(stepLabel(odds.survey, step), size, room).map((text): Line => ({
+      text,
+      size,
+      fill: 'ink2',
+      isBold: settles,
+    }));
+    if (settles && room >= NOTE_WIDTH)
+      lines.push(...wrapped(note, size, room).map((text): Line => ({ text, size, fill: 'muted' })));
+    const heights = [top + 22, top + 10, top - lines.length * size * LINE_HEIGHT, bottom + 22];
+    const marks = labels.place(
+      lines,
+      heights.flatMap((y) => beside({ x, y })),
+    );
+    if (marks.length > 0) return marks;
+  }
+  return [];
+}
+
+function commandMarks({ survey }: Odds, layout: Layout, labels: Labels): Mark[] {
+  const { recording, first } = survey.question;
+  const commands = recording.commands.slice(first.commands).filter(({ at }) => at <= survey.end.at);
+  // Commands of one type at one instant share a label, because their lines would coincide.
+  return groups(commands, ({ at, command }) => `${at} ${command.type}`)
+    .slice(-COMMANDS_MAX)
+    .toReversed()
+    .flatMap(([, [timed, ...others]]) => {
+      const { at, command } = must(timed, 'a command');
+      const { text, kind } = commandMark(command, survey);
+      const more = others.length === 0 ? [] : [t('and {count} more', { count: others.length })];
+      const fill = kind === 'fault' ? 'fa-text' : 'muted';
+      const x = layout.x(at);
+      const places = [18, 38, 58, 78].flatMap((rise) => beside({ x, y: layout.y(0) - rise }, 6));
+      const lines = [text, ...more].map((each): Line => ({
+        text: each,
+        size: layout.textSize,
+        fill,
+        isBold: true,
+      }));
+      const label = labels.place(lines, places);
+      if (label[0] === undefined) return [];
+      const top = { x, y: label[0].y - 6 };
+      const bottom = { x, y: layout.y(0) + 12 };
+      labels.avoid(top, bottom);
+      const look = { stroke: fill, strokeWidth: 1.5, dash: [3, 4] } as const;
+      return [
+        lineMark(top, bottom, look),
+        lineMark({ x, y: layout.lanesTop }, { x, y: layout.lanesBottom }, look),
+        ...label,
+      ];
+    });
+}
+
+export function oddsChart(odds: Odds, size: Size): Drawing {
+  const layout = layoutOf(odds, size);
+  const labels = new Labels({
+    left: layout.left,
+    right: size.width,
+    top: PILL_HEIGHT,
+    bottom: layout.y(0) + 12,
+  });
+  const biggest = biggestStep(odds);
+  const others = odds.steps.filter((step) => step !== biggest).toReversed();
+  const marks = [
+    ...gridMarks(layout),
+    ...curveMarks(odds, layout, labels),
+    ...(biggest === null ? [] : biggestMarks(odds, biggest, layout, labels)),
+    ...commandMarks(odds, layout, labels),
+    ...others.flatMap((step) => stepMarks(odds, step, layout, labels)),
+    ...timelineMarks(odds, layout),
+  ];
+  return { ...size, marks };
+}
+
+export const oddsSvg = (odds: Odds): string =>
+  svgText(oddsChart(odds, FILE_SIZE), oddsHeading(odds.survey.question.outcome));

@@ -1,0 +1,155 @@
+// Draws the run itself under its odds: a lane for each store, the deciding draw, and the time axis.
+
+import { t } from '../../../language/translate.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { lineMark, type Look, type Mark, type Paint } from '../../chart/marks.ts';
+import { regionShown, type Lane, type Stretch } from '../lanes.ts';
+import { biggestStep, type Odds } from '../odds.ts';
+import { outcomeWords } from '../outcome-words.ts';
+import { timeoutsAt } from '../rivals.ts';
+import { beside, Labels } from './labels.ts';
+import type { Layout } from './layout.ts';
+
+interface RoleLook {
+  readonly look: Look;
+  readonly ink: Paint;
+  readonly word: () => string;
+}
+
+const STOPPED: Look = { fill: 'paper', stroke: 'line2', dash: [4, 3] };
+
+const ROLES: Readonly<Record<Exclude<Stretch['role'], 'none'>, RoleLook>> = {
+  follower: { look: { fill: 'cloth' }, ink: 'ink2', word: () => t('follower') },
+  asking: { look: { fill: 'el-text' }, ink: 'paper', word: () => t('asks for votes') },
+  leader: { look: { fill: 'ink' }, ink: 'paper', word: () => t('leader') },
+  down: { look: STOPPED, ink: 'ink2', word: () => t('down') },
+  paused: { look: STOPPED, ink: 'ink2', word: () => t('paused') },
+};
+
+/** A ring marks a draw on its store's lane. */
+interface Ring {
+  readonly node: string;
+  readonly at: number;
+  readonly text: string;
+}
+
+const RING_RADIUS = 6;
+
+function ringsOf(odds: Odds): Ring[] {
+  const step = biggestStep(odds);
+  if (step === null) return [];
+  const timeouts = timeoutsAt(odds.survey, step);
+  if (timeouts.length === 0) return [{ node: step.draws[0].node, at: step.at, text: '' }];
+  return timeouts.map(({ node, at, ticks }) => ({
+    node,
+    at,
+    text: t('timeout: {ticks} ticks', { ticks }),
+  }));
+}
+
+function stretchMarks(
+  { role, from, to }: Stretch,
+  y: number,
+  ring: Ring | undefined,
+  layout: Layout,
+): Mark[] {
+  const { x, lanePitch, textSize } = layout;
+  if (role === 'none' || x(to) === x(from)) return [];
+  const { look, ink: fill, word } = ROLES[role];
+  const height = Math.max(13, lanePitch * 0.72);
+  const size = Math.min(13, textSize);
+  const labels = new Labels({ left: x(from), right: x(to) - 2, top: -Infinity, bottom: Infinity });
+  const marks: Mark[] = [
+    { kind: 'rect', x: x(from), y: y - height / 2, width: x(to) - x(from), height, ...look },
+  ];
+  if (ring !== undefined) {
+    labels.avoid({ x: x(ring.at) - RING_RADIUS, y }, { x: x(ring.at) + RING_RADIUS, y });
+    if (ring.text !== '' && from <= ring.at && ring.at < to)
+      marks.push(
+        ...labels.place(
+          [{ text: ring.text, size, fill, isBold: true }],
+          beside({ x: x(ring.at), y }),
+        ),
+      );
+  }
+  return [...marks, ...labels.place([{ text: word(), size, fill }], beside({ x: x(from), y }, 8))];
+}
+
+function laneMarks(
+  { store, stretches }: Lane,
+  y: number,
+  rings: readonly Ring[],
+  layout: Layout,
+): Mark[] {
+  const ring = rings.find(({ node }) => node === store);
+  const marks: Mark[] = [
+    {
+      kind: 'text',
+      x: layout.left - 8,
+      y,
+      text: nodeName(store),
+      size: layout.textSize,
+      fill: 'ink',
+      anchor: 'end',
+      isBold: true,
+    },
+    ...stretches.flatMap((stretch) => stretchMarks(stretch, y, ring, layout)),
+  ];
+  if (ring !== undefined)
+    marks.push({
+      kind: 'circle',
+      x: layout.x(ring.at),
+      y,
+      radius: RING_RADIUS,
+      fill: 'raised',
+      stroke: 'ink',
+      strokeWidth: 2,
+    });
+  return marks;
+}
+
+function axisMarks({ x, width, lanesBottom, textSize }: Layout): Mark[] {
+  return x.ticks(width / 110).flatMap((at): Mark[] => [
+    lineMark({ x: x(at), y: lanesBottom }, { x: x(at), y: lanesBottom + 5 }, { stroke: 'line2' }),
+    {
+      kind: 'text',
+      x: x(at),
+      y: lanesBottom + 16,
+      text: t('{time}\u00a0s', { time: at / 1_000_000 }),
+      size: textSize,
+      fill: 'muted',
+      anchor: x(at) > width - 20 ? 'end' : 'middle',
+    },
+  ]);
+}
+
+function headMarks(odds: Odds, { x, width, lanesTop, textSize: size }: Layout): Mark[] {
+  const { roles, shownAt, question } = odds.survey;
+  const region = regionShown(odds);
+  const hasOthers = roles.some((change) => change.region !== null && change.region !== region);
+  const title = hasOthers && region !== null ? t('Region {region}', { region }) : t('This run');
+  const y = lanesTop - 10;
+  const labels = new Labels({ left: 0, right: width, top: 0, bottom: Infinity });
+  const marks = labels.place(
+    [{ text: title, size, fill: 'ink', isBold: true }],
+    [{ x: 0, y, anchor: 'start' }],
+  );
+  if (shownAt === null) return marks;
+  const at = { x: x(shownAt), y };
+  const text = outcomeWords(question.outcome).event;
+  return [
+    ...marks,
+    { kind: 'path', d: 'M-5,-3H5L0,6Z', at, fill: 'el' },
+    ...labels.place([{ text, size, fill: 'el-text', isBold: true }], beside(at)),
+  ];
+}
+
+export function timelineMarks(odds: Odds, layout: Layout): Mark[] {
+  const { lanes, lanesTop, lanePitch } = layout;
+  const rings = ringsOf(odds);
+  return [
+    ...headMarks(odds, layout),
+    ...lanes.flatMap((lane, i) => laneMarks(lane, lanesTop + (i + 0.5) * lanePitch, rings, layout)),
+    ...axisMarks(layout),
+  ];
+}

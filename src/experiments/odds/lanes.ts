@@ -1,0 +1,55 @@
+// The stores' timeline under the odds: each store's roles in the Region that the outcome is about.
+
+import { traitsOf } from '../../projections/network/message-kind.ts';
+import { nodeRank, parseNodeId, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { biggestStep, type Odds } from './odds.ts';
+import type { Draw } from './work/draws.ts';
+import type { Role, RoleChange } from './work/roles.ts';
+
+export interface Stretch {
+  readonly role: Exclude<Role, 'resumed'>;
+  readonly from: Micros;
+  to: Micros;
+}
+
+export interface Lane {
+  readonly store: NodeId;
+  readonly stretches: readonly Stretch[];
+}
+
+export function regionOfDraw(draw: Draw | undefined): RegionId | null {
+  if (draw?.kind === 'message') return traitsOf(draw.message).region;
+  return draw?.kind === 'timeout' ? draw.region : null;
+}
+
+export function regionShown(odds: Odds): RegionId | null {
+  const { question, roles } = odds.survey;
+  if ('region' in question.outcome) return question.outcome.region;
+  const oldest = roles.find(({ region }) => region !== null)?.region ?? null;
+  return regionOfDraw(biggestStep(odds)?.draws[0]) ?? oldest;
+}
+
+function stretchesOf(changes: readonly RoleChange[]): Stretch[] {
+  const stretches: Stretch[] = [];
+  for (const change of changes) {
+    const role = change.role === 'resumed' ? (stretches.at(-2)?.role ?? 'none') : change.role;
+    const last = stretches.at(-1);
+    if (last?.role === role) continue;
+    if (last !== undefined) last.to = change.at;
+    stretches.push({ role, from: change.at, to: Infinity });
+  }
+  return stretches;
+}
+
+export function lanesOf(odds: Odds): Lane[] {
+  const shown = regionShown(odds);
+  const changes = odds.survey.roles.filter(({ region }) => region === null || region === shown);
+  const nodes = new Set(changes.filter(({ region }) => region === shown).map(({ node }) => node));
+  return [...nodes]
+    .filter((node) => parseNodeId(node)?.kind === 'store')
+    .toSorted((a, b) => nodeRank(a) - nodeRank(b))
+    .map((store) => ({
+      store,
+      stretches: stretchesOf(changes.filter(({ node }) => node === store)),
+    }));
+}

@@ -1,0 +1,76 @@
+// The words for an outcome, in each place that names it.
+
+import { t } from '../../language/translate.ts';
+import { requestWords } from '../../projections/clients/request-words.ts';
+import { nodeName } from '../../projections/state/format.ts';
+import type { Outcome } from './work/outcome.ts';
+
+export interface OutcomeWords {
+  /** This completes “the odds of”. */
+  readonly noun: string;
+  /** The chart and the list of outcomes show this clause. */
+  readonly event: string;
+  /** This tells it from others of its kind. */
+  readonly detail: string;
+  readonly watchWithout: string;
+}
+
+export function outcomeWords(outcome: Outcome): OutcomeWords {
+  switch (outcome.kind) {
+    case 'split-vote':
+      return {
+        noun: t('a split vote'),
+        event: t('The vote splits'),
+        detail: t('Region {region}, term {term}', { region: outcome.region, term: outcome.term }),
+        watchWithout: t('Watch a run without a split'),
+      };
+    case 'elected': {
+      const store = nodeName(outcome.store);
+      return {
+        noun: t('a win for {store}', { store }),
+        event: t('{store} wins the election', { store }),
+        detail: t('Region {region}, term {term}', { region: outcome.region, term: outcome.term }),
+        watchWithout: t('Watch a run that {store} does not win', { store }),
+      };
+    }
+    case 'failed-op':
+      return {
+        noun: t('operation {op} failing', { op: outcome.op }),
+        event: t('Operation {op} fails', { op: outcome.op }),
+        detail: requestWords(outcome.request),
+        watchWithout: t('Watch a run where it does not fail'),
+      };
+    case 'broken-rule': {
+      const { name } = outcome;
+      return {
+        noun: name === null ? t('a broken rule') : t('breaking {name}', { name }),
+        event: t('A rule breaks'),
+        detail: name ?? t('any rule'),
+        watchWithout: t('Watch a run where the rule holds'),
+      };
+    }
+    case 'condition':
+      return {
+        noun: t('the condition'),
+        event: t('The condition holds at the end'),
+        detail: outcome.text,
+        watchWithout: t('Watch a run where it is false'),
+      };
+  }
+}
+
+export const oddsHeading = (outcome: Outcome): { title: string; about: string } => ({
+  title: t('Odds of {outcome}', {
+    outcome: outcome.kind === 'condition' ? outcome.text : outcomeWords(outcome).noun,
+  }),
+  about: t(
+    'If the run continues from each moment with new random numbers. The band is the margin of error.',
+  ),
+});
+
+/** Only a unanimous sample reads as 0% or 100%. */
+export function oddsWords(share: number): string {
+  const nearest = Math.round(share * 100);
+  const percent = share === 0 || share === 1 ? nearest : Math.min(99, Math.max(1, nearest));
+  return t('{percent}%', { percent });
+}

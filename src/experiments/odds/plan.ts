@@ -1,0 +1,58 @@
+// Plans a search: which times it samples first, how many continuations it can afford, and what it refuses.
+
+import { countWhile } from '../../base/sorted.ts';
+import { t } from '../../language/translate.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { momentOf } from './odds.ts';
+import type { Survey } from './work/survey.ts';
+
+export const USUAL_RUNS = 400;
+const FEWEST_RUNS = 50;
+export const CONTINUATIONS_MAX = 10_000;
+const SPACING: Micros = 250_000;
+const INTERVALS_MAX = 48;
+
+/** Work is counted in records, so that a plan is the same on every computer. */
+const WORK = { start: 100, job: 15_000, usual: 12_000_000, max: 500_000_000 };
+
+export interface GridTime {
+  readonly at: Micros;
+  readonly index: number;
+}
+
+/** The times are 250 ms apart, or a multiple of that in a long run. */
+export function gridOf({ question, moments, end }: Survey): GridTime[] {
+  const from = question.first.at;
+  const spacing = SPACING * Math.max(1, Math.ceil((end.at - from) / SPACING / INTERVALS_MAX));
+  const grid = [{ at: from, index: 0 }];
+  for (let at = from - (from % spacing) + spacing; at < end.at; at += spacing)
+    grid.push({ at, index: countWhile(moments, (moment) => moment.at <= at) - 1 });
+  return [...grid, { at: end.at, index: moments.length - 1 }];
+}
+
+const workFrom = (survey: Survey, index: number): number =>
+  WORK.start + Math.max(0, survey.end.records - momentOf(survey, index).records);
+
+const workPerRun = (survey: Survey): number =>
+  gridOf(survey).reduce((sum, { index }) => sum + workFrom(survey, index), 0);
+
+export const runsPerJob = (survey: Survey, index: number): number =>
+  Math.ceil(WORK.job / workFrom(survey, index));
+
+/** A long run gets fewer continuations, unless somebody asks for more. */
+export function usualRuns(survey: Survey): number {
+  let runs = USUAL_RUNS;
+  while (runs > FEWEST_RUNS && runs * workPerRun(survey) > WORK.usual) runs /= 2;
+  return runs;
+}
+
+/** Without a survey, only the limit for all runs is checked. */
+export function runsProblem(runs: number, survey?: Survey): string | null {
+  const affordable = survey === undefined ? Infinity : Math.floor(WORK.max / workPerRun(survey));
+  const most = Math.min(CONTINUATIONS_MAX, affordable);
+  if (Number.isInteger(runs) && runs >= 1 && runs <= most) return null;
+  return t(
+    'Loom can continue each moment of this run 1 to {most, number} times, not {runs, number}.',
+    { most, runs },
+  );
+}

@@ -1,0 +1,81 @@
+// A draw matters because of what it races with. This file finds that in the run: other stores' timeouts, and the moments at
+// which stores began to ask for votes.
+
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { regionOfDraw } from './lanes.ts';
+import type { Step } from './odds.ts';
+import type { Draw } from './work/draws.ts';
+import type { RoleChange } from './work/roles.ts';
+import type { Survey } from './work/survey.ts';
+
+export interface Timeout {
+  readonly node: NodeId;
+  readonly ticks: number;
+  readonly at: Micros;
+  /** When the store next asked for votes. It is null if something else happened to the store first. */
+  readonly askedAt: Micros | null;
+}
+
+const changesOf = ({ roles }: Survey, store: NodeId, draw: Draw): RoleChange[] =>
+  roles.filter(
+    ({ node, region }) => node === store && (region === null || region === regionOfDraw(draw)),
+  );
+
+const isSetByHand = (
+  { question }: Survey,
+  drawn: Pick<Timeout, 'node' | 'at'>,
+  until: Micros,
+): boolean =>
+  question.recording.commands.some(
+    ({ at, command }) =>
+      command.type === 'set-timer' &&
+      at >= drawn.at &&
+      at <= until &&
+      command.timers.some(([node]) => node === drawn.node),
+  );
+
+/** Returns the step's own timeout, and then those that it races with, the nearest first. */
+function raceAt(survey: Survey, step: Step): Timeout[] {
+  const [own] = step.draws;
+  if (own.kind !== 'timeout') return [];
+  const newest = new Map<NodeId, Omit<Timeout, 'askedAt'>>();
+  for (const { at, draws } of survey.moments.slice(0, step.after.index + 1))
+    for (const draw of draws)
+      if (draw.kind === 'timeout' && draw.region === own.region)
+        newest.set(draw.node, { node: draw.node, ticks: draw.ticks, at });
+  const racing = [...newest.values()].flatMap((timeout): Timeout[] => {
+    const changes = changesOf(survey, timeout.node, own);
+    const now = changes.findLast(({ at }) => at <= step.at);
+    const next = changes.find(({ at }) => at > step.at);
+    const askedAt = next?.role === 'asking' ? next.at : null;
+    const isOut = now?.role === 'leader' || now?.role === 'down' || next?.role === 'leader';
+    // A store that is about to follow the same election will race with a new timeout.
+    const isStale = next?.role === 'follower' && next.at - step.at < step.at - timeout.at;
+    const isReplaced = isStale || isSetByHand(survey, timeout, next?.at ?? Infinity);
+    return timeout.node !== own.node && (isOut || isReplaced) ? [] : [{ ...timeout, askedAt }];
+  });
+  const distance = ({ node, ticks }: Timeout): number =>
+    node === own.node ? -1 : Math.abs(ticks - own.ticks);
+  return racing.toSorted((a, b) => distance(a) - distance(b));
+}
+
+/** Returns the step's own timeout and the nearest one of another store, as far as there are any. */
+export const timeoutsAt = (survey: Survey, step: Step): Timeout[] =>
+  raceAt(survey, step).slice(0, 2);
+
+/** Returns the timeout of the race that ran out first, if one did. */
+export const firstToAsk = (survey: Survey, step: Step): Timeout | undefined =>
+  raceAt(survey, step)
+    .filter(({ askedAt }) => askedAt !== null)
+    .toSorted((a, b) => Number(a.askedAt) - Number(b.askedAt))[0];
+
+/** If the receiver of the step's message began to ask for votes while it was under way, returns by how much it came too late. */
+export function latenessOf(survey: Survey, { at, draws: [draw] }: Step): Micros | null {
+  if (draw.kind !== 'message' || draw.delay === null || draw.message.type !== 'raft') return null;
+  const changes = changesOf(survey, draw.to, draw);
+  const now = changes.findLast((change) => change.at <= at);
+  const next = changes.find((change) => change.at > at);
+  if (now?.role !== 'follower' || next?.role !== 'asking') return null;
+  const lateness = at + draw.delay - next.at;
+  return lateness > 0 ? lateness : null;
+}

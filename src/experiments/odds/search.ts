@@ -1,0 +1,143 @@
+// Measures the odds at evenly spaced times, and then halves each interval in which they change, down to one input. The
+// result depends only on the survey and the number of runs, never on the threads.
+
+import type { Threads } from '../threads.ts';
+import { responsibleDraws } from './blame.ts';
+import {
+  agreement,
+  momentOf,
+  oddsOf,
+  STEP_MIN,
+  type Odds,
+  type Point,
+  type Sample,
+  type Step,
+} from './odds.ts';
+import { gridOf, runsPerJob } from './plan.ts';
+import type { Batch } from './work/continuations.ts';
+import type { Survey } from './work/survey.ts';
+
+/** Few runs differ by luck alone. A change must have this many standard errors to be looked into, or to be called a step. */
+const ERRORS = { halve: 2, step: 3 };
+
+export interface SearchProgress {
+  /** The points so far. Steps come only with the result. */
+  readonly odds: Odds;
+  /** Both count continuations. `planned` grows as intervals are halved. */
+  readonly done: number;
+  readonly planned: number;
+}
+
+export interface SearchOptions {
+  readonly threads: Threads;
+  readonly runs: number;
+  /** The continuations of an earlier search with the same survey are not run again. */
+  readonly earlier?: Odds | null;
+  readonly onProgress?: (progress: SearchProgress) => void;
+}
+
+class Search {
+  readonly #survey: Survey;
+  readonly #options: SearchOptions;
+  readonly #samples = new Map<number, Sample>();
+  #done = 0;
+  #planned = 0;
+
+  constructor(survey: Survey, options: SearchOptions) {
+    this.#survey = survey;
+    this.#options = options;
+  }
+
+  async run(): Promise<Odds> {
+    const indexes = new Set(gridOf(this.#survey).map(({ index }) => index));
+    // Late moments cost the least, so going backward shows the first points soonest.
+    const sampling = [...indexes].toReversed().map((index) => this.#sample(index));
+    const samples = await Promise.all(sampling.toReversed());
+    return this.#odds(await this.#stepsAmong(samples));
+  }
+
+  #batches(index: number, from: number): Batch[] {
+    const { question } = this.#survey;
+    const moment = momentOf(this.#survey, index);
+    const size = runsPerJob(this.#survey, index);
+    const all = Array.from({ length: this.#options.runs }, (_, run) => run);
+    const batches: Batch[] = [];
+    for (let run = from; run < all.length; run += size)
+      batches.push({ question, moment, runs: all.slice(run, run + size) });
+    return batches;
+  }
+
+  async #sample(index: number): Promise<Sample> {
+    const { threads, runs, earlier } = this.#options;
+    const known =
+      earlier?.points.find((point) => point.index === index)?.continued.slice(0, runs) ?? [];
+    this.#planned += runs - known.length;
+    const working = this.#batches(index, known.length).map((batch) =>
+      threads.work('continuations', batch),
+    );
+    const continued = known.concat(...(await Promise.all(working)));
+    const sample = { index, continued, hits: continued.filter(({ holds }) => holds).length };
+    this.#samples.set(index, sample);
+    this.#done += runs - known.length;
+    this.#options.onProgress?.({ odds: this.#odds([]), done: this.#done, planned: this.#planned });
+    return sample;
+  }
+
+  /** Some draw must settle the outcome, so a change that does needs less evidence, and may be small. */
+  #differ(before: Sample, after: Sample, errors: number): boolean {
+    const { runs } = this.#options;
+    const change = Math.abs(after.hits - before.hits) / runs;
+    const mean = (oddsOf(before) + oddsOf(after)) / 2;
+    const error = Math.sqrt((2 * mean * (1 - mean)) / runs);
+    if (agreement(this.#survey, after) === 1) return change > ERRORS.halve * error;
+    return change >= STEP_MIN && change > errors * error;
+  }
+
+  async #stepsAmong(samples: readonly Sample[]): Promise<Step[]> {
+    const searches = samples.map((after, i) => this.#stepsBetween(samples[i - 1] ?? after, after));
+    return (await Promise.all(searches)).flat();
+  }
+
+  async #stepsBetween(before: Sample, after: Sample): Promise<Step[]> {
+    if (after.index === before.index + 1)
+      return this.#differ(before, after, ERRORS.step) ? [await this.#step(before, after)] : [];
+    if (!this.#differ(before, after, ERRORS.halve)) return [];
+    const middle = await this.#sample(Math.floor((before.index + after.index) / 2));
+    return this.#stepsAmong([before, middle, after]);
+  }
+
+  async #step(before: Sample, after: Sample): Promise<Step> {
+    const next = momentOf(this.#survey, after.index);
+    const batches = next.draws.length > 1 ? this.#batches(before.index, 0) : [];
+    const working = batches.map((batch) =>
+      this.#options.threads.work('redraw', { ...batch, next }),
+    );
+    const redrawn = (await Promise.all(working)).flat();
+    return {
+      at: next.at,
+      before,
+      after,
+      draws: responsibleDraws(next.draws, redrawn, { before, after }),
+    };
+  }
+
+  /** A step has a point on each side, a microsecond apart, so that any plot of the points shows it upright. */
+  #odds(steps: readonly Step[]): Odds {
+    const grid = gridOf(this.#survey);
+    const pointsOf = (sample: Sample): Point[] => {
+      const drawnAt = momentOf(this.#survey, sample.index).at;
+      const times = grid.filter(({ index }) => index === sample.index).map(({ at }) => at);
+      if (times.length === 0 || this.#samples.has(sample.index - 1)) times.unshift(drawnAt);
+      const next = steps.find(({ before }) => before === sample);
+      if (next !== undefined) times.push(Math.max(drawnAt, next.at - 1));
+      return [...new Set(times)].map((at) => ({ ...sample, at }));
+    };
+    const points = [...this.#samples.values()]
+      .toSorted((a, b) => a.index - b.index)
+      .flatMap(pointsOf);
+    return { survey: this.#survey, runs: this.#options.runs, points, steps };
+  }
+}
+
+export const searchOdds = (survey: Survey, options: SearchOptions): Promise<Odds> =>
+  new Search(survey, options).run();

@@ -1,0 +1,91 @@
+// Lists the named outcomes that a run had or could have had: its operations, its elections and its broken invariants.
+
+import { commandMark } from '../../../projections/commands/all.ts';
+import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { Candidate, Operation, Vote } from './outcome.ts';
+import { VoteWatch } from './watches.ts';
+
+function operationsIn(records: readonly JournalRecord[]): Candidate[] {
+  const operations: Operation[] = [];
+  const failures = new Map<number, Micros>();
+  for (const { at, event } of records) {
+    if (event.type === 'client/op-ended' && event.outcome.status !== 'ok')
+      failures.set(event.op, at);
+    if (event.type !== 'command/given' || event.command.type !== 'request' || event.op === null)
+      continue;
+    const last = operations.at(-1);
+    const rank = last?.at === at ? last.rank + 1 : 0;
+    operations.push({ kind: 'failed-op', op: event.op, request: event.command.request, at, rank });
+  }
+  return operations.map((outcome) => ({ outcome, at: failures.get(outcome.op) ?? null }));
+}
+
+const isFault = (event: LoomEvent): boolean =>
+  event.type === 'command/given' && commandMark(event.command).kind === 'fault';
+
+interface Election {
+  readonly outcome: Vote;
+  readonly watch: VoteWatch;
+  readonly beganAt: Micros;
+  lastAt: Micros;
+}
+
+/** In another run a vote comes at another time, so it is known as the first one after a fault or after the vote before. */
+export function votesIn(records: readonly JournalRecord[]): Candidate[] {
+  const elections: Election[] = [];
+  const newest = new Map<RegionId, Election>();
+  let faultAt = 0;
+  for (const record of records) {
+    const { at, event } = record;
+    if (isFault(event)) faultAt = at;
+    if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') continue;
+    const { region, term } = event;
+    const last = newest.get(region);
+    last?.watch.take([record]);
+    if (last !== undefined && term <= last.outcome.term) {
+      last.lastAt = at;
+      continue;
+    }
+    const since = last === undefined ? 0 : Math.max(faultAt, last.lastAt + 1);
+    const outcome: Vote = { kind: 'split-vote', region, term, since };
+    const election = { outcome, watch: new VoteWatch(outcome), beganAt: at, lastAt: at };
+    election.watch.take([record]);
+    elections.push(election);
+    newest.set(region, election);
+  }
+  return elections.map(({ outcome, watch, beganAt }) => ({
+    outcome,
+    at: watch.known === true ? beganAt : null,
+  }));
+}
+
+function winsIn(records: readonly JournalRecord[]): Candidate[] {
+  const wins: Candidate[] = [];
+  const wonAt = new Map<RegionId, Micros>();
+  let faultAt = 0;
+  for (const { at, id, event } of records) {
+    if (isFault(event)) faultAt = at;
+    if (event.type !== 'raft/became-leader') continue;
+    const { region, term } = event;
+    const last = wonAt.get(region);
+    const since = last === undefined ? 0 : Math.max(faultAt, last + 1);
+    wins.push({ outcome: { kind: 'elected', region, term, since, store: id.node }, at });
+    wonAt.set(region, at);
+  }
+  return wins;
+}
+
+const violationsIn = (records: readonly JournalRecord[]): Candidate[] =>
+  new InvariantMonitor()
+    .observe(records)
+    .map(({ name, at }) => ({ outcome: { kind: 'broken-rule', name }, at }));
+
+/** The gravest kind comes last. */
+export const candidatesIn = (records: readonly JournalRecord[]): Candidate[] => [
+  ...winsIn(records),
+  ...operationsIn(records),
+  ...votesIn(records),
+  ...violationsIn(records),
+];

@@ -1,0 +1,176 @@
+// A continuation starts from a checkpoint of one moment, gets a new seed, and meets the run's later commands at their times.
+
+import type { Plain } from '../../../base/plain.ts';
+import { writeRecording } from '../../../lab/recording/recording-format.ts';
+import { Conductor, type ConductorOptions } from '../../../sim/conductor.ts';
+import { memoryHosts, type MemoryHosts } from '../../../sim/memory-hosts.ts';
+import { keyAt, withoutKeys, type Place } from '../../../sim/rebase.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { planOf, type Recording, type TimedCommand } from '../../../sim/recording.ts';
+import { replayOn } from '../../../sim/replay.ts';
+import { counterpartOf, drawnValue, drawsIn } from './draws.ts';
+import { outcomeName } from './outcome.ts';
+import type { Question } from './survey.ts';
+import type { Moment } from './trace.ts';
+import { newWatch, resultOf, type Watch } from './watches.ts';
+
+/** Every moment uses the same seeds, which keeps quiet stretches flat. They are far from the seeds that people type. */
+const FIRST_SEED = 1_000_001;
+
+interface Checkpoint {
+  /** This is null before the cluster starts. */
+  readonly saved: Plain | null;
+  readonly images: NonNullable<Recording['base']>;
+  readonly commands: readonly TimedCommand[];
+  readonly watch: Watch;
+}
+
+type Listener = Pick<ConductorOptions, 'onRecords' | 'isHashed'>;
+
+async function resume(
+  recording: Recording,
+  { saved, images, commands }: Checkpoint,
+  listener: Listener,
+): Promise<{ conductor: Conductor; hosts: MemoryHosts }> {
+  const hosts = memoryHosts({ images });
+  const options = { hosts, ...planOf(recording), ...listener };
+  const starting =
+    saved === null ? Conductor.start(options) : Conductor.load(options, saved, commands);
+  return { conductor: await starting, hosts };
+}
+
+async function replayed(recording: Recording, from: Checkpoint, to: Moment): Promise<Checkpoint> {
+  if (to.records === 0) return from;
+  const watch = from.watch.copy();
+  const { conductor, hosts } = await resume(recording, from, {
+    onRecords: (records) => watch.take(records),
+  });
+  const commands = recording.commands.slice(0, to.commands);
+  await replayOn(conductor, { ...recording, commands, end: to }, {});
+  return { saved: await conductor.save(), images: hosts.images(), commands, watch };
+}
+
+/** A thread keeps the checkpoint at which the search begins, and the one that it used last. */
+let kept: { key: string; first: Checkpoint; last: Checkpoint; records: number } | null = null;
+
+async function checkpointAt(question: Question, moment: Moment): Promise<Checkpoint> {
+  const { recording, hash, outcome } = question;
+  const key = [hash, recording.edition, outcomeName(outcome)].join();
+  const own = kept?.key === key ? kept : null;
+  if (own?.records === moment.records) return own.last;
+  const start = {
+    saved: null,
+    images: recording.base ?? [],
+    commands: [],
+    watch: newWatch(outcome, recording),
+  };
+  const first = own?.first ?? (await replayed(recording, start, question.first));
+  const from = own !== null && own.records < moment.records ? own.last : first;
+  const last = await replayed(recording, from, moment);
+  kept = { key, first, last, records: moment.records };
+  return last;
+}
+
+async function fork(
+  recording: Recording,
+  from: Checkpoint,
+  run: number,
+  listener: Listener,
+): Promise<Conductor> {
+  const seed = FIRST_SEED + run;
+  const hasStarted = from.saved !== null;
+  const { conductor } = await resume(
+    hasStarted ? recording : { ...recording, seed },
+    from,
+    listener,
+  );
+  if (hasStarted) await conductor.give({ type: 'reseed', seed });
+  return conductor;
+}
+
+/** Gives the commands at their times and runs to `end`, unless `isDone` first. Returns whether a command was refused. */
+async function proceed(
+  conductor: Conductor,
+  commands: readonly TimedCommand[],
+  end: Place,
+  isDone = (): boolean => false,
+): Promise<boolean> {
+  const reach = async (place: Place): Promise<boolean> => {
+    if (isDone() || (await conductor.advance(place.at - 1, isDone, 'window'))) return false;
+    await conductor.advanceBefore(keyAt(place));
+    conductor.moveTo(place.at);
+    return true;
+  };
+  let hasSkipped = false;
+  for (const timed of commands) {
+    // A recorded reseed would give all continuations the same random numbers again.
+    if (timed.command.type === 'reseed') continue;
+    if (timed.at > end.at || !(await reach(timed))) break;
+    const given = await conductor.give(withoutKeys(timed.command));
+    hasSkipped ||= !given.ok;
+  }
+  await reach(end);
+  return hasSkipped;
+}
+
+/** The continuations of one moment are numbered from 0. */
+export interface Batch {
+  readonly question: Question;
+  readonly moment: Moment;
+  readonly runs: readonly number[];
+}
+
+export interface Continued {
+  /** This is null if the condition could not be evaluated. */
+  readonly holds: boolean | null;
+  /** A later command no longer applied. */
+  readonly hasSkipped: boolean;
+}
+
+export async function continueRuns({ question, moment, runs }: Batch): Promise<Continued[]> {
+  const { recording, horizon } = question;
+  const checkpoint = await checkpointAt(question, moment);
+  const later = recording.commands.slice(moment.commands);
+  const continued: Continued[] = [];
+  for (const run of runs) {
+    const watch = checkpoint.watch.copy();
+    const conductor = await fork(recording, checkpoint, run, {
+      isHashed: false,
+      onRecords: (records) => watch.take(records),
+    });
+    const hasSkipped = await proceed(conductor, later, horizon, () => watch.known !== null);
+    const result = resultOf(watch, conductor.now);
+    continued.push({ holds: result.ok ? result.holds : null, hasSkipped });
+  }
+  return continued;
+}
+
+/** Returns what each continuation drew in place of the draws of the `next` moment. */
+export async function redraw(job: Batch & { readonly next: Moment }): Promise<(number | null)[][]> {
+  const { question, moment, next } = job;
+  const checkpoint = await checkpointAt(question, moment);
+  const between = question.recording.commands.slice(moment.commands, next.commands);
+  const values: (number | null)[][] = [];
+  for (const run of job.runs) {
+    const records: JournalRecord[] = [];
+    const conductor = await fork(question.recording, checkpoint, run, {
+      isHashed: false,
+      onRecords: (batch) => records.push(...batch),
+    });
+    await proceed(conductor, between, next);
+    const others = drawsIn(records.filter(({ at }) => at === next.at));
+    const counterparts = next.draws.map((draw) => counterpartOf(draw, next.draws, others));
+    values.push(counterparts.map((draw) => (draw === undefined ? null : drawnValue(draw))));
+  }
+  return values;
+}
+
+export type Continuation = Omit<Batch, 'runs'> & { readonly run: number };
+
+/** Returns one continuation as the text of a recording, with its hash. */
+export async function recordContinuation({ question, moment, run }: Continuation): Promise<string> {
+  const { recording, horizon } = question;
+  const conductor = await fork(recording, await checkpointAt(question, moment), run, {});
+  await proceed(conductor, recording.commands.slice(moment.commands), horizon);
+  return writeRecording(conductor.recording(), conductor.hash());
+}

@@ -1,0 +1,125 @@
+// The outcomes whose odds Loom can measure, and their names on the command line and in a link.
+
+import { parseExpression } from '../../../base/expression-parser.ts';
+import { closestWord } from '../../../base/closest-word.ts';
+import type { Expression, Vocabulary } from '../../../base/expression.ts';
+import { placedMistakeWords } from '../../../lab/conditions/evaluation.ts';
+import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
+import { unknownFields } from '../../../lab/conditions/unknown-fields.ts';
+import { vocabularyOf, type Seen } from '../../../lab/conditions/vocabulary.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { suggestion } from '../../../projections/state/format.ts';
+import { newWorld } from '../../../projections/state/world.ts';
+import { brokenFunction } from '../../../scenes/referee.ts';
+import { allJudges, type Verdict } from '../../../sim/judges/invariant-monitor.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+
+/** The Region's first vote from `since` on has several candidates and no winner. In the run, that vote is of `term`. */
+export interface Vote {
+  readonly kind: 'split-vote';
+  readonly region: RegionId;
+  readonly term: number;
+  readonly since: Micros;
+}
+
+/** The Region's first leader from `since` on is this store. In the run, it leads `term`. */
+export interface Win extends Omit<Vote, 'kind'> {
+  readonly kind: 'elected';
+  readonly store: NodeId;
+}
+
+/** Another run may number its operations differently, so this one is found by its `rank` among those asked for `at` one instant. */
+export interface Operation {
+  readonly kind: 'failed-op';
+  readonly op: number;
+  readonly request: ClientRequest;
+  readonly at: Micros;
+  readonly rank: number;
+}
+
+export type Outcome =
+  | Vote
+  | Win
+  | Operation
+  /** Without a name, any invariant counts. */
+  | { readonly kind: 'broken-rule'; readonly name: string | null }
+  | { readonly kind: 'condition'; readonly text: string; readonly expression: Expression };
+
+/** An outcome that a run could have had, and when it showed. `at` is null if the run did not have it. */
+export interface Candidate {
+  readonly outcome: Outcome;
+  readonly at: Micros | null;
+}
+
+const NAMED: readonly string[] = ['broken-rule', 'split-vote', 'failed-op', 'elected'];
+
+export function outcomeName(outcome: Outcome): string {
+  switch (outcome.kind) {
+    case 'split-vote':
+    case 'elected':
+      return `${outcome.kind}:r${outcome.region}:${outcome.term}`;
+    case 'failed-op':
+      return `failed-op:${outcome.op}`;
+    case 'broken-rule':
+      return outcome.name === null ? 'broken-rule' : `broken-rule:${outcome.name}`;
+    case 'condition':
+      return outcome.text;
+  }
+}
+
+/** A name that fits several candidates means the last one that happened, or else the last one. */
+export function readOutcome(text: string, candidates: readonly Candidate[]): Read<Candidate> {
+  const [kind = '', detail = null] = text.split(':');
+  if (!NAMED.includes(kind)) return readCondition(text);
+  const fitting = candidates.filter(({ outcome }) =>
+    `${outcomeName(outcome)}:`.startsWith(`${text}:`),
+  );
+  const found = fitting.findLast(({ at }) => at !== null) ?? fitting.at(-1);
+  if (found !== undefined) return { ok: true, ...found };
+  if (kind === 'broken-rule') return readUnbrokenRule(detail);
+  const others = candidates.filter(({ outcome }) => outcome.kind === kind).slice(-5);
+  const names = others.map(({ outcome }) => outcomeName(outcome));
+  return refuse(
+    paragraph([
+      kind === 'failed-op'
+        ? t('This run has no such operation.')
+        : t('This run has no such election.'),
+      names.length > 0 ? suggestion(null, names) : t('Choose another outcome.'),
+    ]),
+  );
+}
+
+function readUnbrokenRule(name: string | null): Read<Candidate> {
+  const names = allJudges().map((judge) => judge.name);
+  if (name === null || names.includes(name))
+    return { ok: true, outcome: { kind: 'broken-rule', name }, at: null };
+  return refuse(
+    paragraph([
+      t('There is no invariant `{name}`.', { name }),
+      suggestion(closestWord(name, names), names),
+    ]),
+  );
+}
+
+/** A condition can also ask the judges, as a challenge's goal can. */
+export function conditionVocabulary(seen: Seen, verdicts: () => readonly Verdict[]): Vocabulary {
+  const known = vocabularyOf(seen);
+  return { ...known, functions: { ...known.functions, broken: brokenFunction(verdicts) } };
+}
+
+export function readCondition(text: string): Read<Candidate> {
+  const seen = { world: newWorld(), journal: new JournalTail(), now: () => 0 };
+  const vocabulary = conditionVocabulary(seen, () => []);
+  const parsed = parseExpression(text, vocabulary);
+  if (!parsed.ok) {
+    const near = closestWord(text, NAMED);
+    const reason = near === null ? placedMistakeWords(parsed.problem) : suggestion(near, NAMED);
+    return refuse(reason, 'bad-expression');
+  }
+  const { expression } = parsed;
+  const { problems } = unknownFields(expression, text, new Map());
+  if (problems.length > 0) return refuse(paragraph(problems), 'bad-expression');
+  return { ok: true, outcome: { kind: 'condition', text, expression }, at: null };
+}

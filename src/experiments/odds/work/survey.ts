@@ -1,0 +1,134 @@
+// Looks at a run once, before any odds are measured: which outcomes it had, and which of its moments are worth trying.
+
+import { must } from '../../../base/assert.ts';
+import { countWhile } from '../../../base/sorted.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import type { Refused } from '../../../lab/verbs/refusals.ts';
+import { t } from '../../../language/translate.ts';
+import type { Place } from '../../../sim/rebase.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import { microsOf, type Settings } from '../../../tikv/config.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { candidatesIn } from './candidates.ts';
+import { readOutcome, type Candidate, type Outcome } from './outcome.ts';
+import { roleChangesIn, type RoleChange } from './roles.ts';
+import { traceOf, type Moment, type Trace } from './trace.ts';
+import { newWatch, resultOf, type Watch } from './watches.ts';
+
+const TIME_MAX: Micros = 3_600_000_000;
+const RECORDS_MAX = 300_000;
+/** Every continuation repeats the rest of the run, so the search goes back only this many records from the outcome. */
+const SEARCHED_MAX = 20_000;
+const OFFERS_PER_KIND = 6;
+
+/** What a thread needs to continue a run. */
+export interface Question {
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly outcome: Outcome;
+  /** No continuation begins before `first`, or runs beyond `horizon`. */
+  readonly first: Moment;
+  readonly horizon: Place;
+}
+
+export interface Survey {
+  readonly question: Question;
+  readonly happened: boolean;
+  /** When the run showed a named outcome. */
+  readonly shownAt: Micros | null;
+  /** Where the result was known, in time and in records. The search ends there. */
+  readonly end: { readonly at: Micros; readonly records: number };
+  readonly moments: readonly Moment[];
+  readonly roles: readonly RoleChange[];
+  readonly settings: Settings;
+}
+
+export interface SurveyJob {
+  readonly recording: Recording;
+  /** A name or a condition. Null asks for the gravest outcome that the run had. */
+  readonly outcome: string | null;
+}
+
+/** A refusal has `offers` too, because they are what to ask instead. */
+export type Surveyed = Read<{ readonly survey: Survey }> & {
+  readonly offers: readonly Candidate[];
+};
+
+const tooLong = (): Refused =>
+  refuse(
+    t(
+      'This run is too long. Loom measures odds in runs of up to {minutes} minutes and {records, number} events. Repeat the outcome in a new cluster, or shorten the run with loom shrink.',
+      { minutes: TIME_MAX / 60_000_000, records: RECORDS_MAX },
+    ),
+  );
+
+/** Each kind offers the newest outcomes that happened, or else the newest one that could have. */
+function offersAmong(candidates: readonly Candidate[]): Candidate[] {
+  const kinds = new Set(candidates.map(({ outcome }) => outcome.kind));
+  const offers = [...kinds].flatMap((kind) => {
+    const all = candidates.filter(({ outcome }) => outcome.kind === kind);
+    const happened = all.filter(({ at }) => at !== null);
+    return happened.length > 0 ? happened.slice(-OFFERS_PER_KIND) : all.slice(-1);
+  });
+  return offers.toReversed();
+}
+
+export async function surveyRun({ recording, outcome }: SurveyJob): Promise<Surveyed> {
+  const trace = (recording.end?.at ?? 0) > TIME_MAX ? null : await traceOf(recording, RECORDS_MAX);
+  if (trace === null) return { ...tooLong(), offers: [] };
+  const candidates = candidatesIn(trace.records);
+  const offers = offersAmong(candidates);
+  const read = outcome === null ? gravestOf(offers) : readOutcome(outcome.trim(), candidates);
+  return { ...(read.ok ? surveyOf(trace, read) : read), offers };
+}
+
+function gravestOf(offers: readonly Candidate[]): Read<Candidate> {
+  const gravest = offers.find(({ at }) => at !== null);
+  if (gravest !== undefined) return { ok: true, ...gravest };
+  return refuse(
+    t(
+      "This run has no election, failed operation or broken rule yet. Let it run longer, or ask about a condition, such as leader('r1') == 's2'.",
+    ),
+  );
+}
+
+/** Returns the record that makes the result known, if one does. */
+function watchUntilKnown(watch: Watch, records: readonly JournalRecord[]): JournalRecord | null {
+  for (const record of records) {
+    watch.take([record]);
+    if (watch.known !== null) return record;
+  }
+  return null;
+}
+
+/** People stop a run as soon as something goes wrong. In other runs the same thing may take a few elections longer. */
+function graceOf(settings: Settings): Micros {
+  const timeout =
+    settings['raftstore.raft-election-timeout-ticks'] *
+    settings['raftstore.raft-base-tick-interval'];
+  return 5 * microsOf(Math.max(1000, timeout));
+}
+
+function surveyOf(trace: Trace, { outcome, at: shownAt }: Candidate): Read<{ survey: Survey }> {
+  const { recording, hash, records } = trace;
+  const { settings } = trace.world;
+  const last = must(recording.end, 'the end of a run');
+  const watch = newWatch(outcome, recording);
+  const known = watchUntilKnown(watch, records);
+  const result = resultOf(watch, last.at);
+  if (!result.ok) return result;
+  const end = { at: known?.at ?? last.at, records: known?.n ?? records.length };
+  const horizon = known === null ? last : { at: known.at + graceOf(settings), after: null };
+  const tooEarly = countWhile(
+    trace.moments,
+    (moment) => moment.records < end.records - SEARCHED_MAX,
+  );
+  const moments = trace.moments.slice(Math.max(0, tooEarly - 1)).filter(({ at }) => at <= end.at);
+  const question = { recording, hash, outcome, first: must(moments[0], 'a moment'), horizon };
+  const roles = roleChangesIn(records);
+  return {
+    ok: true,
+    survey: { question, happened: result.holds, shownAt, end, moments, roles, settings },
+  };
+}

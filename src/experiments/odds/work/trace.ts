@@ -1,0 +1,69 @@
+// Runs a recording one input at a time, and notes each moment at which chance had a say.
+
+import { foldRecord } from '../../../projections/fold/fold.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { Conductor } from '../../../sim/conductor.ts';
+import { isBefore } from '../../../sim/key.ts';
+import { memoryHosts } from '../../../sim/memory-hosts.ts';
+import { keyAt, type Place } from '../../../sim/rebase.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { planOf, type Recording } from '../../../sim/recording.ts';
+import { openDrawsIn, type Draw } from './draws.ts';
+import { firstWorld } from './watches.ts';
+
+/** A place in a run, directly after the input or command that made `draws`. The numbers count what came before it. */
+export interface Moment extends Place {
+  readonly commands: number;
+  readonly records: number;
+  readonly draws: readonly Draw[];
+}
+
+/** Nodes already draw while they boot, so the first moment lies before the cluster starts. */
+const BEFORE_START: Moment = { at: 0, after: null, commands: 0, records: 0, draws: [] };
+
+export interface Trace {
+  /** The commands are given by their times, as in a rebase, so this recording always replays to `hash`. */
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly records: readonly JournalRecord[];
+  readonly moments: readonly Moment[];
+  readonly world: World;
+}
+
+/** Returns null as soon as the journal has more than `recordsMax` records. */
+export async function traceOf(recording: Recording, recordsMax: number): Promise<Trace | null> {
+  const world = firstWorld(recording);
+  const records: JournalRecord[] = [];
+  const moments = [BEFORE_START];
+  const conductor = await Conductor.start({
+    ...planOf(recording),
+    hosts: memoryHosts({ images: recording.base ?? [] }),
+    onRecords: (batch) => batch.forEach((record) => records.push(record)),
+  });
+  const noteDraws = (): void => {
+    const fresh = records.slice(world.records);
+    for (const record of fresh) foldRecord(world, record);
+    const draws = openDrawsIn(fresh, world);
+    const commands = conductor.commands.length;
+    if (draws.length > 0)
+      moments.push({ ...conductor.stand, commands, records: records.length, draws });
+  };
+  const reach = async (place: Place): Promise<boolean> => {
+    const until = keyAt(place);
+    while (isBefore(conductor.nextKey() ?? until, until)) {
+      await conductor.step();
+      noteDraws();
+      if (records.length > recordsMax) return false;
+    }
+    conductor.moveTo(place.at);
+    return true;
+  };
+  noteDraws();
+  for (const timed of recording.commands) {
+    if (!(await reach(timed))) return null;
+    await conductor.give(timed.command);
+    noteDraws();
+  }
+  if (recording.end !== null && !(await reach(recording.end))) return null;
+  return { recording: conductor.recording(), hash: conductor.hash(), records, moments, world };
+}

@@ -1,0 +1,227 @@
+// A watch reads a run's records and tells whether the run has an outcome. Each does only the work that its outcome needs.
+
+import { evaluate, isTrue } from '../../../base/expression-interpreter.ts';
+import type { Expression } from '../../../base/expression.ts';
+import { placedMistakeWords } from '../../../lab/conditions/evaluation.ts';
+import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import { foldRecord } from '../../../projections/fold/fold.ts';
+import { worldOnDisks } from '../../../projections/fold/world-on-disks.ts';
+import { keepWorld } from '../../../projections/state/copy-on-write.ts';
+import { newWorld, type World } from '../../../projections/state/world.ts';
+import { allJudges, InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Plan } from '../../../sim/recording.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import {
+  conditionVocabulary,
+  type Operation,
+  type Outcome,
+  type Vote,
+  type Win,
+} from './outcome.ts';
+
+/** Every host has this function, but the types of pure code do not declare it. */
+declare function structuredClone<T>(value: T): T;
+
+export type Result = Read<{ readonly holds: boolean }>;
+
+export interface Watch {
+  /** This is null while the rest of the run can still change the result. */
+  readonly known: boolean | null;
+  take(records: readonly JournalRecord[]): void;
+  copy(): Watch;
+  /** Without this method, an outcome that is not known at the end did not happen. */
+  atEnd?(now: Micros): Result;
+}
+
+export const resultOf = (watch: Watch, now: Micros): Result =>
+  watch.atEnd?.(now) ?? { ok: true, holds: watch.known === true };
+
+export class VoteWatch implements Watch {
+  known: boolean | null = null;
+  readonly #vote: Vote;
+  /** A late candidate of a term that began before `since` does not begin a new vote. */
+  #term = 0;
+  #candidates = 0;
+
+  constructor(vote: Vote) {
+    this.#vote = vote;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    const { region, since } = this.#vote;
+    for (const { at, event } of records) {
+      if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') continue;
+      if (event.region !== region || event.term < this.#term || this.known !== null) continue;
+      if (this.#candidates === 0) {
+        if (at >= since && event.term > this.#term) this.#candidates = 1;
+        this.#term = event.term;
+      } else if (event.term > this.#term) this.known = this.#candidates > 1;
+      else if (event.type === 'raft/became-leader') this.known = false;
+      else this.#candidates += 1;
+    }
+  }
+
+  copy(): Watch {
+    const copy = new VoteWatch(this.#vote);
+    copy.known = this.known;
+    copy.#term = this.#term;
+    copy.#candidates = this.#candidates;
+    return copy;
+  }
+}
+
+class WinWatch implements Watch {
+  known: boolean | null = null;
+  readonly #win: Win;
+
+  constructor(win: Win) {
+    this.#win = win;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    const { region, since, store } = this.#win;
+    for (const { at, id, event } of records)
+      if (event.type === 'raft/became-leader' && event.region === region && at >= since)
+        this.known ??= id.node === store;
+  }
+
+  copy(): Watch {
+    const copy = new WinWatch(this.#win);
+    copy.known = this.known;
+    return copy;
+  }
+}
+
+class OperationWatch implements Watch {
+  known: boolean | null = null;
+  readonly #operation: Operation;
+  /** These operations were asked for at the same instant as the watched one. */
+  #ops: readonly (number | null)[] = [];
+
+  constructor(operation: Operation) {
+    this.#operation = operation;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    const { at: askedAt, rank } = this.#operation;
+    for (const { at, event } of records) {
+      if (at === askedAt && event.type === 'command/given' && event.command.type === 'request')
+        this.#ops = [...this.#ops, event.op];
+      if (event.type === 'client/op-ended' && event.op === this.#ops[rank])
+        this.known = event.outcome.status !== 'ok';
+    }
+  }
+
+  copy(): Watch {
+    const copy = new OperationWatch(this.#operation);
+    copy.known = this.known;
+    copy.#ops = this.#ops;
+    return copy;
+  }
+}
+
+class RuleWatch implements Watch {
+  known: true | null = null;
+  readonly #name: string | null;
+  readonly monitor: InvariantMonitor;
+
+  constructor(name: string | null) {
+    this.#name = name;
+    this.monitor = new InvariantMonitor(
+      allJudges().filter((judge) => name === null || judge.name === name),
+    );
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    if (this.monitor.observe(records).length > 0) this.known = true;
+  }
+
+  copy(): RuleWatch {
+    const copy = new RuleWatch(this.#name);
+    copy.known = this.known;
+    copy.monitor.load(structuredClone(this.monitor.save()));
+    return copy;
+  }
+}
+
+class ConditionWatch implements Watch {
+  readonly known = null;
+  readonly #expression: Expression;
+  /** The world and the judges are null unless the condition asks them. */
+  readonly #world: World | null;
+  readonly #rules: RuleWatch | null;
+  readonly #journal = new JournalTail();
+
+  constructor(expression: Expression, world: World | null, rules: RuleWatch | null) {
+    this.#expression = expression;
+    this.#world = world;
+    this.#rules = rules;
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    for (const record of records) {
+      if (this.#world !== null) foldRecord(this.#world, record);
+      this.#journal.take(record);
+    }
+    this.#rules?.take(records);
+  }
+
+  copy(): Watch {
+    const copy = new ConditionWatch(
+      this.#expression,
+      this.#world && keepWorld(this.#world),
+      this.#rules?.copy() ?? null,
+    );
+    copy.#journal.load(this.#journal.save());
+    copy.#journal.recall(this.#journal);
+    return copy;
+  }
+
+  atEnd(now: Micros): Result {
+    const seen = { world: this.#world ?? newWorld(), journal: this.#journal, now: () => now };
+    const vocabulary = conditionVocabulary(seen, () => this.#rules?.monitor.verdicts() ?? []);
+    const found = evaluate(this.#expression, vocabulary);
+    return found.ok
+      ? { ok: true, holds: isTrue(found.value) }
+      : refuse(placedMistakeWords(found.problem), 'bad-expression');
+  }
+}
+
+const WITHOUT_WORLD = new Set(['seen', 'count', 'first', 'last', 'ev', 'broken']);
+
+function callsIn(part: unknown): string[] {
+  if (typeof part !== 'object' || part === null) return [];
+  const expression = part as Expression;
+  const inner = Object.values(part).flatMap(callsIn);
+  return expression.type === 'call' ? [expression.name, ...inner] : inner;
+}
+
+function conditionWatch(expression: Expression, plan: Plan): Watch {
+  const calls = callsIn(expression);
+  const world = calls.every((name) => WITHOUT_WORLD.has(name)) ? null : firstWorld(plan);
+  return new ConditionWatch(
+    expression,
+    world,
+    calls.includes('broken') ? new RuleWatch(null) : null,
+  );
+}
+
+export const firstWorld = ({ base }: Plan): World =>
+  base === undefined ? newWorld() : worldOnDisks(base);
+
+export function newWatch(outcome: Outcome, plan: Plan): Watch {
+  switch (outcome.kind) {
+    case 'split-vote':
+      return new VoteWatch(outcome);
+    case 'elected':
+      return new WinWatch(outcome);
+    case 'failed-op':
+      return new OperationWatch(outcome);
+    case 'broken-rule':
+      return new RuleWatch(outcome.name);
+    case 'condition':
+      return conditionWatch(outcome.expression, plan);
+  }
+}

@@ -1,0 +1,150 @@
+// Plays the runs of an experiment in this thread. A run depends only on its point and its seed, so it can be played
+// again at any time, and nothing but its measures has to be kept.
+
+import { must } from '../base/assert.ts';
+import { clonePlain } from '../base/plain.ts';
+import { forkPoint } from '../lab/fork.ts';
+import { startInMemory } from '../lab/in-memory.ts';
+import { t } from '../language/translate.ts';
+import { brokenFunction } from '../scenes/referee.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
+import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { variedIn, type Experiment, type Run, type RunId, type Step } from './experiment.ts';
+import { RUN_RECORDS_MAX, RUN_SECONDS_MAX, runTooLongWords } from './limits.ts';
+import { clusterAt } from './point-cluster.ts';
+import { RunFailure, ScriptPlayer } from './script-player.ts';
+
+export interface PlayedRuns {
+  readonly runs: readonly Run[];
+  /** The journals had this many records together, which tells the caller how much work a run is. */
+  readonly records: number;
+}
+
+export async function playRuns(job: {
+  readonly experiment: Experiment;
+  readonly runs: readonly RunId[];
+}): Promise<PlayedRuns> {
+  const runner = new Runner(job.experiment, { isHashed: false });
+  const runs: Run[] = [];
+  let records = 0;
+  for (const id of job.runs) {
+    const { run, player } = await runner.play(id);
+    runs.push(run);
+    records += player.lab.conductor.records;
+  }
+  return { runs, records };
+}
+
+/** The recording of a failed run ends where it failed. */
+export async function recordRun(job: {
+  readonly experiment: Experiment;
+  readonly run: RunId;
+}): Promise<{ readonly recording: string; readonly run: Run }> {
+  const { run, player } = await new Runner(job.experiment, { isHashed: true }).play(job.run);
+  return { recording: player.lab.export(), run };
+}
+
+/** A shorter beginning is played again faster than it is copied. */
+const FORK_FROM_RECORDS = 600;
+
+/** The points of one seed come one after another, so the thread keeps only the newest beginning, from job to job. */
+let newestBeginning: { readonly key: string; readonly resume: () => Promise<ScriptPlayer> } | null =
+  null;
+
+class Runner {
+  readonly #experiment: Experiment;
+  readonly #isHashed: boolean;
+  readonly #clusters: ClusterConfig[] = [];
+  /** Judges cost a tenth of a run, so they watch only if an expression asks for their verdict. */
+  readonly #isJudged: boolean;
+  readonly #commonSteps: readonly Step[];
+
+  constructor(experiment: Experiment, { isHashed }: { readonly isHashed: boolean }) {
+    this.#isHashed = isHashed;
+    this.#experiment = experiment;
+    this.#isJudged = /\bbroken\b/.test(JSON.stringify([experiment.script, experiment.measures]));
+    // A fork would lack the judges' memory.
+    this.#commonSteps = this.#isJudged ? [] : commonSteps(experiment);
+  }
+
+  async play(id: RunId): Promise<{ readonly run: Run; readonly player: ScriptPlayer }> {
+    const { script, measures, points } = this.#experiment;
+    const point = must(points[id.point], 'the point of a run');
+    const cluster = (this.#clusters[id.point] ??= clusterAt(this.#experiment.cluster, point));
+    const key = (): string => JSON.stringify([id.seed, cluster, this.#commonSteps, this.#isHashed]);
+    const hosts = memoryHosts();
+    const shared =
+      newestBeginning !== null && newestBeginning.key === key() ? newestBeginning : null;
+    let player = await (shared?.resume() ?? this.#start(id.seed, cluster, hosts));
+    try {
+      await player.play(this.#commonSteps);
+      if (shared === null && player.lab.conductor.records >= FORK_FROM_RECORDS) {
+        newestBeginning = { key: key(), resume: await resumable(player, id.seed, hosts) };
+        player = await newestBeginning.resume();
+      }
+      player.bind(point.values);
+      await player.play(script);
+      const values = measures.map((measure) => player.measure(measure));
+      return { run: { ok: true, ...id, values, isLate: player.state.isLate }, player };
+    } catch (error) {
+      return { run: { ok: false, ...id, reason: reasonOf(error) }, player };
+    }
+  }
+
+  async #start(seed: number, cluster: ClusterConfig, hosts: MemoryHosts): Promise<ScriptPlayer> {
+    const monitor = this.#isJudged ? new InvariantMonitor() : null;
+    const functions = monitor === null ? {} : { broken: brokenFunction(() => monitor.verdicts()) };
+    const onRecords = (records: readonly JournalRecord[]): void => {
+      monitor?.observe(records);
+      enforceLimits(records);
+    };
+    return new ScriptPlayer(
+      await startInMemory({
+        seed,
+        cluster,
+        hosts,
+        onRecords,
+        isHashed: this.#isHashed,
+        lab: { functions },
+      }),
+      seed,
+    );
+  }
+}
+
+/** Points with the same cluster run alike until a step mentions a varied name. */
+function commonSteps(experiment: Experiment): readonly Step[] {
+  const { script } = experiment;
+  const first = script.findIndex((step) =>
+    variedIn(experiment).some(({ name }) => JSON.stringify(step).includes(name)),
+  );
+  return script.slice(0, Math.max(0, first));
+}
+
+async function resumable(
+  { lab, state }: ScriptPlayer,
+  seed: number,
+  hosts: MemoryHosts,
+): Promise<() => Promise<ScriptPlayer>> {
+  const fork = await forkPoint(lab, hosts);
+  return async () => new ScriptPlayer(await fork(enforceLimits), seed, clonePlain(state));
+}
+
+function enforceLimits(records: readonly JournalRecord[]): void {
+  const { n, at } = must(records.at(-1), 'a record');
+  if (at > RUN_SECONDS_MAX * 1e6) throw new RunFailure(runTooLongWords());
+  if (n > RUN_RECORDS_MAX)
+    throw new RunFailure(
+      t('A run has at most {most, number} events. Lower the load, or shorten the waits.', {
+        most: RUN_RECORDS_MAX,
+      }),
+    );
+}
+
+/** Even a bug fails only its own run, and the point and the seed then reproduce it. */
+const reasonOf = (error: unknown): string =>
+  error instanceof RunFailure
+    ? error.message
+    : t('This run met a bug in Loom: {error}', { error: String(error) });

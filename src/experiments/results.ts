@@ -1,0 +1,51 @@
+// Sorts and summarizes the runs of an experiment. Nothing here depends on the order in which they finished.
+
+import type { Experiment, Run } from './experiment.ts';
+import { medianMargin, medianOf, shareOf, type Estimate } from './statistics.ts';
+
+export interface PointSummary {
+  /** This counts the runs that were measured, which include the late and the empty ones. */
+  readonly runs: number;
+  readonly late: number;
+  /** The measure was null in these runs, so the estimate leaves them out. */
+  readonly empty: number;
+  readonly failed: number;
+  readonly estimate: Estimate | null;
+  /** This band is the estimate's margin of error, and not the spread of the runs. */
+  readonly margin: Estimate | null;
+}
+
+export const inRowOrder = (runs: readonly Run[]): Run[] =>
+  runs.toSorted((a, b) => a.point - b.point || a.seed - b.seed);
+
+/** Returns one summary for each point. */
+export function summarize(
+  { points, measures }: Experiment,
+  runs: readonly Run[],
+  measure = 0,
+): PointSummary[] {
+  const byPoint = points.map((): Run[] => []);
+  for (const run of runs) byPoint[run.point]?.push(run);
+  return byPoint.map((ofPoint) => {
+    const measured = ofPoint.filter((run) => run.ok);
+    const sorted = measured.flatMap((run) => run.values[measure] ?? []).toSorted((a, b) => a - b);
+    return {
+      runs: measured.length,
+      late: measured.filter(({ isLate }) => isLate).length,
+      empty: measured.length - sorted.length,
+      failed: ofPoint.length - measured.length,
+      ...estimatesOf(sorted, measures[measure]?.summary === 'share'),
+    };
+  });
+}
+
+function estimatesOf(
+  sorted: readonly number[],
+  isShare: boolean,
+): Pick<PointSummary, 'estimate' | 'margin'> {
+  if (sorted.length === 0) return { estimate: null, margin: null };
+  if (!isShare) return { estimate: medianOf(sorted), margin: medianMargin(sorted) };
+  const hits = sorted.reduce((sum, value) => sum + value, 0);
+  const share = shareOf(hits, sorted.length);
+  return { estimate: share, margin: share };
+}

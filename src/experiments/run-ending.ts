@@ -1,0 +1,81 @@
+// Says what came of a run's last command, and what Why and the odds can be asked about it.
+
+import { t } from '../language/translate.ts';
+import { endedHeadline } from '../projections/clients/outcome-words.ts';
+import { requestWords } from '../projections/clients/request-words.ts';
+import { nodeName, nodeNames } from '../projections/state/format.ts';
+import { asSentence } from '../projections/wording/line.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { votesIn } from './odds/work/candidates.ts';
+import { outcomeName } from './odds/work/outcome.ts';
+
+export interface RunEnding {
+  readonly sentence: string;
+  /** Why is asked about this. */
+  readonly subject:
+    | { readonly type: 'operation'; readonly op: number }
+    | { readonly type: 'event'; readonly n: number };
+  /** The odds know the ending by this name, if they have one for it. */
+  readonly outcome: string | null;
+}
+
+/** `from` is the time of the last command. A client's answer matters more than the election that it waited for. */
+export function endingOf(records: readonly JournalRecord[], from: Micros): RunEnding | null {
+  const since = records.filter(({ at }) => at >= from);
+  return operationEnding(since) ?? splitEnding(records, from) ?? winEnding(since);
+}
+
+function operationEnding(records: readonly JournalRecord[]): RunEnding | null {
+  const given = records.findLast(
+    ({ event }) => event.type === 'command/given' && event.command.type === 'request',
+  )?.event;
+  if (given?.type !== 'command/given' || given.command.type !== 'request' || given.op === null)
+    return null;
+  const { op, command } = given;
+  const client = nodeName(command.client);
+  const subject = { type: 'operation', op } as const;
+  for (const { event } of records)
+    if (event.type === 'client/op-ended' && event.op === op)
+      return {
+        sentence: asSentence(endedHeadline(client, { ...event, unseen: [] })),
+        subject,
+        outcome: event.outcome.status === 'ok' ? null : `failed-op:${op}`,
+      };
+  const sentence = t('{client} was still waiting to {operation} when the run ended.', {
+    client,
+    operation: requestWords(command.request),
+  });
+  return { sentence, subject, outcome: null };
+}
+
+function splitEnding(records: readonly JournalRecord[], from: Micros): RunEnding | null {
+  const split = votesIn(records).find(({ at }) => at !== null && at >= from)?.outcome;
+  if (split?.kind !== 'split-vote') return null;
+  const campaigns = records.flatMap(({ n, id, event }) =>
+    event.type === 'raft/became-candidate' && event.region === split.region
+      ? [{ n, node: id.node, term: event.term }]
+      : [],
+  );
+  const candidates = campaigns.filter(({ term }) => term === split.term);
+  // The next campaign is the one that the split made necessary, so its causes include the split.
+  const asked = campaigns.find(({ term }) => term > split.term) ?? candidates.at(-1);
+  if (asked === undefined) return null;
+  return {
+    sentence: t('The vote split: {stores} were candidates, and none won.', {
+      stores: nodeNames(candidates.map(({ node }) => node).toSorted()),
+    }),
+    subject: { type: 'event', n: asked.n },
+    outcome: outcomeName(split),
+  };
+}
+
+function winEnding(records: readonly JournalRecord[]): RunEnding | null {
+  const won = records.find(({ event }) => event.type === 'raft/became-leader');
+  if (won?.event.type !== 'raft/became-leader') return null;
+  return {
+    sentence: t('{store} won the election.', { store: nodeName(won.id.node) }),
+    subject: { type: 'event', n: won.n },
+    outcome: `elected:r${won.event.region}:${won.event.term}`,
+  };
+}

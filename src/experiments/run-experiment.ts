@@ -1,0 +1,71 @@
+// Spreads the runs of an experiment over threads. Seed 1 runs at every point first, so the whole curve appears early.
+
+import type { Experiment, Run, RunId } from './experiment.ts';
+import { inRowOrder } from './results.ts';
+import type { Threads } from './threads.ts';
+
+export interface RunOptions {
+  readonly threads: Threads;
+  /** The seeds go from 1 to the experiment's `seeds`, unless these say otherwise. */
+  readonly from?: number;
+  readonly to?: number;
+  /** These runs are left out, because the caller has them from before a cancellation. */
+  readonly done?: readonly RunId[];
+  readonly onRuns?: (runs: readonly Run[]) => void;
+  /** Both numbers count only the runs of this call. */
+  readonly onProgress?: ((done: number, total: number) => void) | undefined;
+  readonly signal?: { readonly aborted: boolean };
+}
+
+/** A job of this size takes about a tenth of a second: long enough to hide its messages, and short enough to watch. */
+const RECORDS_PER_JOB = 20_000;
+
+/** Resolves with the new runs in the order of the CSV. After an abort, those are the runs that had finished. */
+export async function runExperiment(experiment: Experiment, options: RunOptions): Promise<Run[]> {
+  const { threads, onRuns, onProgress, signal } = options;
+  const planned = plannedRuns(experiment, options);
+  const finished: Run[] = [];
+  const isAborted = (): boolean => signal?.aborted === true;
+  let handedOut = 0;
+  let records = 0;
+
+  /** Jobs start small, because nothing is known about a run's cost and a new thread is slow. */
+  const nextJob = (): RunId[] => {
+    const fitting = Math.floor((RECORDS_PER_JOB * finished.length) / Math.max(1, records));
+    const size = Math.max(1, Math.min(fitting, finished.length));
+    handedOut += size;
+    return planned.slice(handedOut - size, handedOut);
+  };
+
+  const keepBusy = async (): Promise<void> => {
+    while (handedOut < planned.length && !isAborted()) {
+      const played = await threads.work('runs', { experiment, runs: nextJob() });
+      if (isAborted()) return;
+      finished.push(...played.runs);
+      records += played.records;
+      onRuns?.(played.runs);
+      onProgress?.(finished.length, planned.length);
+    }
+  };
+
+  try {
+    await Promise.all(Array.from({ length: threads.size }, keepBusy));
+  } catch (error) {
+    // The other threads get no further jobs.
+    handedOut = planned.length;
+    if (!isAborted()) throw error;
+  }
+  return inRowOrder(finished);
+}
+
+function plannedRuns(
+  { points, seeds }: Experiment,
+  { from = 1, to = seeds, done = [] }: RunOptions,
+): RunId[] {
+  const numberOf = ({ point, seed }: RunId): number => seed * points.length + point;
+  const skipped = new Set(done.map(numberOf));
+  const planned: RunId[] = [];
+  for (let seed = from; seed <= to; seed++)
+    for (const point of points.keys()) planned.push({ point, seed });
+  return planned.filter((run) => !skipped.has(numberOf(run)));
+}

@@ -1,0 +1,145 @@
+// Plays the steps of an experiment in one cluster, and reads its measures.
+
+import type { Value } from '../base/expression.ts';
+import { below, luck, newRng, type Rng } from '../base/rng.ts';
+import { valueWords } from '../lab/conditions/evaluation.ts';
+import type { Lab } from '../lab/lab.ts';
+import type { Read } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+import { failureWords } from '../scenes/scene-run.ts';
+import {
+  bindValues,
+  checkExpectations,
+  lineProblem,
+  waitFor,
+  type StepProblem,
+} from '../scenes/step-parts.ts';
+import type { Draw, Measure, Step } from './experiment.ts';
+import { expand, fill, type Evaluate } from './placeholders.ts';
+
+/** This error ends one run. Its message is the reason that the results give. */
+export class RunFailure extends Error {}
+
+/** This is what a script knows besides its cluster. It is plain data, so that a fork can copy it. */
+export interface ScriptState {
+  stepsDone: number;
+  isLate: boolean;
+  readonly bound: Record<string, Value>;
+  /** Each drawn name has its own stream, so a draw is the same at every point. */
+  readonly streams: Record<string, Rng>;
+}
+
+export class ScriptPlayer {
+  readonly lab: Lab;
+  readonly state: ScriptState;
+  readonly #seed: number;
+  readonly #evaluate: Evaluate = (expression) => this.lab.evaluate(expression);
+
+  constructor(
+    lab: Lab,
+    seed: number,
+    state: ScriptState = { stepsDone: 0, isLate: false, bound: {}, streams: {} },
+  ) {
+    this.lab = lab;
+    this.state = state;
+    this.#seed = seed;
+    this.bind(state.bound);
+  }
+
+  bind(values: Readonly<Record<string, Value>>): void {
+    Object.assign(this.state.bound, values);
+    for (const [name, value] of Object.entries(values)) this.lab.bind(name, value);
+  }
+
+  /** Plays those of the steps that have not been played yet. */
+  async play(script: readonly Step[]): Promise<void> {
+    for (const step of script.slice(this.state.stepsDone)) {
+      for (const [name, draw] of Object.entries(step.draw))
+        this.bind({ [name]: this.#draw(name, draw) });
+      for (const [i, text] of step.do.entries()) await this.#give(`do[${i}]`, text);
+      await this.#wait(step);
+      const problem =
+        (await bindValues(this.lab, step.bind, this.state.bound)) ??
+        (await checkExpectations(this.lab, step.expect));
+      if (problem !== null) throw this.#failure(problem);
+      this.state.stepsDone += 1;
+    }
+  }
+
+  measure({ name, value: expression, summary }: Measure): number | null {
+    const failure = (reason: string): RunFailure =>
+      new RunFailure(t('Measure {name}: {reason}', { name, reason }));
+    const found = this.lab.evaluate(expression);
+    if (!found.ok) throw failure(found.reason);
+    if (found.value === null) return null;
+    // The value of a key is text, even if it is a number.
+    const number =
+      typeof found.value === 'object' || found.value === '' ? Number.NaN : Number(found.value);
+    if (!Number.isFinite(number))
+      throw failure(
+        t('This gives {value}, and a measure needs a number, true or false.', {
+          value: valueWords(found.value),
+        }),
+      );
+    if (summary === 'share' && (number < 0 || number > 1))
+      throw failure(
+        t('This gives {value}, and a share needs true or false. Write summary: median.', {
+          value: number,
+        }),
+      );
+    // A difference of two times has rounding noise in its last digits.
+    return Number(number.toFixed(6));
+  }
+
+  #draw(name: string, draw: Draw): Value {
+    const stream = (this.state.streams[name] ??= newRng(this.#seed, name));
+    const place = `draw.${name}`;
+    if ('below' in draw) return below(stream, this.#numberIn(place, draw.below, [1, 1e9]));
+    const { value } = this.#accepted(place, draw.of, this.lab.evaluate(draw.of));
+    if (!Array.isArray(value))
+      throw this.#failure({
+        place,
+        text: draw.of,
+        reason: t('This must give a list.'),
+        values: [],
+      });
+    const perMillion = this.#numberIn(place, draw.percent, [0, 100]) * 10_000;
+    return (value as Value[]).filter(() => luck(stream, perMillion));
+  }
+
+  #numberIn(place: string, text: string, [least, most]: readonly [number, number]): number {
+    const { value } = this.#accepted(place, text, this.lab.evaluate(text));
+    if (typeof value === 'number' && value >= least && value <= most) return value;
+    const reason = t('This gives {value}, and must be a number from {least} to {most, number}.', {
+      value: valueWords(value),
+      least,
+      most,
+    });
+    throw this.#failure({ place, text, reason, values: [] });
+  }
+
+  async #give(place: string, text: string): Promise<void> {
+    for (const line of this.#accepted(place, text, expand(text, this.#evaluate)).lines) {
+      const answer = await this.lab.run(line);
+      if (!answer.ok) throw this.#failure(lineProblem(place, line, answer));
+    }
+  }
+
+  async #wait({ until, within, late }: Step): Promise<void> {
+    if (until === null) return;
+    const { text } = this.#accepted('until', until, fill(until, this.#evaluate));
+    const problem = await waitFor(this.lab, text, within);
+    if (problem === null) return;
+    if (problem.kind !== 'timed-out' || late === 'fail') throw this.#failure(problem);
+    this.state.isLate = true;
+  }
+
+  #accepted<Found>(place: string, text: string, read: Read<Found>): Found {
+    if (!read.ok) throw this.#failure({ place, text, reason: read.reason, values: [] });
+    return read;
+  }
+
+  #failure(problem: StepProblem): RunFailure {
+    return new RunFailure(failureWords({ ...problem, id: `${this.state.stepsDone + 1}` }));
+  }
+}

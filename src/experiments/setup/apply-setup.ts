@@ -1,0 +1,224 @@
+// Turns the form of "Change the setup" into an experiment. It writes a file's fields and reads them as any file is read,
+// so the form has the same checks, and its result can be shared and saved.
+
+import { must } from '../../base/assert.ts';
+import { fieldOf, type FieldPath } from '../../lab/syntax/field-path.ts';
+import { ownedText, type Text } from '../../language/authored.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { readYaml } from '../../scenes/yaml-text.ts';
+import { readExperiment, textsOfExperiment } from '../experiment-file.ts';
+import {
+  EXPERIMENT_FORMAT,
+  variedIn,
+  type ClusterTemplate,
+  type Experiment,
+  type VariedValue,
+} from '../experiment.ts';
+import { accepted, FieldError, refuseField } from '../field-error.ts';
+import { evaluateWith, fill } from '../placeholders.ts';
+import { settingValue } from '../point-cluster.ts';
+import { knobsOf, readValues, variedName, type Knob } from './knobs.ts';
+import { fixedRowsOf, knobOf, namesUsed, setupOf, type KnobRow, type Setup } from './setup.ts';
+
+export type Applied =
+  | { readonly ok: true; readonly experiment: Experiment }
+  /** `field` is the top field of the file that the problem is in, such as `script`. */
+  | { readonly ok: false; readonly field: string; readonly reason: string };
+
+interface Choice {
+  readonly knob: Knob;
+  readonly values: readonly VariedValue[];
+}
+
+const isSame = (one: unknown, other: unknown): boolean =>
+  JSON.stringify(one) === JSON.stringify(other);
+
+export function applySetup(original: Experiment, setup: Setup): Applied {
+  try {
+    const read = readExperiment(fileOf(original, setup));
+    return read.ok ? read : refusalAt(read.path ?? [], read.problem ?? read.reason);
+  } catch (error) {
+    if (!(error instanceof FieldError)) throw error;
+    return refusalAt(error.path, error.message);
+  }
+}
+
+function refusalAt([field = '', step, part = '']: FieldPath, problem: string): Applied {
+  const isInStep = field === 'script' && typeof step === 'number';
+  const reason = isInStep
+    ? t('Step {number}, {part}: {problem}', { number: step + 1, part, problem })
+    : problem;
+  return { ok: false, field: `${field}`, reason };
+}
+
+function fileOf(original: Experiment, setup: Setup): Experiment['file'] {
+  const seeds = Number(setup.seeds.replaceAll(',', ''));
+  const before = setupOf(original);
+  if (isSame({ ...setup, seeds }, { ...before, seeds })) return { ...original.file, seeds };
+  const knobs = knobsOf(original);
+  const varied = choicesOf(knobs, setup.varied, 'vary');
+  const fixed = choicesOf(knobs, fixedRowsOf(original, knobs, setup), 'cluster');
+  checkChoices(varied, fixed, namesUsed(original, setup));
+  // A theory holds for other values of the same names. The author's words may not, so they are dropped.
+  const withoutValues = (each: Setup): unknown => ({
+    ...each,
+    seeds,
+    varied: each.varied.map(({ knob }) => knob),
+  });
+  const theory = isSame(withoutValues(setup), withoutValues(before))
+    ? original.file['theory']
+    : undefined;
+  return {
+    format: EXPERIMENT_FORMAT,
+    // The id leads to the translations of the texts that a copy of a built-in has kept.
+    id: original.id.replace(/^(?:my-)?/, 'my-').slice(0, 40),
+    title: titleOf(setup, must(varied[0], 'an x axis').knob),
+    ...aboutOf(varied),
+    cluster: clusterOf(original.cluster, fixed, varied),
+    vary: Object.fromEntries(
+      varied.map((choice) => [variedName(choice.knob), axisOf(original, choice)]),
+    ),
+    seeds,
+    script: withHeldNames(readSteps(setup.steps), fixed),
+    measure: withHeldNames(measureOf(original, setup), fixed),
+    ...(theory !== undefined && { theory }),
+  };
+}
+
+const choicesOf = (knobs: readonly Knob[], rows: readonly KnobRow[], field: string): Choice[] =>
+  rows.map((row) => {
+    const knob = knobOf(knobs, row);
+    return { knob, values: accepted([field], readValues(knob, row.values)).values };
+  });
+
+/** A name that nothing uses would give a flat curve, which looks like a finding. */
+function checkChoices(
+  varied: readonly Choice[],
+  fixed: readonly Choice[],
+  used: ReadonlySet<string>,
+): void {
+  const names = varied.map(({ knob }) => variedName(knob));
+  if (names[0] === names[1])
+    refuseField(['vary'], t('Both rows vary the same thing. Change one of them.'));
+  for (const { knob } of varied)
+    if (knob.kind === 'name' && !used.has(knob.id))
+      refuseField(
+        ['vary'],
+        t('Nothing uses “{label}”. Vary something else, or write {placeholder} in a step.', {
+          label: knob.label,
+          placeholder: `{{${variedName(knob)}}}`,
+        }),
+      );
+  for (const { knob, values } of fixed)
+    if (values.length > 1)
+      refuseField(
+        ['cluster'],
+        t('Enter only one value for {label}, without commas.', { label: knob.label }),
+      );
+}
+
+const TITLE_LABEL_MAX = 45;
+
+function titleOf({ measure }: Setup, x: Knob): string {
+  const [result = '', label = ''] = [measure.label.trim() || measure.value, x.label].map((text) =>
+    text.slice(0, TITLE_LABEL_MAX),
+  );
+  return t('How does “{result}” depend on “{label}”?', { result, label });
+}
+
+/** Whoever gets the link has not seen the form, which explains a setting's name. */
+function aboutOf(varied: readonly Choice[]): { readonly about?: string } {
+  const sentences = varied
+    .filter(({ knob }) => knob.kind === 'setting')
+    .map(({ knob }) => t('{name}: {note}', { name: knob.id, note: knob.about }));
+  return sentences.length === 0 ? {} : { about: paragraph(sentences) };
+}
+
+function clusterOf(
+  original: ClusterTemplate,
+  fixed: readonly Choice[],
+  varied: readonly Choice[],
+): object {
+  const { config: settings, mutations, accounts, ...counts } = original;
+  // The constants are rows of the form, so only the placeholders are taken over from the original.
+  const placeholders = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
+    Object.fromEntries(
+      Object.entries(withHeldNames(fields, fixed)).flatMap(([id, value]) =>
+        typeof value === 'string' ? [[id, constantOr(value)]] : [],
+      ),
+    );
+  const sizes = placeholders(counts);
+  const config = placeholders(settings);
+  const set = ({ id, kind }: Knob, value: unknown): void => {
+    if (kind !== 'name') (kind === 'size' ? sizes : config)[id] = value;
+  };
+  for (const { knob, values } of fixed) set(knob, values[0]);
+  for (const { knob } of varied) set(knob, `{{${variedName(knob)}}}`);
+  const lists = Object.entries({ mutations, accounts }).filter(([, list]) => list.length > 0);
+  return { ...sizes, config, ...withHeldNames(Object.fromEntries(lists), fixed) };
+}
+
+/** A placeholder with no name left in it becomes its value, so that the next form shows it as a row. */
+function constantOr(placeholder: string): VariedValue {
+  const filled = fill(placeholder, evaluateWith({}));
+  return (filled.ok ? settingValue(filled.text) : null) ?? placeholder;
+}
+
+/** Writes the value of each name that is no longer varied into the expressions that use it. */
+function withHeldNames<Data>(data: Data, fixed: readonly Choice[]): Data {
+  const literal = (name: string): string => {
+    const held = fixed.find(({ knob }) => knob.id === name)?.values[0];
+    return held === undefined ? name : JSON.stringify(held);
+  };
+  return JSON.parse(JSON.stringify(data), (_, value: unknown) =>
+    typeof value === 'string' ? value.replace(/\$\w+/g, literal) : value,
+  ) as Data;
+}
+
+function readSteps(text: string): unknown {
+  const read = readYaml<{ readonly steps: unknown }>(text, t('The list of steps'), (steps) => ({
+    ok: true,
+    steps,
+  }));
+  refuseField(['script'], read.cuts?.[0]?.message ?? null);
+  return accepted(['script'], read).steps ?? [];
+}
+
+/** The form shows one language. Words that it left as they were get their other languages back. */
+const asWritten = (original: Experiment, words: string): Text =>
+  textsOfExperiment(original).find(
+    (text) => ownedText('experiment', original.id, text) === words,
+  ) ?? words;
+
+/** Values that span more than this factor would crowd the left end of a linear axis. */
+const LOG_FROM_RATIO = 50;
+
+function axisOf(original: Experiment, { knob, values }: Choice): unknown {
+  const isUnchanged = variedIn(original).some(({ name, label, unit, values: old }) =>
+    isSame([name, label, unit, old], [knob.id, knob.label, knob.unit, values]),
+  );
+  if (isUnchanged) return fieldOf(original.file['vary'], knob.id);
+  const numbers = values.map(Number);
+  const isWide =
+    Math.min(...numbers) > 0 && Math.max(...numbers) > LOG_FROM_RATIO * Math.min(...numbers);
+  return {
+    values,
+    label: asWritten(original, knob.label),
+    ...(knob.unit !== '' && { unit: asWritten(original, knob.unit) }),
+    ...(isWide && { scale: 'log' }),
+  };
+}
+
+function measureOf(original: Experiment, { measure }: Setup): object {
+  const { name, value } = measure;
+  const known = original.measures.find((each) => each.value === value);
+  const texts = { label: measure.label.trim() || value.slice(0, 80), unit: measure.unit.trim() };
+  const given = Object.fromEntries(
+    Object.entries(texts)
+      .filter(([, words]) => words !== '')
+      .map(([field, words]) => [field, asWritten(original, words)]),
+  );
+  // The original's range is left out, because the new results may lie elsewhere.
+  const look = known && { summary: known.summary, scale: known.scale, percent: known.percent };
+  return { [name]: { value, ...given, ...look } };
+}

@@ -1,0 +1,113 @@
+// What "Change the setup" can vary or fix: a size of the cluster, a setting, or a name that the script uses.
+
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { durationOf } from '../../lab/syntax/read-duration.ts';
+import { t } from '../../language/translate.ts';
+import { settingDescription } from '../../projections/cluster/setting-words.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
+import { variedIn, type Experiment, type Varied, type VariedValue } from '../experiment.ts';
+import { unitOf } from '../value-words.ts';
+
+export interface Knob {
+  /** The id is a field of `cluster`, the name of a setting, or a name with a `$`. */
+  readonly id: string;
+  readonly kind: 'name' | 'size' | 'setting';
+  readonly label: string;
+  readonly about: string;
+  readonly unit: string;
+  /** The form offers these values for an axis, and `usual` for a knob that stays fixed. */
+  readonly values: readonly VariedValue[];
+  readonly usual: VariedValue;
+}
+
+/** A learner's own steps can use this name. */
+export const FREE_NAME = '$x';
+
+export function knobsOf(experiment: Experiment): Knob[] {
+  const own = variedIn(experiment);
+  const free = { name: FREE_NAME, label: t('A value in the steps'), unit: '', values: [1, 2, 3] };
+  // The size `pds` stands for this setting.
+  const settings = (Object.keys(SETTINGS) as SettingName[]).filter((name) => name !== 'pd.members');
+  return [
+    ...[...own, ...(own.some(({ name }) => name === FREE_NAME) ? [] : [free])].map((varied) =>
+      nameKnob(varied, defaultFor(varied.name, experiment)),
+    ),
+    sizeKnob('stores', t('Stores'), [3, 5, 7]),
+    sizeKnob('clients', t('Clients'), [1, 2, 4]),
+    sizeKnob('pds', t('PD members'), [1, 3, 5]),
+    ...settings.map((name) => settingKnob(name, experiment.cluster.config[name])),
+  ];
+}
+
+const USUAL_STORES = 3;
+
+/** If a name stands for the number of stores or for a setting, returns what a new cluster has there. */
+function defaultFor(name: string, { cluster }: Experiment): VariedValue | undefined {
+  const placeholder = `{{${name}}}`;
+  if (cluster.stores === placeholder) return USUAL_STORES;
+  return Object.entries(SETTINGS).find(([id]) => cluster.config[id] === placeholder)?.[1].teach;
+}
+
+function nameKnob(
+  { name, label, unit, values }: Pick<Varied, 'name' | 'label' | 'unit' | 'values'>,
+  byDefault: VariedValue | undefined,
+): Knob {
+  const usual = byDefault ?? values[Math.floor((values.length - 1) / 2)] ?? 0;
+  const about = t('Write {placeholder} in a step to use it.', { placeholder: `{{${name}}}` });
+  return { id: name, kind: 'name', label, about, unit, values, usual };
+}
+
+function sizeKnob(id: string, label: string, values: readonly [number, ...number[]]): Knob {
+  return { id, kind: 'size', label, about: '', unit: '', values, usual: values[0] };
+}
+
+function settingKnob(name: SettingName, given: VariedValue | undefined): Knob {
+  const setting: Setting = SETTINGS[name];
+  const usual = given === undefined || typeof given === 'string' ? setting.teach : given;
+  const unit = unitOf(name);
+  const values = valuesAround(setting, Number(usual));
+  return {
+    id: name,
+    kind: 'setting',
+    label: name,
+    about: settingDescription(name),
+    unit,
+    values,
+    usual,
+  };
+}
+
+function valuesAround(setting: Setting, usual: number): VariedValue[] {
+  if (setting.unit === 'switch') return [false, true];
+  const steps = [0, 1, 3].map((more) => usual + more * Math.max(1, usual));
+  return [...new Set(steps.map((value) => Math.min(setting.max, value)))];
+}
+
+/** `network.latency` is varied under the name `$networkLatency`, which also heads its column in the CSV. */
+export const variedName = ({ id, kind }: Knob): string =>
+  kind === 'name'
+    ? id
+    : `$${id.replace(/[.-](\w)/g, (_, letter: string) => letter.toUpperCase()).slice(0, 31)}`;
+
+/** Reads values as people type them: `5, 10, 1,500`, `5 10`, `20ms, 1s` or `on, off`. */
+export function readValues(knob: Knob, typed: string): Read<{ readonly values: VariedValue[] }> {
+  const text = typed
+    .normalize('NFKC')
+    .replace(/^\s*\[|\]\s*$/g, '')
+    .trim();
+  // A comma groups digits only in a list whose other commas are followed by a space.
+  const ungrouped = /,\s/.test(text) ? text.replace(/(?<=\d),(?=\d{3}\b)/g, '') : text;
+  const words = ungrouped
+    .split(/[,;]/.test(ungrouped) ? /\s*[,;]\s*/ : /\s+(?!m?s\b)/)
+    .filter(Boolean);
+  if (words.length === 0) return refuse(t('Enter a value for {label}.', { label: knob.label }));
+  return { ok: true, values: words.map((word) => readValue(knob, word)) };
+}
+
+function readValue({ unit, usual }: Knob, word: string): VariedValue {
+  if (/^-?\d*\.?\d+$/.test(word)) return Number(word);
+  const micros = unit === 'ms' ? durationOf(word) : null;
+  if (micros !== null) return micros / 1000;
+  const isSwitch = typeof usual === 'boolean' && /^(?:on|off|true|false)$/i.test(word);
+  return isSwitch ? /^(?:on|true)$/i.test(word) : word;
+}

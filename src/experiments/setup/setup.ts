@@ -1,0 +1,93 @@
+// The form of "Change the setup" as plain data, with its fields as they were typed.
+
+import { must } from '../../base/assert.ts';
+import { writeFields } from '../experiment-text.ts';
+import { variedIn, type Experiment, type Measure } from '../experiment.ts';
+import type { Knob } from './knobs.ts';
+
+export interface KnobRow {
+  readonly knob: Knob['id'];
+  readonly values: string;
+  /** These replace the knob's own words on an axis. */
+  readonly label?: string;
+  readonly unit?: string;
+}
+
+export type MeasureRow = Pick<Measure, 'name' | 'value' | 'label' | 'unit'>;
+
+export interface Setup {
+  /** The first row is the x axis, and a second one makes the series. */
+  readonly varied: readonly KnobRow[];
+  readonly fixed: readonly KnobRow[];
+  /** The steps are YAML. */
+  readonly steps: string;
+  readonly measure: MeasureRow;
+  readonly seeds: string;
+}
+
+export function setupOf(experiment: Experiment): Setup {
+  const { cluster, measures, seeds, file } = experiment;
+  const { stores, clients, pds, config } = cluster;
+  const sizes = Object.entries({ stores, clients, pds }).filter(
+    ([id, count]) => id === 'stores' || count !== 1,
+  );
+  const constants = [...sizes, ...Object.entries(config)].filter(
+    ([, value]) => typeof value !== 'string',
+  );
+  const { name, value, label, unit } = measures[0];
+  return {
+    varied: variedIn(experiment).map((varied) =>
+      variedRow({ id: varied.name, values: varied.values }),
+    ),
+    fixed: constants.map(([id, usual]) => fixedRow({ id, usual })),
+    steps: writeFields(file['script']),
+    measure: { name, value, label, unit },
+    seeds: `${seeds}`,
+  };
+}
+
+/** The row's knob, under the words that the row gives it. */
+export function knobOf(knobs: readonly Knob[], row: KnobRow): Knob {
+  const knob = must(
+    knobs.find(({ id }) => id === row.knob),
+    'a knob',
+  );
+  return { ...knob, label: row.label?.trim() || knob.label, unit: (row.unit ?? knob.unit).trim() };
+}
+
+export const variedRow = ({ id, values }: Pick<Knob, 'id' | 'values'>): KnobRow => ({
+  knob: id,
+  values: values.join(', '),
+});
+
+export const fixedRow = ({ id, usual }: Pick<Knob, 'id' | 'usual'>): KnobRow => ({
+  knob: id,
+  values: `${usual}`,
+});
+
+/** A name that is still used but no longer varied needs a value, so it joins the fixed rows. Whatever is varied leaves them. */
+export function fixedRowsOf(
+  experiment: Experiment,
+  knobs: readonly Knob[],
+  setup: Setup,
+): KnobRow[] {
+  const { varied, fixed } = setup;
+  const used = namesUsed(experiment, setup);
+  const names = variedIn(experiment).map(({ name }) => name);
+  const held = knobs
+    .filter(({ id }) => names.includes(id) && used.has(id))
+    .map((knob) => fixed.find((row) => row.knob === knob.id) ?? fixedRow(knob));
+  const others = fixed.filter(({ knob }) => !names.includes(knob));
+  return [...held, ...others].filter(({ knob }) => !varied.some((row) => row.knob === knob));
+}
+
+/** A row of the form replaces a placeholder in the cluster, whose names then no longer count. */
+export function namesUsed(
+  { cluster }: Experiment,
+  { varied, fixed, steps, measure }: Setup,
+): Set<string> {
+  const { config, ...sizes } = cluster;
+  const replaced = [...varied, ...fixed].map(({ knob }) => knob);
+  const kept = Object.entries({ ...sizes, ...config }).filter(([id]) => !replaced.includes(id));
+  return new Set(JSON.stringify([kept, steps, measure.value]).match(/\$\w+/g));
+}

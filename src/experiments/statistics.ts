@@ -1,0 +1,43 @@
+// Summarizes a sample of runs as one value with a band around it.
+
+import { must } from '../base/assert.ts';
+
+export interface Estimate {
+  readonly value: number;
+  readonly low: number;
+  readonly high: number;
+}
+
+/** The nearest rank is used, so that every quantile is a run that happened. */
+const quantile = (sorted: readonly number[], percent: number): number =>
+  must(sorted[Math.ceil((percent * sorted.length) / 100) - 1], 'a sample that is not empty');
+
+/** The band reaches from the 10th to the 90th percentile. */
+export function medianOf(sorted: readonly number[]): Estimate {
+  return { value: quantile(sorted, 50), low: quantile(sorted, 10), high: quantile(sorted, 90) };
+}
+
+const Z_95 = 1.96;
+
+/** The band is Wilson's 95% interval, which keeps a width when all runs agree. */
+export function shareOf(hits: number, runs: number): Estimate {
+  const value = hits / runs;
+  const weight = (Z_95 * Z_95) / runs;
+  const center = (value + weight / 2) / (1 + weight);
+  const margin = (Z_95 * Math.sqrt((value * (1 - value) + weight / 4) / runs)) / (1 + weight);
+  return {
+    value,
+    low: hits === 0 ? 0 : center - margin,
+    high: hits === runs ? 1 : center + margin,
+  };
+}
+
+/** The band is the 95% interval of the median. It is found by rank, because election times follow no bell curve. */
+export function medianMargin(sorted: readonly number[]): Estimate {
+  const percent = Math.min(49, (50 * Z_95) / Math.sqrt(sorted.length));
+  return {
+    value: quantile(sorted, 50),
+    low: quantile(sorted, 50 - percent),
+    high: quantile(sorted, 50 + percent),
+  };
+}

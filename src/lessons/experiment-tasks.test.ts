@@ -1,0 +1,153 @@
+// Experiments as homework: what a teacher may set, what students can read, and how a guess and an answer are graded.
+
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { writeExperimentText } from '../experiments/experiment-text.ts';
+import { assignmentBody, readAssignmentBody } from '../grading/assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
+import {
+  studentsCopy,
+  withheldProblem,
+  type Assignment,
+  type AssignmentRead,
+} from '../grading/assignment.ts';
+import type { ExperimentTask } from '../grading/experiment-task.ts';
+import { givenIn, standingOn, withGiven } from '../grading/experiment-work.ts';
+import { readTable } from '../grading/files/table.ts';
+import { checkTask } from '../grading/judges.ts';
+import { questionOf } from '../grading/marks.ts';
+import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/sheet.ts';
+import { gradebookCsv, resultsCsv, tallyOf } from '../grading/tables.ts';
+import { writeWork, type Work } from '../grading/work.ts';
+import { assignmentWith, linkOf } from '../testing/fixtures/class.ts';
+import { graded, markerOf } from '../testing/fixtures/graded.ts';
+import { OWN_EXPERIMENT } from '../testing/fixtures/own-experiment.ts';
+import { LIBRARY } from './library.ts';
+
+const week = assignmentWith([{ experiment: OWN_EXPERIMENT }]);
+const KEY = 'experiment:voters';
+
+const taskOf = ({ tasks }: Assignment): ExperimentTask => tasks[0] as ExperimentTask;
+
+function opened(read: AssignmentRead): Assignment {
+  if (!read.ok) throw new Error(read.reason);
+  return read.assignment;
+}
+
+/** Reads an assignment of this one experiment, beside which there is a file `mine.yaml`. */
+function reading(experiment: string, mine = ''): AssignmentRead {
+  const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - experiment: ${experiment}`;
+  return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
+}
+
+const textWith = (changes: object): string =>
+  writeExperimentText({ file: { ...OWN_EXPERIMENT, ...changes } });
+
+const reasonOf = (read: AssignmentRead): string => (read.ok ? '' : read.reason);
+
+// A released row never changes, because hand-ins store an option's id and a guess for each column.
+test('the built-in experiments keep their answers, options, guessed measures and columns', () => {
+  const rows = LIBRARY.experimentIds.toSorted().map((id) => {
+    const { ask, measures, x } = taskOf(assignmentWith([{ experiment: id }])).experiment;
+    const options = ask.options.map((option) => option.id).toSorted();
+    return `${id}: ${ask.answer} of ${options.join()}; ${measures[0].name} at ${x.values.join()}`;
+  });
+  expect(rows).toEqual([
+    'commit-paths: entry of entry,nothing,wait; latency at 2,10,25,50,100',
+    'distance: round-trip of never,one-way,round-trip,same; latency at 5,20,40,60,100,150,200',
+    'election-range: wider of narrower,same,wider; downtime at 5,10,25,50,150,500,1500',
+    'hot-keys: hash of hash,splits,stores; busiest at 3,5,7',
+    'replicas: five of five,four,six,three; written at 1,2,3,4,5,6,7',
+    'split-chance: 100 of 100,200,300,50; split at 50,100,200,300',
+  ]);
+});
+
+test('a teacher’s file is taken into the assignment, which reads back whole', () => {
+  expect(opened(reading('mine.yaml', textWith({})))).toEqual(week);
+  const both = assignmentWith([
+    { experiment: 'Replicas', points: 2 },
+    { experiment: OWN_EXPERIMENT, answers: 'shown' },
+  ]);
+  expect(writeAssignmentText(both)).toContain('- experiment: replicas\n');
+  expect(opened(readAssignmentText(writeAssignmentText(both), LIBRARY))).toEqual(both);
+  expect(studentsCopy(both)).toEqual(both);
+});
+
+test('an experiment without a question is refused, with a remedy that works', () => {
+  const text = textWith({ ask: undefined });
+  const [problem, remedy] = reasonOf(reading('mine.yaml', text)).split('such as: ');
+  expect(problem).toMatch(/^Line 5, .*mine\.yaml: The experiment voters has no `ask`/);
+  expect(withheldProblem(opened(reading('mine.yaml', text + remedy)).tasks)).toBeNull();
+});
+
+test('other mistakes are named with their place', async () => {
+  expect(reasonOf(reading('replica'))).toMatch(/^Line 5, .*use one of: .*replicas/);
+  expect(reasonOf(reading('replicas\n    answers: hidden'))).toMatch(/Remove `answers`/);
+  expect(reasonOf(reading('mine.yaml', textWith({ seeds: '2' })))).toMatch(
+    /mine\.yaml: Line .*quotes/,
+  );
+  const cut = writeAssignmentText(week).replace("leader('r1') != null", "! leader('r1')");
+  expect(reasonOf(readAssignmentText(cut, LIBRARY))).toMatch(/^Line \d+.*quotes/);
+  const script = [{ until: '1ms', expect: '$stores == 1' }, ...OWN_EXPERIMENT.script];
+  const failing = opened(reading('mine.yaml', textWith({ script })));
+  expect(await checkTask(week, taskOf(failing))).toEqual([
+    { ok: false, says: expect.stringContaining('$stores = 3 and seed 1 failed') },
+  ]);
+  expect(await checkTask(week, taskOf(week))).toMatchObject([{ ok: true }]);
+});
+
+test('students get no conclusion or note, and the answer only where their page scores itself', () => {
+  const sent = (scoresItself: boolean): Assignment =>
+    opened(readAssignmentBody(assignmentBody(studentsCopy(week, { scoresItself })), LIBRARY));
+  expect(JSON.stringify(sent(false))).not.toMatch(/SECRET|"answer":"/);
+  expect(withheldProblem(sent(false).tasks)).toMatch(/has no `answer`/);
+  expect(JSON.stringify(sent(true))).not.toContain('SECRET');
+  expect(taskOf(sent(true)).experiment.ask.answer).toBe('all');
+});
+
+test('a sheet keeps the first guess and answer, also through a learning platform', () => {
+  const { experiment } = taskOf(week);
+  const guessed = withGiven(experiment, undefined, { guess: [0.5, 9] });
+  const right = withGiven(experiment, guessed, { guess: [1, 3], answer: 'all' });
+  const wrong = withGiven(experiment, guessed, { answer: 'two' });
+  expect(right).toEqual({ kind: 'experiment', guess: [0.5, 9], answer: 'all' });
+  expect(withGiven(experiment, wrong, { answer: 'all' })).toEqual(wrong);
+  const sheets = [guessed, wrong, right].map((work) =>
+    withWork(emptySheet(week, 'Bo'), KEY, work, standingOn(experiment, work)),
+  );
+  expect(sheets.map((sheet) => scoreOf(week, sheet))).toEqual([0, 0, 100]);
+  expect(sheets.map((sheet) => unpackSheet(packSheet(sheet, 4096), null))).toEqual(sheets);
+  expect(standingOn(taskOf(studentsCopy(week)).experiment, wrong)).toEqual([1, 1]);
+  const wider = opened(reading('mine.yaml', textWith({ vary: { $stores: [1, 3, 5] } })));
+  expect(givenIn(taskOf(wider).experiment, right)).toEqual({ guess: null, answer: 'all' });
+});
+
+test('the answer is graded, and the guess only has to be there', async () => {
+  const workOf = (by: string, guess: number[], answer: string | null): Work => ({
+    assignment: week.id,
+    by,
+    tasks: { [KEY]: { kind: 'experiment', guess, answer } },
+  });
+  const book = await graded(markerOf(week), {
+    '1.txt': linkOf(workOf('Ann', [9, 0.5], 'all')),
+    '2.json': writeWork(workOf('Bo', [1, 3], null)),
+    '3.json': writeWork(workOf('Bo', [1, 3], 'two')),
+    '4.json': writeWork(workOf('Cy', [2, 2], null)),
+    '5.json': writeWork(workOf('Dee', [], 'all')),
+    '6.json': writeWork(workOf('Eve', [7, 7], 'all')).replace('7,7', '1e999,7'),
+  });
+  const rows = readTable(gradebookCsv(book)).map(({ cells }) => [2, 4, 7, 8].map((i) => cells[i]));
+  expect(rows).toEqual([
+    ['score (%)', 'Who votes?', 'Who votes? (guess)', 'Who votes? (answer)'],
+    ['100', 'Solved: right', 'Stores = 1: 9; Stores = 3: 0.5', '<b>All</b>'],
+    ['0', 'Not solved: wrong', 'Stores = 1: 1; Stores = 3: 3', "'=1+1"],
+    ['0', 'Not solved: no answer', 'Stores = 1: 2; Stores = 3: 2', ''],
+    ['0', 'Not solved: no guess', '', '<b>All</b>'],
+    ['0', 'Cannot be read: damaged', '', ''],
+  ]);
+  expect(must(readTable(resultsCsv(book))[1], 'a row').cells.join()).toMatch(
+    /^Ann,Solved,1 of 1,.*0\.5\. The answer was “<b>All<\/b>”\.,1\.txt,experiment:voters$/,
+  );
+  const tally = tallyOf(book, taskOf(week), questionOf(taskOf(week)));
+  expect(tally.map(({ count }) => count)).toEqual([1, 2, 2]);
+});

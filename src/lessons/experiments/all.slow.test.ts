@@ -1,0 +1,104 @@
+import { describe, expect, test } from 'vitest';
+import { newRng, pick } from '../../base/rng.ts';
+import { checkExperiment } from '../../experiments/check-experiment.ts';
+import type { MeasuredRun } from '../../experiments/experiment.ts';
+import { THIS_THREAD as threads } from '../../experiments/jobs.ts';
+import { summarize } from '../../experiments/results.ts';
+import { runExperiment } from '../../experiments/run-experiment.ts';
+import { labOfRecording } from '../../testing/harness/lab-of.ts';
+import { builtInExperiment, EXPERIMENT_IDS } from './all.ts';
+
+const played = new Map<string, Promise<unknown>>();
+
+async function resultsOf(id: string) {
+  const experiment = builtInExperiment(id)!;
+  if (!played.has(id)) played.set(id, runExperiment(experiment, { threads }));
+  const runs = (await played.get(id)) as MeasuredRun[];
+  const estimates = summarize(experiment, runs).map(({ estimate }) => estimate!.value);
+  return { experiment, runs, estimates, theory: experiment.theories[0]!.values as number[] };
+}
+
+function expectNear(value: number | null | undefined, middle: number, tolerance: number) {
+  expect(value).toBeGreaterThanOrEqual(middle - tolerance);
+  expect(value).toBeLessThanOrEqual(middle + tolerance);
+}
+
+/** These expressions know no bound name, so they measure what a visitor finds in the opened recording. */
+const FROM_THE_RECORDING: Record<string, string> = {
+  'election-range': "now - last('node/killed').t",
+  'split-chance': "region('r1').term > first('raft/became-leader').term + 1",
+  replicas: 'op(1).ok == true',
+  distance: 'op(2).at - op(2).started',
+  'commit-paths': 'op(8).at - op(8).started',
+  'hot-keys':
+    "[ev('raftstore/proposed', e => e.t > now - 10000)].map(all => max(stores().map(s => all.filter(e => e.node == s.id).length)) / all.length).at(0)",
+};
+
+describe('the built-in experiments', { timeout: 300_000 }, () => {
+  test.each(EXPERIMENT_IDS)('%s bears out all its words', async (id) => {
+    const { experiment, runs } = await resultsOf(id);
+    expect(checkExperiment(experiment, runs).filter(({ ok }) => !ok)).toEqual([]);
+  });
+
+  test('elections with equal logs have the expected medians', async () => {
+    const { estimates } = await resultsOf('election-range');
+    const [at5, , at25, at50, at150] = estimates.filter((_, point) => point % 2 === 0);
+    expectNear(at5, 1150, 200);
+    expectNear(at25, 210, 60);
+    expectNear(at50, 152.5, 12.5);
+    expectNear(at150, 166.5, 8.5);
+  });
+
+  test.each([
+    ['split-chance', [0.014, 0.0523, 0.1808, 0.3483]],
+    ['replicas', [0.8, 0.64, 0.896, 0.8192, 0.9421, 0.9011, 0.9667]],
+  ])('%s is within three standard errors of its formula', async (id, chances) => {
+    const { experiment, estimates, theory } = await resultsOf(id);
+    for (const [point, chance] of chances.entries()) {
+      expect(theory[point]).toBeCloseTo(chance, 4);
+      expectNear(
+        estimates[point],
+        chance,
+        3 * Math.sqrt((chance * (1 - chance)) / experiment.seeds),
+      );
+    }
+  });
+
+  test('a write succeeds exactly if a majority is up', async () => {
+    const { runs } = await resultsOf('replicas');
+    expect(runs.filter(({ values: [written, majority] }) => written !== majority)).toEqual([]);
+  });
+
+  test.each([
+    ['distance', 5],
+    ['commit-paths', 8],
+  ])('every run of %s is within %i ms of its formula', async (id, tolerance) => {
+    const { runs, theory } = await resultsOf(id);
+    for (const { point, values } of runs) expectNear(values[0], theory[point]!, tolerance);
+  });
+
+  test('only one-phase commit saves a log entry', async () => {
+    const { runs } = await resultsOf('commit-paths');
+    for (const { point, values } of runs) expect(values[1]).toBe([2, 2, 1][point % 3]);
+  });
+
+  test('growing keys stay on one store, and scattered ones spread', async () => {
+    const { runs, estimates } = await resultsOf('hot-keys');
+    expect(runs.filter(({ point, values }) => point % 2 === 0 && values[0] !== 1)).toEqual([]);
+    for (const [column, share] of [0.41, 0.25, 0.2].entries())
+      expectNear(estimates[2 * column + 1], share, 0.05);
+  });
+
+  test('100 random dots replay to their hash, and to the plotted value', async () => {
+    const rng = newRng(1, 'dots');
+    for (let dot = 0; dot < 100; dot++) {
+      const { experiment, runs } = await resultsOf(pick(rng, EXPERIMENT_IDS));
+      const { point, seed, values } = pick(rng, runs);
+      const { recording } = await threads.work('recording', { experiment, run: { point, seed } });
+      const lab = await labOfRecording(recording);
+      expect(lab.hash()).toBe(JSON.parse(recording).hash);
+      const found = lab.evaluate(FROM_THE_RECORDING[experiment.id]!);
+      expect(found.ok ? Number(found.value) : found.reason).toBeCloseTo(values[0]!, 5);
+    }
+  });
+});

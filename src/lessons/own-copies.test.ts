@@ -1,0 +1,76 @@
+// What a teacher or a student gets back from a copy: of a built-in lesson, of an assignment, or of work under a new name.
+
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import type { Assignment } from '../grading/assignment.ts';
+import { withMeta } from '../grading/built-files.ts';
+import { readClassAssignment } from '../grading/class-assignment.ts';
+import { classContent } from '../grading/class-file.ts';
+import { renaming } from '../grading/rename.ts';
+import { emptySheet, withWork, type Sheet } from '../grading/sheet.ts';
+import type { TaskWork } from '../grading/work.ts';
+import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
+import { assignmentWith } from '../testing/fixtures/class.ts';
+import { LIBRARY } from './library.ts';
+
+const copyOf = (id: string) => ({ ...must(LIBRARY.revisions(id).at(-1), id), id: `my-${id}` });
+
+test('the editor reads a copy of every built-in lesson whole', () => {
+  for (const scene of LIBRARY.sceneIds.map(copyOf))
+    expect(readSceneText(writeSceneText(scene))).toEqual({ ok: true, scene, cuts: [] });
+});
+
+const fileFor = (assignment: Assignment | null): string =>
+  withMeta('<head></head>', [['loom-opens', classContent(assignment, []).opens]]);
+
+test('the class’s file gives its assignment, or says which file is needed', () => {
+  const week = assignmentWith([{ lesson: 'two-stores', points: 2 }, { experiment: 'replicas' }]);
+  expect(readClassAssignment(fileFor(week), LIBRARY)).toEqual({ ok: true, assignment: week });
+  const own = assignmentWith([{ lesson: copyOf('two-stores') }]);
+  expect([own, null].map((each) => readClassAssignment(fileFor(each), LIBRARY))).toMatchObject([
+    { ok: false, reason: expect.stringMatching(/students’ copy.*“Save your file”/) },
+    { ok: false, reason: expect.stringContaining('without an assignment') },
+  ]);
+});
+
+const week = assignmentWith([
+  { challenge: 'two-leaders' },
+  { challenge: 'read-old', seed: 'fixed' },
+  { rule: 'vote' },
+]);
+const KEYS = ['challenge:two-leaders', 'challenge:read-old', 'rule:vote'];
+
+/** Renaming never looks into the work, so each piece only says who made it. */
+function sheetOf(by: string, keys: readonly string[]): Sheet {
+  const work: TaskWork = { kind: 'rule', text: by, tries: 1 };
+  return keys.reduce((sheet, key) => withWork(sheet, key, work, [1, 1]), emptySheet(week, by));
+}
+
+test('a new name takes all work but the runs with the old seed, and the old name gets all back', () => {
+  const maria = sheetOf('Maria Garcia', KEYS);
+  const { renamed, left, seeded } = renaming(week, maria, sheetOf('Maria Garcia 1001', []));
+  expect([renamed.work.by, Object.keys(renamed.standings)]).toEqual([
+    'Maria Garcia 1001',
+    KEYS.slice(1),
+  ]);
+  expect(seeded.map(({ id }) => id)).toEqual(['two-leaders']);
+  expect(renaming(week, renamed, must(left, 'the runs'))).toMatchObject({
+    renamed: maria,
+    left: null,
+  });
+});
+
+test('another spelling keeps the seed, and so the runs', () => {
+  const [maria, respelled] = ['Maria Garcia', 'García, María'].map((by) => sheetOf(by, KEYS));
+  const { renamed, left } = renaming(week, maria!, respelled!);
+  expect([renamed.work, left]).toEqual([{ ...maria!.work, by: 'García, María' }, null]);
+});
+
+test('a new name keeps its own work, and the other stays under the old name', () => {
+  const [ann, bo] = ['Ann', 'Bo'].map((by) => sheetOf(by, ['rule:vote']));
+  expect(renaming(week, ann!, bo!)).toMatchObject({
+    renamed: bo,
+    left: ann,
+    taken: [{ id: 'vote' }],
+  });
+});

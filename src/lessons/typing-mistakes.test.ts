@@ -1,0 +1,87 @@
+// A mistake in a teacher's YAML is never read as something else, and its message names the real cause.
+
+import { expect, test } from 'vitest';
+import { readExperimentText } from '../experiments/experiment-text.ts';
+import { readAssignmentText } from '../grading/assignment-text.ts';
+import { readSceneText } from '../scenes/scene-text.ts';
+import { LIBRARY } from './library.ts';
+
+const LESSON = `format: loom/1
+id: mine
+title: Who leads?
+seed: 1
+cluster: { stores: 3 }
+steer:
+  - latency: { from: s1, to: s2, ms: 40 }
+script:
+  - id: write
+    do: put ann 1
+    until: now - 5 >= 0
+    say: The write is on its way.
+`;
+
+const experiment = (values: string): string => `format: loom-experiment/1
+id: mine
+title: Who leads?
+question: How long does it take?
+cluster: { stores: 1 }
+vary:
+  $n: ${values}
+seeds: 2
+script:
+  - until: 1s
+measure:
+  time: now
+`;
+
+const assignment = (task: string): string =>
+  `format: loom-assignment/1\nid: week\ntitle: Week\ntasks:\n  - ${task}\n`;
+
+const reasonOf = (read: { readonly ok: boolean; readonly reason?: string }): string =>
+  read.reason ?? 'It was accepted.';
+
+test.each([
+  ['title: Who leads?', 'title:', 'title: is empty. Fill it in.'],
+  ['do: put ann 1', 'do:', 'do: is empty. Fill it in.'],
+  ['ms: 40', 'ms: 1,500', '`1,500` is read as two numbers'],
+  ['now - 5', 'now – 5', 'Write `-` instead of `–`.'],
+  ['now - 5', 'now −5', 'Write `-` instead of `−`.'],
+  ['>= 0', '≥ 0', 'Write `>=` instead of `≥`.'],
+])('a lesson with “%s” typed as “%s” is refused for that', (right, typed, reason) => {
+  expect(readSceneText(LESSON).ok).toBe(true);
+  expect(reasonOf(readSceneText(LESSON.replace(right, typed)))).toContain(reason);
+});
+
+test('an empty file is not blamed on one of its fields', () => {
+  expect(reasonOf(readSceneText(''))).toMatch(/^This is not a scene/);
+});
+
+test.each([
+  ['[10, 50, 1,500]', '1,500'],
+  ['[0,5, 1,2]', '0,5'],
+  ['[1,000]', '1,000'],
+])('the comma inside a number of %s does not make two values', (values, number) => {
+  expect(reasonOf(readExperimentText(experiment(values)))).toContain(
+    `Line 7: \`${number}\` is read as two numbers`,
+  );
+});
+
+test.each(['[1,2,3]', '[0,100,200]', '[1, 2.5, 1500]', '[1,2,3,\n    4,5,6]'])(
+  'the list %j is read as it is',
+  (values) => {
+    const read = readExperimentText(experiment(values));
+    expect(read.ok && read.experiment.file.vary).toEqual({ $n: JSON.parse(values) });
+  },
+);
+
+test.each(['lesson', 'challenge', 'rule', 'experiment'])('an empty %s is called empty', (kind) => {
+  expect(reasonOf(readAssignmentText(assignment(`${kind}:`), LIBRARY))).toContain(
+    `tasks[0].${kind}: is empty. Fill it in.`,
+  );
+});
+
+test('a task that is named by its title gets its id', () => {
+  expect(reasonOf(readAssignmentText(assignment('lesson: Who can be elected'), LIBRARY))).toContain(
+    'Did you mean who-can-win?',
+  );
+});

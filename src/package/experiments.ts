@@ -1,0 +1,110 @@
+// The library's experiments: one call that runs them, and returns the results as plain data.
+
+import { must } from '../base/assert.ts';
+import { experimentSvg } from '../experiments/chart/experiment-svg.ts';
+import { cellsOf, columnsOf, experimentCsv } from '../experiments/csv.ts';
+import { readExperiment, withSeeds } from '../experiments/experiment-file.ts';
+import { readExperimentText } from '../experiments/experiment-text.ts';
+import type { Experiment, MeasuredRun, Run } from '../experiments/experiment.ts';
+import { THIS_THREAD } from '../experiments/jobs.ts';
+import { recordRun } from '../experiments/play-run.ts';
+import { summarize } from '../experiments/results.ts';
+import { runExperiment as runOnThreads } from '../experiments/run-experiment.ts';
+import { seedProblem, type Read } from '../lab/recording/recording-format.ts';
+import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts';
+
+export interface ExperimentOptions {
+  /** Seeds 1 to this number run at each point. The default is the experiment's own number. */
+  readonly seeds?: number;
+  readonly onProgress?: (done: number, total: number) => void;
+}
+
+/** A row has the columns of the CSV: each varied name without its `$`, `seed`, and each measure. */
+export type ExperimentRow = Readonly<Record<string, number | string | boolean | null>>;
+
+export interface ExperimentResults {
+  readonly rows: readonly ExperimentRow[];
+  /** `estimate` is the first measure's median or share, with the band that the chart draws. */
+  readonly points: readonly {
+    readonly at: ExperimentRow;
+    readonly runs: number;
+    readonly late: number;
+    readonly estimate: {
+      readonly value: number;
+      readonly low: number;
+      readonly high: number;
+    } | null;
+  }[];
+  /** `run` has the varied values and the seed. */
+  readonly failures: readonly { readonly run: ExperimentRow; readonly reason: string }[];
+  readonly csv: string;
+  readonly svg: string;
+  /** Plays the run of a row again, and returns its recording as JSON text. */
+  recording(row: ExperimentRow): Promise<string>;
+}
+
+const EXAMPLE = "Try runExperiment('replicas', { seeds: 20 }).";
+
+/**
+ * Takes the name of a built-in experiment, the text of a file, or a file's fields, and works in the caller's thread.
+ * Rejects with a `TypeError` if an argument is wrong.
+ */
+export async function runExperiment(
+  source: string | object,
+  options: ExperimentOptions = {},
+): Promise<ExperimentResults> {
+  const given = experimentFrom(source);
+  const { seeds = given.seeds, onProgress, ...others } = options;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined)
+    throw new TypeError(`runExperiment has no option \`${unknown}\`. ${EXAMPLE}`);
+  const experiment = accepted(withSeeds(given, seeds));
+  const runs = await runOnThreads(experiment, { threads: THIS_THREAD, onProgress });
+  return resultsOf(experiment, runs);
+}
+
+function accepted(read: Read<{ readonly experiment: Experiment }>): Experiment {
+  if (!read.ok) throw new TypeError(read.reason);
+  return read.experiment;
+}
+
+function experimentFrom(source: string | object): Experiment {
+  if (typeof source !== 'string') return accepted(readExperiment(source));
+  if (/[\n{]/.test(source)) return accepted(readExperimentText(source));
+  const builtIn = builtInExperiment(source);
+  if (builtIn !== null) return builtIn;
+  throw new TypeError(
+    `There is no experiment ${source}. Pass the text of a file, or one of: ${EXPERIMENT_IDS.join(', ')}.`,
+  );
+}
+
+function resultsOf(experiment: Experiment, runs: readonly Run[]): ExperimentResults {
+  const columns = columnsOf(experiment);
+  const named = (cells: readonly ExperimentRow[string][]): ExperimentRow =>
+    Object.fromEntries(cells.map((cell, i) => [must(columns[i], 'a column'), cell]));
+  const rowOf = (run: MeasuredRun): ExperimentRow => named(cellsOf(experiment, run));
+  const places = experiment.points.map(({ values }) => named(Object.values(values)));
+  return {
+    rows: runs.filter((run) => run.ok).map(rowOf),
+    points: summarize(experiment, runs).map(({ runs: count, late, estimate }, point) => ({
+      at: must(places[point], 'a point'),
+      runs: count,
+      late,
+      estimate,
+    })),
+    failures: runs
+      .filter((run) => !run.ok)
+      .map(({ point, seed, reason }) => ({ run: { ...places[point], seed }, reason })),
+    csv: experimentCsv(experiment, runs),
+    svg: experimentSvg(experiment, runs),
+    async recording(row) {
+      const point = places.findIndex((place) =>
+        Object.keys(place).every((name) => row[name] === place[name]),
+      );
+      const seed = Number(row['seed']);
+      if (point < 0 || seedProblem(seed) !== null)
+        throw new TypeError('recording needs one of `rows`, or the `run` of a failure.');
+      return (await recordRun({ experiment, run: { point, seed } })).recording;
+    },
+  };
+}

@@ -1,0 +1,78 @@
+// The library's “When was it decided?”: the odds of an outcome along a recording, as plain data.
+
+import { THIS_THREAD } from '../experiments/jobs.ts';
+import { answerOf, methodWords } from '../experiments/odds/answer.ts';
+import { oddsSvg } from '../experiments/odds/chart/odds-chart.ts';
+import { stepLabel } from '../experiments/odds/draw-words.ts';
+import { oddsCsv, oddsOf, otherWay, type Odds } from '../experiments/odds/odds.ts';
+import { runsProblem, usualRuns } from '../experiments/odds/plan.ts';
+import { searchOdds } from '../experiments/odds/search.ts';
+import { recordContinuation } from '../experiments/odds/work/continuations.ts';
+import { surveyRun } from '../experiments/odds/work/survey.ts';
+import { readRecording } from '../lab/recording/recording-format.ts';
+import { textOfParts } from '../projections/wording/line.ts';
+
+export interface OddsOptions {
+  /** A condition that counts if it holds at the recording's end, or a name such as `split-vote`. */
+  readonly outcome: string;
+  /** How many times each moment is continued. The default is 400, or fewer if the run is long. */
+  readonly runs?: number;
+}
+
+/** Times are in milliseconds, as everywhere in the library, and odds reach from 0 to 1. */
+export interface MeasuredOdds {
+  /** Whether the recording itself has the outcome. */
+  readonly happened: boolean;
+  readonly answer: string;
+  readonly runs: number;
+  readonly points: readonly { readonly at: number; readonly odds: number }[];
+  readonly steps: readonly {
+    readonly at: number;
+    readonly before: number;
+    readonly after: number;
+    /** The random draw behind the step, in words. */
+    readonly draw: string;
+  }[];
+  /** The JSON text of a recording that ends differently, if any run did. */
+  readonly otherWay: string | null;
+  readonly csv: string;
+  readonly svg: string;
+}
+
+async function published(odds: Odds): Promise<MeasuredOdds> {
+  const { headline, paragraphs } = answerOf(odds);
+  const other = otherWay(odds);
+  return {
+    happened: odds.survey.happened,
+    answer: [headline, ...paragraphs.map(textOfParts), methodWords(odds)].join('\n'),
+    runs: odds.runs,
+    points: odds.points.map((point) => ({ at: point.at / 1000, odds: oddsOf(point) })),
+    steps: odds.steps.map((step) => ({
+      at: step.at / 1000,
+      before: oddsOf(step.before),
+      after: oddsOf(step.after),
+      draw: stepLabel(odds.survey, step),
+    })),
+    otherWay: other && (await recordContinuation(other)),
+    csv: oddsCsv(odds),
+    svg: oddsSvg(odds),
+  };
+}
+
+/** Takes the text that `lab.export()` returns, and works in the caller's thread. Rejects with a `TypeError` if an argument is wrong. */
+export async function measureOdds(recording: string, options: OddsOptions): Promise<MeasuredOdds> {
+  const example = "Try measureOdds(lab.export(), { outcome: 'split-vote' }).";
+  const { outcome, runs: asked, ...others } = { ...options };
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined)
+    throw new TypeError(`measureOdds has no option \`${unknown}\`. ${example}`);
+  if (typeof recording !== 'string' || typeof outcome !== 'string')
+    throw new TypeError(`measureOdds needs a recording and an outcome, both as text. ${example}`);
+  const read = readRecording(recording);
+  const surveyed = read.ok ? await surveyRun({ recording: read.recording, outcome }) : read;
+  if (!surveyed.ok) throw new TypeError(surveyed.reason);
+  const runs = asked ?? usualRuns(surveyed.survey);
+  const problem = runsProblem(runs, surveyed.survey);
+  if (problem !== null) throw new TypeError(`runs: ${problem}`);
+  return published(await searchOdds(surveyed.survey, { threads: THIS_THREAD, runs }));
+}
