@@ -20,13 +20,17 @@ export const ASSIGNMENT_MARK = '#a=';
 export const assignmentBody = (assignment: Assignment): string =>
   writeBody(JSON.stringify(assignmentData(assignment)));
 
+/** The fragment of an address for students, of any length. */
+export const assignmentFragment = (assignment: Assignment): string =>
+  `${ASSIGNMENT_MARK}${assignmentBody(studentsCopy(assignment))}`;
+
 export function writeAssignmentLink(assignment: Assignment): Read<{ readonly fragment: string }> {
-  const fragment = `${ASSIGNMENT_MARK}${assignmentBody(studentsCopy(assignment))}`;
+  const fragment = assignmentFragment(assignment);
   return fragment.length <= MADE_MAX
     ? { ok: true, fragment }
     : refuse(
         t(
-          'This link would have {length} characters, and many programs cut off links longer than {most}. Divide the assignment in two, or use a SCORM package.',
+          'This link would have {length} characters, and many programs cut off links longer than {most}. Give your class a file instead, or divide the assignment in two.',
           { length: fragment.length, most: MADE_MAX },
         ),
       );

@@ -27,10 +27,13 @@ export function readAssignmentText(
     readAssignment(data, library, open),
   );
   if (!read.ok) return read;
-  // A scene that is written out may have cuts with which it has been played and graded.
+  // A scene that is written out may have cuts with which it has been played and graded. An experiment never has.
+  const hasExperiment = read.assignment.tasks.some(
+    (task) => task.kind === 'experiment' && task.isOwn,
+  );
   const lines = text.split('\n');
-  const cut = read.cuts?.find(({ line }) =>
-    /^(?:title|about)\s*:.*#\S/.test(lines[line - 1] ?? ''),
+  const cut = read.cuts?.find(
+    ({ line }) => hasExperiment || /^(?:title|about)\s*:.*#\S/.test(lines[line - 1] ?? ''),
   );
   return cut === undefined
     ? { ok: true, assignment: read.assignment }
@@ -39,8 +42,10 @@ export function readAssignmentText(
 
 export function writeAssignmentText(assignment: Assignment): string {
   const { tasks, ...head } = assignmentData(assignment);
-  // In an exercise, an empty list is not the same as a missing one.
-  const short = tasks.map((task) => ('rule' in task ? task : withoutDefaults(task)));
+  // In an exercise or an experiment, an empty list is not the same as a missing one.
+  const short = tasks.map((task) =>
+    'rule' in task || 'experiment' in task ? task : withoutDefaults(task),
+  );
   return stringify(
     { ...(withoutDefaults(head) as object), tasks: short },
     { lineWidth: 100, aliasDuplicateObjects: false },

@@ -1,8 +1,10 @@
-// An assignment: challenges, rule exercises and lessons with questions, which a student hands in together.
+// An assignment: challenges, rule exercises, lessons with questions and experiments, which a student hands in together.
 // (homework.md#the-assignments-file)
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
+import type { Experiment } from '../experiments/experiment.ts';
+import { mainText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
@@ -14,21 +16,35 @@ import {
   hidesAnswers,
   lacksSolution,
   packScene,
+  studentsCopyWords,
   unpackScene,
 } from '../scenes/for-students.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
+import { inLanguages } from '../scenes/field-schemas.ts';
+import { sceneTitle } from '../scenes/scene-words.ts';
+import {
+  experimentForStudents,
+  experimentTask,
+  noAnswerWords,
+  readOwnExperiment,
+  type ExperimentTask,
+} from './experiment-task.ts';
+import { nameWords } from './files/people.ts';
 import type { AnswerKey } from './lesson-revision.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
+export const POINTS_MAX = 1000;
 
-interface Named {
+/** `taskTitle` gives a task's title. */
+interface Weighted {
   readonly id: string;
-  readonly title: string;
+  /** This is the task's weight in the score. Read it with `pointsOf`. */
+  readonly points?: number;
 }
 
-interface WithScene extends Named {
+interface WithScene extends Weighted {
   readonly scene: Scene;
   /** A teacher's own scene travels with the assignment. A built-in one is only named. */
   readonly isOwn: boolean;
@@ -48,7 +64,7 @@ export interface LessonTask extends WithScene {
   readonly answers: 'shown' | 'hidden';
 }
 
-export interface RuleTask extends Named {
+export interface RuleTask extends Weighted {
   readonly kind: 'rule';
   /** Null for a built-in exercise. */
   readonly own: OwnRule | null;
@@ -56,6 +72,7 @@ export interface RuleTask extends Named {
 
 /** A teacher's exercise, as data that only own-rule.ts reads. */
 interface OwnRule {
+  readonly title: Text;
   /** Null in the students' copy. */
   readonly file: object | null;
   /** It has the outcomes of the small cases in place of the answer. */
@@ -64,11 +81,13 @@ interface OwnRule {
   readonly workName: string;
 }
 
-export type Task = ChallengeTask | LessonTask | RuleTask;
+export type Task = ChallengeTask | LessonTask | RuleTask | ExperimentTask;
 
-export interface Assignment extends Named {
+export interface Assignment {
+  readonly id: string;
+  readonly title: Text;
   /** What the teacher says above the tasks. */
-  readonly about: string | null;
+  readonly about: Text | null;
   /** The score, in percent, from which a learning platform hears "passed". */
   readonly pass: number | null;
   readonly tasks: readonly Task[];
@@ -86,6 +105,8 @@ export interface Library {
   readonly rules: readonly RuleTask[];
   /** Reads a teacher's exercise from the text of its file, or from its fields. */
   ownRule(given: unknown): Read<{ readonly task: RuleTask }>;
+  readonly experimentIds: readonly string[];
+  experiment(id: string): Experiment | null;
 }
 
 /** The text of a teacher's own file, by its name; null if there is none. */
@@ -98,15 +119,28 @@ export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
 /** A lesson and a rule exercise may have the same id. */
 export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kind}:${id}`;
 
+export const pointsOf = ({ points = 1 }: Task): number => points;
+
+export const isPoints = (points: number): boolean => points > 0 && points <= POINTS_MAX;
+
+export const hasPoints = ({ tasks }: Assignment): boolean =>
+  tasks.some((task) => pointsOf(task) !== 1);
+
+/** `3 points`; null if the assignment gives no points. */
+export const pointsWords = (assignment: Assignment, task: Task): string | null =>
+  hasPoints(assignment)
+    ? t('{points, plural, one {# point} other {# points}}', { points: pointsOf(task) })
+    : null;
+
 export const questionCount = ({ script }: Scene): number =>
   script.filter(({ ask }) => ask !== null).length;
 
 /** A case ends in a question instead of a goal, so it is graded as a lesson is. */
 export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonTask {
-  const { id, title } = scene;
+  const { id } = scene;
   return scene.challenge === null
-    ? { kind: 'lesson', id, title, scene, isOwn, answers: isOwn ? 'hidden' : 'shown' }
-    : { kind: 'challenge', id, title, scene, isOwn, seed: 'name' };
+    ? { kind: 'lesson', id, scene, isOwn, answers: isOwn ? 'hidden' : 'shown' }
+    : { kind: 'challenge', id, scene, isOwn, seed: 'name' };
 }
 
 export function builtInTask(scene: Scene, { needFixedSeed }: Library): ChallengeTask | LessonTask {
@@ -120,13 +154,20 @@ export function builtInTask(scene: Scene, { needFixedSeed }: Library): Challenge
 export function assignmentOfChallenges(
   challenges: readonly { readonly scene: Scene; readonly isOwn: boolean }[],
 ): Assignment {
-  const tasks = challenges.map(({ scene, isOwn }): ChallengeTask => {
-    const { id, title } = scene;
-    return { kind: 'challenge', id, title, scene, isOwn, seed: 'fixed' };
-  });
-  const { id = '', title = '' } = tasks[0] ?? {};
+  const tasks = challenges.map(({ scene, isOwn }): ChallengeTask => ({
+    kind: 'challenge',
+    id: scene.id,
+    scene,
+    isOwn,
+    seed: 'fixed',
+  }));
+  const { id = '', title = '' } = tasks[0]?.scene ?? {};
   return { id, title, about: null, pass: null, tasks };
 }
+
+/** An assignment that was made of a built-in challenge has that one's id and title, and so its translation. */
+export const assignmentTitle = (assignment: Pick<Assignment, 'id' | 'title'>): string =>
+  sceneTitle(assignment);
 
 /** The revisions that may judge a run, oldest first. Only a built-in challenge has earlier ones. */
 export const revisionsOf = ({ id, scene, isOwn }: ChallengeTask, library: Library): Scene[] => [
@@ -140,7 +181,7 @@ export const answerKeysFor = ({ id, isOwn }: LessonTask, library: Library): read
 
 /** What its files are called, without an ending: `week-2-élections`. */
 export const fileNameOf = ({ id, title }: Assignment): string =>
-  title
+  mainText(title)
     .toLowerCase()
     .replaceAll(/['’]/g, '')
     .match(/[\p{L}\p{M}\p{N}]+/gu)
@@ -162,15 +203,22 @@ function either<const Word extends string>(...words: [Word, Word]) {
 }
 
 const notAPercentage = () => t('must be a whole number from 1 to 100, such as 70');
+const notPoints = (): string =>
+  t('must be a number above 0 and at most {most}, such as 3', { most: POINTS_MAX });
 const notAnId = () => t('must be a name of lowercase letters, digits and hyphens, such as week-3');
+
+/** A name, a file or the whole task. The reader of its kind checks it. */
+const content = v.optional(v.nonNullable(v.unknown()));
 
 const TaskSchema = v.strictObject(
   {
-    challenge: v.optional(v.unknown()),
-    lesson: v.optional(v.unknown()),
-    rule: v.optional(v.unknown()),
+    challenge: content,
+    lesson: content,
+    rule: content,
+    experiment: content,
     seed: v.optional(either('name', 'fixed')),
     answers: v.optional(either('shown', 'hidden')),
+    points: v.optional(v.pipe(v.number(notPoints), v.check(isPoints, notPoints))),
   },
   () => t('must name its kind, as in challenge: stop-writes'),
 );
@@ -178,8 +226,8 @@ const TaskSchema = v.strictObject(
 const Schema = v.strictObject({
   format: v.literal(ASSIGNMENT_FORMAT),
   id: v.pipe(v.string(notAnId), v.regex(/^[a-z][a-z0-9-]{0,39}$/, notAnId)),
-  title: text(80),
-  about: v.nullish(text(600), null),
+  title: inLanguages(text(80)),
+  about: v.nullish(inLanguages(text(600)), null),
   pass: v.nullish(
     v.pipe(
       v.number(notAPercentage),
@@ -234,31 +282,42 @@ export function readAssignment(
   return { ok: true, assignment: { id, title, about, pass, tasks } };
 }
 
+const READERS = {
+  challenge: readSceneTask,
+  lesson: readSceneTask,
+  rule: readRule,
+  experiment: readExperimentTask,
+};
+
 function readTask(
-  { seed, answers, ...kinds }: v.InferOutput<typeof TaskSchema>,
+  { seed, answers, points, ...kinds }: v.InferOutput<typeof TaskSchema>,
   library: Library,
   open: OpenFile,
 ): Read<{ readonly task: Task }> {
   const [[kind, what] = [], more] = Object.entries(kinds);
   if (kind === undefined || more !== undefined)
     return refuse(
-      t('A task has exactly one of challenge, rule and lesson. Start each with a hyphen.'),
+      t(
+        'A task has exactly one of challenge, rule, lesson and experiment. Start each with a hyphen.',
+      ),
     );
-  const read = kind === 'rule' ? readRule(what, library, open) : readSceneTask(what, library, open);
+  const read = READERS[kind as Task['kind']](what, library, open);
   if (!read.ok) return read;
-  const { task } = read;
+  const task = points === undefined ? read.task : { ...read.task, points };
   if (seed !== undefined && task.kind !== 'challenge')
     return refuse(t('Only a challenge with goals has a seed to choose. Remove `seed`.'));
-  if (answers !== undefined && (task.kind !== 'lesson' || !task.isOwn))
-    return refuse(t('Only a lesson of your own can hide its answers. Remove `answers`.'));
+  if (answers !== undefined && !('answers' in task && task.isOwn))
+    return refuse(
+      t('Only a lesson or an experiment of your own can hide its answers. Remove `answers`.'),
+    );
   return { ok: true, task: { ...task, ...(seed && { seed }), ...(answers && { answers }) } };
 }
 
 function readRule(what: unknown, library: Library, open: OpenFile): Read<{ readonly task: Task }> {
   if (typeof what === 'object' && what !== null) return library.ownRule(what);
   const { rules } = library;
-  const name = typeof what === 'string' ? what.toLowerCase() : '';
-  const rule = typeof what === 'number' ? rules[what - 1] : rules.find(({ id }) => id === name);
+  const name = String(what).toLowerCase();
+  const rule = rules.find(({ id }, i) => name === id || name === `${i + 1}`);
   if (rule !== undefined) return { ok: true, task: rule };
   const shown = String(what).slice(0, 200);
   const file = typeof what === 'string' ? open(what) : null;
@@ -271,6 +330,27 @@ function readRule(what: unknown, library: Library, open: OpenFile): Read<{ reado
     );
   const read = library.ownRule(file);
   return read.ok ? read : refuse(t('{file}: {reason}', { file: shown, reason: read.reason }));
+}
+
+function readExperimentTask(
+  what: unknown,
+  library: Library,
+  open: OpenFile,
+): Read<{ readonly task: Task }> {
+  if (typeof what === 'object' && what !== null) return readOwnExperiment(what);
+  const name = String(what).slice(0, 200);
+  const builtIn = library.experiment(name.toLowerCase());
+  if (builtIn !== null) return experimentTask(builtIn, false);
+  const file = typeof what === 'string' ? open(what) : null;
+  if (file === null)
+    return refuse(
+      t(
+        'There is no built-in experiment or file {name}. Put its file with the assignment’s, or use one of: {known}.',
+        { name, known: series(library.experimentIds) },
+      ),
+    );
+  const read = readOwnExperiment(file);
+  return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
 }
 
 function readSceneTask(
@@ -293,7 +373,7 @@ function readSceneTask(
 
 function ownScene(
   what: unknown,
-  { sceneIds }: Library,
+  library: Library,
   open: OpenFile,
 ): Read<{ readonly scene: Scene }> {
   if (typeof what !== 'string') {
@@ -311,7 +391,7 @@ function ownScene(
     );
   if (read !== null)
     return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
-  const meant = closestWord(name, sceneIds);
+  const meant = closestWord(name, library.sceneIds) ?? idOfTitle(name, library);
   return refuse(
     meant === null
       ? t('There is no built-in scene or file {name}. Put its file with the assignment’s.', {
@@ -321,7 +401,15 @@ function ownScene(
   );
 }
 
-/** What `readAssignment` reads. Own scenes and exercises are inside it, so it needs no other file. */
+/** The page shows titles, so a teacher may well write one in place of the id. */
+function idOfTitle(title: string, library: Library): string | null {
+  const typed = nameWords(title).join(' ');
+  const hasTitle = (id: string): boolean =>
+    library.revisions(id).some((scene) => nameWords(mainText(scene.title)).join(' ') === typed);
+  return library.sceneIds.find(hasTitle) ?? null;
+}
+
+/** What `readAssignment` reads. Own scenes, exercises and experiments are inside it, so it needs no other file. */
 export function assignmentData({ id, title, about, pass, tasks }: Assignment): {
   readonly tasks: readonly object[];
 } {
@@ -329,18 +417,23 @@ export function assignmentData({ id, title, about, pass, tasks }: Assignment): {
   return { ...head, tasks: tasks.map(taskData) };
 }
 
-function taskData(task: Task): object {
+const taskData = (task: Task): object =>
+  pointsOf(task) === 1 ? contentData(task) : { ...contentData(task), points: task.points };
+
+function contentData(task: Task): object {
   if (task.kind === 'rule') return { rule: task.own?.file ?? task.own?.forStudents ?? task.id };
-  const named = { [task.kind]: task.isOwn ? packScene(task.scene) : task.id };
+  const whole = task.kind === 'experiment' ? task.experiment.file : packScene(task.scene);
+  const named = { [task.kind]: task.isOwn ? whole : task.id };
   if (task.kind === 'challenge') return task.seed === 'fixed' ? { ...named, seed: 'fixed' } : named;
   return task.isOwn && task.answers === 'shown' ? { ...named, answers: 'shown' } : named;
 }
 
-/** Without solutions and hidden answers. With `scoresItself` lessons keep their answers, because no teacher adds them up. */
+/** Without solutions and hidden answers. With `scoresItself` questions keep their answers, because no teacher adds them up. */
 export function studentsCopy(assignment: Assignment, { scoresItself = false } = {}): Assignment {
   const tasks = assignment.tasks.map((task): Task => {
     if (task.kind === 'rule') return { ...task, own: task.own && { ...task.own, file: null } };
     if (!task.isOwn) return task;
+    if (task.kind === 'experiment') return experimentForStudents(task, scoresItself);
     if (task.kind === 'challenge') return { ...task, scene: forStudents(task.scene, 'hidden') };
     const answers = scoresItself ? 'shown' : task.answers;
     return { ...task, answers, scene: forStudents(task.scene, answers) };
@@ -348,9 +441,14 @@ export function studentsCopy(assignment: Assignment, { scoresItself = false } = 
   return { ...assignment, tasks };
 }
 
-export const isStudentsCopy = ({ tasks }: Assignment): boolean =>
-  tasks.some((task) =>
-    task.kind === 'rule'
-      ? task.own?.file === null
-      : hidesAnswers(task.scene) || lacksSolution(task.scene),
-  );
+/** Says what a teacher would lack to set or grade these tasks, as in the students' copy; null if they are whole. */
+export function withheldProblem(tasks: readonly Task[]): string | null {
+  for (const task of tasks) {
+    if (task.kind === 'experiment' && task.experiment.ask.answer === null)
+      return noAnswerWords(task);
+    if (task.kind === 'rule' && task.own?.file === null) return studentsCopyWords();
+    if ('scene' in task && (hidesAnswers(task.scene) || lacksSolution(task.scene)))
+      return studentsCopyWords();
+  }
+  return null;
+}

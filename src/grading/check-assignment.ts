@@ -1,5 +1,8 @@
 // Checks an assignment for its teacher. Above all, a challenge that gives each student a seed must be fair to all of them.
 
+import { THIS_THREAD } from '../experiments/jobs.ts';
+import { runExperiment } from '../experiments/run-experiment.ts';
+import { failureWords as failedRunWords } from '../experiments/value-words.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { t } from '../language/translate.ts';
 import { attemptWith, checkScene } from '../scenes/check-scene.ts';
@@ -12,6 +15,7 @@ import {
   type ChallengeTask,
   type LessonTask,
 } from './assignment.ts';
+import type { ExperimentTask } from './experiment-task.ts';
 import { seededScene } from './names.ts';
 
 export const SEEDS_TRIED = 20;
@@ -24,6 +28,24 @@ const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 
 export interface TaskFinding extends Finding {
   /** A fixed seed would put it right. */
   readonly needsFixedSeed?: true;
+}
+
+/** A mistake in a script shows within a few seeds, and all of an experiment's could take minutes. */
+const EXPERIMENT_SEEDS_TRIED = 3;
+
+export async function checkExperimentTask({
+  experiment,
+  isOwn,
+}: ExperimentTask): Promise<TaskFinding> {
+  if (!isOwn) return { ok: true, says: t('a built-in experiment') };
+  const seeds = Math.min(experiment.seeds, EXPERIMENT_SEEDS_TRIED);
+  const runs = await runExperiment(experiment, { threads: THIS_THREAD, to: seeds });
+  const failed = runs.find((run) => !run.ok);
+  if (failed !== undefined) return { ok: false, says: failedRunWords(experiment, failed) };
+  return {
+    ok: true,
+    says: t('runs at every point with {seeds, plural, one {# seed} other {# seeds}}', { seeds }),
+  };
 }
 
 export async function checkSceneTask(

@@ -35,18 +35,34 @@ export type Concern =
   | (OfStudent & { readonly kind: 'problem'; readonly problem: Problem })
   | (OfStudent & { readonly kind: 'other-name'; readonly signature: string })
   | (OfStudent & { readonly kind: 'unknown'; readonly isShared: boolean })
+  /** A file has no work, and nothing says who sent it. */
+  | { readonly kind: 'stray'; readonly location: Location; readonly problem: Problem }
+  /** Hand-ins that may be this student's wait for a decision. `locations` are the first few of `count`. */
+  | { readonly kind: 'waiting'; readonly locations: readonly Location[]; readonly count: number }
+  /** Different hand-ins share a row only because of the name on them. */
+  | (OfStudent & { readonly kind: 'several' })
+  /** A row of the roster, such as `Total`, was left out. */
+  | { readonly kind: 'summary'; readonly name: string }
   /** `names` are the first few of `count` students. */
   | {
       readonly kind: 'same-run';
       readonly names: readonly string[];
       readonly count: number;
-      readonly title: string;
+      readonly task: Task;
     }
   /** Something without work came beside a hand-in. */
   | { readonly kind: 'aside'; readonly location: Location; readonly problem: Problem }
   | { readonly kind: 'forwarded'; readonly location: Location; readonly sender: string };
 
-export type LookKind = 'same-run' | 'copied' | 'edited' | 'unreadable' | 'other-name' | 'unknown';
+export type LookKind =
+  | 'same-run'
+  | 'copied'
+  | 'edited'
+  | 'unreadable'
+  | 'other-name'
+  | 'several'
+  | 'unknown'
+  | 'summary';
 
 /** The look that each concern asks for; null if a note in the row is enough. */
 export const LOOK_KINDS: Readonly<Record<Concern['kind'], LookKind | null>> = {
@@ -59,6 +75,10 @@ export const LOOK_KINDS: Readonly<Record<Concern['kind'], LookKind | null>> = {
   'unreadable-part': 'unreadable',
   'other-name': 'other-name',
   unknown: 'unknown',
+  stray: 'unknown',
+  waiting: null,
+  several: 'several',
+  summary: 'summary',
   aside: null,
   forwarded: null,
 };
@@ -96,7 +116,7 @@ export function concernWords(
           students: someOf(concern.names.map(short), concern.count),
         }),
         text: t('Same actions at the same instants in “{task}”. Loom can’t tell who made it.', {
-          task: concern.title,
+          task: taskTitle(concern.task),
         }),
       };
     case 'copied':
@@ -143,6 +163,36 @@ export function concernWords(
           : t('Who is “{name}”?', { name: concern.student }),
         text: t('Pick the student below the table.'),
       };
+    case 'stray':
+      return {
+        title: t('{file} cannot be graded', { file: locationWords(concern.location) }),
+        text: noteWords(concern.problem),
+      };
+    case 'waiting':
+      return {
+        title: '',
+        text: t(
+          '{count, plural, one {A hand-in that may be this student’s is} other {Hand-ins that may be this student’s are}} waiting for a decision: {files}.',
+          {
+            count: concern.count,
+            files: someOf(concern.locations.map(locationWords), concern.count),
+          },
+        ),
+      };
+    case 'several':
+      return {
+        title: t('Is “{name}” one student?', { name: concern.student }),
+        text: t(
+          'Different hand-ins have this name, and the best work counts. If they are from two people, add a roster that lists both.',
+        ),
+      };
+    case 'summary':
+      return {
+        title: t('Is “{name}” a student?', { name: concern.name }),
+        text: t(
+          'This row of the roster looks like a total, so Loom left it out. Remove it, or add the student’s email address.',
+        ),
+      };
     case 'aside': {
       const file = locationWords(concern.location);
       return {
@@ -160,11 +210,14 @@ export function concernWords(
   }
 }
 
+const unknownNote = (isShared: boolean): string =>
+  isShared ? t('Several students have this name.') : t('Not on the roster.');
+
 /** A concern as a note in its student's row. */
 export function concernNote(concern: Concern, short: Shorten): string {
-  if (concern.kind === 'unknown')
-    return concern.isShared ? t('Several students have this name.') : t('Not on the roster.');
+  if (concern.kind === 'unknown') return unknownNote(concern.isShared);
   const { title, text } = concernWords(concern, short);
+  if (concern.kind === 'several' || concern.kind === 'summary') return paragraph([title, text]);
   return LOOK_KINDS[concern.kind] === null ? text : t('{title}. {text}', { title, text });
 }
 

@@ -1,17 +1,20 @@
 // A diagnosis in words: short for a cell, and in sentences for a note.
 
-import { must } from '../base/assert.ts';
+import { inLanguage } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { attemptFailureWords, unmetOf } from '../scenes/attempt.ts';
+import { sceneText } from '../scenes/scene-words.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import {
   goalsMet,
   isRun,
   type Diagnosis,
+  type ExperimentDiagnosis,
   type RuleJudgment,
   type RunDiagnosis,
   type State,
 } from './diagnosis.ts';
+import { guessWords, optionWords, type ExperimentVerdict } from './experiment-work.ts';
 
 /** Gives a student's first name, where no classmate has it. */
 export type Shorten = (student: string) => string;
@@ -19,7 +22,7 @@ export type Shorten = (student: string) => string;
 export const STATE_WORDS: Readonly<Record<State, () => string>> = {
   solved: () => t('Solved'),
   attempted: () => t('Not solved'),
-  copied: () => t('Copied'),
+  copied: () => t('Copied (context: from a classmate)'),
   edited: () => t('Edited'),
   unreadable: () => t('Cannot be read'),
 };
@@ -30,6 +33,13 @@ const RULE_WORDS: Readonly<Record<RuleJudgment['verdict'], (tries: number) => st
   stuck: () => t('too strict'),
   differs: () => t('differs'),
   mistake: () => t('a mistake'),
+};
+
+const EXPERIMENT_WORDS: Readonly<Record<ExperimentVerdict, () => string>> = {
+  right: () => t('right'),
+  wrong: () => t('wrong'),
+  unanswered: () => t('no answer'),
+  'no-guess': () => t('no guess'),
 };
 
 function countGoals(run: RunDiagnosis): { met: number; all: number } {
@@ -52,6 +62,8 @@ export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
       return RULE_WORDS[diagnosis.verdict](diagnosis.tries);
     case 'lesson':
       return t('{right} of {all} right', { right: diagnosis.right, all: diagnosis.questions });
+    case 'experiment':
+      return EXPERIMENT_WORDS[diagnosis.verdict]();
     case 'copied':
       return t('from {author}', { author: short(diagnosis.author) });
     case 'other-seed':
@@ -111,7 +123,9 @@ function reasonWords(diagnosis: Diagnosis): string | null {
     case 'not-solved':
       return attemptWords(diagnosis);
     case 'rule':
-      return diagnosis.verdict === 'right' ? null : diagnosis.note;
+      return diagnosis.verdict === 'right' ? null : inLanguage(diagnosis.note);
+    case 'experiment':
+      return givenWords(diagnosis);
     case 'copied':
       return t('The hand-in has the name {signature} on it, so it does not count.', {
         signature: diagnosis.signature,
@@ -149,26 +163,39 @@ function reasonWords(diagnosis: Diagnosis): string | null {
   }
 }
 
+const givenWords = ({ experiment, verdict, guess, answer }: ExperimentDiagnosis): string =>
+  paragraph([
+    verdict === 'no-guess'
+      ? t('An answer counts only after a guess.')
+      : t('The guess was {guess}.', { guess: guessWords(experiment, guess) }),
+    answer === null
+      ? null
+      : t('The answer was “{answer}”.', { answer: optionWords(experiment, answer) }),
+  ]);
+
 function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
   if (attempt === null) return null;
   if (attempt.solvedAt !== null)
     return t('Given again at their times, its commands solve the challenge.');
-  const challenge = must(scene.challenge, 'a challenge');
-  if (attempt.failed !== null) return attemptFailureWords(challenge, attempt.failed);
-  const unmet = unmetOf(challenge, attempt);
+  if (attempt.failed !== null) return attemptFailureWords(scene, attempt.failed);
+  const unmet = unmetOf(scene, attempt);
   const goals = unmet.reduce((before, next) => t('{before}; {next}', { before, next }));
   return t('Not reached: {goals}.', { goals });
 }
 
-/** `2 of 3` goals of a run or answers of a lesson; empty for anything else. */
+/** `2 of 3` goals of a run or right answers; empty for anything else. */
 export function goalWords(diagnosis: Diagnosis): string {
   if (diagnosis.kind === 'lesson')
     return t('{met} of {all}', { met: diagnosis.right, all: diagnosis.questions });
+  if (diagnosis.kind === 'experiment')
+    return t('{met} of {all}', { met: Number(diagnosis.verdict === 'right'), all: 1 });
   if (!isRun(diagnosis)) return '';
   const { met, all } = countGoals(diagnosis);
   return t('{met} of {all}', { met, all });
 }
 
 /** The rule that a run switched off, in the challenge's words. */
-export const ruleOffWords = ({ scene, attempt }: RunDiagnosis): string | null =>
-  scene.challenge?.rules.find(({ rule }) => ruleIdOf(rule) === attempt?.rule)?.text ?? null;
+export function ruleOffWords({ scene, attempt }: RunDiagnosis): string | null {
+  const off = scene.challenge?.rules.find(({ rule }) => ruleIdOf(rule) === attempt?.rule);
+  return off === undefined ? null : sceneText(scene, off.text);
+}

@@ -1,11 +1,14 @@
 // What became of a hand-in on one task. Every table and page of grades words one of these, and decides nothing itself.
 
 import type { Scene } from '../scenes/scene-format.ts';
+import type { Text } from '../language/authored.ts';
 import { keyOf, type Task } from './assignment.ts';
+import type { AskingExperiment } from './experiment-task.ts';
+import type { ExperimentVerdict } from './experiment-work.ts';
 import type { Unread } from './files/unread.ts';
 import type { Grade, Result } from './grade.ts';
 import type { AnswerKey } from './lesson-revision.ts';
-import type { LessonWork } from './work.ts';
+import type { ExperimentWork, LessonWork } from './work.ts';
 
 /** A run that was held against its challenge. */
 export interface RunDiagnosis extends Omit<Grade, 'result'> {
@@ -20,8 +23,8 @@ export interface RunDiagnosis extends Omit<Grade, 'result'> {
 export interface RuleJudgment {
   /** `mistake`: the text is not a rule. */
   readonly verdict: 'right' | 'unsafe' | 'stuck' | 'differs' | 'mistake';
-  /** The referee's explanation. */
-  readonly note: string;
+  /** The referee's explanation, in the judge's language and in English, which saved tables get. */
+  readonly note: Text;
 }
 
 interface RuleDiagnosis extends RuleJudgment {
@@ -40,6 +43,11 @@ interface LessonDiagnosis {
   readonly earlier: AnswerKey | null;
   /** It names a revision that this Loom does not have, so the current questions graded it. */
   readonly isUnknownRevision: boolean;
+}
+
+export interface ExperimentDiagnosis extends ExperimentWork {
+  readonly experiment: AskingExperiment;
+  readonly verdict: ExperimentVerdict;
 }
 
 /** A run whose seed does not follow from the name on the hand-in. */
@@ -67,6 +75,7 @@ export type Diagnosis =
   | RunDiagnosis
   | RuleDiagnosis
   | LessonDiagnosis
+  | ExperimentDiagnosis
   | OtherSeed
   | Problem
   /** The hand-in has the name of `author` on it, spelled as `signature`. */
@@ -114,6 +123,7 @@ export function stateOf(diagnosis: Diagnosis): State {
     case 'not-solved':
       return 'attempted';
     case 'rule':
+    case 'experiment':
       return diagnosis.verdict === 'right' ? 'solved' : 'attempted';
     case 'lesson':
       return diagnosis.right === diagnosis.questions ? 'solved' : 'attempted';

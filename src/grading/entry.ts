@@ -1,5 +1,6 @@
 // One submission on its way into the gradebook: whose it is, and the work in it or why there is none.
 
+import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
 import { ASSIGNMENT_MARK, isAssignmentText } from './assignment-link.ts';
 import { revisionsOf, type Assignment, type Library } from './assignment.ts';
@@ -8,7 +9,15 @@ import type { Owner, Submission } from './files/collect.ts';
 import { unread, type Reading } from './files/unread.ts';
 import { damagedFile, fieldsOf, readHandIn } from './hand-in.ts';
 import { nameKey } from './names.ts';
-import { readWork, readWorkBody, tidyName, WORK_MARK, workOfHandIn, type Work } from './work.ts';
+import {
+  readWork,
+  readWorkBody,
+  tidyName,
+  WORK_MARK,
+  workOfHandIn,
+  writeWork,
+  type Work,
+} from './work.ts';
 
 export interface Entry extends Omit<Submission, 'payload'>, Marks {
   /** Who handed it in, as a platform, a form or a mail says, or a link that disagrees with its work. */
@@ -17,6 +26,8 @@ export interface Entry extends Omit<Submission, 'payload'>, Marks {
   readonly relabeledBy?: Owner | null;
   /** The sender of a mail who only passed it on. */
   readonly forwarder?: Owner;
+  /** It is the same for the file and the link of one hand-in, and empty if there is no work. */
+  readonly fingerprint: string;
   /** Null if it has a problem, or if the work was let go to save memory. */
   readonly work: Work | null;
 }
@@ -32,7 +43,15 @@ export const isSceneText = (text: string): boolean => /^script ?:|"script" ?:/im
 
 /** The entry has no marks yet. */
 export function entryOf({ payload, ...origin }: Submission, course: Course): Entry {
-  const blank = { ...origin, by: '', problem: null, meantFor: null, work: null, marks: {} };
+  const blank = {
+    ...origin,
+    by: '',
+    fingerprint: '',
+    problem: null,
+    meantFor: null,
+    work: null,
+    marks: {},
+  };
   if (payload.kind === 'none') return { ...blank, problem: payload.problem };
   const isLink = payload.kind === 'link';
   const found = isLink ? inLink(payload.link, course) : inFile(payload.text, course);
@@ -41,7 +60,9 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Ent
   if ('work' in found) {
     const { work } = found;
     const relabeledBy = ownerOfLabel(label, work);
-    return { ...blank, owner: origin.owner ?? relabeledBy, relabeledBy, by: work.by, work };
+    const owner = origin.owner ?? relabeledBy;
+    const fingerprint = digestOf(writeWork(work)).slice(0, 8);
+    return { ...blank, owner, relabeledBy, by: work.by, fingerprint, work };
   }
   const id = fields['challenge'];
   const isAssigned = course.assignment.tasks.some((task) => task.id === id);

@@ -2,7 +2,9 @@
 
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { inEnglish, t } from '../language/translate.ts';
+import { must } from '../base/assert.ts';
 import { keyOf, type Assignment, type Task } from './assignment.ts';
+import { Attribution, type Decisions, type Unknown } from './attribution.ts';
 import { LOOK_KINDS, type Concern, type LookKind } from './concern.ts';
 import {
   creditOf,
@@ -17,11 +19,10 @@ import {
   type State,
 } from './diagnosis.ts';
 import type { Entry } from './entry.ts';
-import type { Person } from './files/people.ts';
-import { locationWords } from './files/place.ts';
+import { nameWords } from './files/people.ts';
 import { unread } from './files/unread.ts';
 import { isFullName, nameKey, resembles, seedFor } from './names.ts';
-import { gatherRoster, nameOfLocation, Roster, settleMail } from './roster.ts';
+import { gatherRoster, isSummary, Roster, settleMail, type Student } from './roster.ts';
 import { percentOf } from './sheet.ts';
 
 export interface Cell {
@@ -38,12 +39,8 @@ export interface Row {
   readonly cells: readonly Cell[];
   readonly entries: Entry[];
   readonly concerns: Concern[];
-  /** Set if the name is not on the roster, or if students share it. A decision names the row by `key`. */
-  readonly unknown: {
-    readonly key: string;
-    readonly suggestion: string | null;
-    readonly isShared: boolean;
-  } | null;
+  /** Set if the name is not on the roster, or if students share it. */
+  readonly unknown: Unknown | null;
 }
 
 export interface Look {
@@ -67,13 +64,16 @@ export interface Outcome {
 
 export interface Gradebook {
   readonly assignment: Assignment;
+  readonly roster: Roster;
   readonly rows: readonly Row[];
-  /** Hand-ins whose names are not on the roster. */
+  /** These hand-ins wait for the teacher to say whose they are. */
   readonly waiting: readonly Row[];
   readonly looks: readonly Look[];
   /** At least one for each submission, in the order in which they came. */
   readonly outcomes: readonly Outcome[];
-  /** A first name, where no other student has it. */
+  /** A hand-in that the teacher gave to its student has the key of that decision here. */
+  readonly decidedBy: ReadonlyMap<Entry, string>;
+  /** The first word of a name, where no other student's name has that word. A namesake gets a label. */
   readonly short: (student: string) => string;
 }
 
@@ -85,19 +85,22 @@ export const creditIn = ({ best }: Cell): number => (best === null ? 0 : creditO
 export const solvedIn = ({ cells }: Row): number =>
   cells.filter((cell) => stateIn(cell) === 'solved').length;
 
-export const scoreIn = ({ cells }: Row): number => percentOf(cells.map(creditIn));
+export const scoreIn = ({ cells }: Row): number =>
+  percentOf(cells.map((cell) => ({ task: cell.task, credit: creditIn(cell) })));
 
 const NOBODY: Cell['same'] = { names: [], count: 0 };
 
-/** `decisions`: for the key of an unknown name, the student whom the teacher chose. */
 export function gradebookOf(
   assignment: Assignment,
   received: readonly Entry[],
-  people: readonly Person[],
-  decisions: ReadonlyMap<string, string> = new Map(),
+  listed: readonly Student[],
+  decisions: Decisions = new Map(),
 ): Gradebook {
+  const summaries = listed.filter((row) => isSummary(row) && !hasHandedIn(row, received));
+  const people = listed.filter((row) => !summaries.includes(row));
   const entries = settleMail(received, people);
   const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
+  const attribution = new Attribution(entries, roster, decisions);
   const newRow = (name: string, unknown: Row['unknown']): Row => {
     const cells = assignment.tasks.map((task) => ({ task, best: null, same: NOBODY, look: null }));
     return { name, cells, entries: [], concerns: [], unknown };
@@ -105,31 +108,49 @@ export function gradebookOf(
   const rows = new Map([...roster.students.keys()].map((name) => [name, newRow(name, null)]));
   const waiting = new Map<string, Row>();
   for (const entry of entries) {
-    const { owner, by } = entry;
-    const given = owner?.name || by || owner?.email || '';
-    // The browser stores decisions under these keys.
-    const key =
-      given === '' ? inEnglish(() => locationWords(entry)) : `${nameKey(given)} ${owner?.id ?? ''}`;
-    let row = rows.get(roster.whose(entry) ?? decisions.get(key) ?? '') ?? waiting.get(key);
-    if (row === undefined) {
-      const name = given || owner?.id || nameOfLocation(entry);
-      const suggestion = roster.names.suggest(name) ?? roster.names.find(by)[0] ?? null;
-      row = newRow(name, { key, suggestion, isShared: roster.names.find(name).length > 1 });
-      waiting.set(key, row);
+    const whose = attribution.of(entry);
+    if (typeof whose === 'string') {
+      rows.get(whose)?.entries.push(entry);
+      continue;
     }
+    const row = waiting.get(whose.key) ?? newRow(whose.name, whose);
+    waiting.set(whose.key, row);
     row.entries.push(entry);
   }
   const all = [...rows.values(), ...waiting.values()];
-  const checker = new Checker(assignment, { roster, isGiven: people.length > 0 }, all);
+  const checker = new Checker(assignment, { roster, attribution, isGiven: people.length > 0 }, all);
   for (const row of all) checker.fill(row);
+  for (const row of rows.values()) noteWaiting(row, waiting.values());
+  for (const { name } of summaries) checker.questionSummary(name);
   return {
     assignment,
+    roster,
     rows: [...rows.values()],
     waiting: [...waiting.values()],
     looks: checker.finish(),
     outcomes: entries.flatMap((entry) => checker.outcomes.get(entry) ?? []),
+    decidedBy: attribution.decidedBy,
     short: checker.short,
   };
+}
+
+const hasHandedIn = ({ name }: Student, entries: readonly Entry[]): boolean =>
+  entries.some(({ owner, by }) => by !== '' && nameKey(owner?.name || by) === nameKey(name));
+
+/** A hand-in whose name points to no student may be from anybody who has handed in no work. */
+function mayBeFrom({ name, entries }: Row, { namesakes, suggestion, isStray }: Unknown): boolean {
+  if (namesakes.length > 0) return namesakes.includes(name);
+  if (suggestion !== null) return suggestion === name;
+  return !isStray && entries.every(({ problem }) => problem !== null);
+}
+
+function noteWaiting(row: Row, waiting: Iterable<Row>): void {
+  const entries = [...waiting]
+    .filter(({ unknown }) => unknown !== null && mayBeFrom(row, unknown))
+    .flatMap((each) => each.entries);
+  if (entries.length === 0) return;
+  const locations = entries.slice(0, NAMES_KEPT).map(({ path, place }) => ({ path, place }));
+  row.concerns.push({ kind: 'waiting', locations, count: entries.length });
 }
 
 const WORST_FIRST: readonly State[] = ['unreadable', 'edited', 'copied', 'attempted', 'solved'];
@@ -137,6 +158,7 @@ const WORST_FIRST: readonly State[] = ['unreadable', 'edited', 'copied', 'attemp
 const worth = (diagnosis: Diagnosis): number =>
   100 * WORST_FIRST.indexOf(stateOf(diagnosis)) +
   creditOf(diagnosis) +
+  Number(diagnosis.kind === 'experiment' && diagnosis.answer !== null) +
   (isRun(diagnosis) ? goalsMet(diagnosis).filter(Boolean).length : 0);
 
 function offer(cell: Cell, diagnosis: Diagnosis, entry: Entry): void {
@@ -150,7 +172,9 @@ const LOOK_ORDER: readonly LookKind[] = [
   'edited',
   'unreadable',
   'other-name',
+  'several',
   'unknown',
+  'summary',
 ];
 
 /** Naming everyone in every row would make the table grow with the square of the class. */
@@ -163,22 +187,24 @@ interface Diagnosed {
 
 const cellsOf = (found: readonly Diagnosed[]): Cell[] => found.map(({ cell }) => cell);
 
-/** A rule's text or a lesson's answers; null for anything else. */
+/** A rule's text, a lesson's answers, or a guess with its answer; null for anything else. */
 function contentOf(diagnosis: Diagnosis | undefined): string | null {
   if (diagnosis?.kind === 'rule') return diagnosis.text;
+  if (diagnosis?.kind === 'experiment') return canonicalJson([diagnosis.guess, diagnosis.answer]);
   return diagnosis?.kind === 'lesson' ? canonicalJson(diagnosis.answers) : null;
 }
 
 /** Equal for concerns that say the same, whatever the language. */
 const identityOf = (concern: Concern): string =>
   JSON.stringify(concern, (field, value: unknown) => {
-    // A scene is large, and its task's id already names it.
-    if (field === 'scene') return undefined;
+    // A scene or an experiment is large, and its task's id already names it.
+    if (field === 'scene' || field === 'experiment') return undefined;
     return typeof value === 'function' ? inEnglish(value as () => string) : value;
   });
 
 interface Class {
   readonly roster: Roster;
+  readonly attribution: Attribution;
   /** False if the roster was gathered from the hand-ins. */
   readonly isGiven: boolean;
 }
@@ -199,12 +225,17 @@ class Checker {
     this.#assignment = assignment;
     this.#class = students;
     this.#rows = rows;
-    this.#rowNamed = new Map(rows.map((row) => [row.name, row]));
+    // A student's row wins over a waiting one of the same name.
+    this.#rowNamed = new Map(rows.toReversed().map((row) => [row.name, row]));
     const firstOf = (name: string) => /^\p{L}+(?= [^,]*$)/u.exec(name)?.[0] ?? name;
     const counts = new Map<string, number>();
-    for (const { name } of rows) counts.set(firstOf(name), (counts.get(firstOf(name)) ?? 0) + 1);
+    for (const { name } of rows)
+      for (const word of new Set(nameWords(name))) counts.set(word, (counts.get(word) ?? 0) + 1);
+    const isUnique = (first: string) => counts.get(nameWords(first).join(' ')) === 1;
     this.short = (name) =>
-      this.#rowNamed.has(name) && counts.get(firstOf(name)) === 1 ? firstOf(name) : name;
+      this.#rowNamed.has(name) && isUnique(firstOf(name))
+        ? firstOf(name)
+        : students.roster.labelOf(name);
   }
 
   fill(row: Row): void {
@@ -220,10 +251,15 @@ class Checker {
       else this.#takeProblem(row, { ...entry, problem: entry.problem }, found, hasWork);
     }
     for (const entry of row.entries) this.#noteForwarder(row, entry);
-    if (row.unknown === null) return;
-    const concern = { kind: 'unknown', student: row.name, isShared: row.unknown.isShared } as const;
+    if (row.unknown === null) return this.#questionSeveral(row);
+    const concern = waitingConcern(row, row.unknown);
     row.concerns.push(concern);
     this.#looks.push({ kind: 'unknown', number: 0, concern, rows: [row], cells: [] });
+  }
+
+  questionSummary(name: string): void {
+    const concern = { kind: 'summary', name } as const;
+    this.#looks.push({ kind: 'summary', number: 0, concern, rows: [], cells: [] });
   }
 
   finish(): Look[] {
@@ -237,6 +273,19 @@ class Checker {
     return looks;
   }
 
+  /** A student may hand in again, but only a roster shows that nobody else has the name. */
+  #questionSeveral(row: Row): void {
+    const { attribution, isGiven } = this.#class;
+    if (isGiven) return;
+    if (!row.entries.some((entry) => entry.problem === null && attribution.restsOnName(entry)))
+      return;
+    const differs = ({ task }: Cell): boolean => {
+      const onTask = row.entries.filter(({ marks }) => keyOf(task) in marks);
+      return new Set(onTask.map(({ fingerprint }) => fingerprint)).size > 1;
+    };
+    if (row.cells.some(differs)) this.#raise(row, { kind: 'several', student: row.name });
+  }
+
   #authorship(row: Row, entry: Entry): Authorship {
     return {
       author: row.unknown === null ? this.#otherSigner(row, entry) : null,
@@ -246,9 +295,10 @@ class Checker {
   }
 
   #otherSigner({ name }: Row, { by, owner }: Entry): string | null {
-    const signers = this.#class.roster.names.find(by);
-    if (signers.includes(name)) return null;
-    if (signers[0] !== undefined) return signers[0];
+    const { names } = this.#class.roster;
+    if (names.find(by).includes(name)) return null;
+    const [signer] = names.closest(by);
+    if (signer !== undefined) return signer;
     // Without a roster, Loom does not know a classmate who handed in nothing. Another full name is taken to be one.
     const isVouched = owner?.saidBy === 'platform' || owner?.saidBy === 'table';
     const isOther = isFullName(name) && isFullName(by) && !resembles(name, by);
@@ -289,7 +339,8 @@ class Checker {
       return this.#raise(row, { kind: 'aside', location: { path, place }, problem });
     const cells = hasWork && meantFor === null ? [] : cellsOf(found);
     for (const cell of cells) offer(cell, problem, entry);
-    return this.#raise(row, { kind: 'problem', student: row.name, problem }, cells);
+    if (row.unknown?.isStray !== true)
+      this.#raise(row, { kind: 'problem', student: row.name, problem }, cells);
   }
 
   #takeWork(row: Row, entry: Entry, found: readonly Diagnosed[], { author }: Authorship): void {
@@ -360,10 +411,17 @@ class Checker {
     const names = rows.slice(0, NAMES_KEPT).map(({ name }) => name);
     for (const [row, cell] of group)
       cell.same = { names: names.filter((name) => name !== row.name), count: rows.length - 1 };
-    const title = cells[0]?.task.title ?? '';
-    const concern = { kind: 'same-run', names, count: rows.length, title } as const;
+    const { task } = must(cells[0], 'a cell');
+    const concern = { kind: 'same-run', names, count: rows.length, task } as const;
     this.#looks.push({ kind: 'same-run', number: 0, concern, rows, cells });
   }
+}
+
+function waitingConcern({ name, entries }: Row, { isStray, namesakes }: Unknown): Concern {
+  const { path, place, problem } = must(entries[0], 'a hand-in');
+  return isStray && problem !== null
+    ? { kind: 'stray', location: { path, place }, problem }
+    : { kind: 'unknown', student: name, isShared: namesakes.length > 0 };
 }
 
 function outcomesOf(entry: Entry, row: Row, found: readonly Diagnosed[]): Outcome[] {

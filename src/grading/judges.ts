@@ -1,9 +1,9 @@
 // The judges of an assignment's tasks and their check, in the calling thread.
 
-import { t } from '../language/translate.ts';
+import { ENGLISH, inEnglish, languageNow, t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
 import type { Assignment, Task } from './assignment.ts';
-import { checkSceneTask, type TaskFinding } from './check-assignment.ts';
+import { checkExperimentTask, checkSceneTask, type TaskFinding } from './check-assignment.ts';
 import { Grader, type Breathe } from './grade.ts';
 import { questionsOf, type Judges } from './marks.ts';
 import { checkExercise } from '../exercises/check-exercise.ts';
@@ -24,9 +24,15 @@ export function judgesOf(build: string, breathe: Breathe = () => undefined): Jud
     questions: questionsOf,
     async rule(task, text) {
       const judged = await judgeRule(exerciseOfTask(task), text);
-      if (!judged.ok) return { verdict: 'mistake', note: mistakeWords(judged.problem.mistake) };
-      const { kind, label, text: explanation } = judged.verdict;
-      return { verdict: kind, note: t('{label}. {explanation}', { label, explanation }) };
+      const note = (): string => {
+        if (!judged.ok) return mistakeWords(judged.problem.mistake);
+        const { label, text: explanation } = judged.wording(exerciseOfTask(task));
+        return t('{label}. {explanation}', { label, explanation });
+      };
+      return {
+        verdict: judged.ok ? judged.verdict.kind : 'mistake',
+        note: { [languageNow().locale]: note(), [ENGLISH.locale]: inEnglish(note) },
+      };
     },
   };
 }
@@ -37,6 +43,7 @@ export async function checkTask(
   task: Task,
   roster: readonly string[] = [],
 ): Promise<TaskFinding[]> {
+  if (task.kind === 'experiment') return [await checkExperimentTask(task)];
   if (task.kind !== 'rule') return checkSceneTask(assignment, task, roster);
   if (task.own === null) return [{ ok: true, says: t('a built-in rule exercise') }];
   const checks = await checkExercise(

@@ -1,5 +1,6 @@
 // Marks one student's work: runs are replayed with the seed that the name gives, rules are judged again, and answers are
-// compared with what the lesson's cluster does, or with the key of the revision that they answer.
+// compared with what the lesson's cluster does, or with the key of the revision that they answer. An experiment's
+// file has its answer, so nothing runs for it.
 
 import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
@@ -7,8 +8,10 @@ import type { Moment } from '../lab/recording/moment-link.ts';
 import { readRecording } from '../lab/recording/recording-format.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { Scene } from '../scenes/scene-format.ts';
-import { sayText } from '../scenes/scene-words.ts';
+import { sayerOf } from '../scenes/scene-words.ts';
+import type { StepDone } from '../scenes/scene-run.ts';
 import { FIRST_EDITION } from '../tikv/editions.ts';
+import { reworded } from '../experiments/experiment-file.ts';
 import {
   answerKeysFor,
   keyOf,
@@ -20,19 +23,28 @@ import {
   type RuleTask,
   type Task,
 } from './assignment.ts';
+import type { ExperimentTask } from './experiment-task.ts';
 import { revisionOf } from './challenge-revision.ts';
 import type { Diagnosis, RuleJudgment } from './diagnosis.ts';
 import { entryOf, type Entry } from './entry.ts';
+import { verdictOn } from './experiment-work.ts';
 import type { Submission } from './files/collect.ts';
 import { reading, unread, type Unread } from './files/unread.ts';
 import type { Grade } from './grade.ts';
-import { earlierKeyOf, lessonRevisionOf } from './lesson-revision.ts';
+import { earlierKeyOf, lessonRevisionOf, type KeyedQuestion } from './lesson-revision.ts';
 import { seededScene, seedFor } from './names.ts';
 import { rightAnswers } from './sheet.ts';
 import type { LessonWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
 
+/** What playing a lesson shows about one of its questions. It has no words, so it outlives a change of language. */
+export interface PlayedQuestion extends Omit<KeyedQuestion, 'right'> {
+  readonly right: string | null;
+  /** The values that were bound when it was asked. */
+  readonly bound: StepDone['bound'];
+}
+
 export interface Question {
-  /** The id of its step. */
+  /** The id of its step, or of its experiment. */
   readonly id: string;
   readonly text: string;
   readonly options: readonly { readonly id: string; readonly text: string }[];
@@ -43,19 +55,33 @@ export interface Question {
 export interface Judges {
   run(scene: Scene, moment: Moment): Promise<Grade>;
   rule(task: RuleTask, text: string): Promise<RuleJudgment>;
-  questions(scene: Scene): Promise<readonly Question[]>;
+  questions(scene: Scene): Promise<readonly PlayedQuestion[]>;
 }
 
-export async function questionsOf(scene: Scene): Promise<Question[]> {
+export async function questionsOf(scene: Scene): Promise<PlayedQuestion[]> {
   const { steps } = await playScene(scene);
   return scene.script.flatMap(({ id, ask }, i) => {
     if (ask === null) return [];
     const before = steps[i - 1];
     const step = steps[i];
-    const say = (text: string) => sayText(text, before?.ok ? before.bound : {});
-    const options = ask.options.map((option) => ({ id: option.id, text: say(option.text) }));
-    return [{ id, text: say(ask.question), options, right: step?.ok ? step.answer : null }];
+    const options = ask.options.map((option) => option.id);
+    const bound = before?.ok ? before.bound : {};
+    return [{ id, options, right: step?.ok ? step.answer : null, bound }];
   });
+}
+
+export const wordedQuestions = (scene: Scene, played: readonly PlayedQuestion[]): Question[] =>
+  played.flatMap(({ id, right, bound }) => {
+    const ask = scene.script.find((step) => step.id === id)?.ask ?? null;
+    if (ask === null) return [];
+    const say = sayerOf(scene, bound);
+    const options = ask.options.map((option) => ({ id: option.id, text: say(option.text) }));
+    return [{ id, text: say(ask.question), options, right }];
+  });
+
+export function questionOf({ id, experiment }: ExperimentTask): Question {
+  const { question, options, answer } = must(reworded(experiment).ask, 'a question');
+  return { id, text: question, options, right: answer };
 }
 
 /**
@@ -86,7 +112,7 @@ export class Marker {
   readonly library: Library;
   readonly #judges: Judges;
   readonly #rules = new Map<string, Promise<RuleJudgment>>();
-  readonly #questions = new Map<string, Promise<readonly Question[]>>();
+  readonly #questions = new Map<string, Promise<readonly PlayedQuestion[]>>();
 
   constructor(assignment: Assignment, library: Library, judges: Judges) {
     this.assignment = assignment;
@@ -115,7 +141,7 @@ export class Marker {
   }
 
   /** A lesson is played once for the whole class. */
-  questions(scene: Scene): Promise<readonly Question[]> {
+  questions(scene: Scene): Promise<readonly PlayedQuestion[]> {
     const known = this.#questions.get(scene.id) ?? this.#judges.questions(scene);
     this.#questions.set(scene.id, known);
     return known;
@@ -125,6 +151,8 @@ export class Marker {
     if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
     if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
     if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(task, work);
+    if (task.kind === 'experiment' && work.kind === 'experiment')
+      return { ...work, experiment: task.experiment, verdict: verdictOn(task.experiment, work) };
     return work.kind === 'damaged'
       ? damagedPart(work.recording)
       : unread('damaged', () => t('This is another task.'));

@@ -32,32 +32,72 @@ export const seededScene = (
   scene: Scene = task.scene,
 ): Scene => (task.seed === 'fixed' ? scene : { ...scene, seed: seedFor(assignment, task, name) });
 
+/** The same for `Zoë O’Brien` and `OBRIEN, Zoe`, but not for `Wei Li` and `Li Wei`, who may be two people. */
+export const orderedKey = (name: string): string =>
+  name.split(',').toReversed().flatMap(wordsOf).join(' ') || name.trim();
+
+/** Only accents and the order of the words can tell two people apart. A comma stays, because it reverses that order. */
+const spellingOf = (name: string): string =>
+  name
+    .normalize('NFKC')
+    .toLowerCase()
+    .replaceAll(/['’‘`ʼ]/g, '')
+    .match(/[\p{L}\p{M}\p{N}]+|,/gu)
+    ?.join(' ') ?? name;
+
 /** Canvas writes `leeann` for Ann Lee, and nobody knows which words are the family name. */
 function squashed(name: string): string[] {
   const words = wordsOf(name);
   return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
 }
 
+function put(map: Map<string, Set<string>>, key: string, student: string): void {
+  map.set(key, (map.get(key) ?? new Set<string>()).add(student));
+}
+
 /** Finds students by any spelling of their names, in constant time. */
 export class Names {
-  readonly #exact = new Map<string, Set<string>>();
+  readonly #bySpelling = new Map<string, Set<string>>();
+  readonly #byKey = new Map<string, Set<string>>();
   readonly #squashed = new Map<string, Set<string>>();
   readonly #byWord = new Map<string, Set<string>>();
 
   /** `student` is what `find` returns for this name. */
   add(name: string, student = name): void {
-    const put = (map: Map<string, Set<string>>, key: string) =>
-      map.set(key, (map.get(key) ?? new Set<string>()).add(student));
-    put(this.#exact, nameKey(name));
-    for (const form of squashed(name)) put(this.#squashed, form);
-    for (const word of wordsOf(name)) put(this.#byWord, word);
+    put(this.#bySpelling, spellingOf(name), student);
+    put(this.#byKey, nameKey(name), student);
+    for (const form of squashed(name)) put(this.#squashed, form, student);
+    for (const word of wordsOf(name)) put(this.#byWord, word, student);
+  }
+
+  /** A namesake signs with an ID or a mail address beside the name, and Chinese puts no space between them. */
+  addHandle(name: string, handle: string, student: string): void {
+    const added = wordsOf(handle).join('');
+    if (added === '') return;
+    for (const form of squashed(name)) {
+      put(this.#squashed, form + added, student);
+      put(this.#squashed, added + form, student);
+    }
   }
 
   /** More than one if students share the name. */
   find(name: string): string[] {
     return [
-      ...(this.#exact.get(nameKey(name)) ?? this.#squashed.get(wordsOf(name).join('')) ?? []),
+      ...(this.#byKey.get(nameKey(name)) ?? this.#squashed.get(wordsOf(name).join('')) ?? []),
     ];
+  }
+
+  /** Those who spell their name exactly so, or else all whom `find` returns. */
+  closest(name: string): string[] {
+    return [...(this.#bySpelling.get(spellingOf(name)) ?? this.find(name))];
+  }
+
+  /** Everybody who could go by this name: `Ann` fits Ann Lee and Ann Wu. */
+  fitting(name: string): string[] {
+    const found = this.find(name);
+    if (found.length > 0) return found;
+    const [first = [], ...others] = wordsOf(name).map((word) => this.#byWord.get(word));
+    return [...first].filter((student) => others.every((students) => students?.has(student)));
   }
 
   /**

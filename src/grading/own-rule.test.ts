@@ -5,7 +5,7 @@ import { must } from '../base/assert.ts';
 import { readBody } from '../lab/recording/link-body.ts';
 import { readAssignmentBody, writeAssignmentLink } from './assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from './assignment-text.ts';
-import { isStudentsCopy, type Library, type RuleTask } from './assignment.ts';
+import { withheldProblem, type Library, type RuleTask } from './assignment.ts';
 import { compareOnCases, mistakeAt, ownRule } from '../exercises/cases.ts';
 import { checkTask } from './judges.ts';
 import { exerciseOfTask, ownFile, readOwnRule } from './own-rule.ts';
@@ -32,6 +32,8 @@ const library: Library = {
   needFixedSeed: [],
   rules: [],
   ownRule: readOwnRule,
+  experimentIds: [],
+  experiment: () => null,
 };
 const readWith = (file: string | null) =>
   readAssignmentText(
@@ -57,7 +59,10 @@ test('the link has no expression of the teacher’s, and the teacher’s file re
   const text = JSON.stringify(readBody(body, 'lesson'));
   expect(text).toContain('Whom do I follow?');
   expect(text).not.toMatch(/Term [<=!+]/);
-  expect([teachers, students].map(isStudentsCopy)).toEqual([false, true]);
+  expect([teachers, students].map(({ tasks }) => withheldProblem(tasks) !== null)).toEqual([
+    false,
+    true,
+  ]);
   expect(readAssignmentText(writeAssignmentText(teachers), library)).toEqual({
     ok: true,
     assignment: teachers,

@@ -3,16 +3,24 @@
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { ruleSays } from '../base/flat-rule.ts';
-import { t } from '../language/translate.ts';
+import { inLanguage } from '../language/authored.ts';
+import { inEnglish, t } from '../language/translate.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import type { RuleTask, Task } from './assignment.ts';
 import type { YamlRead } from '../scenes/yaml-text.ts';
+import { sceneTitle } from '../scenes/scene-words.ts';
 import { ownRule } from '../exercises/cases.ts';
 import { findExercise } from '../exercises/catalog.ts';
-import { readExercise, type ExerciseFile } from '../exercises/exercise-file.ts';
+import {
+  exerciseIn,
+  readExercise,
+  writtenAbout,
+  type ExerciseFile,
+} from '../exercises/exercise-file.ts';
 import { readExerciseText } from '../exercises/exercise-text.ts';
 import type { Exercise, Outcomes } from '../exercises/exercise.ts';
 import { everyCase } from '../exercises/outcomes.ts';
+import { reworded } from '../experiments/experiment-file.ts';
 
 /** `given`: the text of a file, or what was read from one. */
 export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {
@@ -24,12 +32,17 @@ export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {
   return read.ok ? { ok: true, task: ruleTask(read) } : read;
 }
 
-export function ruleTask({ exercise, file }: ExerciseFile): RuleTask {
-  const { name: id, title, rule, facts, possible } = exercise;
+export function ruleTask({ file }: Pick<ExerciseFile, 'file'>): RuleTask {
+  // The students' copy stores the facts, and its link must not depend on the teacher's language.
+  const exercise = inEnglish(() => exerciseIn(file));
+  const { name: id, rule, facts, possible } = exercise;
   const outcomes = exercise.outcomes ?? outcomesOf(exercise, file.mistakes !== undefined);
   const { answer: _answer, right: _right, wrong: _wrong, ...shown } = file;
   // The outcomes follow the order of the values, so the copy spells out what a later Loom might fill in differently.
-  const values = facts.map(({ name, about, values }) => [name, { about, values }] as const);
+  const values = facts.map(
+    ({ name, about, values }) =>
+      [name, { about: writtenAbout(file, name) ?? about, values }] as const,
+  );
   const forStudents = {
     ...shown,
     facts: Object.fromEntries(values),
@@ -39,8 +52,8 @@ export function ruleTask({ exercise, file }: ExerciseFile): RuleTask {
   };
   const asked = [rule, facts.map(({ name }) => name), outcomes.answers];
   const workName = `${id}-${digestOf(asked).slice(0, 8)}`;
-  const own = { file: exercise.outcomes ? null : file, forStudents, workName };
-  return { kind: 'rule', id, title, own };
+  const own = { title: file.title, file: exercise.outcomes ? null : file, forStudents, workName };
+  return { kind: 'rule', id, own };
 }
 
 /** The conditions of a teacher's mistakes would spell out the answer, so they become outcomes too. */
@@ -66,9 +79,11 @@ export function ownFile(data: unknown): ExerciseFile {
   return read;
 }
 
-/** A task's title in the present language. A built-in exercise's own `title` keeps the one in which it was read. */
-export const taskTitle = (task: Task): string =>
-  task.kind === 'rule' && task.own === null ? exerciseOfTask(task).title : task.title;
+export function taskTitle(task: Task): string {
+  if (task.kind === 'experiment') return reworded(task.experiment).title;
+  if (task.kind !== 'rule') return sceneTitle(task.scene);
+  return task.own === null ? exerciseOfTask(task).title : inLanguage(task.own.title);
+}
 
 /** The gradebook judges by the students' copy too, so that it never disagrees with what a student saw. */
 export const exerciseOfTask = ({ id, own }: RuleTask): Exercise =>

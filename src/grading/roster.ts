@@ -2,33 +2,70 @@
 
 import { inEnglish } from '../language/translate.ts';
 import { plainLines } from '../lab/files/decode.ts';
-import { headerOf, peopleOf, type Person } from './files/people.ts';
-import { readTable } from './files/table.ts';
+import { headerOf, nameWords, peopleOf, type Person } from './files/people.ts';
+import { readTable, separatorOf, type Row } from './files/table.ts';
 import { locationWords, type Location } from './files/place.ts';
 import type { Entry } from './entry.ts';
-import { nameKey, Names } from './names.ts';
+import { nameKey, Names, orderedKey } from './names.ts';
 
 /** Canvas puts these rows into the table of a class. */
 const NOBODY = /^(?:points possible|student, test|test student)$/i;
 
+/** Spreadsheets end in rows with these words, and perhaps a number. */
+// Untranslated: this is a pattern.
+const SUMMARY =
+  /^(?:(?:grand |sub ?|class |overall |group )?(?:totals?|sum|average|avg|mean|median|count)|(?:total |number of )?(?:students|participants)|summe|gesamt|mittelwert|durchschnitt|moyenne|promedio|合计|总计|合計|平均)$/;
+
+export interface Student extends Person {
+  /** These are the cells of the student's row in the roster, each with the heading of its column. */
+  readonly columns?: readonly (readonly [heading: string, cell: string])[];
+}
+
+/** Whether a row seems to sum up the class, as `Total` does. */
+export function isSummary({ name, email, columns }: Student): boolean {
+  const withoutNumbers = (text: string): string => nameWords(text.replaceAll(/\d/g, '')).join(' ');
+  const label = withoutNumbers(name) || withoutNumbers(columns?.[0]?.[1] ?? '');
+  return !email.includes('@') && SUMMARY.test(label);
+}
+
 /** One name on each line, the recipients of a mail, or a table with a header, with numbers or with mail addresses. */
-export function readRoster(saved: string): Person[] {
+export function readRoster(saved: string): Student[] {
   const text = plainLines(saved).replaceAll(
     /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g,
     '',
   );
   const rows = readTable(text);
-  const isTable =
-    headerOf(rows) !== null ||
-    (!/<\S+@\S+>/.test(text) && /\S[\t;,] *\S+@|\S\t\S|^\d+[;,] *\S|[;,] *\d+$/m.test(text));
-  const people = isTable ? peopleOf(rows).map(({ person }) => person) : listed(text);
+  const people = isTable(text, rows) ? tabled(rows) : listed(text);
   return people
     .map((person) => ({ ...person, name: person.name || person.email }))
     .filter(({ name }) => name !== '' && !NOBODY.test(name));
 }
 
+const isTable = (text: string, rows: readonly Row[]): boolean =>
+  headerOf(rows) !== null ||
+  (!/<\S+@\S+>/.test(text) && /\S[\t;,] *\S+@|\S\t\S|^\d+[;,] *\S|[;,] *\d+$/m.test(text));
+
+/** A spreadsheet that saves semicolons splits only at semicolons. Tabs come from pasted cells, and say nothing about it. */
+export const rosterSeparator = (saved: string): ',' | ';' =>
+  isTable(plainLines(saved), readTable(saved)) && separatorOf(saved) === ';' ? ';' : ',';
+
+function tabled(rows: readonly Row[]): Student[] {
+  const header = headerOf(rows)?.cells ?? [];
+  const people = peopleOf(rows);
+  const width = [header, ...people.map(({ cells }) => cells)].reduce(
+    (widest, cells) => Math.max(widest, cells.findLastIndex((cell) => cell !== '') + 1),
+    0,
+  );
+  // Untranslated: programs find the columns by these names.
+  const headings = Array.from({ length: width }, (_, i) => header[i] || `column ${i + 1}`);
+  return people.map(({ person, cells }) => ({
+    ...person,
+    columns: headings.map((heading, i) => [heading, cells[i] ?? '']),
+  }));
+}
+
 /** A comma may be part of a name, so it parts two people only after an address. */
-function listed(text: string): Person[] {
+function listed(text: string): Student[] {
   const isOneLine = !text.trim().includes('\n');
   return text.split(isOneLine ? /;|(?<=@\S{1,200}>),/ : /\n|(?<=@\S{1,200}>)[;,]/).map((item) => {
     const email = /<(\S+@\S+)>/.exec(item)?.[1] ?? '';
@@ -37,7 +74,8 @@ function listed(text: string): Person[] {
       .replaceAll(/\s+/g, ' ')
       .replace(/^ ?(?:\d+[.)]|[-–•*]) /, '')
       .replace(/[;, ]+$/, '');
-    return { name: unquoted(name.trim()), email, id: '' };
+    const columns = email === '' ? [] : [['email', email] as const];
+    return { name: unquoted(name.trim()), email, id: '', columns };
   });
 }
 
@@ -50,20 +88,25 @@ function isSpellingOf(one: string, other: string): boolean {
   return names.find(other).length > 0;
 }
 
+/** What tells a sender from a namesake; empty if there is only the name. */
+export const accountOf = (owner: Person | null): string =>
+  owner === null ? '' : owner.id || owner.email.toLowerCase();
+
 /** Everybody who handed something in. A platform's word for who that was comes before the name on the hand-in. */
 export function gatherRoster(entries: readonly Entry[]): Person[] {
   const people = new Map<string, Person>();
   for (const { owner, by } of entries) {
     if (owner === null) continue;
-    const key = `${nameKey(owner.name)} ${owner.id || owner.email}`;
+    const account = accountOf(owner);
+    const key = account === '' ? orderedKey(owner.name) : `${nameKey(owner.name)} ${account}`;
     if (by !== '' && isSpellingOf(by, owner.name)) people.set(key, { ...owner, name: by });
     else if (!people.has(key))
       people.set(key, { ...owner, name: owner.name || owner.email || owner.id });
   }
-  const known = new Set([...people.values()].map(({ name }) => nameKey(name)));
+  const known = new Set([...people.values()].map(({ name }) => orderedKey(name)));
   for (const { owner, by } of entries)
-    if (owner === null && by !== '' && !known.has(nameKey(by))) {
-      known.add(nameKey(by));
+    if (owner === null && by !== '' && !known.has(orderedKey(by))) {
+      known.add(orderedKey(by));
       people.set(`by:${by}`, { name: by, email: '', id: '' });
     }
   const order = ({ name }: Person) => name.normalize('NFKD').toLowerCase();
@@ -93,33 +136,77 @@ export function settleMail(entries: readonly Entry[], people: readonly Person[])
   });
 }
 
+/** A roster may have several numbers for a student, or one under a heading that Loom does not know. */
+function handlesOf({ id, email, columns = [] }: Student): string[] {
+  const cells = columns.map(([, cell]) => cell);
+  return [id, email, ...cells.filter((cell) => /^[a-z]*\d{4,}[a-z]*$/i.test(cell))];
+}
+
+/** All that the roster says about a student, with numbers and addresses first. */
+const marksOf = (student: Student): string[] =>
+  [...handlesOf(student), ...(student.columns ?? []).map(([, cell]) => cell)].filter(Boolean);
+
 export class Roster {
   /** Students who share a name are told apart: `Ann Lee`, `Ann Lee (2)`. */
-  readonly students = new Map<string, Person>();
+  readonly students = new Map<string, Student>();
   readonly names = new Names();
   readonly #byEmail = new Map<string, string>();
   readonly #byId = new Map<string, string>();
 
-  constructor(people: readonly Person[]) {
+  constructor(people: readonly Student[]) {
     for (const person of people) {
       let student = person.name;
       for (let n = 2; this.students.has(student); n++) student = `${person.name} (${n})`;
       this.students.set(student, person);
       this.names.add(person.name, student);
+      for (const handle of handlesOf(person)) this.names.addHandle(person.name, handle, student);
       if (person.email !== '') this.#byEmail.set(person.email.toLowerCase(), student);
       if (person.id !== '') this.#byId.set(person.id, student);
     }
   }
 
+  /** The student whom a teacher means by a row's name, a mail address or an ID. */
+  named(handle: string): string | null {
+    if (this.students.has(handle)) return handle;
+    return this.#byEmail.get(handle.toLowerCase()) ?? this.#byId.get(handle) ?? null;
+  }
+
+  /** What `named` takes. Namesakes go by address or ID, because their numbers change with the roster's order. */
+  handleOf(student: string): string {
+    const { name = '', email = '', id = '' } = this.students.get(student) ?? {};
+    if (this.names.find(name).length < 2) return student;
+    return [email, id].find((handle) => this.named(handle) === student) ?? student;
+  }
+
+  /** A namesake is shown with what tells them apart, as in `Ann Lee (1002)`, unless the roster has nothing of the kind. */
+  labelOf(student: string): string {
+    const person = this.students.get(student);
+    if (person === undefined) return student;
+    const others = this.names
+      .find(person.name)
+      .flatMap((each) => (each === student ? [] : (this.students.get(each) ?? [])))
+      .filter(({ name }) => name === person.name)
+      .map(marksOf);
+    if (others.length === 0) return student;
+    const mark = marksOf(person).find((each) => others.every((marks) => !marks.includes(each)));
+    return mark === undefined ? student : `${person.name} (${mark})`;
+  }
+
+  /** The student whom more than a name points to. */
+  withAccount({ name, email, id }: Person): string | null {
+    const byId = this.names.find(name).find((student) => student === this.#byId.get(id));
+    return this.#byEmail.get(email.toLowerCase()) ?? byId ?? null;
+  }
+
   /** By mail address, or else by name, which students may share. */
   studentsLike({ name, email }: Person): string[] {
     const student = this.#byEmail.get(email.toLowerCase());
-    return student === undefined ? this.names.find(name) : [student];
+    return student === undefined ? this.names.closest(name) : [student];
   }
 
   /** Null if it is nobody's for certain. */
   whose({ owner, by, path, place, forwarder }: Entry): string | null {
-    const signed = only(this.names.find(by));
+    const signed = only(this.names.closest(by));
     if (owner === null) {
       if (forwarder !== undefined) return signed;
       // A file with several hand-ins is a collection, and its name is not that of their sender.
@@ -128,22 +215,21 @@ export class Roster {
       const isFile = signed !== null && /\.\w+$/.test(path);
       return (isFile ? this.names.inFileName(stemOf(path), by) : null) ?? signed;
     }
-    const named = this.names.find(owner.name);
-    const byId = this.#byId.get(owner.id);
+    const named = this.names.closest(owner.name);
+    const byId = this.#byId.get(owner.id) ?? null;
     // Moodle renumbers its folders for each assignment, so a platform's number alone proves nothing.
     const isIdSure = owner.saidBy === 'table' || !/^\d+$/.test(owner.id);
-    const known =
-      this.#byEmail.get(owner.email.toLowerCase()) ??
-      only(named) ??
-      (byId !== undefined && (isIdSure || named.includes(byId)) ? byId : null);
-    if (known !== null || named.length > 0) return known;
+    const known = this.withAccount(owner) ?? only(named) ?? (isIdSure ? byId : null);
+    if (known !== null) return known;
+    // Of the sender's namesakes, an ID or an address in the signature may mean only one.
+    if (named.length > 0) return named.find((each) => each === only(this.names.find(by))) ?? null;
     // A stranger who hands in a student's link must not vanish into that student's row.
     const isNameless = owner.name === '' || owner.name === owner.id;
     return isNameless || this.names.suggest(owner.name) === signed ? signed : null;
   }
 }
 
-const only = ([first, second]: readonly string[]): string | null =>
+export const only = ([first, second]: readonly string[]): string | null =>
   second === undefined ? (first ?? null) : null;
 
 const stemOf = (path: string): string => path.replace(/^.*\//, '').replace(/(?:\.loom)?\.\w+$/, '');

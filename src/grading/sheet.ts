@@ -2,7 +2,7 @@
 
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import { keyOf, type Assignment } from './assignment.ts';
+import { keyOf, pointsOf, type Assignment, type Task } from './assignment.ts';
 import { readWork, WORK_FORMAT, type LessonWork, type TaskWork, type Work } from './work.ts';
 
 /** How far a task is: goals that were met, or right answers. A teacher's Loom works it out again. */
@@ -27,7 +27,9 @@ export function withWork(sheet: Sheet, key: string, work: TaskWork, standing: St
   const kept = sheet.work.tasks[key];
   const hasMoved =
     kept?.kind === 'lesson' && work.kind === 'lesson' && kept.revision !== work.revision;
-  if (before !== undefined && before[0] > standing[0] && !hasMoved) return sheet;
+  // Work on an experiment already holds the first guess and answer, so it replaces what was kept.
+  const replaces = hasMoved || kept?.kind === 'experiment';
+  if (before !== undefined && before[0] > standing[0] && !replaces) return sheet;
   return {
     work: { ...sheet.work, tasks: { ...sheet.work.tasks, [key]: work } },
     standings: { ...sheet.standings, [key]: standing },
@@ -40,18 +42,21 @@ export const rightAnswers = (
   answers: LessonWork['answers'],
 ): number => questions.filter(({ id, right }) => right !== null && answers[id] === right).length;
 
-/** Every task weighs the same. `credits` are from 0 to 1, and only all of them make 100. */
-export function percentOf(credits: readonly number[]): number {
-  const sum = credits.reduce((all, credit) => all + credit, 0);
-  return Math.min(sum < credits.length ? 99 : 100, Math.round((100 * sum) / credits.length));
+/** Each task weighs its points. A credit is from 0 to 1, and only full credit for every task makes 100. */
+export function percentOf(
+  credits: readonly { readonly task: Task; readonly credit: number }[],
+): number {
+  const possible = credits.reduce((sum, { task }) => sum + pointsOf(task), 0);
+  const earned = credits.reduce((sum, { task, credit }) => sum + pointsOf(task) * credit, 0);
+  return Math.min(earned < possible ? 99 : 100, Math.round((100 * earned) / possible));
 }
 
-/** A lesson earns a share for each right answer. A challenge or a rule counts only once it is solved. */
+/** A lesson earns a share for each right answer. Any other task counts only once it is solved. */
 export const scoreOf = ({ tasks }: Assignment, { standings }: Sheet): number =>
   percentOf(
     tasks.map((task) => {
       const [reached, of] = standings[keyOf(task)] ?? [0, 1];
-      return task.kind === 'lesson' ? reached / of : Number(reached >= of);
+      return { task, credit: task.kind === 'lesson' ? reached / of : Number(reached >= of) };
     }),
   );
 

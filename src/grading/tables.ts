@@ -2,7 +2,7 @@
 
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { keyOf, type Task } from './assignment.ts';
+import { hasPoints, keyOf, pointsOf, type Task } from './assignment.ts';
 import { concernNote, someOf } from './concern.ts';
 import {
   briefWords,
@@ -14,6 +14,7 @@ import {
   type Shorten,
 } from './diagnosis-words.ts';
 import { isRun, type Diagnosis } from './diagnosis.ts';
+import { guessWords, optionWords } from './experiment-work.ts';
 import { locationWords } from './files/place.ts';
 import { writeSpreadsheet, writeTable } from './files/table.ts';
 import {
@@ -54,8 +55,38 @@ export function rowNote({ concerns, unknown }: Row, short: Shorten): string {
   ]);
 }
 
+// Untranslated: programs find the columns by these names.
+function givenHeadings(task: Task): string[] {
+  const title = inEnglish(() => taskTitle(task));
+  return task.kind === 'experiment' ? [`${title} (guess)`, `${title} (answer)`] : [];
+}
+
+function givenCells({ task, best }: Cell): string[] {
+  if (best?.diagnosis.kind !== 'experiment') return givenHeadings(task).fill('');
+  const { experiment, guess, answer } = best.diagnosis;
+  return [guessWords(experiment, guess), optionWords(experiment, answer)];
+}
+
+/** The points that a student earned, and those that were possible. Spreadsheets that use semicolons have a decimal comma. */
+function pointsCells({ cells }: Row, separator: string): string[] {
+  const earned = cells.reduce((sum, cell) => sum + pointsOf(cell.task) * creditIn(cell), 0);
+  const possible = cells.reduce((sum, { task }) => sum + pointsOf(task), 0);
+  return [earned, possible].map((points) =>
+    `${Math.round(100 * points) / 100}`.replace('.', separator === ';' ? ',' : '.'),
+  );
+}
+
 /** Scores are whole percentages, because the decimal point depends on the spreadsheet's language. */
-export function gradebookCsv({ assignment, rows, waiting, short }: Gradebook): string {
+export function gradebookCsv(
+  { assignment, roster, rows, waiting, short }: Gradebook,
+  separator = ',',
+): string {
+  const listed = [...roster.students.values()].find((student) => student.columns?.length);
+  const headings = listed?.columns?.map(([heading]) => heading) ?? [];
+  const rosterCells = ({ name, unknown }: Row): string[] => {
+    const student = unknown === null ? roster.students.get(name) : undefined;
+    return headings.map((_, i) => student?.columns?.[i]?.[1] ?? '');
+  };
   const lineOf = (row: Row): string[] => [
     row.name,
     `${solvedIn(row)}`,
@@ -63,12 +94,41 @@ export function gradebookCsv({ assignment, rows, waiting, short }: Gradebook): s
     ...row.cells.flatMap((cell) => [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)]),
     rowNote(row, short),
     row.entries.map(locationWords).join('; '),
+    ...row.cells.flatMap(givenCells),
+    ...(hasPoints(assignment) ? pointsCells(row, separator) : []),
+    ...rosterCells(row),
   ];
   const titles = inEnglish(() => assignment.tasks.map(taskTitle));
   const tasks = titles.flatMap((title) => [`${title} (%)`, title]);
   // Untranslated: programs find the columns by these names.
-  const columns = ['name', 'solved', 'score (%)', ...tasks, 'note', 'files'];
-  return writeSpreadsheet([columns, ...inEnglish(() => [...rows, ...waiting].map(lineOf))]);
+  const columns = [
+    'name',
+    'solved',
+    'score (%)',
+    ...tasks,
+    'note',
+    'files',
+    ...assignment.tasks.flatMap(givenHeadings),
+    ...(hasPoints(assignment) ? ['points', 'points possible'] : []),
+  ];
+  for (const heading of headings) columns.push(freeHeading(heading, columns));
+  return writeSpreadsheet(
+    [columns, ...inEnglish(() => [...rows, ...waiting].map(lineOf))],
+    separator,
+  );
+}
+
+// Untranslated: programs find the columns by these names, so the roster's must not repeat one.
+function freeHeading(heading: string, taken: readonly string[]): string {
+  let free = taken.includes(heading) ? `${heading} (roster)` : heading;
+  for (let n = 2; taken.includes(free); n++) free = `${heading} (roster ${n})`;
+  return free;
+}
+
+/** A student's name, with the mail address or the ID that tells namesakes apart. */
+export function studentWords({ roster }: Gradebook, student: string): string {
+  const handle = roster.handleOf(student);
+  return handle === student ? student : t('{student} · {handle}', { student, handle });
 }
 
 // Untranslated: programs find the columns by these names.
@@ -103,24 +163,41 @@ export function resultsCsv({ rows, waiting }: Gradebook): string {
   return writeTable([[...COLUMNS, 'task'], ...lines]);
 }
 
-function resultLine({ name, unknown }: Row, cell: Cell): string[] {
+function resultLine({ name, concerns }: Row, cell: Cell): string[] {
   const { best, same, task } = cell;
+  const undecided = concerns.filter(({ kind }) => kind === 'unknown' || kind === 'waiting');
   return [
     name,
     resultIn(cell),
     ...figuresOf(best?.diagnosis),
     someOf(same.names, same.count),
-    paragraph([unknown && t('Not on the roster.'), best && noteWords(best.diagnosis)]),
+    paragraph([
+      ...undecided.map((concern) => concernNote(concern, String)),
+      best && noteWords(best.diagnosis),
+    ]),
     best === null ? '' : locationWords(best.entry),
     keyOf(task),
   ];
 }
 
-export const handInCount = ({ rows, waiting }: Gradebook): number =>
-  [...rows, ...waiting].reduce((sum, { entries }) => sum + entries.length, 0);
+export const handInsIn = (rows: readonly Row[]): number =>
+  rows.reduce((sum, { entries }) => sum + entries.length, 0);
 
-export const withoutHandIn = ({ rows }: Gradebook): string[] =>
-  rows.filter(({ entries }) => entries.length === 0).map(({ name }) => name);
+export const handInCount = ({ rows, waiting }: Gradebook): number =>
+  handInsIn([...rows, ...waiting]);
+
+/** A student is not listed while a hand-in with that student's name waits for a decision. */
+export function withoutHandIn({ rows, waiting }: Gradebook): string[] {
+  const undecided = new Set(waiting.flatMap(({ unknown }) => unknown?.namesakes ?? []));
+  return rows
+    .filter(({ name, entries }) => entries.length === 0 && !undecided.has(name))
+    .map(({ name }) => name);
+}
+
+function answerIn(diagnosis: Diagnosis | undefined, question: string): string | null | undefined {
+  if (diagnosis?.kind === 'experiment') return diagnosis.answer;
+  return diagnosis?.kind === 'lesson' ? diagnosis.answers[question] : undefined;
+}
 
 /** How many students chose each option of a question. Copied hand-ins do not count. */
 export function tallyOf(
@@ -129,10 +206,9 @@ export function tallyOf(
   { id, options, right }: Question,
 ): { readonly text: string; readonly count: number; readonly isRight: boolean }[] {
   const at = assignment.tasks.indexOf(task);
-  const given = rows
-    .map(({ cells }) => cells[at]?.best?.diagnosis)
-    .map((diagnosis) => (diagnosis?.kind === 'lesson' ? diagnosis.answers[id] : undefined));
-  const chosen = [...options, { id: null, text: t('I don’t know') }].map((option) => ({
+  const given = rows.map(({ cells }) => answerIn(cells[at]?.best?.diagnosis, id));
+  const unsure = task.kind === 'lesson' ? [{ id: null, text: t('I don’t know') }] : [];
+  const chosen = [...options, ...unsure].map((option) => ({
     text: option.text,
     count: given.filter((answer) => answer === option.id).length,
     isRight: option.id !== null && option.id === right,

@@ -1,8 +1,10 @@
-// What a student hands in for an assignment: runs, rules and answers under one name. Nothing in it says what is solved.
+// What a student hands in for an assignment: runs, rules, guesses and answers under one name. Nothing in it says what is solved.
 //
 //   https://…/?by=Mia%20Park#w=1.<the same JSON as in the file, deflated, base64url>.<checksum>
 
 import * as v from 'valibot';
+import type { Guess } from '../experiments/experiment.ts';
+import { COLUMNS_MAX } from '../experiments/limits.ts';
 import { t } from '../language/translate.ts';
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { MADE_MAX, type Moment } from '../lab/recording/moment-link.ts';
@@ -41,6 +43,13 @@ export interface LessonWork {
   readonly answers: Readonly<Record<string, string | null>>;
 }
 
+export interface ExperimentWork {
+  readonly kind: 'experiment';
+  readonly guess: Guess;
+  /** This is the id of the option that was chosen first, or null until one is. */
+  readonly answer: string | null;
+}
+
 /** One damaged task does not cost a student the others. */
 interface DamagedWork {
   readonly kind: 'damaged';
@@ -48,7 +57,7 @@ interface DamagedWork {
   readonly recording: unknown;
 }
 
-export type TaskWork = RunWork | RuleWork | LessonWork | DamagedWork;
+export type TaskWork = RunWork | RuleWork | LessonWork | ExperimentWork | DamagedWork;
 
 export interface Work {
   /** The assignment's id; null: the hand-in of a single challenge. */
@@ -92,6 +101,11 @@ const TaskSchema = v.variant('kind', [
     kind: v.literal('lesson'),
     revision: v.exactOptional(short),
     answers: v.record(short, v.nullable(short)),
+  }),
+  v.object({
+    kind: v.literal('experiment'),
+    guess: v.pipe(v.array(v.nullable(v.pipe(v.number(), v.finite()))), v.maxLength(COLUMNS_MAX)),
+    answer: v.nullable(short),
   }),
 ]);
 

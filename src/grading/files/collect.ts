@@ -9,6 +9,7 @@ import { addressOf, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
 import {
   documentMarkup,
+  isClassFile,
   isMarkup,
   rowsOfMarkup,
   textBesideRows,
@@ -164,6 +165,12 @@ async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
   if (text.trim() === '')
     return yield none(at, 'nothing', () =>
       at.path.endsWith('/') ? t('This folder is empty.') : t('This file is empty.'),
+    );
+  if (isClassFile(text))
+    return yield none(at, 'assignment', () =>
+      t(
+        'This is the copy of Loom that the class got, and the student’s work is not in it. Ask the student to press “Save a file to hand in”.',
+      ),
     );
   if ((isJson(text) && !hasLink(text)) || isScene(text))
     return yield submission(at, { kind: 'file', text });

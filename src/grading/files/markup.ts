@@ -42,6 +42,16 @@ const inner = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).tr
 
 const ROW = /<(tr|w:tr|table:table-row)(?=[\s>])[^]*?(?=<\1[\s>]|<\/\1>|<\/table>|$)/gi;
 
+/** A sheet's last cell may be repeated over thousands of empty columns. */
+const REPEATS_MAX = 100;
+
+/** OpenDocument stores equal neighbors, empty ones included, as one cell with a count. */
+function repeatedCell(cell: string): string[] {
+  const [, times = 1] = /^<[^<>]*\btable:number-columns-repeated="(\d+)"/.exec(cell) ?? [];
+  const text = textOfMarkup(cell).trim();
+  return Array.from({ length: Math.min(Number(times), REPEATS_MAX) }, () => text);
+}
+
 /** The rows of the tables in a web page or an office document. */
 export const rowsOfMarkup = (markup: string): Row[] =>
   (markup.match(ROW) ?? [])
@@ -50,7 +60,7 @@ export const rowsOfMarkup = (markup: string): Row[] =>
       cells: row
         .split(/(?=<(?:t[dh]|w:tc|table:table-cell)[\s/>])/i)
         .slice(1)
-        .map((cell) => textOfMarkup(cell).trim()),
+        .flatMap(repeatedCell),
     }))
     .filter(({ cells }) => cells.some((cell) => cell !== ''));
 
@@ -103,7 +113,10 @@ export function documentMarkup(files: readonly Packed[]): string | null {
 export function workbookSheets(files: readonly Packed[]): Row[][] {
   if (partOf(files, 'mimetype')?.endsWith('.spreadsheet') === true)
     return (partOf(files, 'content.xml') ?? '').split('</table:table>').map(rowsOfMarkup);
-  const shared = (partOf(files, 'xl/sharedStrings.xml') ?? '').split('</si>').map(inner);
+  // A Japanese name is followed by its pronunciation, which the sheet does not show.
+  const shared = (partOf(files, 'xl/sharedStrings.xml') ?? '')
+    .split('</si>')
+    .map((string) => inner(string.split('<rPh')[0] ?? ''));
   const sheets = files.filter(({ path }) => /^xl\/worksheets\/[^/]+\.xml$/.test(path));
   return sheets.map(({ path }) =>
     (partOf(files, path) ?? '')
@@ -128,3 +141,7 @@ function cellsOf(row: string, shared: readonly string[]): string[] {
   }
   return cells;
 }
+
+/** Whether a text is Loom as a single file. */
+export const isClassFile = (text: string): boolean =>
+  /^\s*<!doctype html>\s*<html data-single/i.test(text);

@@ -1,6 +1,7 @@
 // Tables as spreadsheets save them: CSV with any common separator is read, and CSV that is safe to open is written.
 
 import papa from 'papaparse';
+import { csvRow } from '../../lab/files/csv-row.ts';
 import { plainLines } from '../../lab/files/decode.ts';
 
 export interface Row {
@@ -12,12 +13,12 @@ export interface Row {
 const SEPARATORS = ['\t', ';', ',', '|'];
 /** Rows that decide which separator a table has. */
 const SAMPLE = 50;
+const DECLARATION = /^"?sep=(.)"?\n/i;
 
 /** All rows that are neither empty nor the line under a Markdown header, titles and header among them. Cells are trimmed. */
 export function readTable(saved: string): Row[] {
-  const [declaration = '', declared] = /^"?sep=(.)"?\n/i.exec(plainLines(saved)) ?? [];
-  const text = plainLines(saved).slice(declaration.length);
-  const options = { delimiter: declared ?? separatorOf(text), newline: '\n' };
+  const text = plainLines(saved).replace(DECLARATION, '');
+  const options = { delimiter: separatorOf(saved), newline: '\n' };
   const { data, errors } = papa.parse(text, options);
   // A quote that is never closed would swallow the rows below it.
   const rows = errors.some(({ type }) => type === 'Quotes')
@@ -28,8 +29,11 @@ export function readTable(saved: string): Row[] {
     .filter(({ cells }) => cells.some((cell) => !/^(?::?-{3,}:?)?$/.test(cell)));
 }
 
-/** The one that splits the most rows into the same number of cells. */
-function separatorOf(text: string): string {
+/** The one that the table declares, or else the one that splits the most rows into the same number of cells. */
+export function separatorOf(saved: string): string {
+  const text = plainLines(saved);
+  const [, declared] = DECLARATION.exec(text) ?? [];
+  if (declared !== undefined) return declared;
   const scores = SEPARATORS.map((delimiter) => {
     const { data } = papa.parse(text, { delimiter, newline: '\n', preview: SAMPLE });
     const widths = data.map(({ length }) => length).filter((width) => width > 1);
@@ -39,17 +43,10 @@ function separatorOf(text: string): string {
   return best === 0 ? ',' : (SEPARATORS[scores.indexOf(best)] ?? ',');
 }
 
-/** People choose their names, and a spreadsheet would run one that begins like a formula. */
-const asText = (cell: string): string => (/^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell);
-
 /** CSV for programs, without a byte order mark. Rows can be written in pieces, since each ends its line. */
-export const writeTable = (rows: readonly (readonly string[])[]): string =>
-  rows
-    .map(
-      (row) => `${papa.unparse([row.map(asText)], { newline: '\r\n', escapeFormulae: false })}\r\n`,
-    )
-    .join('');
+export const writeTable = (rows: readonly (readonly string[])[], separator = ','): string =>
+  rows.map((row) => `${csvRow(row, separator)}\r\n`).join('');
 
 /** CSV for a file. Excel takes it as UTF-8 only with the byte order mark. */
-export const writeSpreadsheet = (rows: readonly (readonly string[])[]): string =>
-  `\uFEFF${writeTable(rows)}`;
+export const writeSpreadsheet = (rows: readonly (readonly string[])[], separator = ','): string =>
+  `\uFEFF${writeTable(rows, separator)}`;

@@ -1,0 +1,62 @@
+// All of Loom as one HTML file that opens without a server, with what a teacher gives a class inside.
+// (architecture.md#the-single-file)
+
+import { strFromU8, strToU8, zipSync } from 'fflate';
+import { base64Of } from '../lab/recording/base64.ts';
+import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+import type { Scene } from '../scenes/scene-format.ts';
+import { sceneFragment } from '../scenes/scene-link.ts';
+import { assignmentFragment } from './assignment-link.ts';
+import type { Assignment } from './assignment.ts';
+import { builtFiles, withMeta, type ReadBuilt } from './built-files.ts';
+
+/** The file carries links, so it withholds from students exactly what a link does, and stays readable as long as links do. */
+export interface ClassContent {
+  /** The query and fragment at which the file opens. Empty: the first screen. */
+  readonly opens: string;
+  /** The links of the lessons that the course lists. */
+  readonly lessons: readonly string[];
+}
+
+export function classContent(
+  assignment: Assignment | null,
+  scenes: readonly Scene[],
+): ClassContent {
+  const lessons = scenes.map(sceneFragment);
+  if (assignment !== null) return { opens: assignmentFragment(assignment), lessons };
+  return { opens: lessons.length > 1 ? '?course' : (lessons[0] ?? ''), lessons };
+}
+
+const EMPTY_ARCHIVE = /(<script [^>]*id="loom-archive"[^>]*>)(<\/script>)/;
+const EMBEDDED = /\.\/((?:assets\/)?[\w-]+\.(woff2|svg))/g;
+const TYPES: Readonly<Record<string, string>> = { woff2: 'font/woff2', svg: 'image/svg+xml' };
+
+export async function classFile(
+  { opens, lessons }: ClassContent,
+  read: ReadBuilt,
+): Promise<Read<{ readonly html: Uint8Array }>> {
+  const length = Math.max(...[opens, ...lessons].map((link) => link.length));
+  if (length > LINK_LENGTH_MAX)
+    return refuse(
+      t(
+        'This lesson or assignment packs into {length} characters, and Loom reads at most {most}. Divide it in two.',
+        { length, most: LINK_LENGTH_MAX },
+      ),
+    );
+  const files = await builtFiles(read);
+  const shell = Object.keys(files).find((path) => path.startsWith('assets/single-file-'));
+  const bytesAt = (path = ''): Uint8Array => files[path] ?? new Uint8Array();
+  const page = strFromU8(bytesAt(shell))
+    .replaceAll(
+      EMBEDDED,
+      (_, path: string, kind: string) => `data:${TYPES[kind]};base64,${base64Of(bytesAt(path))}`,
+    )
+    .replace(EMPTY_ARCHIVE, `$1${base64Of(zipSync(files))}$2`);
+  const pairs = [
+    ...(opens === '' ? [] : [['loom-opens', opens] as const]),
+    ...lessons.map((link) => ['loom-lesson', link] as const),
+  ];
+  return { ok: true, html: strToU8(withMeta(page, pairs)) };
+}

@@ -1,0 +1,67 @@
+// An experiment as a task of an assignment, with the copy of it that students get.
+
+import { fieldsOf, readExperiment, reworded } from '../experiments/experiment-file.ts';
+import { readExperimentText } from '../experiments/experiment-text.ts';
+import type { Ask, Experiment } from '../experiments/experiment.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+
+export type AskingExperiment = Experiment & { readonly ask: Ask };
+
+export interface ExperimentTask {
+  readonly kind: 'experiment';
+  readonly id: string;
+  readonly points?: number;
+  readonly experiment: AskingExperiment;
+  /** A teacher's own experiment travels with the assignment, and only such a one can hide its answer. */
+  readonly isOwn: boolean;
+  readonly answers: 'shown' | 'hidden';
+}
+
+type TaskRead = Read<{ readonly task: ExperimentTask }>;
+
+// Untranslated: this is a line of an experiment's file.
+const ASK_EXAMPLE =
+  'ask: { question: "Does it help?", options: [{ id: a, text: It does }, { id: b, text: It does not }], answer: a }';
+
+export function experimentTask(experiment: Experiment, isOwn: boolean): TaskRead {
+  const { id, ask } = experiment;
+  if (ask === null)
+    return refuse(
+      t(
+        'The experiment {id} has no `ask`, so it cannot be graded. Add a question such as: {example}',
+        {
+          id,
+          example: ASK_EXAMPLE,
+        },
+      ),
+    );
+  const answers = isOwn ? 'hidden' : 'shown';
+  return {
+    ok: true,
+    task: { kind: 'experiment', id, experiment: { ...experiment, ask }, isOwn, answers },
+  };
+}
+
+/** `given` is the text of a file, or what was read from one. */
+export function readOwnExperiment(given: unknown): TaskRead {
+  const read = typeof given === 'string' ? readExperimentText(given) : readExperiment(given);
+  return read.ok ? experimentTask(read.experiment, true) : read;
+}
+
+/** A teacher may have forgotten the answer, or opened the students' copy. Nothing in the file says which. */
+export const noAnswerWords = ({ id, experiment }: ExperimentTask): string =>
+  t(
+    'The question of the experiment {id} has no `answer`. Add the id of the right option to `ask`, such as answer: {option}. If this is the students’ copy, use the teacher’s file.',
+    { id, option: experiment.ask.options[0]?.id ?? '' },
+  );
+
+/** Conclusions and notes are shown before the question is answered, so they go even where the answer has to stay. */
+export function experimentForStudents(task: ExperimentTask, keepsAnswer: boolean): ExperimentTask {
+  if (task.answers === 'shown') return task;
+  const { experiment } = task;
+  const { conclusion: _conclusion, note: _note, ...fields } = experiment.file;
+  const { ask } = fieldsOf(experiment.file);
+  const file = { ...fields, ask: keepsAnswer ? ask : { ...ask, answer: null } };
+  return { ...task, experiment: reworded({ file }) as AskingExperiment };
+}

@@ -1,0 +1,72 @@
+// A student's guess and answer in an experiment: what counts, and how it reads. The guess has to be made, but only the
+// answer can be right or wrong.
+
+import type { Guess } from '../experiments/experiment.ts';
+import { labeledWords, measureWords } from '../experiments/value-words.ts';
+import { reworded } from '../experiments/experiment-file.ts';
+import { t } from '../language/translate.ts';
+import { withPlainSpaces } from '../scenes/yaml-text.ts';
+import type { AskingExperiment } from './experiment-task.ts';
+import type { Standing } from './sheet.ts';
+import type { ExperimentWork, TaskWork } from './work.ts';
+
+export type ExperimentVerdict = 'right' | 'wrong' | 'unanswered' | 'no-guess';
+
+/** The student's page and the gradebook both judge with this, so that they agree. */
+export function verdictOn(
+  { ask }: AskingExperiment,
+  { guess, answer }: ExperimentWork,
+): ExperimentVerdict {
+  if (guess.length === 0 || guess.includes(null)) return 'no-guess';
+  if (answer === null) return 'unanswered';
+  return answer === ask.answer ? 'right' : 'wrong';
+}
+
+/** A page that does not have the answer counts any answer as done. */
+export function standingOn(experiment: AskingExperiment, work: ExperimentWork): Standing {
+  const verdict = verdictOn(experiment, work);
+  return [
+    Number(verdict === 'right' || (verdict === 'wrong' && experiment.ask.answer === null)),
+    1,
+  ];
+}
+
+export interface Given {
+  readonly guess: Guess | null;
+  readonly answer: string | null;
+}
+
+/** A teacher may have changed the experiment since. What no longer fits it is null, so the student can give it again. */
+export function givenIn({ x, ask }: AskingExperiment, work: TaskWork | undefined): Given {
+  if (work?.kind !== 'experiment') return { guess: null, answer: null };
+  return {
+    guess: work.guess.length === x.values.length ? work.guess : null,
+    answer: ask.options.some(({ id }) => id === work.answer) ? work.answer : null,
+  };
+}
+
+/** Only the first guess and the first answer count, so `kept` ones win. */
+export function withGiven(
+  experiment: AskingExperiment,
+  kept: TaskWork | undefined,
+  { guess = null, answer = null }: Partial<Given>,
+): ExperimentWork {
+  const first = givenIn(experiment, kept);
+  return { kind: 'experiment', guess: first.guess ?? guess ?? [], answer: first.answer ?? answer };
+}
+
+/** `Replicas = 1: 80%; Replicas = 2: 85%`. A guess for another axis has only its values. */
+export function guessWords(experiment: AskingExperiment, guess: Guess): string {
+  const { x, measures } = reworded(experiment);
+  const parts = guess.map((number, column) => {
+    const value = number === null ? '?' : measureWords(measures[0], number);
+    if (guess.length !== x.values.length) return value;
+    return t('{column}: {value}', { column: labeledWords(x, column), value });
+  });
+  if (parts.length === 0) return '';
+  // This goes into tables, where a search for `5 ms` would miss a no-break space.
+  return withPlainSpaces(parts.reduce((before, next) => t('{before}; {next}', { before, next })));
+}
+
+export const optionWords = (experiment: AskingExperiment, answer: string | null): string =>
+  reworded(experiment).ask?.options.find(({ id }) => id === answer)?.text ?? answer ?? '';

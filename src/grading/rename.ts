@@ -1,0 +1,45 @@
+// Moves a student's work to a corrected name, as far as it still counts there.
+
+import { keyOf, type Assignment, type Task } from './assignment.ts';
+import { nameKey } from './names.ts';
+import type { Sheet } from './sheet.ts';
+
+export interface Renaming {
+  readonly renamed: Sheet;
+  /** This stays under the old name. It is null if nothing does. */
+  readonly left: Sheet | null;
+  /** These runs stay, because they have the old name's seed. */
+  readonly seeded: readonly Task[];
+  /** These stay, because the new name has work on them already, and its first answers must stand. */
+  readonly taken: readonly Task[];
+}
+
+/** `to` is what this browser has under the new name. */
+export function renaming({ tasks }: Assignment, from: Sheet, to: Sheet): Renaming {
+  if (nameKey(from.work.by) === nameKey(to.work.by)) {
+    const renamed = { ...from, work: { ...from.work, by: to.work.by } };
+    return { renamed, left: null, seeded: [], taken: [] };
+  }
+  const begun = tasks.filter((task) => keyOf(task) in from.work.tasks);
+  const seeded = begun.filter((task) => task.kind === 'challenge' && task.seed === 'name');
+  const taken = begun.filter((task) => !seeded.includes(task) && keyOf(task) in to.work.tasks);
+  const moving = begun.filter((task) => !seeded.includes(task) && !taken.includes(task)).map(keyOf);
+  const moved = partOf(from, (key) => moving.includes(key));
+  // Work on a task that the teacher has removed stays too, because the task may come back.
+  const left = partOf(from, (key) => !moving.includes(key));
+  return {
+    renamed: {
+      work: { ...to.work, tasks: { ...to.work.tasks, ...moved.work.tasks } },
+      standings: { ...to.standings, ...moved.standings },
+    },
+    left: Object.keys(left.work.tasks).length === 0 ? null : left,
+    seeded,
+    taken,
+  };
+}
+
+function partOf({ work, standings }: Sheet, has: (key: string) => boolean): Sheet {
+  const only = <T>(all: Readonly<Record<string, T>>): Record<string, T> =>
+    Object.fromEntries(Object.entries(all).filter(([key]) => has(key)));
+  return { work: { ...work, tasks: only(work.tasks) }, standings: only(standings) };
+}

@@ -1,0 +1,48 @@
+// The text of a roster from its file, which may be a workbook.
+
+import { readFileText, type Decoded } from '../lab/files/decode.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+import { fullRoom, isZip, readZip } from './files/archive.ts';
+import { workbookSheets } from './files/markup.ts';
+import { headerOf } from './files/people.ts';
+import { writeTable } from './files/table.ts';
+import { readRoster } from './roster.ts';
+
+/** Returns text in which `readRoster` finds at least one name, or says why the file has none. */
+export function readRosterFile(bytes: Uint8Array): Read<Decoded> {
+  const read = readWorkbook(bytes) ?? readFileText(bytes);
+  const problem = read.ok ? rosterProblem(read.text) : null;
+  return problem === null ? read : refuse(problem);
+}
+
+/** Returns the sheet with the class as CSV, or null if the file is not a workbook. */
+function readWorkbook(bytes: Uint8Array): Read<Decoded> | null {
+  if (!isZip(bytes)) return null;
+  const archive = readZip(bytes, fullRoom());
+  const sheets = archive.ok ? workbookSheets(archive.files) : [];
+  if (sheets.length === 0) return null;
+  const filled = sheets.filter((sheet) => sheet.length > 0);
+  const headed = filled.filter((sheet) => headerOf(sheet) !== null);
+  const [rows = [], ...others] = headed.length === 1 ? headed : filled;
+  if (others.length > 0)
+    return refuse(
+      t('This workbook has {count} sheets. Save the one with your class as CSV.', {
+        count: filled.length,
+      }),
+    );
+  return { ok: true, text: writeTable(rows.map(({ cells }) => cells)), guess: null };
+}
+
+/** Why the text of a file cannot be a roster; null if it can. */
+function rosterProblem(text: string): string | null {
+  const line = text.split('\n').findIndex((each) => each.includes('\0')) + 1;
+  if (line > 0)
+    return t(
+      'Line {line} has a NUL character, so this file is damaged or is not text. Retype that line, or save the table as CSV again.',
+      { line },
+    );
+  return readRoster(text).length > 0
+    ? null
+    : t('This file has no names. Write one on each line, or save the table as CSV.');
+}
