@@ -18,14 +18,14 @@ import { readAssignmentBody, writeAssignmentLink } from '../grading/assignment-l
 import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
 import {
   fileNameOf,
-  isStudentsCopy,
+  withheldProblem,
   type Assignment,
   type ChallengeTask,
 } from '../grading/assignment.ts';
 import { concernWords } from '../grading/concern.ts';
 import { briefWords } from '../grading/diagnosis-words.ts';
 import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
-import { Marker, questionsOf, type Judges } from '../grading/marks.ts';
+import { Marker, questionsOf, wordedQuestions, type Judges } from '../grading/marks.ts';
 import { nameKey, seedFor } from '../grading/names.ts';
 import { readRoster } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
@@ -112,7 +112,7 @@ test('a link for students has no solution, wrong way, reason or hidden answer, a
   const read = readAssignmentBody(`${links[0]?.slice(3)}.`, LIBRARY);
   if (!read.ok || read.assignment.tasks[1]?.kind !== 'lesson')
     throw new Error('The link does not open.');
-  expect(isStudentsCopy(read.assignment)).toBe(true);
+  expect(withheldProblem(read.assignment.tasks)).toMatch(/a copy for students/);
   const { steps } = await playScene(read.assignment.tasks[1].scene);
   expect(steps.at(-1)).toMatchObject({ ok: true, id: 'who', answer: null });
 });
@@ -347,7 +347,7 @@ test('equal rules are judged once, and answers are counted for each question', a
     ),
   ).toEqual(['unsafe,1 of 1 right', 'unsafe,0 of 1 right', 'a mistake,0 of 1 right']);
   const lesson = mixed.tasks[1] as ChallengeTask;
-  const [question] = await questionsOf(lesson.scene);
+  const [question] = wordedQuestions(lesson.scene, await questionsOf(lesson.scene));
   expect(tallyOf(book, lesson, must(question, 'a question')).map(({ count }) => count)).toEqual([
     0, 1, 0, 1, 1,
   ]);

@@ -5,39 +5,42 @@ import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { checkTask, judgesOf } from '../grading/judges.ts';
 import { collect } from '../grading/files/collect.ts';
-import type { Person } from '../grading/files/people.ts';
-import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
+import { FILE_BYTES_MAX, SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { LIBRARY } from '../lessons/library.ts';
 import { builtPage } from '../package/built-page.ts';
-import { plural } from '../projections/state/format.ts';
+import { plural, withStop } from '../projections/state/format.ts';
 import { isAssignmentText, writeAssignmentLink } from '../grading/assignment-link.ts';
 import { readAssignmentText } from '../grading/assignment-text.ts';
 import {
   assignmentOfChallenges,
+  assignmentTitle,
   fileNameOf,
-  isStudentsCopy,
+  withheldProblem,
   type Assignment,
 } from '../grading/assignment.ts';
+import { readClassAssignment } from '../grading/class-assignment.ts';
 import type { Entry } from '../grading/entry.ts';
+import { isClassFile } from '../grading/files/markup.ts';
 import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
 import { Marker } from '../grading/marks.ts';
-import { readRoster } from '../grading/roster.ts';
+import { readRosterFile } from '../grading/roster-file.ts';
+import { isSummary, readRoster, type Student } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
 import { listCsv, listSpreadsheet } from '../grading/hand-in-list.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
-import { studentsCopyWords } from '../scenes/for-students.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
+import { readGiven } from './give.ts';
 import { listSummary, looksSummary } from './grade-summary.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
-import { readLimited } from './read-file.ts';
+import { readLimited, type Decode } from './read-file.ts';
 import { checkFiles, sceneNamed } from './scenes.ts';
 import { sourcesUnder } from './sources.ts';
 
-function textOf(file: string, max?: number): string {
+function textOf(file: string, max?: number, decode?: Decode): string {
   let read: ReturnType<typeof readLimited>;
   try {
-    read = readLimited(file, max);
+    read = readLimited(file, max, decode);
   } catch (error) {
     throw new ExitError(2, `Cannot read ${file}: ${(error as Error).message}`);
   }
@@ -46,40 +49,43 @@ function textOf(file: string, max?: number): string {
 }
 
 /** A pipe can be read only once, so only a file is looked into. */
-function isAssignment(name: string): boolean {
+export function isAssignment(name: string): boolean {
   try {
-    return statSync(name).isFile() && isAssignmentText(textOf(name, SCENE_BYTES_MAX));
+    if (!statSync(name).isFile()) return false;
+    const text = textOf(name);
+    return isClassFile(text) || isAssignmentText(text);
   } catch {
     return false;
   }
 }
 
-function assignmentIn(file: string): Assignment {
-  const read = readAssignmentText(textOf(file, SCENE_BYTES_MAX), LIBRARY, (name) => {
-    const path = resolve(dirname(file), name);
-    return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
-  });
+export function assignmentIn(file: string): Assignment {
+  const text = textOf(file, isAssignment(file) ? FILE_BYTES_MAX : SCENE_BYTES_MAX);
+  const read = isClassFile(text)
+    ? readClassAssignment(text, LIBRARY)
+    : readAssignmentText(text, LIBRARY, (name) => {
+        const path = resolve(dirname(file), name);
+        return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
+      });
   if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
-  if (isStudentsCopy(read.assignment)) throw new ExitError(2, `${file}: ${studentsCopyWords()}`);
+  const withheld = withheldProblem(read.assignment.tasks);
+  if (withheld !== null) throw new ExitError(2, `${file}: ${withheld}`);
   return read.assignment;
 }
 
-function rosterIn(file: string | undefined): Person[] {
+function rosterIn(file: string | undefined): Student[] {
   if (file === undefined) return [];
-  const text = textOf(file);
-  const people = text.includes('\0') ? [] : readRoster(text);
-  if (people.length > 0) return people;
-  throw new ExitError(2, `${file} has no names. Write one on each line, or save the table as CSV.`);
+  return readRoster(textOf(file, FILE_BYTES_MAX, readRosterFile));
 }
 
 /** Ends the program if a task is not ready for a class. `print` hears every finding. */
-async function checkTasks(
+export async function checkTasks(
   assignment: Assignment,
-  roster: readonly Person[],
+  roster: readonly Student[],
   print?: (line: string) => void,
 ): Promise<void> {
   const progress = new Progress();
-  const names = roster.map(({ name }) => name);
+  const names = roster.filter((row) => !isSummary(row)).map(({ name }) => name);
   const wrong: string[] = [];
   for (const task of assignment.tasks) {
     progress.show(() => `Checking ${task.id}`);
@@ -91,7 +97,7 @@ async function checkTasks(
         ? `${finding.says}. Add \`seed: fixed\` to the task`
         : finding.says;
       print?.(`  ${ok ? 'ok   ' : 'WRONG'} ${task.id}: ${says}`);
-      if (!ok) wrong.push(`${task.id}: ${says}.`);
+      if (!ok) wrong.push(`${task.id}: ${withStop(says)}`);
     }
   }
   if (wrong.length === 0) return;
@@ -107,7 +113,7 @@ export async function checkAny(names: readonly string[]): Promise<void> {
   const others = names.filter((name) => !files.includes(name));
   if (others.length > 0 || files.length === 0) await checkFiles(others);
   for (const assignment of files.map(assignmentIn)) {
-    say(`${assignment.title} (${assignment.id})`);
+    say(`${assignmentTitle(assignment)} (${assignment.id})`);
     await checkTasks(assignment, [], say);
   }
 }
@@ -161,7 +167,8 @@ export async function writeScorm(args: readonly string[]): Promise<void> {
 export async function gradeClass(
   assignment: Assignment,
   place: string,
-  roster: readonly Person[],
+  roster: readonly Student[],
+  given: readonly string[] = [],
 ): Promise<Gradebook> {
   const progress = new Progress();
   const entries: Entry[] = [];
@@ -173,25 +180,33 @@ export async function gradeClass(
   }
   progress.clear();
   if (entries.length === 0) throw new ExitError(2, `${place} is empty.`);
-  return gradebookOf(assignment, entries, roster);
+  const book = gradebookOf(assignment, entries, roster);
+  if (given.length === 0) return book;
+  return gradebookOf(assignment, entries, roster, readGiven(given, book));
 }
 
-const GRADE_OPTIONS = { out: { type: 'string' }, roster: { type: 'string' } } as const;
+const GRADE_OPTIONS = {
+  out: { type: 'string' },
+  roster: { type: 'string' },
+  give: { type: 'string', multiple: true },
+} as const;
 
 const LIST_USAGE =
   'Write: grade CHALLENGE FOLDER [--out FILE]. The folder has the links and files that learners handed in.';
-const GRADEBOOK_USAGE = 'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE]';
+const GRADEBOOK_USAGE =
+  'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE] [--give FILE=STUDENT]';
 
 /** `loom grade`. A single challenge has a row for each run, unless there is a roster to check it against. */
 export async function gradeAnything(args: string[]): Promise<void> {
   const loose = parseArgs({ args, options: GRADE_OPTIONS, allowPositionals: true, strict: false });
   const [name = '', place = '', more] = loose.positionals;
-  const { out, roster, ...unknown } = loose.values;
+  const { out, roster, give = [], ...unknown } = loose.values;
   const isList = !isAssignment(name) && roster === undefined;
   if (
     place === '' ||
     more !== undefined ||
     Object.keys(unknown).length > 0 ||
+    give.includes(true) ||
     typeof out === 'boolean' ||
     typeof roster === 'boolean'
   )
@@ -200,7 +215,7 @@ export async function gradeAnything(args: string[]): Promise<void> {
   // The two tables were released with different exit codes for this mistake.
   if (out !== undefined && !existsSync(dirname(out)))
     throw new ExitError(isList ? 1 : 2, `Cannot write ${out}: there is no folder ${dirname(out)}.`);
-  const book = await gradeClass(assignment, place, rosterIn(roster));
+  const book = await gradeClass(assignment, place, rosterIn(roster), give.map(String));
   if (!isList) process.stdout.write(resultsCsv(book));
   else if (out === undefined) process.stdout.write(listCsv(book));
   process.stderr.write(`${isList ? listSummary(book) : looksSummary(book)}\n`);

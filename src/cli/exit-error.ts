@@ -12,21 +12,32 @@ export class ExitError extends Error {
   }
 }
 
+type Options = NonNullable<ParseArgsConfig['options']>;
+
+/** The options, and any number of names. */
+export function parseOptions<const T extends Options>(
+  args: readonly string[],
+  options: T,
+  usage: string,
+) {
+  try {
+    return parseArgs({ args: [...args], options, allowPositionals: true });
+  } catch (error) {
+    throw new ExitError(2, `${(error as Error).message}\n\n${usage}`);
+  }
+}
+
 /** The options, and the one name among them; `which` asks for the name where there is none. */
-export function readOptions<const T extends NonNullable<ParseArgsConfig['options']>>(
+export function readOptions<const T extends Options>(
   args: readonly string[],
   options: T,
   { usage, which }: { readonly usage: string; readonly which: string },
 ) {
-  try {
-    const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
-    const [name = '', more] = positionals;
-    if (more !== undefined) throw new Error(`Unknown option ${more}.`);
-    if (name === '') throw new Error(which);
-    return { ...values, name };
-  } catch (error) {
-    throw new ExitError(2, `${(error as Error).message}\n\n${usage}`);
-  }
+  const { values, positionals } = parseOptions(args, options, usage);
+  const [name = '', more] = positionals;
+  if (more !== undefined) throw new ExitError(2, `Unknown option ${more}.\n\n${usage}`);
+  if (name === '') throw new ExitError(2, `${which}\n\n${usage}`);
+  return { ...values, name };
 }
 
 /** Runs work that can fail for reasons outside Loom, and reports such a failure without a stack trace. */

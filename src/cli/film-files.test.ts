@@ -26,7 +26,7 @@ test('a subtitle ends at the next title, and a new take replaces only the pictur
     ],
     length: 9000,
   };
-  expect(saveFilm(footage, join(folder, 'talk'))).toContain('Install ffmpeg');
+  expect(saveFilm(footage, join(folder, 'talk'), 'mp4')).toContain('Install ffmpeg');
   expect(readFileSync(join(folder, 'talk.vtt'), 'utf8')).toBe(
     'WEBVTT\n\n00:00:02.000 --> 00:00:05.000\nBefore.\n\n00:00:08.000 --> 00:00:09.000\na &lt; b\n',
   );

@@ -1,9 +1,9 @@
-// Writes a film: its pictures, chapters and subtitles, and a video if ffmpeg is installed.
+// Writes a film: its pictures, chapters and subtitles, and a video or a GIF if ffmpeg is installed.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Demo } from '../package/demo.ts';
+import { PICTURE_SIZE, type Demo } from '../package/demo.ts';
 
 /** All times are milliseconds from the film's start. */
 export interface Picture {
@@ -19,7 +19,7 @@ export interface Footage extends Pick<Demo, 'chapters' | 'captions'> {
 const PICTURE_NAME = /^\d{5,}\.jpg$/;
 
 /** `to` is an absolute path without an ending. Returns what to tell the user. */
-export function saveFilm(footage: Footage, to: string): string {
+export function saveFilm(footage: Footage, to: string, format: 'mp4' | 'gif'): string {
   const { pictures, length } = footage;
   const folder = `${to}-pictures`;
   mkdirSync(folder, { recursive: true });
@@ -35,14 +35,27 @@ export function saveFilm(footage: Footage, to: string): string {
   writeFileSync(join(folder, 'chapters.txt'), chapterMarks(footage));
   writeFileSync(`${to}.vtt`, subtitles(footage));
   const inputs = ['-f', 'concat', '-i', 'list.txt', '-i', 'chapters.txt', '-map_metadata', '1'];
-  const output = ['-vf', 'fps=30', '-t', `${length / 1000}`, '-pix_fmt', 'yuv420p', `${to}.mp4`];
+  const filters = format === 'gif' ? gifFilters(footage) : 'fps=30,format=yuv420p';
+  const file = `${to}.${format}`;
+  const output = ['-vf', filters, '-t', `${length / 1000}`, file];
   const made = spawnSync('ffmpeg', ['-y', '-loglevel', 'error', ...inputs, ...output], {
     cwd: folder,
     stdio: ['ignore', 'inherit', 'inherit'],
   });
-  if (made.status === 0) return `${to}.mp4`;
+  if (made.status === 0) return file;
   const why = made.error === undefined ? 'ffmpeg failed.' : 'Install ffmpeg to get a video.';
   return `${folder}: ${pictures.length} pictures. ${why}`;
+}
+
+/** A GIF stores only the pixels that change, so it stays small with few colors and no dithering. */
+function gifFilters({ captions }: Footage): string {
+  const withoutBand = `crop=${PICTURE_SIZE.width}:${PICTURE_SIZE.height}:0:0`;
+  const picture = ['fps=20', ...(captions.length === 0 ? [withoutBand] : [])];
+  return [
+    `${picture.join(',')},split[frames][sample]`,
+    '[sample]palettegen=max_colors=64[palette]',
+    '[frames][palette]paletteuse=dither=none',
+  ].join(';');
 }
 
 function chapterMarks({ chapters, length }: Footage): string {

@@ -10,19 +10,24 @@ import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
 import { saveFilm, type Footage, type Picture } from './film-files.ts';
+import { film as killTheLeader } from './films/kill-the-leader.film.mjs';
 import { film as nothingIsLost } from './films/nothing-is-lost.film.mjs';
 import { say } from './program.ts';
 
 type Script = (demo: Demo) => Promise<void>;
 
-const FILMS = new Map<string, Script>([['nothing-is-lost', nothingIsLost]]);
+const FILMS = new Map<string, Script>([
+  ['kill-the-leader', killTheLeader],
+  ['nothing-is-lost', nothingIsLost],
+]);
 const NAMES = [...FILMS.keys()].join(', ');
 
-export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--pace N] [--to FILE]
+export const FILM_USAGE = `loom film NAME|FILE [--at ADDRESS] [--gif] [--pace N] [--to FILE]
 
   NAME          a built-in film: ${NAMES}
   FILE          a JavaScript module that exports async function film(demo)
   --at ADDRESS  films a Loom that is on a server
+  --gif         writes a looping GIF instead of a video, for a README or a slide
   --pace N      divides the time of captions, titles and rests by N (1)
   --to FILE     where to write the video, without its ending (films/NAME)`;
 
@@ -30,8 +35,8 @@ const text = { type: 'string' } as const;
 
 export async function makeFilm(args: string[]): Promise<void> {
   const which = `Name a film (${NAMES}) or the file of one.`;
-  const options = { at: text, pace: text, to: text };
-  const { name, at, to, ...given } = readOptions(args, options, { usage: FILM_USAGE, which });
+  const options = { at: text, gif: { type: 'boolean' }, pace: text, to: text } as const;
+  const { name, at, gif, to, ...given } = readOptions(args, options, { usage: FILM_USAGE, which });
   const pace = Number(given.pace ?? 1);
   if (!(pace > 0)) throw new ExitError(2, `--pace must be a number above 0, not ${given.pace}.`);
   if (at !== undefined && !(/^https?:/i.test(at) && URL.canParse(at)))
@@ -49,7 +54,8 @@ export async function makeFilm(args: string[]): Promise<void> {
     const demo = new FilmedDemo(page, served?.address ?? at ?? '', pace);
     await orExit(() => script(demo), name);
     const footage = await demo.end();
-    say(await orExit(() => saveFilm(footage, target), `Cannot write ${target}`));
+    const format = gif ? 'gif' : 'mp4';
+    say(await orExit(() => saveFilm(footage, target, format), `Cannot write ${target}`));
   } finally {
     served?.close();
     await browser.close();

@@ -1,11 +1,13 @@
 // What `loom grade` says on standard error, beside its table.
 
-import { concernNote, concernWords } from '../grading/concern.ts';
+import { concernNote, concernWords, someOf } from '../grading/concern.ts';
 import { stateOf, type State } from '../grading/diagnosis.ts';
-import type { Gradebook, Look } from '../grading/gradebook.ts';
+import { locationWords } from '../grading/files/place.ts';
+import type { Gradebook, Look, Row } from '../grading/gradebook.ts';
 import { equalRuns } from '../grading/hand-in-list.ts';
-import { handInCount, rowNote, withoutHandIn } from '../grading/tables.ts';
+import { handInCount, rowNote, studentWords, withoutHandIn } from '../grading/tables.ts';
 import { listed, plural } from '../projections/state/format.ts';
+import { GIVE_ADVICE } from './give.ts';
 
 /** One line of counts, then everything that needs a look. */
 export function looksSummary(book: Gradebook): string {
@@ -13,15 +15,24 @@ export function looksSummary(book: Gradebook): string {
   const missing = withoutHandIn(book);
   const counts = `${plural(rows.length, 'student')}, ${plural(handInCount(book), 'hand-in')}`;
   // The command line cannot ask who an unknown name is, so it prints the row's notes.
-  const wordsOf = ({ concern, rows: [row] }: Look) =>
-    concern.kind === 'unknown' && row !== undefined
-      ? `${concernWords(concern, short).title} ${rowNote(row, short)}`
-      : concernNote(concern, short);
+  const wordsOf = ({ kind, concern, rows: [row] }: Look) => {
+    if (kind !== 'unknown' || row === undefined) return concernNote(concern, short);
+    if (concern.kind === 'stray') return rowNote(row, short);
+    return `${concernWords(concern, short).title} ${rowNote(row, short)} ${choiceWords(book, row)}`;
+  };
   return [
     `${counts}: ${plural(looks.length, 'thing needs', 'things need')} a look.`,
     ...looks.map((look) => `${look.number}. ${wordsOf(look)}`),
+    ...(book.waiting.length === 0 ? [] : [GIVE_ADVICE]),
     ...(missing.length === 0 ? [] : [`Nothing from ${listed(missing)}.`]),
   ].join('\n');
+}
+
+/** The files and the students that `--give` can name. */
+function choiceWords(book: Gradebook, { entries, unknown }: Row): string {
+  const files = `It came from ${listed(entries.map(locationWords))}.`;
+  const students = unknown?.namesakes.map((student) => studentWords(book, student)) ?? [];
+  return students.length === 0 ? files : `${files} The roster has ${someOf(students)}.`;
 }
 
 export function listSummary({ outcomes }: Gradebook): string {

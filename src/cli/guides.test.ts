@@ -35,6 +35,8 @@ const READ =
 test('the manual lists the URL parameters that the page reads, and no others', () => {
   const code = ['browser', 'ui'].flatMap(sourcesOf);
   const read = code.flatMap((text) => [...text.matchAll(READ)].map(([, a, b]) => a ?? b));
+  // The HTML chooses the language, before any module has arrived.
+  const early = readFileSync(`${src}index.html`, 'utf8').match(/(?<=\[\?&\])[a-z]+(?==)/g) ?? [];
   const hosting = readFileSync(`${src}manual/hosting.md`, 'utf8');
   const section = (title: string) => hosting.split(`## ${title}`)[1]?.split('\n## ')[0] ?? '';
   const listed = [
@@ -43,7 +45,9 @@ test('the manual lists the URL parameters that the page reads, and no others', (
   ];
   // `still` serves the tests of pictures. Only Loom writes the others, into the address of a hand-in.
   const unlisted = ['still', 'run', 'rev', 'by', 'hints'];
-  const known = [...read, ...ROUTE_PARAMETERS].filter((name = '') => !unlisted.includes(name));
+  const known = [...read, ...early, ...ROUTE_PARAMETERS].filter(
+    (name = '') => !unlisted.includes(name),
+  );
   expect(new Set(listed.map(([, name]) => name))).toEqual(new Set(known));
 });
 

@@ -12,9 +12,12 @@ import type { Parts } from './reference/markup.ts';
 import { playgroundParts } from './reference/playground.ts';
 import { settingParts } from './reference/settings.ts';
 import { SHAPES_FILE, shapesSource } from './reference/shapes.ts';
+import { subcommandParts } from './reference/subcommands.ts';
+import { SUBCOMMANDS } from './subcommands.ts';
 
 const MANUAL = 'src/manual';
-const GENERATED = /(<!-- generated: (.+?) -->)[^]*?<!-- end -->/g;
+/** A marker begins its line, so a page can quote one in a sentence. */
+const GENERATED = /^(<!-- generated: (.+?) -->)[^]*?<!-- end -->/gm;
 
 const allParts = async (): Promise<Parts> => ({
   ...consoleParts(),
@@ -25,6 +28,7 @@ const allParts = async (): Promise<Parts> => ({
   ...playgroundParts(),
   ...invariantParts(),
   ...lessonParts(),
+  ...subcommandParts(SUBCOMMANDS),
 });
 
 /** Every page by its path, with its generated parts up to date, and the one generated source file. */
@@ -35,8 +39,6 @@ export async function freshPages(): Promise<Map<string, string>> {
   for (const page of readdirSync(MANUAL).filter((name) => name.endsWith('.md'))) {
     const path = `${MANUAL}/${page}`;
     const text = readFileSync(path, 'utf8');
-    // The table of pages only quotes the markers.
-    if (page === 'README.md') continue;
     const fresh = text.replace(GENERATED, (_, marker: string, name: string) => {
       if (parts[name] === undefined)
         throw new ExitError(2, `${path}: nothing generates a part named “${name}”.`);

@@ -1,6 +1,7 @@
 // What the summary says when a program, not the cluster, breaks an invariant.
 
 import { expect, test } from 'vitest';
+import { finishSteps } from '../base/steps.ts';
 import { OutsideProgram, prewriteOf } from '../testing/harness/outside-program.ts';
 import { Judged } from './judged.ts';
 
@@ -14,7 +15,7 @@ test.each([
   await program.ask('s1', { type: 'commit', keys: [key], startTs, commitTs: await program.tso() });
   const judged = new Judged();
   judged.take(program.records);
-  const { lines, broken } = judged.words(true);
+  const { lines, broken } = finishSteps(judged.words(true));
   expect(broken).toBe(isBroken);
   expect(lines.join('\n').includes('Your program can be the cause')).toBe(isBroken);
 });

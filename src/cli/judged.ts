@@ -1,9 +1,10 @@
 // What becomes of a run besides its hash: what the judges say of the journal, and what the clients were told, in the order
 // in which one could have told them.
 
+import type { Steps } from '../base/steps.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { OperationHistory, operationHistoryText } from '../sim/judges/operation-history.ts';
-import { checkLinearizable } from '../sim/judges/linearizable.ts';
+import { checkLinearizableInSteps } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { clock, plural } from '../projections/state/format.ts';
 
@@ -33,7 +34,9 @@ export class Judged {
    * What is said of the run, line by line; `broken` where a promise of the database was. `fromEmpty` is false where the
    * cluster began with something on its disks.
    */
-  words(fromEmpty: boolean): { readonly lines: readonly string[]; readonly broken: boolean } {
+  *words(
+    fromEmpty: boolean,
+  ): Steps<{ readonly lines: readonly string[]; readonly broken: boolean }> {
     const verdicts = this.#bench.verdicts();
     const lines: string[] = [];
     for (const { id, name, violation } of verdicts) {
@@ -47,10 +50,11 @@ export class Judged {
     if (isAboutTransactions && this.#hasOutsideTransactions) lines.push(OWN_FAULT);
     const holding = verdicts.filter((verdict) => verdict.holds).length;
     lines.push(`rules ${holding} of ${verdicts.length} hold`);
-    const order = checkLinearizable(this.#operationHistory.entries(), { fromEmpty });
-    const operations = plural(this.#operationHistory.entries().length, 'operation');
+    const entries = this.#operationHistory.entries();
+    const order = yield* checkLinearizableInSteps(entries, { fromEmpty });
+    const operations = plural(entries.length, 'operation');
     // Transactions have an operation history of another kind, which is not looked at here.
-    if (this.#operationHistory.entries().length === 0)
+    if (entries.length === 0)
       lines.push('history no raw reads or writes, so there is nothing to check');
     else if (order.verdict === 'violated') lines.push(`history ${operations}: ${order.text}`);
     else if (order.verdict === 'undecided')

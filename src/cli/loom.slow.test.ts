@@ -364,3 +364,15 @@ script:
   expect(out).toMatch(/operation 1: c1 began .*\n/);
   expect(out).toMatch(/operation 4: c2 read bob: not found/);
 });
+
+test('odds writes its table, its chart and a run that went the other way', async () => {
+  writeFileSync(file('odds.loom'), 'seed 7\nwait 2500ms\n');
+  const asked = ['odds', file('odds.loom'), '--outcome', "leader('r1') == 's3'"];
+  const files = ['csv', 'svg', 'save'].flatMap((kind) => [`--${kind}`, file(`odds.${kind}`)]);
+  expect(await lab(...asked, '--runs', '10', ...files)).toBe(0);
+  expect(readFileSync(file('odds.csv'), 'utf8')).toMatch(/^at,runs,odds\n0,10,0.*\n2.5,10,1\n$/s);
+  expect(readFileSync(file('odds.svg'), 'utf8')).toContain('<title>Odds of leader');
+  expect(await lab('run', file('odds.save'), '--expect', "leader('r1') != 's3'")).toBe(0);
+  expect(await lab(...asked, '--runs', '10001')).toBe(2);
+  expect(err).toContain('1 to 10,000 times');
+});

@@ -1,16 +1,17 @@
 // Judges each segment of a playground, and saves or keeps those that have ended.
 
-import { writeFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { format, parse } from 'node:path';
 import type { Lab } from '../lab/lab.ts';
-import { writeRecording } from '../lab/recording/recording-format.ts';
+import { canonicalPieces } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
 import { Judged } from './judged.ts';
 import { SEGMENTS_KEPT } from './playground/limits.ts';
+import { finishInTurns } from './playground/turns.ts';
 import { say } from './program.ts';
-import { summaryOf } from './summary.ts';
+import { summaryInSteps, summaryOf } from './summary.ts';
 
 interface Ended {
   readonly number: number;
@@ -24,10 +25,26 @@ function numbered(file: string, number: number): string {
   return format({ dir, name: `${name}.${number}`, ext });
 }
 
+type Saved = Omit<Ended, 'number'>;
+
+/** The sockets get a turn after each chunk of a file. */
+const CHUNK_CHARACTERS = 128 * 1024;
+
+function* chunksOf({ recording, hash }: Saved): Generator<string> {
+  let chunk = '';
+  for (const piece of canonicalPieces({ ...recording, hash })) {
+    chunk += piece;
+    if (chunk.length < CHUNK_CHARACTERS) continue;
+    yield chunk;
+    chunk = '';
+  }
+  yield `${chunk}\n`;
+}
+
 /** A full disk must not end the playground, so a failure is only reported. */
-function write(file: string, { recording, hash }: Omit<Ended, 'number'>): boolean {
+async function write(file: string, saved: Saved): Promise<boolean> {
   try {
-    writeFileSync(file, `${writeRecording(recording, hash)}\n`);
+    await writeFile(file, chunksOf(saved));
     say(`Saved ${file}.`);
     return true;
   } catch (error) {
@@ -36,7 +53,7 @@ function write(file: string, { recording, hash }: Omit<Ended, 'number'>): boolea
   }
 }
 
-const stateOf = (lab: Lab) => ({ recording: lab.conductor.recording(), hash: lab.hash() });
+const stateOf = (lab: Lab): Saved => ({ recording: lab.conductor.recording(), hash: lab.hash() });
 
 export class PlaygroundSegments {
   /** Where `--save` writes. */
@@ -45,6 +62,8 @@ export class PlaygroundSegments {
   readonly #brokenIn: number[] = [];
   #judged = new Judged();
   #number = 1;
+  /** Checks and saves go on beside the cluster, one after another. */
+  #background: Promise<unknown> = Promise.resolve();
 
   constructor(file: string | undefined) {
     this.#file = file;
@@ -54,34 +73,54 @@ export class PlaygroundSegments {
     this.#judged.take(records);
   }
 
-  end(lab: Lab): void {
-    const ended = { number: this.#number++, ...stateOf(lab) };
-    const { verdict, isFine } = summaryOf(lab, this.#judged);
+  #inBackground<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#background.then(work);
+    this.#background = done;
+    return done;
+  }
+
+  /** Waits only for earlier segments, so that unchecked ones cannot pile up. */
+  async end(lab: Lab): Promise<void> {
+    const judged = this.#judged;
     this.#judged = new Judged();
+    await this.#background;
+    void this.#inBackground(() => this.#checkAndKeep(lab, judged));
+  }
+
+  async #checkAndKeep(lab: Lab, judged: Judged): Promise<void> {
+    const ended = { number: this.#number++, ...stateOf(lab) };
+    const { verdict, isFine } = await finishInTurns(summaryInSteps(lab, judged));
     const at = `Segment ${ended.number} ended at ${clock(lab.conductor.now)} s`;
     say(`${at}, and the cluster goes on from its disks.${isFine ? ' Every rule held.' : ''}`);
     if (!isFine) {
       this.#brokenIn.push(ended.number);
       say(verdict.join('\n'));
     }
-    if (this.#file !== undefined && write(numbered(this.#file, ended.number), ended)) return;
+    if (this.#file !== undefined && (await write(numbered(this.#file, ended.number), ended)))
+      return;
     this.#kept.push(ended);
     if (this.#kept.length > SEGMENTS_KEPT)
       say(`Segment ${this.#kept.shift()?.number} was dropped. To keep them all, use --save.`);
   }
 
-  /** Writes the live segment to the file, and those that are still in memory beside it. */
-  save(lab: Lab, file: string): boolean {
-    const earlier = this.#kept.map((each) => write(numbered(file, each.number), each));
-    return write(file, stateOf(lab)) && !earlier.includes(false);
+  /** Writes the live segment as it is now to the file, and those that are still in memory beside it. */
+  save(lab: Lab, file: string): Promise<boolean> {
+    const live = stateOf(lab);
+    return this.#inBackground(async () => {
+      const earlier: boolean[] = [];
+      for (const each of this.#kept) earlier.push(await write(numbered(file, each.number), each));
+      return (await write(file, live)) && !earlier.includes(false);
+    });
   }
 
   /** Saves and prints the summary. Returns the exit code. */
-  finish(lab: Lab): number {
-    const isSaved = this.#file === undefined || this.save(lab, this.#file);
+  async finish(lab: Lab): Promise<number> {
+    await this.#background;
+    const isSaved = this.#file === undefined || (await this.save(lab, this.#file));
     const { regions, verdict, isFine } = summaryOf(lab, this.#judged);
     const earlier = this.#brokenIn.map((number) => `A rule was broken in segment ${number}.`);
-    say(['', ...regions, ...earlier, ...verdict].join('\n'));
+    const scope = this.#number === 1 ? [] : [`In segment ${this.#number}, the last one:`];
+    say(['', ...regions, ...earlier, ...scope, ...verdict].join('\n'));
     return isSaved && isFine && earlier.length === 0 ? 0 : 1;
   }
 }

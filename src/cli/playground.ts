@@ -4,11 +4,13 @@ import { closeSync, openSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { clusterProblem, pdsProblem } from '../lab/recording/recording-format.ts';
-import { readScript, setSetting, stopWords, type Script } from '../lab/recording/script.ts';
-import { durationOf } from '../lab/syntax/line-args.ts';
+import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
+import { durationOf } from '../lab/syntax/read-duration.ts';
 import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
+import type { Micros } from '../tikv/ids.ts';
 import { ExitError } from './exit-error.ts';
 import { PlaygroundConsole } from './playground-console.ts';
+import { PlaygroundScript } from './playground-script.ts';
 import { PlaygroundSegments } from './playground-segments.ts';
 import { GC_LIFE_TIME_MS, PLAYGROUND_SETTINGS } from './playground/limits.ts';
 import type { PageServer } from './playground/page-server.ts';
@@ -101,6 +103,11 @@ function checkWritable(file: string): void {
   }
 }
 
+const lagWords = (lag: Micros | null): string =>
+  lag === null
+    ? 'The cluster has caught up with the wall clock.'
+    : `The cluster is ${Math.round(lag / 1_000_000)} s behind the wall clock, because it is overloaded or was suspended. Requests may be slow while it catches up.`;
+
 async function start(plan: Plan, segments: PlaygroundSegments): Promise<Playground> {
   const { host, port } = plan;
   const playground = await Playground.start({
@@ -108,6 +115,7 @@ async function start(plan: Plan, segments: PlaygroundSegments): Promise<Playgrou
     say,
     onRecords: (records) => segments.take(records),
     onSegmentEnd: (lab) => segments.end(lab),
+    onLag: (lag) => say(lagWords(lag)),
   }).catch((error: NodeJS.ErrnoException) => {
     const another = 'Choose another with --port, or any free one with --port 0.';
     if (error.code === undefined) throw error;
@@ -135,16 +143,6 @@ async function startPage(
   return serving.catch((error: Error) => `There is no page. ${error.message}`);
 }
 
-async function runScript(script: Script, console: PlaygroundConsole): Promise<boolean> {
-  for (const { number, text } of script.lines) {
-    const refusal = await console.run(text);
-    if (refusal === null) continue;
-    say(stopWords(script, `The script stopped at line ${number}: ${refusal}`));
-    return false;
-  }
-  return true;
-}
-
 async function readInput(console: PlaygroundConsole): Promise<void> {
   // A background job that reads its terminal gets an error, which only means that there is no console.
   try {
@@ -163,7 +161,7 @@ export async function runPlayground(args: string[]): Promise<number> {
   const segments = new PlaygroundSegments(plan.save);
   const playground = await start(plan, segments);
   const page = plan.hasPage ? await startPage(plan, playground) : null;
-  let scriptFailed = false;
+  const script = new PlaygroundScript(plan.script, say);
   await new Promise<void>((quit) => {
     for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => quit());
     if (!/^(?:localhost|127(?:\.\d+){3}|::1)$/.test(plan.host))
@@ -173,13 +171,19 @@ export async function runPlayground(args: string[]): Promise<number> {
     say(`Ready. PD is at ${playground.status().pd}`);
     if (page !== null) say(typeof page === 'string' ? page : `Watch it at ${page.address}`);
     say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
-    const save = (file: string) => playground.live.inTurn(async (lab) => segments.save(lab, file));
+    const save = async (file: string): Promise<boolean> => {
+      // The turn must not wait for the file, or time would stand still meanwhile.
+      const { saved } = await playground.live.inTurn(async (lab) => ({
+        saved: segments.save(lab, file),
+      }));
+      return saved;
+    };
     const console = new PlaygroundConsole(playground, { quit, save });
-    void runScript(plan.script, console).then((isWhole) => (scriptFailed = !isWhole));
+    void script.run(console);
     void readInput(console);
   });
   await playground.close();
   if (typeof page === 'object') await page?.close();
   process.stdin.destroy();
-  return Math.max(segments.finish(playground.lab), Number(scriptFailed));
+  return Math.max(script.finish(), await segments.finish(playground.lab));
 }

@@ -1,22 +1,37 @@
 // Reads a file or standard input, and stops at a limit.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
-import { guessNote, readFileText } from '../lab/files/decode.ts';
-import { FILE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
+import { guessNote, readFileText, type Decoded } from '../lab/files/decode.ts';
+import { FILE_BYTES_MAX, SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
+
+export type Decode = (bytes: Uint8Array) => Read<Decoded>;
 
 /** A file is read several times to find out its kind. */
 const noted = new Set<string>();
 
 /** `-` is standard input. Throws if the file cannot be opened. A guess at the encoding is noted on standard error. */
-export function readLimited(file: string, max = FILE_BYTES_MAX): Read<{ readonly text: string }> {
+export function readLimited(
+  file: string,
+  max = FILE_BYTES_MAX,
+  decode: Decode = readFileText,
+): Read<{ readonly text: string }> {
   const bytes = readBytes(file, max);
-  const read = bytes.ok ? readFileText(bytes.bytes) : bytes;
+  const read = bytes.ok ? decode(bytes.bytes) : bytes;
   if (!read.ok) return read;
   if (read.guess !== null && !noted.has(file))
     process.stderr.write(`${file}: ${guessNote(read.guess)}\n`);
   noted.add(file);
   return { ok: true, text: read.text };
+}
+
+/** Reads a scene, an exercise or an experiment. Returns null if no such file can be opened. */
+export function readAuthored(file: string): Read<{ readonly text: string }> | null {
+  try {
+    return readLimited(file, SCENE_BYTES_MAX);
+  } catch {
+    return null;
+  }
 }
 
 export function readBytes(

@@ -11,7 +11,6 @@ import { isExerciseText, readExerciseText } from '../exercises/exercise-text.ts'
 import type { Exercise } from '../exercises/exercise.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verdict.ts';
-import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/wording/expression-mistake-words.ts';
@@ -19,7 +18,7 @@ import type { Mistake } from '../scenes/yaml-text.ts';
 import { ExitError } from './exit-error.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
-import { readLimited } from './read-file.ts';
+import { readAuthored } from './read-file.ts';
 import { writeOut } from './run.ts';
 
 export const RULE_USAGE = `loom rule [EXERCISE ['EXPRESSION']] [--save FILE] [--json]
@@ -49,15 +48,6 @@ function readArgs(args: readonly string[]) {
   }
 }
 
-function textOf(file: string): string | null {
-  try {
-    const read = existsSync(file) ? readLimited(file, SCENE_BYTES_MAX) : null;
-    return read?.ok === true ? read.text : null;
-  } catch {
-    return null;
-  }
-}
-
 type CutFile = ExerciseFile & { readonly cuts?: readonly Mistake[] };
 
 function exerciseIn(file: string, text: string): CutFile {
@@ -68,15 +58,16 @@ function exerciseIn(file: string, text: string): CutFile {
 
 /** The exercise in this file, or null if the file does not claim to hold one. */
 export function exerciseFile(file: string): CutFile | null {
-  const text = textOf(file);
-  return text !== null && isExerciseText(text) ? exerciseIn(file, text) : null;
+  // Standard input can be read only once, and may hold a scene.
+  const read = file === '-' ? null : readAuthored(file);
+  return read?.ok === true && isExerciseText(read.text) ? exerciseIn(file, read.text) : null;
 }
 
 function exerciseNamed(which: string): Exercise {
   const builtIn = findExercise(which.toLowerCase());
   if (builtIn !== null) return builtIn;
-  const text = textOf(which);
-  if (text !== null) return exerciseIn(which, text).exercise;
+  const file = existsSync(which) ? readAuthored(which) : null;
+  if (file?.ok === true) return exerciseIn(which, file.text).exercise;
   if (existsSync(which))
     throw new ExitError(2, `${which} cannot be read, or is too large for an exercise.`);
   const names = builtInExercises().map(({ name }) => name);

@@ -382,9 +382,12 @@ export const writeOut = (file: string, text: string): void => {
   closeSync(out);
 };
 
-function openForWriting(file: string): number {
+/** Long work calls this first, so that a wrong path does not cost its results. An existing file keeps its contents. */
+export const ensureWritable = (file: string): void => closeSync(openForWriting(file, 'a'));
+
+function openForWriting(file: string, mode: 'w' | 'a' = 'w'): number {
   try {
-    return openSync(file, 'w');
+    return openSync(file, mode);
   } catch (error) {
     throw new ExitError(
       2,

@@ -7,7 +7,6 @@ import { RETIRED } from '../lessons/challenges/retired.ts';
 import { clock } from '../projections/state/format.ts';
 import { checkScene } from '../scenes/check-scene.ts';
 import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../scenes/golden.ts';
-import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { playScene, type Played } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
@@ -16,10 +15,12 @@ import { readScene, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';
+import { sceneTitle, stepWords } from '../scenes/scene-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
+import { experimentChecks } from './experiment.ts';
 import { OperationLog } from './operations.ts';
 import { say } from './program.ts';
-import { readLimited } from './read-file.ts';
+import { readAuthored } from './read-file.ts';
 import { exerciseFile } from './rule.ts';
 
 /** From the root of the sources, where the program is started. */
@@ -32,10 +33,10 @@ export async function runScene(args: readonly string[]): Promise<void> {
   const { name, json, save } = readOptions(args, OPTIONS, { usage, which });
   const scene = sceneNamed(name);
   if (json === true) return say(writeScene(scene));
-  say(`${scene.title} (${scene.id}, seed ${scene.seed}, ${scene.cluster.stores} stores)\n`);
+  say(`${sceneTitle(scene)} (${scene.id}, seed ${scene.seed}, ${scene.cluster.stores} stores)\n`);
   const operations = new OperationLog();
   const { steps, hash, lab } = await playScene(scene, {
-    told: printStep,
+    told: (step) => printStep(scene, step),
     onRecord: (from, record) => operations.take(from, record),
   });
   if (save !== undefined) writeFileSync(save, `${lab.export()}\n`);
@@ -66,13 +67,15 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
 
 /** Prints the title first, because checking takes a while. */
 async function checksOf(name: string): Promise<readonly Check[]> {
+  const ofExperiment = await experimentChecks(name);
+  if (ofExperiment !== null) return ofExperiment;
   const file = exerciseFile(name);
   if (file !== null) {
     say(`${file.exercise.title} (${file.exercise.name})`);
     return [...lostIn(file.cuts), ...(await checkExercise(file))];
   }
   const { scene, cuts } = readNamed(name);
-  say(`${scene.title} (${scene.id})`);
+  say(`${sceneTitle(scene)} (${scene.id})`);
   return [...lostIn(cuts), ...(await checkScene(scene))];
 }
 
@@ -87,12 +90,8 @@ export const sceneNamed = (name: string): Scene => readNamed(name).scene;
 function readNamed(name: string): { readonly scene: Scene; readonly cuts?: readonly Mistake[] } {
   const source = BUILT_IN.find(({ id }) => id === name);
   if (source !== undefined) return { scene: sceneOf(source) };
-  let file: ReturnType<typeof readLimited>;
-  try {
-    file = readLimited(name, SCENE_BYTES_MAX);
-  } catch {
-    throw new ExitError(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
-  }
+  const file = readAuthored(name);
+  if (file === null) throw new ExitError(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
   const read = file.ok ? readSceneText(file.text) : file;
   if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
   return read;
@@ -108,11 +107,11 @@ function sceneOf(source: SceneSource): Scene {
   return read.scene;
 }
 
-function printStep(step: StepAnswer): void {
+function printStep(scene: Scene, step: StepAnswer): void {
   if (!step.ok) return;
   const at = clock(step.at * 1000).padStart(9);
   for (const line of step.lines) say(`${' '.repeat(11)}> ${line}`);
-  say(`${at}  ${step.id}: ${step.say}`);
+  say(`${at}  ${step.id}: ${stepWords(scene, step).say}`);
 }
 
 /** Plays every scene and compares it with its golden values; `--golden` updates them. */

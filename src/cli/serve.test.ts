@@ -1,9 +1,12 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import type * as Server from '../package/server.ts';
 import { serveFolder } from '../package/server.ts';
+import { readSceneLink } from '../scenes/scene-link.ts';
+import { examplesOf } from '../testing/manual.ts';
 import { serve } from './serve.ts';
 import { copySite } from './site.ts';
 
@@ -84,4 +87,36 @@ test('site copies the page, and keeps every file of the user', async () => {
   await copySite([site, '--update']);
   expect(read('www/loom/index.html')).toBe("Loom's index.html");
   expect(read('www/loom/assets/mine.yaml')).toBe('mine');
+});
+
+test('site --single writes one file without solutions, and overwrites only itself', async () => {
+  const shell = 'assets/single-file-1.html';
+  write('page/files.json', JSON.stringify([shell, 'assets/a.js']));
+  write(
+    `page/${shell}`,
+    '<!doctype html><html data-single><head></head><script type="text/plain" id="loom-archive"></script>',
+  );
+  const lesson = examplesOf('writing-lessons.md').find(({ language }) => language === 'yaml');
+  write('mine.yaml', lesson?.code ?? '');
+  write('week.yaml', 'format: loom-assignment/1\nid: w\ntitle: W\ntasks: [{ rule: vote }]');
+  write('notes.html', 'my notes');
+  const single = (...names: string[]) =>
+    copySite(['--single', ...names.map((name) => (name[0] === '-' ? name : join(folder, name)))]);
+
+  await single('class.html', 'mine.yaml', 'week.yaml');
+  const [, opens, link = ''] =
+    /loom-opens" content="(.*?)".*loom-lesson" content="(.*?)"/s.exec(read('class.html')) ?? [];
+  expect(opens).toMatch(/^#a=1\./);
+  expect(readSceneLink(link)).toMatchObject({
+    scene: { id: 'depose', challenge: { solution: [[]] } },
+  });
+  const archive = Buffer.from(/archive">(.*)</.exec(read('class.html'))?.[1] ?? '', 'base64');
+  expect(strFromU8(unzipSync(archive)['assets/a.js'] ?? new Uint8Array())).toBe(SCRIPT);
+
+  await expect(single('class.html')).rejects.toThrow('add --update');
+  await expect(single('notes.html', '--update')).rejects.toThrow('not a copy of Loom');
+  await expect(single('week.yaml')).rejects.toThrow('must end in .html');
+  await expect(single('two.html', 'week.yaml', 'week.yaml')).rejects.toThrow('one assignment');
+  await single('class.html', '--update');
+  expect(read('class.html')).not.toContain('loom-opens');
 });

@@ -3,29 +3,38 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtPage } from '../package/built-page.ts';
-import { ExitError, orExit, readOptions } from './exit-error.ts';
+import { ExitError, orExit, parseOptions, readOptions } from './exit-error.ts';
 import { say } from './program.ts';
+import { writeSingleFile } from './single-file.ts';
 
 export const SITE_USAGE = `loom site FOLDER [--update]
+loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
 
-  FOLDER    a new or empty folder
-  --update  overwrites an earlier copy of Loom in FOLDER, and leaves all other files alone`;
+  FOLDER         a new or empty folder
+  --single FILE  writes one HTML file instead, which opens without a server or a network
+  ASSIGNMENT     an assignment at which that file opens; its solutions stay out
+  LESSON         a lesson or challenge of your own that the file's course lists
+  --update       overwrites an earlier copy of Loom, and leaves all other files alone`;
 
-/** Source maps, the build's stamp and the README's pictures are not part of the page. */
-const NOT_HOSTED = /^\.|\.map$|^loom(?:-dark)?\.png$/;
+/** Source maps, the build's stamp and the README's animation are not part of the page. */
+const NOT_HOSTED = /^\.|\.map$|\.gif$/;
 /** Together these mark a copy of Loom. */
 const MARKS = ['files.json', 'service-worker.js', 'licenses.txt'];
 
+const OPTIONS = { update: { type: 'boolean' }, single: { type: 'string' } } as const;
+
 export async function copySite(args: string[]): Promise<void> {
-  const { name: folder, update = false } = readOptions(
-    args,
-    { update: { type: 'boolean' } },
-    { usage: SITE_USAGE, which: 'The folder is missing.' },
-  );
+  const { values, positionals } = parseOptions(args, OPTIONS, SITE_USAGE);
+  const { single, update = false } = values;
+  if (single !== undefined) return writeSingleFile(single, positionals, update);
+  const { name: folder } = readOptions(args, OPTIONS, {
+    usage: SITE_USAGE,
+    which: 'The folder is missing.',
+  });
   await orExit(() => checkFolder(folder, update), `Cannot read ${folder}`);
   const page = await orExit(builtPage);
   const count = await orExit(() => copyFolder(page, folder), `Cannot write to ${folder}`);
-  say(`Copied ${count} files to ${folder}. Any web server can serve them, under any path.`);
+  return say(`Copied ${count} files to ${folder}. Any web server can serve them, under any path.`);
 }
 
 function checkFolder(folder: string, update: boolean): void {

@@ -2,7 +2,6 @@
 // drew, what broke, and figures at the end. The exit code is 1 if something broke.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording/recording-format.ts';
@@ -20,7 +19,7 @@ import { CORRECTIONS } from '../tikv/editions.ts';
 import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { mixOf, type StormJob } from './storm-jobs.ts';
-import { inOrder } from './storm-threads.ts';
+import { inOrder, jobCount } from './threads.ts';
 
 export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--stores N] [--clients N] [--profile NAME] [--break RULE] [--save FOLDER] [--save-all]
            [--jobs N] [--no-shrink]
@@ -121,7 +120,7 @@ export async function runStorms(args: string[]): Promise<number> {
       break: { type: 'string', multiple: true, default: [] },
       save: { type: 'string' },
       'save-all': { type: 'boolean', default: false },
-      jobs: { type: 'string', default: `${availableParallelism()}` },
+      jobs: { type: 'string' },
       'no-shrink': { type: 'boolean', default: false },
     },
   });
@@ -138,7 +137,7 @@ export async function runStorms(args: string[]): Promise<number> {
       2,
       `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`,
     );
-  const threads = wholeNumber('jobs', options.jobs, 1);
+  const threads = jobCount(options.jobs);
   const shrinks = !options['no-shrink'];
   const way = { threads, shrinks, folder: options.save };
   const search = { from, seeds, seconds: given.seconds ?? 60 };

@@ -11,7 +11,9 @@ import {
   writeScorm,
 } from './course.ts';
 import { ExitError } from './exit-error.ts';
+import { EXPERIMENT_USAGE, experimentCommand } from './experiment.ts';
 import { FILM_USAGE, makeFilm } from './film.ts';
+import { ODDS_USAGE, oddsCommand } from './odds.ts';
 import { runProgram, say, type Main } from './program.ts';
 import { judgeAnswer, RULE_USAGE } from './rule.ts';
 import { RUN_USAGE, runFile } from './run.ts';
@@ -19,8 +21,8 @@ import { runScene } from './scenes.ts';
 import { serve, SERVE_USAGE } from './serve.ts';
 import { shrinkFile, SHRINK_USAGE } from './shrink.ts';
 import { copySite, SITE_USAGE } from './site.ts';
-import { isStormThread, serveStorms } from './storm-threads.ts';
 import { runStorms, STORM_USAGE } from './storm.ts';
+import { isJobThread, serveJobs } from './threads.ts';
 
 export interface Subcommand {
   readonly name: string;
@@ -35,7 +37,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   { name: 'serve', summary: 'Serves the page.', usage: SERVE_USAGE, main: serve },
   {
     name: 'site',
-    summary: 'Copies the page to a folder, for any web server.',
+    summary: 'Copies the page to a folder for any web server, or writes it as one file.',
     usage: SITE_USAGE,
     main: copySite,
   },
@@ -84,7 +86,8 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   Every step must succeed, every question must have an answer, and the challenge's solutions must
   solve it. Its wrong ways must not, and neither must doing nothing.
 
-  For an assignment, each challenge's solution must also work with many seeds.`,
+  For an assignment, each challenge's solution must also work with many seeds. For an experiment,
+  every run must reach the end, and the results must bear out its conclusions.`,
     main: checkAny,
   },
   {
@@ -108,11 +111,12 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   FOLDER     the links and files that students handed in; or one file, zip, table or mailbox
   --out      writes the table to a file for a spreadsheet, as the page saves it
 
-loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE]
+loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT]
 
   ASSIGNMENT  a YAML file that lists the tasks
   --roster    the class: one name on each line, or a table. It works for a challenge too
-  --out       writes the gradebook, with a row for each student`,
+  --out       writes the gradebook, with a row for each student
+  --give      says whose one hand-in is, by email address, ID or name. May be given more than once`,
     main: gradeAnything,
   },
   {
@@ -122,10 +126,22 @@ loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE]
     main: judgeAnswer,
   },
   {
+    name: 'experiment',
+    summary: 'Varies a setting over many runs, and measures each one.',
+    usage: EXPERIMENT_USAGE,
+    main: experimentCommand,
+  },
+  {
     name: 'storm',
     summary: 'Runs clusters under random faults, and checks every invariant.',
     usage: STORM_USAGE,
     main: runStorms,
+  },
+  {
+    name: 'odds',
+    summary: 'Finds the random draws that decided how a run ended.',
+    usage: ODDS_USAGE,
+    main: oddsCommand,
   },
   {
     name: 'shrink',
@@ -160,7 +176,7 @@ const helpOf = ({ summary, usage }: Subcommand): string => `${summary}\n\n${usag
 
 /** Runs the subcommand that the command line names, and sets the exit code. */
 export async function runLoom(table: readonly Subcommand[]): Promise<void> {
-  if (isStormThread) return serveStorms();
+  if (isJobThread) return serveJobs();
   const [verb = 'help', ...args] = process.argv.slice(2);
   const named = (word: string) => table.find(({ name }) => name === word);
   const subcommand = named(verb);

@@ -1,5 +1,6 @@
 // The last lines of a run: each Region, the judges' verdict, and the hash.
 
+import { finishSteps, type Steps } from '../base/steps.ts';
 import type { Lab } from '../lab/lab.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
 import { momentOf } from '../projections/status/moment.ts';
@@ -13,12 +14,15 @@ export interface Summary {
   readonly isFine: boolean;
 }
 
-export function summaryOf({ world, conductor }: Lab, judged: Judged): Summary {
+export const summaryOf = (lab: Lab, judged: Judged): Summary =>
+  finishSteps(summaryInSteps(lab, judged));
+
+export function* summaryInSteps({ world, conductor }: Lab, judged: Judged): Steps<Summary> {
   const regions = Object.keys(world.regions).map(
     (region) => `Region ${region}: ${momentOf(world, Number(region), conductor.now).chip}`,
   );
   const bugs = Object.values(world.nodes).filter((node) => node.panic !== null);
-  const { lines, broken } = judged.words(conductor.recording().base === undefined);
+  const { lines, broken } = yield* judged.words(conductor.recording().base === undefined);
   const verdict = [
     ...bugs.map(
       ({ id, panic }) => `${nodeName(id)} stopped because of ${culpritOf(world)}: ${panic}`,

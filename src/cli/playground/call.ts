@@ -5,11 +5,16 @@ import { readShape } from '../../lab/syntax/schema-problem.ts';
 import type { OutsideAnswer, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
+import type { EncodedSplits } from './encoded-splits.ts';
 import type { Housekeeping } from './housekeeping.ts';
-import type { Connection, KeySpaces } from './key-spaces.ts';
+import type { Connection } from './key-spaces.ts';
 import { DRIFT_MS_MAX } from './limits.ts';
-import { PROGRAM, type Caller, type LiveCluster } from './live-cluster.ts';
+import { commandOf, type Caller, type LiveCluster } from './live-cluster.ts';
+import type { LockTags } from './lock-tags.ts';
+import type { Notices } from './notices.ts';
+import type { SpaceGuesses } from './space-guesses.ts';
 import {
+  lacks,
   Refusal,
   type Codec,
   type Decoded,
@@ -17,16 +22,22 @@ import {
   type MessageName,
 } from './wire/codec.ts';
 
+/** Every node has a main port, and a store also has a status port for HTTP. */
+export type PortKind = 'main' | 'status';
+
 /** What all calls of a playground share. */
 export interface Services {
   readonly live: LiveCluster;
   readonly housekeeping: Housekeeping;
-  readonly spaces: KeySpaces;
+  readonly spaces: SpaceGuesses;
+  readonly encodedSplits: EncodedSplits;
+  readonly notices: Notices;
+  readonly lockTags: LockTags;
   readonly codec: Codec;
   /** Unix time in milliseconds at virtual time 0. It differs between playgrounds, so it is the cluster's id too. */
   readonly origin: number;
   /** The port that a node has, or had when it last ran. */
-  readonly portOf: (node: NodeId) => number | undefined;
+  readonly portOf: (node: NodeId, kind: PortKind) => number | undefined;
 }
 
 export interface Call extends Services {
@@ -38,6 +49,10 @@ export interface Call extends Services {
   /** The host name by which the program reached this computer. */
   readonly host: () => string;
 }
+
+/** A node's address, under the host name that the program used. */
+export const addressOf = (call: Call, node: NodeId, kind: PortKind = 'main'): string =>
+  `${call.host()}:${call.portOf(node, kind) ?? 0}`;
 
 export interface Method {
   /** Null if the method is refused whatever it asks. */
@@ -58,11 +73,27 @@ export const method = <Request extends MessageName, Response extends MessageName
 /** Sends a message to the called node as a command, unless a recording could not hold it. */
 export async function send(call: Call, message: OutsideMessage): Promise<OutsideAnswer> {
   const request = { to: call.node, rpc: call.rpc, message };
-  const command = { type: 'outside', client: PROGRAM, ...request };
-  const checked = readShape(COMMANDS.schema, command);
+  const checked = readShape(COMMANDS.schema, commandOf(request));
   if (checked.ok) return call.live.ask(request, call.caller);
   const field = checked.problem.path.findLast((key) => typeof key === 'string');
   throw new Refusal(`In ${call.rpc}, ${field} ${checked.problem.message}`);
+}
+
+/** 0 means that the client names no cluster. */
+export function checkClusterId({ origin }: Call, clusterId: number): void {
+  if (clusterId !== 0 && clusterId !== origin)
+    throw new Refusal(
+      `mismatch cluster id, need ${origin} but got ${clusterId}. The program was connected to an earlier playground, so restart it.`,
+    );
+}
+
+/** What a client of API V1 names as its keyspace. */
+export const NO_KEYSPACE = 0xffff_ffff;
+
+export function checkKeyspace(named: { keyspaceId: number; keyspaceName?: string }): void {
+  const { keyspaceId, keyspaceName = '' } = named;
+  if ((keyspaceId !== 0 && keyspaceId !== NO_KEYSPACE) || keyspaceName !== '')
+    throw lacks('keyspaces. Use API V1 without one');
 }
 
 /** A timestamp that PD gave out, or soon could. One far ahead would hold up every later commit on its store. */

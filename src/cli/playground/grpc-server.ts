@@ -1,26 +1,28 @@
 // Serves one node's services with gRPC: single calls, PD's streams, and a store's stream of batches.
 
-import {
-  Server,
-  ServerCredentials,
-  status,
-  type ServerDuplexStream,
-  type ServerUnaryCall,
-  type sendUnaryData,
-} from '@grpc/grpc-js';
+import { ServerCredentials, status, type ServerUnaryCall, type sendUnaryData } from '@grpc/grpc-js';
 import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
+import { BatchStream, fail, type Stream } from './batch-stream.ts';
 import type { Call, Method, Services } from './call.ts';
 import type { Connection } from './key-spaces.ts';
-import { IN_FLIGHT_BYTES_MAX, IN_FLIGHT_MAX, MESSAGE_BYTES_MAX, MIB } from './limits.ts';
-import { Unavailable } from './live-cluster.ts';
-import { EMPTY, failure, handle, PD_SERVICES, STORE_SERVICES, TIKV_CALLS } from './services.ts';
+import {
+  IN_FLIGHT_BYTES_MAX,
+  IN_FLIGHT_MAX,
+  MESSAGE_BYTES_MAX,
+  MIB,
+  REQUEST_BYTES_MAX,
+} from './limits.ts';
+import { answerFor, hasRegionError, noticeOf, statusOf } from './refusals.ts';
+import { handle, PD_SERVICES, STORE_SERVICES } from './services.ts';
 import { RegionRefusal } from './store-errors.ts';
-import { asOnlyField, lacks, Malformed, onlyField, Refusal } from './wire/codec.ts';
+import { TurnLine } from './turns.ts';
+import { watchedServer } from './watched-server.ts';
+import { lacks, Refusal } from './wire/codec.ts';
 
 export interface ServerOptions {
   readonly node: NodeId;
   readonly services: Services;
-  /** What is under way on all ports together. */
+  /** The reads and writes that are under way on all stores together. */
   readonly inFlight: { requests: number; bytes: number };
   /** The connection from this `address:port`. */
   readonly connectionOf: (peer: string) => Connection;
@@ -28,34 +30,36 @@ export interface ServerOptions {
   readonly onRefusal: (text: string) => void;
 }
 
-type Stream = ServerDuplexStream<Buffer, Buffer>;
 type Surface = Stream | ServerUnaryCall<Buffer, Buffer>;
 
-const BY_BATCH_FIELD = new Map(
-  Object.entries({ ...TIKV_CALLS, Empty: EMPTY }).map(([rpc, called]) => [
-    called.batch,
-    { rpc, called },
-  ]),
-);
+const UNLISTED = '/unlisted';
+/** A refusal quotes this much of a method's path. */
+const PATH_SHOWN = 120;
 
+const TOO_LARGE = `A request may have at most ${REQUEST_BYTES_MAX / MIB} MiB. Send less at a time.`;
 const BUSY = `The playground takes at most ${IN_FLIGHT_MAX} requests, or ${IN_FLIGHT_BYTES_MAX / MIB} MiB of them, at a time.`;
 
-function statusOf(error: unknown): { code: status; details: string } {
-  const details = error instanceof Error ? error.message : String(error);
-  if (error instanceof Unavailable) return { code: status.UNAVAILABLE, details };
-  if (error instanceof Malformed) return { code: status.INVALID_ARGUMENT, details };
-  if (error instanceof Refusal) return { code: status.FAILED_PRECONDITION, details };
-  if (error instanceof RegionRefusal) return { code: status.RESOURCE_EXHAUSTED, details };
-  return { code: status.INTERNAL, details: `This is a bug in Loom: ${details}` };
-}
+const rpcIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1).slice(0, PATH_SHOWN);
+
+/** A larger request is decoded and checked in a turn of its own, because a batch may bring hundreds. */
+const READ_AT_ONCE_BYTES = 8192;
 
 export class GrpcServer {
+  readonly #largeRequests = new TurnLine();
   readonly #options: ServerOptions;
-  readonly #server = new Server({
-    'grpc.max_receive_message_length': MESSAGE_BYTES_MAX,
-    'grpc.max_concurrent_streams': IN_FLIGHT_MAX,
-    'grpc.enable_channelz': 0,
-  });
+  /** Other calls are counted apart, so that busy stores cost nobody a timestamp or a health check. */
+  readonly #othersInFlight = { requests: 0, bytes: 0 };
+  readonly #server = watchedServer(
+    {
+      'grpc.max_receive_message_length': MESSAGE_BYTES_MAX,
+      'grpc.max_concurrent_streams': IN_FLIGHT_MAX,
+      'grpc.enable_channelz': 0,
+    },
+    {
+      fallback: UNLISTED,
+      onUnreadable: (path, reason) => this.#report(rpcIn(path), new Refusal(reason)),
+    },
+  );
   /** Takes the sockets. The port itself is not gRPC's, so that it can close and reopen with its node. */
   readonly injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
 
@@ -78,6 +82,10 @@ export class GrpcServer {
               ),
           );
       }
+    // Every Go program opens a stream to PD's resource manager that it never uses, so a refusal waits for a request.
+    this.#register(UNLISTED, 'bidi', (stream: Stream) =>
+      stream.once('data', () => this.#refuseUnlisted(stream)).on('end', () => stream.end()),
+    );
     if (isStore)
       this.#register('/tikvpb.Tikv/BatchCommands', 'bidi', (stream: Stream) =>
         this.#serveBatches(stream),
@@ -94,32 +102,27 @@ export class GrpcServer {
     const { services, node, connectionOf } = this.#options;
     const connection = connectionOf(surface.getPeer());
     const host = (): string => surface.getHost().replace(/:\d+$/, '');
-    return { ...services, rpc, node, caller: surface, connection, host };
+    // In Node 20, an object that begins with a spread gets a shape of its own, which slows down all code that reads it.
+    return { rpc, node, caller: surface, connection, host, ...services };
   }
 
   /** Rejects if the call has to fail as a whole. */
   async #answer(called: Method, bytes: Uint8Array, call: Call, isBatched = false): Promise<Buffer> {
-    const { inFlight } = this.#options;
+    const { response } = called;
+    const inFlight = hasRegionError(response) ? this.#options.inFlight : this.#othersInFlight;
     inFlight.requests += 1;
     inFlight.bytes += bytes.length;
     try {
-      if (inFlight.requests > IN_FLIGHT_MAX || inFlight.bytes > IN_FLIGHT_BYTES_MAX) {
-        this.#options.onRefusal(BUSY);
-        throw new RegionRefusal({ message: BUSY, serverIsBusy: { reason: BUSY } });
-      }
-      return call.codec.encode(called.response, await handle(called, bytes, call));
+      if (bytes.length > REQUEST_BYTES_MAX) throw new Refusal(TOO_LARGE);
+      if (inFlight.requests > IN_FLIGHT_MAX || inFlight.bytes > IN_FLIGHT_BYTES_MAX)
+        throw new RegionRefusal({ message: BUSY, serverIsBusy: { reason: BUSY } }, BUSY);
+      if (bytes.length > READ_AT_ONCE_BYTES) await this.#largeRequests.wait();
+      return call.codec.encode(response, await handle(called, bytes, call));
     } catch (error) {
-      const told =
-        error instanceof Malformed && !isBatched ? null : failure(called.response, error);
-      const { code, details } = statusOf(error);
-      if (
-        error instanceof Refusal ||
-        error instanceof Malformed ||
-        (!told && code === status.INTERNAL)
-      )
-        this.#options.onRefusal(`Refused ${call.rpc}. ${details}`);
-      if (told === null) throw error;
-      return call.codec.encode(called.response, told);
+      this.#report(call.rpc, error);
+      const answer = answerFor(error, { response, requestBytes: bytes.length, isBatched });
+      if (answer === null) throw error;
+      return call.codec.encode(response, answer);
     } finally {
       inFlight.requests -= 1;
       inFlight.bytes -= bytes.length;
@@ -141,58 +144,23 @@ export class GrpcServer {
   }
 
   #serveBatches(stream: Stream): void {
-    const call = this.#callOf(stream, 'BatchCommands');
-    let ready = { responses: [] as Uint8Array[], requestIds: [] as bigint[] };
-    let open = 0;
-    const flush = (): void => {
-      const batch = ready;
-      ready = { responses: [], requestIds: [] };
-      open -= batch.responses.length;
-      if (stream.writableEnded || stream.cancelled) return;
-      // A program that does not read its answers is not read either.
-      if (!stream.write(call.codec.encode('tikvpb.BatchCommandsResponse', batch))) stream.pause();
-      if (open === 0 && stream.readableEnded) stream.end();
-    };
-    const serve = async (command: Uint8Array, id: bigint): Promise<void> => {
-      const field = onlyField(command);
-      if (field === null) throw this.#told(new Malformed('A command of the batch is not valid.'));
-      const found = BY_BATCH_FIELD.get(field.number);
-      if (found === undefined) throw this.#told(lacks(`command ${field.number} of BatchCommands`));
-      open += 1;
-      const answer = await this.#answer(
-        found.called,
-        field.bytes,
-        { ...call, rpc: found.rpc },
-        true,
-      );
-      if (ready.responses.length === 0) setImmediate(flush);
-      ready.responses.push(asOnlyField(field.number, answer));
-      ready.requestIds.push(id);
-    };
-    stream.on('data', (bytes: Buffer) => {
-      try {
-        const { requests, requestIds } = call.codec.decode('tikvpb.BatchCommandsRequest', bytes);
-        if (requests.length !== requestIds.length || requests.length > BATCH_MAX)
-          throw new Malformed(`A batch has at most ${BATCH_MAX} commands, and one id for each.`);
-        for (const [i, command] of requests.entries())
-          serve(command, requestIds[i]!).catch((error: unknown) => fail(stream, error));
-      } catch (error) {
-        fail(stream, this.#told(error as Error));
-      }
-    });
-    stream.on('drain', () => stream.resume());
-    stream.on('end', () => open === 0 && stream.end());
+    new BatchStream(stream, this.#callOf(stream, 'BatchCommands'), {
+      answer: (called, bytes, call) => this.#answer(called, bytes, call, true),
+      report: (error) => this.#report('BatchCommands', error),
+    }).serve();
   }
 
-  #told(error: Error): Error {
-    this.#options.onRefusal(`Refused BatchCommands. ${error.message}`);
-    return error;
+  /** Clients recognize this status, and fall back on an older call if there is one. */
+  #refuseUnlisted(stream: Stream): void {
+    const path = stream.getPath();
+    const remedy = path.startsWith('/keyspacepb.') ? ', because it has no API V2. Use API V1' : '';
+    const refusal = lacks(`the call ${path.slice(1, PATH_SHOWN)}${remedy}`);
+    this.#report(rpcIn(path), refusal);
+    stream.emit('error', { code: status.UNIMPLEMENTED, details: refusal.message });
   }
-}
 
-const BATCH_MAX = 4 * IN_FLIGHT_MAX;
-
-/** Ends a stream with an error. The client opens another. */
-function fail(stream: Stream, error: unknown): void {
-  if (!stream.writableEnded) stream.emit('error', statusOf(error));
+  #report(rpc: string, error: unknown): void {
+    const notice = noticeOf(error);
+    if (notice !== null) this.#options.onRefusal(`Refused ${rpc}. ${notice}`);
+  }
 }

@@ -1,13 +1,16 @@
 // Keeps a playground's data in bounds: it measures what the stores hold, and collects old versions as TiDB does for TiKV.
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../../lab/lab.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
+import { STORED_BYTES_MAX } from './limits.ts';
 import { ServiceSafePoints } from './service-safe-points.ts';
 
-/** Stores report their size about this much later than a write. */
-const MEASURE_LAG: Micros = 2_000_000;
+/** Stores report their size each second, so a write is measured after this many periods. */
+const PERIOD: Micros = 250_000;
+const PERIODS_UNMEASURED = 6;
 
 export class Housekeeping {
   /** PD's safe points, which outlast a segment. */
@@ -16,8 +19,8 @@ export class Housekeeping {
   readonly services = new ServiceSafePoints();
   readonly #lifeTime: Micros;
   #measured = 0;
-  /** Bytes that were written in this period of `MEASURE_LAG`, and in the one before. */
-  #unmeasured: [now: number, before: number] = [0, 0];
+  /** Bytes that were written in the last periods, the newest first. */
+  #unmeasured = [0];
   #period = 0;
   /** When a transaction last wrote anything, and up to when garbage is known to be gone. */
   #writtenAt: Micros = 0;
@@ -28,13 +31,20 @@ export class Housekeeping {
     this.#lifeTime = lifeTime;
   }
 
-  /** Bytes on the fullest store, at most. */
-  get stored(): number {
-    return this.#measured + this.#unmeasured[0] + this.#unmeasured[1];
-  }
-
-  noteWrite(bytes: number): void {
-    this.#unmeasured[0] += bytes;
+  /**
+   * Counts a write toward the limit on stored data. False if it does not fit. Recent writes may be measured already, or may
+   * have replaced others, so near the limit it waits for the stores' reports.
+   */
+  async takeRoom(bytes: number): Promise<boolean> {
+    while (this.#measured + bytes <= STORED_BYTES_MAX) {
+      const atMost = this.#unmeasured.reduce((sum, each) => sum + each, this.#measured);
+      if (atMost + bytes <= STORED_BYTES_MAX) {
+        this.#unmeasured[0]! += bytes;
+        return true;
+      }
+      await sleep(PERIOD / 1000, null, { ref: false });
+    }
+    return false;
   }
 
   take({ event, at }: JournalRecord): void {
@@ -51,14 +61,15 @@ export class Housekeeping {
 
   async tick(lab: Lab): Promise<void> {
     const { now, nodes } = lab.conductor;
+    const period = Math.floor(now / PERIOD);
+    if (period === this.#period) return;
+    this.#period = period;
+    this.#unmeasured = [0, ...this.#unmeasured].slice(0, PERIODS_UNMEASURED);
     const stats = Object.entries(lab.world.pd.stats);
     const sizes = stats.flatMap(([id, each]) =>
       nodes.get(`s${id}`) === 'up' ? each.usedBytes : [],
     );
     if (sizes.length > 0) this.#measured = Math.max(...sizes);
-    const period = Math.floor(now / MEASURE_LAG);
-    if (period !== this.#period) this.#unmeasured = [0, this.#unmeasured[0]];
-    this.#period = period;
 
     // An idle cluster has no new garbage, so its recording does not grow.
     if (now < this.#nextRound || now <= this.#lifeTime || this.#writtenAt <= this.#collectedTo)

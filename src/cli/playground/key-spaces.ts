@@ -1,7 +1,8 @@
 // Raw and transactional programs share one port, but each kind sees only its own key space. A raw client knows Region
-// bounds as plain keys, a transactional one as memcomparable keys, and a call to PD does not say which kind is asking.
+// bounds as plain keys, and a transactional one as memcomparable keys.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { KEY_BYTES_MAX } from '../../lab/recording/limits.ts';
 import { decodeBytes, encodeBytes } from '../../tikv/kv/memcomparable.ts';
 import {
   boundOf,
@@ -17,49 +18,9 @@ export interface Connection {
   space: KeySpace | null;
 }
 
-const LOOKALIKES_MAX = 4096;
-
-export class KeySpaces {
-  #hasSeenTransactions = false;
-  /** Raw keys that stores were asked for and that look encoded, oldest first. */
-  readonly #lookalikes = new Set<Bytes>();
-
-  noteTimestamp(connection: Connection): void {
-    connection.space = 'txn';
-    this.noteTransaction();
-  }
-
-  noteTransaction(): void {
-    this.#hasSeenTransactions = true;
-  }
-
-  /** A store refused a raw request for this key, so the client is about to look it up again. */
-  noteMisrouted(key: Bytes): void {
-    if (decodeBytes(key) === null) return;
-    this.#lookalikes.add(key);
-    for (const oldest of this.#lookalikes) {
-      if (this.#lookalikes.size <= LOOKALIKES_MAX) break;
-      this.#lookalikes.delete(oldest);
-    }
-  }
-
-  /**
-   * The space in which a connection asks for a key, or for a Region's id if the key is null.
-   *
-   * A client that has just reconnected may ask before it takes a timestamp. In doubt it counts as transactional, because
-   * such a client cannot decode plain bounds, whereas a raw one is corrected by the store and asks again.
-   */
-  of(connection: Connection, key: Bytes | null): KeySpace {
-    if (key === '' && connection.space === 'txn') return 'txn';
-    const isPlain = key !== null && decodeBytes(key) === null;
-    if (isPlain || (key !== null && this.#lookalikes.has(key))) connection.space ??= 'raw';
-    if (isPlain) return 'raw';
-    return connection.space ?? (this.#hasSeenTransactions ? 'txn' : 'raw');
-  }
-}
-
+/** No bound is longer than a key, so the rest of a key that is too large does not change its Region. */
 const userKey = (space: KeySpace, key: Bytes): Bytes =>
-  space === 'raw' ? key : (decodeBytes(key) ?? key);
+  (space === 'raw' ? key : (decodeBytes(key) ?? key)).slice(0, KEY_BYTES_MAX + 1);
 
 /** A key from a call to PD, as the engine writes it. */
 export const startInEngine = (space: KeySpace, key: Bytes): Bytes =>
@@ -69,8 +30,17 @@ export const startInEngine = (space: KeySpace, key: Bytes): Bytes =>
 export const endInEngine = (space: KeySpace, key: Bytes): Bytes =>
   upperBoundOf(space, userKey(space, key));
 
+const FIRST = { raw: boundOf('raw', ''), txn: boundOf('txn', '') };
+const END = { raw: upperBoundOf('raw', ''), txn: upperBoundOf('txn', '') };
+
 export const reachesInto = (space: KeySpace, { startKey, endKey }: Region): boolean =>
-  startKey < upperBoundOf(space, '') && (endKey === '' || endKey > boundOf(space, ''));
+  startKey < END[space] && (endKey === '' || endKey > FIRST[space]);
+
+/** Whether both kinds of client see this Region, and with different bounds. */
+export const hasTwoViews = (region: Region): boolean =>
+  reachesInto('raw', region) &&
+  reachesInto('txn', region) &&
+  (region.startKey > FIRST.raw || region.endKey !== '');
 
 /** A bound outside the space is the edge of all keys to its clients. */
 export function boundOnWire(space: KeySpace, bound: Bytes): Bytes {

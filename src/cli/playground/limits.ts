@@ -5,8 +5,12 @@ import type { SettingChanges } from '../../tikv/config.ts';
 const KIB = 1024;
 export const MIB = 1024 * KIB;
 
-/** A larger gRPC message is refused before it is read. */
-export const MESSAGE_BYTES_MAX = 16 * MIB;
+/** One request, whether it comes alone or in a batch. */
+export const REQUEST_BYTES_MAX = 16 * MIB;
+/** TiKV's default for raftstore.raft-entry-max-size. */
+export const ENTRY_BYTES_MAX = 8 * MIB;
+/** client-go packs up to 128 requests into one gRPC message. A larger one is refused before it is read. */
+export const MESSAGE_BYTES_MAX = 128 * REQUEST_BYTES_MAX;
 /** Requests that are under way at once, and their bytes. More are refused with ServerIsBusy. */
 export const IN_FLIGHT_MAX = 1024;
 export const IN_FLIGHT_BYTES_MAX = 64 * MIB;
@@ -16,14 +20,23 @@ export const CONNECTIONS_MAX = 1024;
 export const STORED_BYTES_MAX = 64 * MIB;
 /** Keys or ranges in one call to PD. */
 export const LOOKUPS_MAX = 10_000;
+/** Ranges in one RawBatchScan or RawChecksum. */
+export const RANGES_MAX = 256;
 /** Services that hold garbage collection back. */
 export const SERVICES_MAX = 1024;
 /** How far a program's timestamp may be ahead of PD. (TiKV: storage.max-ts.max-drift) */
 export const DRIFT_MS_MAX = 60_000;
+/** A cluster that is this far behind the wall clock says so. Beyond the second limit, it skips ahead in a new segment. */
+export const LAG_MS_REPORTED = 2000;
+export const LAG_MS_MAX = 60_000;
 
-/** A segment ends when its commands have this many characters, or its journal this many records. */
-export const SEGMENT_CHARACTERS_MAX = 8 * MIB;
+/** A segment ends when its commands have this many bytes, or its journal this many records. */
+export const SEGMENT_BYTES_MAX = 8 * MIB;
 export const SEGMENT_RECORDS_MAX = 1_000_000;
+/** While a large transaction commits, a segment may grow to this many times those limits. */
+export const SEGMENT_STRETCH_MAX = 6;
+/** It always ends when its commands have this many characters, which leaves the console some of a recording's room. */
+export const SEGMENT_CHARACTERS_MAX = 48 * MIB;
 /** Earlier segments that stay in memory. */
 export const SEGMENTS_KEPT = 2;
 /** Old versions stay readable for so long, unless `--gc-life-time` says otherwise. */
@@ -39,9 +52,10 @@ export const PLAYGROUND_SETTINGS: SettingChanges = {
   'replication.max-replicas': 3,
   'schedule.leader-tolerance': 10,
   'raftstore.capacity': 64 * 1024 * MIB,
-  'raftstore.raft-entry-max-size': 8 * MIB,
+  'raftstore.raft-entry-max-size': ENTRY_BYTES_MAX,
   'raftstore.raft-max-size-per-msg': MIB,
   'raftstore.raft-max-inflight-msgs': 256,
+  'raftstore.messages-per-tick': 4096,
   'raftstore.raft-log-gc-threshold': 50,
   'raftstore.raft-log-gc-count-limit': 4096,
   'raftstore.raft-log-gc-size-limit': MIB,

@@ -3,7 +3,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '../../lab/lab.ts';
+import { pdLeader } from '../../projections/cluster/pd-group.ts';
 import { linkKey } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Plan } from '../../sim/recording.ts';
 import {
@@ -12,12 +14,33 @@ import {
   type OutsideRequest,
 } from '../../tikv/client/outside.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { NO_SIZE, sizeOf, sumOfSizes } from './command-size.ts';
 import { getReady, nextSegment, startSegment, type Segment, type OnRecords } from './segment.ts';
-import { SEGMENT_CHARACTERS_MAX, SEGMENT_RECORDS_MAX } from './limits.ts';
+import { LargeCommit } from './large-commit.ts';
+import {
+  LAG_MS_MAX,
+  LAG_MS_REPORTED,
+  SEGMENT_BYTES_MAX,
+  SEGMENT_CHARACTERS_MAX,
+  SEGMENT_RECORDS_MAX,
+  SEGMENT_STRETCH_MAX,
+} from './limits.ts';
+import { OutdatedRoutes, routeOf } from './outdated-routes.ts';
+import { isLarge, RequestQueue, type Queued } from './request-queue.ts';
+import { reserveRequest, TimestampReserve, timestampsAsked } from './timestamp-reserve.ts';
+import { advanceOneTurn, BREAK_MS, nextTurn } from './turns.ts';
 import { WallClock } from './wall-clock.ts';
 
 /** The client that stands for all programs. `c1` stays Loom's own, for the console. */
 export const PROGRAM: NodeId = 'c2';
+
+export const commandOf = ({ to, rpc, message }: OutsideRequest): Command => ({
+  type: 'outside',
+  client: PROGRAM,
+  to,
+  rpc,
+  message,
+});
 
 /** The connection counts as broken: the request may or may not have happened. */
 export class Unavailable extends Error {}
@@ -31,25 +54,30 @@ export interface LiveOptions {
   /** Hears the records of each segment, after the lab has. */
   readonly onRecords: OnRecords;
   /** A segment is complete. The next record is the first of the next one. */
-  readonly onSegmentEnd: (lab: Lab) => void;
+  readonly onSegmentEnd: (lab: Lab) => Promise<void> | void;
+  /** The cluster has fallen this far behind the wall clock. Null means that it has caught up. */
+  readonly onLag?: (lag: Micros | null) => void;
   /** After every stretch of time, when the cluster stands still. */
   readonly onTick: () => Promise<void> | void;
-  /** Characters of commands after which a segment ends. */
+  /** Bytes of commands after which a segment ends. */
   readonly segmentSize?: number;
 }
 
 type Outcome = OutsideAnswer | 'unreachable' | 'timed-out';
 
-interface Asked {
-  readonly request: OutsideRequest;
+interface Asked extends Queued {
   readonly caller: Caller;
   readonly end: (outcome: Outcome) => void;
 }
 
 /** How often time moves while no request is under way. */
 const IDLE_TICK_MS = 100;
-/** Sockets get a turn after this much virtual time, however far the cluster is behind. */
-const SLICE: Micros = 200_000;
+/**
+ * A round catches up with the wall clock, and then the stores get more requests. So overload makes requests wait rather
+ * than time. A cluster that is far behind ends its round after this long.
+ */
+const ROUND_MAX: Micros = 1_000_000;
+const CAUGHT_UP: Micros = 100_000;
 /** Before a rollover, requests under way get this long to end. */
 const DRAIN: Micros = 100_000;
 const RETRY_MS = 100;
@@ -59,12 +87,20 @@ export class LiveCluster {
   #segment!: Segment;
   #clock!: WallClock;
   /** Requests that are not commands yet. */
-  #queue: Asked[] = [];
+  readonly #queue = new RequestQueue<Asked>();
   /** Requests under way, by their numbers. */
   readonly #open = new Map<number, Asked>();
   /** The request whose command is being given. Its number comes with the record. */
   #giving: Asked | null = null;
-  #characters = 0;
+  /** The requests of this segment. */
+  #size = NO_SIZE;
+  /** Null between two rounds. */
+  #roundEnd: Micros | null = null;
+  #isLagging = false;
+  readonly #outdated = new OutdatedRoutes();
+  readonly #largeCommit = new LargeCommit();
+  #hasAskedTimestamps = false;
+  #reserve: TimestampReserve | null = null;
   #timer: NodeJS.Timeout | undefined;
   #state: 'idle' | 'soon' | 'ticking' | 'closed' = 'idle';
   #isPaused = false;
@@ -96,7 +132,7 @@ export class LiveCluster {
   }
 
   setPaused(paused: boolean): void {
-    if (this.#isPaused && !paused) this.#clock.restart(this.now);
+    if (this.#isPaused && !paused) this.#clock = new WallClock(this.now);
     this.#isPaused = paused;
     this.wake();
   }
@@ -124,9 +160,11 @@ export class LiveCluster {
    */
   async ask(request: OutsideRequest, caller: Caller): Promise<OutsideAnswer> {
     const since = this.now;
+    const size = sizeOf(commandOf(request));
+    this.#hasAskedTimestamps ||= timestampsAsked(request) > 0;
     for (;;) {
       const outcome = await new Promise<Outcome>((end) => {
-        this.#queue.push({ request, caller, end });
+        this.#enqueue({ request, size, caller, end });
         this.wake();
       });
       if (typeof outcome !== 'string') return outcome;
@@ -142,13 +180,14 @@ export class LiveCluster {
    * @throws Unavailable if that takes too long.
    */
   async reach(node: NodeId, caller: Caller, since = this.now): Promise<void> {
-    while (!this.#isReachable(node)) {
+    while (!this.isReachable(node)) {
       if (caller.cancelled || this.now - since >= OUTSIDE_TIMEOUT) throw silent(node);
       await sleep(RETRY_MS, null, { ref: false });
     }
   }
 
-  #isReachable(node: NodeId): boolean {
+  /** Whether a call could get to the node and back now. */
+  isReachable(node: NodeId): boolean {
     const { nodes, links } = this.lab.world;
     const isOpen = (from: NodeId, to: NodeId): boolean =>
       nodes[from]?.status === 'up' && links[linkKey(from, to)]?.cut !== true;
@@ -168,23 +207,39 @@ export class LiveCluster {
   };
 
   #end(op: number, outcome: Outcome): void {
-    this.#open.get(op)?.end(outcome);
+    const asked = this.#open.get(op);
+    if (asked === undefined) return;
     this.#open.delete(op);
+    asked.end(outcome);
+    if (typeof outcome === 'string' || !this.#outdated.note(asked.request, outcome)) return;
+    const route = routeOf(asked.request);
+    for (const other of this.#queue.takeLarge(({ request }) => routeOf(request) === route))
+      other.end(outcome);
   }
 
-  async #giveQueued(): Promise<void> {
-    const queue = this.#queue;
-    this.#queue = [];
-    for (const asked of queue) {
+  #enqueue(asked: Asked): void {
+    const answer = this.#knownAnswer(asked);
+    if (answer === null) this.#queue.add(asked);
+    else asked.end(answer);
+  }
+
+  #knownAnswer(asked: Asked): OutsideAnswer | null {
+    const { request } = asked;
+    if (!isLarge(asked)) return this.#reserve?.answer(request) ?? null;
+    return this.isReachable(request.to) ? this.#outdated.answer(request) : null;
+  }
+
+  async #give(requests: readonly Asked[]): Promise<void> {
+    for (const asked of requests) {
       if (asked.caller.cancelled) {
         asked.end('timed-out');
         continue;
       }
-      const command = { type: 'outside', client: PROGRAM, ...asked.request } as const;
+      this.#largeCommit.note(asked, this.now);
       this.#giving = asked;
-      const given = await this.lab.conductor.give(command);
+      const given = await this.lab.conductor.give(commandOf(asked.request));
       this.#giving = null;
-      if (given.ok) this.#characters += JSON.stringify(command).length;
+      if (given.ok) this.#size = sumOfSizes(this.#size, asked.size);
       else asked.end('unreachable');
     }
   }
@@ -203,48 +258,108 @@ export class LiveCluster {
     if (this.#state === 'closed') return;
     this.#state = 'ticking';
     const isBehind = await this.inTurn(async (lab) => {
-      const behind = !this.#isPaused && (await lab.serve(() => this.#move()));
-      if (!this.#isPaused && this.#isFull()) await lab.serve(() => this.#rollOver());
+      const behind = !this.#isPaused && (await lab.serve(() => this.#takeTurn()));
       await this.#options.onTick();
       return behind;
     });
     if (this.#state !== 'ticking') return;
     this.#state = 'idle';
-    if (isBehind || (this.#queue.length > 0 && !this.#isPaused)) return this.wake();
-    const next = this.#open.size === 0 || this.#isPaused ? null : this.lab.conductor.nextAt();
-    const ms = next === null ? IDLE_TICK_MS : Math.min(IDLE_TICK_MS, (next - this.now) / 1000);
-    this.#timer = setTimeout(() => void this.#tick(), Math.ceil(ms));
+    this.#timer = setTimeout(() => void this.#tick(), isBehind ? BREAK_MS : this.#restMs());
+  }
+
+  #restMs(): number {
+    if (this.#isPaused) return IDLE_TICK_MS;
+    if (!this.#queue.isEmpty) return BREAK_MS;
+    const next = this.#open.size === 0 ? null : this.lab.conductor.nextAt();
+    return next === null
+      ? IDLE_TICK_MS
+      : Math.min(IDLE_TICK_MS, Math.ceil((next - this.now) / 1000));
   }
 
   /** Returns whether the cluster is still behind the wall clock. */
-  async #move(): Promise<boolean> {
+  async #takeTurn(): Promise<boolean> {
     const due = this.#clock.due(this.now);
-    await this.lab.conductor.advance(Math.min(due, this.now + SLICE));
-    await this.#giveQueued();
+    this.#reportLag(due - this.now);
+    const isTooLate = due - this.now > 1000 * LAG_MS_MAX;
+    if (isTooLate || this.#isFull()) {
+      await this.#rollOver(isTooLate ? due : 0);
+      return true;
+    }
+    if (this.#roundEnd !== null) await this.#give(this.#queue.takeForPd());
+    this.#roundEnd ??= Math.min(due, this.now + ROUND_MAX);
+    const hasEnded = await advanceOneTurn(this.lab.conductor, this.#roundEnd);
+    await this.#give(this.#queue.takeForPd());
+    if (!hasEnded) return true;
+    this.#roundEnd = null;
+    const nextEnd = Math.min(this.#clock.read(), this.now + ROUND_MAX);
+    await this.#give(this.#queue.takeForStores(this.now, nextEnd));
     return this.now < due;
   }
 
-  /** A rollover copies the disks, so a cluster with much data gets longer segments. */
-  #isFull(): boolean {
-    const { conductor, world } = this.lab;
-    const stored = Math.max(0, ...Object.values(world.pd.stats).map((each) => each.usedBytes));
-    const size = this.#options.segmentSize ?? Math.max(SEGMENT_CHARACTERS_MAX, stored / 2);
-    return this.#characters >= size || conductor.records >= SEGMENT_RECORDS_MAX;
+  #reportLag(lag: Micros): void {
+    const isLagging = lag > (this.#isLagging ? CAUGHT_UP : 1000 * LAG_MS_REPORTED);
+    if (isLagging !== this.#isLagging) this.#options.onLag?.(isLagging ? lag : null);
+    this.#isLagging = isLagging;
   }
 
-  async #rollOver(): Promise<void> {
-    const open = this.#open;
-    // A request that waits for a lock may wait for one that is held back here.
-    const isDrained = (): boolean => [...open.values()].every(waitsForLock);
-    if (!isDrained()) await this.lab.conductor.advance(this.now + DRAIN, isDrained, 'window');
-    const left = [...open.values()];
-    open.clear();
-    this.#options.onSegmentEnd(this.lab);
-    this.#segment = await nextSegment(this.#segment, this.#take);
-    this.#characters = 0;
-    this.#queue.unshift(...left.filter(waitsForLock));
-    // Only a fault keeps a request this long, and it might have been lost to that fault anyway.
-    for (const asked of left) if (!waitsForLock(asked)) asked.end('timed-out');
+  // ---- rollovers -------------------------------------------------------------------------------------------
+
+  /** A rollover copies the disks, so a cluster with much data gets longer segments. */
+  #isFull(): boolean {
+    if (this.#size.characters >= SEGMENT_CHARACTERS_MAX) return true;
+    const { conductor, world } = this.lab;
+    const stored = Math.max(0, ...Object.values(world.pd.stats).map((each) => each.usedBytes));
+    const size = this.#options.segmentSize ?? Math.max(SEGMENT_BYTES_MAX, stored / 2);
+    const share = Math.max(this.#size.bytes / size, conductor.records / SEGMENT_RECORDS_MAX);
+    return share >= (this.#largeCommit.isUnderWay(this.now) ? SEGMENT_STRETCH_MAX : 1);
+  }
+
+  async #rollOver(notBefore: Micros): Promise<void> {
+    await this.#drain();
+    this.#reserve = await this.#reserveTimestamps();
+    for (const asked of this.#queue.takeForPd()) this.#enqueue(asked);
+    const left = [...this.#open.values()];
+    this.#open.clear();
+    await this.#options.onSegmentEnd(this.lab);
+    const handover = { begins: Math.max(this.now, notBefore), firstReserved: this.#reserve?.first };
+    this.#segment = await nextSegment(this.#segment, this.#take, handover);
+    this.#reserve = null;
+    this.#roundEnd = null;
+    this.#size = NO_SIZE;
+    for (const asked of left) {
+      if (waitsForLock(asked)) this.#queue.add(asked);
+      // Only a fault keeps a request this long, and it might have been lost to that fault anyway.
+      else asked.end('timed-out');
+    }
+  }
+
+  /** Lets the requests under way end. One that waits for a lock may wait for a request that is held back here. */
+  async #drain(): Promise<void> {
+    const isDrained = (): boolean => [...this.#open.values()].every(waitsForLock);
+    const end = this.now + DRAIN;
+    while (!isDrained() && !(await advanceOneTurn(this.lab.conductor, end, isDrained))) {
+      await nextTurn();
+      if (this.now < end - DRAIN / 2) await this.#give(this.#queue.takeForPd());
+    }
+  }
+
+  /** Null if no program needs any, or if PD did not issue them as its last ones. */
+  async #reserveTimestamps(): Promise<TimestampReserve | null> {
+    const { conductor, world } = this.lab;
+    const pd = pdLeader(world);
+    if (pd === null || !this.#hasAskedTimestamps) return null;
+    const outcomes: Outcome[] = [];
+    const end = (outcome: Outcome): void => void outcomes.push(outcome);
+    await this.#give([
+      { request: reserveRequest(pd), size: NO_SIZE, caller: { cancelled: false }, end },
+    ]);
+    await conductor.advance(this.now + DRAIN, () => outcomes.length > 0, 'window');
+    const [outcome] = outcomes;
+    if (typeof outcome !== 'object' || outcome.type !== 'pd-response') return null;
+    const { answer } = outcome;
+    const isLast =
+      answer.type === 'tso' && answer.timestamp === world.transactions.given.at(-1)?.timestamp;
+    return isLast ? new TimestampReserve(pd, answer.timestamp) : null;
   }
 }
 

@@ -3,12 +3,12 @@
 
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import { TAB_MESSAGE_MAX } from '../../lab/recording/feed.ts';
 import { builtPage } from '../../package/built-page.ts';
 import { serveFolder } from '../../package/server.ts';
+import { FOREIGN_NAME, urlOf } from './host-check.ts';
 import type { Steering } from './steering.ts';
 import { TabFeed } from './tab-feed.ts';
 
@@ -35,8 +35,6 @@ const FEED_EVERY = 50;
 /** How long a tab may take to acknowledge the end. */
 const GOODBYE_MS = 300;
 
-const FOREIGN_NAME =
-  'Loom’s playground does not answer under this host name. Open the address that it printed.';
 const FOREIGN_ORIGIN = 'Only the playground’s own page may open this connection.';
 
 /** Rejects with Node's own error, such as `EADDRINUSE`. */
@@ -67,18 +65,6 @@ export async function servePage(options: PageOptions): Promise<PageServer> {
       served.close();
     },
   };
-}
-
-/**
- * Null under a foreign host name. A website can point its own name at this computer, and would then count as the same
- * origin. It cannot do that with an IP address.
- */
-function urlOf({ url = '/', headers }: IncomingMessage, host: string): URL | null {
-  const whole = `http://${headers.host ?? ''}${url}`;
-  if (headers.host === undefined || !URL.canParse(whole)) return null;
-  const parsed = new URL(whole);
-  const name = parsed.hostname.replace(/^\[|\]$/g, '');
-  return isIP(name) !== 0 || name === 'localhost' || name === host.toLowerCase() ? parsed : null;
 }
 
 /** True if the request is answered, and no file is needed. */

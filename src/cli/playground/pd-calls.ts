@@ -1,25 +1,21 @@
-// The calls on PD's port besides those that find Regions. Clients repeat most of them in the background, so only those
-// that change something become commands. The rest are answered from what PD is known to believe.
+// The calls on PD's port besides those for Regions and safe points. Clients repeat most of them in the background, so
+// only those that change something become commands. The rest are answered from what PD is known to believe.
 
 import { pdLeader, pdMembers } from '../../projections/cluster/pd-group.ts';
 import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
 import { LOGICAL_MAX } from '../../tikv/pd/tso.ts';
-import { method, plausible, type Call, type Method } from './call.ts';
+import { addressOf, method, type Call, type Method } from './call.ts';
 import { Unavailable } from './live-cluster.ts';
 import { askPd, beliefs, ofLeader } from './pd-request.ts';
-import { GC_WORKER } from './service-safe-points.ts';
-import { lacks, Refusal, type Decoded, type Encodable } from './wire/codec.ts';
+import { safePointOf } from './safe-point-calls.ts';
+import { lacks, Refusal, type Encodable } from './wire/codec.ts';
 
 /** The release of TiKV whose protocol the stores speak. Clients choose features by it. */
-const TIKV_VERSION = '8.5.0';
-/** What a client of API V1 names as its keyspace. */
-const NO_KEYSPACE = 0xffff_ffff;
+export const TIKV_VERSION = '8.5.0';
 /** Where TiDB keeps the transaction safe point in etcd. */
 const SAFE_POINT_KEY = '/tidb/store/gcworker/saved_safe_point';
-
-const addressOf = (call: Call, node: NodeId): string => `${call.host()}:${call.portOf(node) ?? 0}`;
 
 /** Waits until the called node could answer. */
 async function reached(call: Call) {
@@ -34,28 +30,13 @@ function memberOnWire(call: Call, name: NodeId) {
 }
 
 function storeOnWire(call: Call, { id, state, labels }: StoreInfo): Encodable<'Store'> {
-  const store = { id, labels, address: addressOf(call, storeNode(id)), version: TIKV_VERSION };
+  const address = addressOf(call, storeNode(id));
+  const statusAddress = addressOf(call, storeNode(id), 'status');
+  const store = { id, labels, address, statusAddress, version: TIKV_VERSION };
   if (state === 'Offline') return { ...store, state, nodeState: 'Removing' };
   if (state === 'Tombstone') return { ...store, state, nodeState: 'Removed' };
   return { ...store, state: 'Up', nodeState: 'Serving' };
 }
-
-function checkScope({
-  keyspaceScope: { keyspaceId },
-}: {
-  keyspaceScope: Decoded<'KeyspaceScope'>;
-}) {
-  if (keyspaceId !== 0 && keyspaceId !== NO_KEYSPACE) throw lacks('keyspaces');
-}
-
-const advanceTxnSafePoint = (call: Call, target: number) =>
-  askPd(call, {
-    type: 'advance-txn-safe-point',
-    target: call.housekeeping.services.allow(plausible(call, target), call.live.now),
-    behindReaders: false,
-  });
-const advanceGcSafePoint = (call: Call, target: number) =>
-  askPd(call, { type: 'advance-gc-safe-point', target: plausible(call, target) });
 
 export const PD_CALLS: Readonly<Record<string, Method>> = {
   GetMembers: method(['GetMembersRequest', 'GetMembersResponse'], async (_, call) => {
@@ -102,54 +83,6 @@ export const PD_CALLS: Readonly<Record<string, Method>> = {
       .filter(({ state }) => state !== 'Tombstone' || !asked.excludeTombstoneStores)
       .map((store) => storeOnWire(call, store)),
   })),
-  GetGCSafePoint: ofLeader(['GetGCSafePointRequest', 'GetGCSafePointResponse'], async (_, call) => {
-    await beliefs(call);
-    return { safePoint: call.housekeeping.gcSafePoint };
-  }),
-  GetGCState: ofLeader(['GetGCStateRequest', 'GetGCStateResponse'], async (asked, call) => {
-    checkScope(asked);
-    await beliefs(call);
-    const { txnSafePoint, gcSafePoint } = call.housekeeping;
-    return { gcState: { keyspaceScope: { keyspaceId: NO_KEYSPACE }, txnSafePoint, gcSafePoint } };
-  }),
-  // Clients that use this call know only one safe point, so it moves both.
-  UpdateGCSafePoint: ofLeader(
-    ['UpdateGCSafePointRequest', 'UpdateGCSafePointResponse'],
-    async ({ safePoint }, call) => {
-      await advanceTxnSafePoint(call, safePoint);
-      return { newSafePoint: (await advanceGcSafePoint(call, safePoint)).gcSafePoint };
-    },
-  ),
-  UpdateServiceGCSafePoint: ofLeader(
-    ['UpdateServiceGCSafePointRequest', 'UpdateServiceGCSafePointResponse'],
-    async ({ serviceId: id, ttl, safePoint }, call) => {
-      await (id === GC_WORKER ? advanceTxnSafePoint(call, safePoint) : beliefs(call));
-      const { now } = call.live;
-      const { services, txnSafePoint } = call.housekeeping;
-      if (id !== GC_WORKER) services.set({ id, safePoint, until: now + ttl * 1_000_000 }, now);
-      const oldest = services.oldest(txnSafePoint, now);
-      const left = Math.ceil((oldest.until - now) / 1_000_000);
-      return { serviceId: oldest.id, ttl: left, minSafePoint: oldest.safePoint };
-    },
-  ),
-  AdvanceTxnSafePoint: ofLeader(
-    ['AdvanceTxnSafePointRequest', 'AdvanceTxnSafePointResponse'],
-    async (asked, call) => {
-      checkScope(asked);
-      const oldTxnSafePoint = call.housekeeping.txnSafePoint;
-      const { txnSafePoint } = await advanceTxnSafePoint(call, asked.target);
-      return { oldTxnSafePoint, newTxnSafePoint: txnSafePoint };
-    },
-  ),
-  AdvanceGCSafePoint: ofLeader(
-    ['AdvanceGCSafePointRequest', 'AdvanceGCSafePointResponse'],
-    async (asked, call) => {
-      checkScope(asked);
-      const oldGcSafePoint = call.housekeeping.gcSafePoint;
-      const { gcSafePoint } = await advanceGcSafePoint(call, asked.target);
-      return { oldGcSafePoint, newGcSafePoint: gcSafePoint };
-    },
-  ),
 };
 
 const etcdHeader = (call: Call) => ({
@@ -162,11 +95,11 @@ const etcdHeader = (call: Call) => ({
 export const ETCD_RANGE = method(['RangeRequest', 'RangeResponse'], async (asked, call) => {
   await reached(call);
   const { key, rangeEnd } = asked;
-  const { txnSafePoint } = call.housekeeping;
+  const txnSafePoint = safePointOf(call, 'txnSafePoint');
   const isBelowEnd = rangeEnd === '\0' || SAFE_POINT_KEY < rangeEnd;
   const isAsked = rangeEnd === '' ? key === SAFE_POINT_KEY : key <= SAFE_POINT_KEY && isBelowEnd;
-  const value = `${call.codec.outward(txnSafePoint)}`;
-  const kvs = isAsked && txnSafePoint > 0 ? [{ key: SAFE_POINT_KEY, value }] : [];
+  const value = `${txnSafePoint}`;
+  const kvs = isAsked && txnSafePoint > 0n ? [{ key: SAFE_POINT_KEY, value }] : [];
   return { header: etcdHeader(call), kvs, count: kvs.length };
 });
 

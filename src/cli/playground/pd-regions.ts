@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionAndLeader } from '../../tikv/pd/message.ts';
-import { justBefore, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { justBefore } from '../../tikv/raftstore/key-space.ts';
 import type { Call, Method } from './call.ts';
 import {
   boundOnWire,
@@ -13,50 +13,53 @@ import {
 } from './key-spaces.ts';
 import { LOOKUPS_MAX } from './limits.ts';
 import { askPd, ofLeader } from './pd-request.ts';
+import { isPlain, marked, markFor, type Guess } from './space-guesses.ts';
 import { Refusal, type Decoded, type Encodable } from './wire/codec.ts';
 
 type Found = Encodable<'pdpb.Region'>;
 type Known = { readonly [Part in keyof RegionAndLeader]: RegionAndLeader[Part] | null };
 
-/** Longer than any key that a store takes, even when it is encoded. */
-const KEY_BYTES_MAX = 16_384;
-
-function spaceOf(call: Call, key: Bytes): KeySpace {
-  if (key.length > KEY_BYTES_MAX) throw new Refusal(`KeyTooLarge: a key has ${key.length} bytes.`);
-  return call.spaces.of(call.connection, key);
+function onWire(guess: Guess, { region, leader }: Known): Found {
+  if (region === null || !reachesInto(guess.space, region)) return {};
+  const mark = markFor(guess, region);
+  const peers = region.peers.map((peer) => marked(peer, mark));
+  return {
+    region: regionOnWire(guess.space, { ...region, peers }),
+    leader: leader && marked(leader, mark),
+  };
 }
 
-const onWire = (space: KeySpace, { region, leader }: Known): Found =>
-  region === null || !reachesInto(space, region)
-    ? {}
-    : { region: regionOnWire(space, region), leader };
+const holderOf = (call: Call, key: Bytes): Promise<Known> =>
+  askPd(call, { type: 'get-region', key });
 
 async function byKey(call: Call, key: Bytes): Promise<Found> {
-  const space = spaceOf(call, key);
-  return onWire(space, await askPd(call, { type: 'get-region', key: startInEngine(space, key) }));
+  const guess = call.spaces.forKey(call.connection, key);
+  return onWire(guess, await holderOf(call, startInEngine(guess.space, key)));
 }
 
 /** The Region before the one that holds the key. */
 async function beforeKey(call: Call, key: Bytes): Promise<Found> {
-  const space = spaceOf(call, key);
-  const { region } = await askPd(call, { type: 'get-region', key: startInEngine(space, key) });
-  if (region === null || boundOnWire(space, region.startKey) === '') return {};
-  return onWire(space, await askPd(call, { type: 'get-region', key: justBefore(region.startKey) }));
+  const guess = call.spaces.forKey(call.connection, key);
+  const { region } = await holderOf(call, startInEngine(guess.space, key));
+  if (region === null || boundOnWire(guess.space, region.startKey) === '') return {};
+  return onWire(guess, await holderOf(call, justBefore(region.startKey)));
 }
 
 async function byId(call: Call, regionId: number): Promise<Found> {
   const known = await askPd(call, { type: 'get-region-by-id', regionId });
-  return onWire(call.spaces.of(call.connection, null), known);
+  if (known.region === null) return {};
+  return onWire(call.spaces.forRegion(call.connection, known.region), known);
 }
 
 /** A limit below 1 means none. `isWhole` is false if PD knows no Region for some part of what was scanned. */
 async function scan(call: Call, range: Decoded<'KeyRange'>, limit: number) {
-  const space = spaceOf(call, range.startKey);
-  const endKey = endInEngine(space, range.endKey.slice(0, KEY_BYTES_MAX));
+  const telling = isPlain(range.endKey) ? range.endKey : range.startKey;
+  const guess = call.spaces.forKey(call.connection, telling);
+  const endKey = endInEngine(guess.space, range.endKey);
   const most = limit < 1 ? LOOKUPS_MAX : Math.min(limit, LOOKUPS_MAX);
   const found: Found[] = [];
   let isWhole = true;
-  let startKey = startInEngine(space, range.startKey);
+  let startKey = startInEngine(guess.space, range.startKey);
   while (found.length < most && startKey !== '' && startKey < endKey) {
     const page = { type: 'scan-regions', startKey, endKey, limit: most - found.length } as const;
     const { regions } = await askPd(call, page);
@@ -64,7 +67,7 @@ async function scan(call: Call, range: Decoded<'KeyRange'>, limit: number) {
     for (const each of regions) {
       isWhole &&= each.region.startKey <= startKey;
       startKey = each.region.endKey;
-      found.push(onWire(space, each));
+      found.push(onWire(guess, each));
     }
   }
   return { found, isWhole };

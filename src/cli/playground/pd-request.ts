@@ -4,7 +4,7 @@ import { assert } from '../../base/assert.ts';
 import { pdLeader } from '../../projections/cluster/pd-group.ts';
 import type { OutsidePdCall } from '../../tikv/client/outside.ts';
 import type { PdAnswer } from '../../tikv/pd/message.ts';
-import { method, send, type Call, type Method } from './call.ts';
+import { checkClusterId, method, send, type Call, type Method } from './call.ts';
 import { Unavailable } from './live-cluster.ts';
 import { Refusal, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
 
@@ -12,6 +12,16 @@ type AnswerTo<Asked extends OutsidePdCall> = Extract<
   PdAnswer,
   { type: Asked['type'] extends `advance-${string}` ? 'gc-state' : Asked['type'] }
 >;
+
+/** A refusal that PD reports in the header of its answer. */
+export class HeaderRefusal extends Refusal {
+  readonly header: Encodable<'pdpb.ResponseHeader'>;
+
+  constructor({ origin }: Call, message: string) {
+    super(message);
+    this.header = { clusterId: origin, error: { type: 'Unknown', message } };
+  }
+}
 
 /** Clients recognize these words, and ask GetMembers who leads. */
 const notLeader = (): Unavailable => new Unavailable('not leader');
@@ -42,10 +52,7 @@ export function ofLeader<Request extends MessageName, Response extends MessageNa
 ): Method {
   return method(names, async (asked, call) => {
     const { clusterId } = (asked as Partial<Decoded<'TsoRequest'>>).header ?? { clusterId: 0 };
-    if (clusterId !== 0 && clusterId !== call.origin)
-      throw new Refusal(
-        `mismatch cluster id, need ${call.origin} but got ${clusterId}. The program was connected to an earlier playground, so restart it.`,
-      );
+    checkClusterId(call, clusterId);
     return { header: { clusterId: call.origin }, ...(await handle(asked, call)) };
   });
 }

@@ -10,7 +10,6 @@ import {
 } from '../../testing/playground/test-playground.ts';
 import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
-import { MESSAGE_BYTES_MAX } from './limits.ts';
 import { asOnlyField, onlyField } from './wire/codec.ts';
 
 let running: TestPlayground;
@@ -130,10 +129,6 @@ test('what Loom lacks or cannot read is refused by name, and the next call works
   expect(await put({ context: { apiVersion: 'V2' } })).toContain('API V2');
   expect(await put({ key: 'k'.repeat(9000) })).toContain('KeyTooLarge');
   await expect(put({}, [0xff])).rejects.toThrow('not a valid RawPutRequest');
-  await expect(put({ value: 'v'.repeat(MESSAGE_BYTES_MAX) })).rejects.toThrow('larger than max');
-  await expect(
-    client.bytes(route.address, '/tikvpb.Tikv/KvImport', Buffer.alloc(0)),
-  ).rejects.toThrow('KvImport');
   expect(
     String(await client.bytes(route.address, '/tikvpb.Tikv/Coprocessor', Buffer.alloc(0))),
   ).toContain('the call Coprocessor');
@@ -297,15 +292,19 @@ test('a program splits a Region at its keys, and has PD scatter the parts', asyn
 test('a service safe point keeps old versions until it is removed', async () => {
   const { client, playground } = await start({ gcLifeTime: 30_000_000 });
   const hold = (serviceId: string, safePoint: number, ttl: number) =>
-    client.pd('UpdateServiceGCSafePoint', { serviceId, safePoint, ttl });
+    client.pd('UpdateServiceGCSafePoint', {
+      serviceId,
+      safePoint: client.codec.outward(safePoint),
+      ttl,
+    });
   const version = await commit(client, 'k', 'old');
   await hold('backup', version, 600);
   const newer = await commit(client, 'k', 'new');
   expect(await hold('gc_worker', newer, 600)).toMatchObject({
     serviceId: 'backup',
-    minSafePoint: version,
+    minSafePoint: client.codec.outward(version),
   });
-  expect((await hold('late', version - 1, 600)).minSafePoint).toBe(version);
+  expect((await hold('late', version - 1, 600)).minSafePoint).toBe(client.codec.outward(version));
   await run('wait 40s');
   const collection = { type: 'request', client: 'c1', request: { type: 'gc', safePoint: version } };
   await soon(() =>
@@ -314,5 +313,17 @@ test('a service safe point keeps old versions until it is removed', async () => 
     ),
   );
   await hold('backup', 0, 0);
-  expect((await hold('gc_worker', newer, 600)).minSafePoint).toBe(newer);
+  expect((await hold('gc_worker', newer, 600)).minSafePoint).toBe(client.codec.outward(newer));
+});
+
+test('a range that only one store has destroyed breaks no invariant, even after a rollover', async () => {
+  const { client, segments } = await start({ segmentSize: 4000 });
+  await commit(client, 'k', 'gone');
+  const route = await client.route('txn', 'k');
+  await client.store(route, 'RawPut', { key: 'k', value: 'stays' });
+  const destroy = ['/tikvpb.Tikv/UnsafeDestroyRange', 'UnsafeDestroyRange'] as const;
+  expect((await client.call(route.address, destroy, {})).error).toBe('');
+  while (segments.length < 2) await commit(client, 'other', 'v');
+  expect((await client.store(route, 'Get', { key: 'k', version: 'max' })).notFound).toBe(true);
+  expect((await client.store(route, 'RawGet', { key: 'k' })).value).toBe('stays');
 });

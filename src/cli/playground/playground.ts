@@ -9,10 +9,13 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { PD_NODE, type Micros } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import { getReady, startSegment } from './segment.ts';
+import { EncodedSplits } from './encoded-splits.ts';
 import { Housekeeping } from './housekeeping.ts';
-import { KeySpaces } from './key-spaces.ts';
 import { LiveCluster, PROGRAM, type LiveOptions } from './live-cluster.ts';
+import { LockTags } from './lock-tags.ts';
+import { Notices } from './notices.ts';
 import { Ports } from './ports.ts';
+import { SpaceGuesses } from './space-guesses.ts';
 import type { PlaygroundStatus, Steering } from './steering.ts';
 import { Codec } from './wire/codec.ts';
 
@@ -28,9 +31,6 @@ export interface PlaygroundOptions extends Omit<LiveOptions, 'onTick'> {
   readonly say: (text: string) => void;
 }
 
-/** The same words are not said again for this long, and at most so many different ones. */
-const QUIET_MS = 10_000;
-const NOTICES_MAX = 20;
 /** What a program had under way when it hung up has ended by then. */
 const SETTLE_MS = 500;
 
@@ -39,17 +39,31 @@ export class Playground implements Steering {
   readonly #options: PlaygroundOptions;
   readonly #ports: Ports;
   readonly #shift: bigint;
-  readonly #noticed = new Set<string>();
+  readonly #notices: Notices;
   #settling: NodeJS.Timeout | undefined;
 
   private constructor(options: PlaygroundOptions, live: LiveCluster, housekeeping: Housekeeping) {
     const origin = live.lab.world.cluster.program?.origin ?? 0;
     this.live = live;
     this.#options = options;
+    this.#notices = new Notices(options.say);
     this.#shift = BigInt(origin) * BigInt(composeTs(1, 0));
     this.#ports = new Ports(
-      { ...options, onRefusal: (text) => this.#notice(text), onHangUp: () => this.#afterHangUp() },
-      { live, housekeeping, origin, spaces: new KeySpaces(), codec: new Codec(this.#shift) },
+      {
+        ...options,
+        onRefusal: (text) => this.#notices.add(text),
+        onHangUp: () => this.#afterHangUp(),
+      },
+      {
+        live,
+        housekeeping,
+        origin,
+        spaces: new SpaceGuesses(),
+        encodedSplits: new EncodedSplits(),
+        notices: this.#notices,
+        lockTags: new LockTags(),
+        codec: new Codec(this.#shift),
+      },
     );
   }
 
@@ -129,14 +143,6 @@ export class Playground implements Steering {
     clearTimeout(this.#settling);
   }
 
-  #notice(text: string): void {
-    if (this.#noticed.has(text) || this.#noticed.size >= NOTICES_MAX) return;
-    this.#noticed.add(text);
-    setTimeout(() => this.#noticed.delete(text), QUIET_MS).unref();
-    // The words can quote what a program sent, which must not steer the terminal.
-    this.#options.say(text.replace(/\p{Cc}/gu, '?'));
-  }
-
   /** TCP does not say whose locks are whose, so this reports those that are still there after a program has gone. */
   #afterHangUp(): void {
     const before = this.#locks();
@@ -144,7 +150,7 @@ export class Playground implements Steering {
     this.#settling = setTimeout(() => {
       const left = [...this.#locks()].filter((lock) => before.has(lock)).length;
       if (left > 0)
-        this.#notice(
+        this.#notices.add(
           `A program disconnected while a transaction held ${plural(left, 'lock')}. If nobody finishes it, the next transaction that meets one of its locks resolves it. See: locks`,
         );
     }, SETTLE_MS).unref();

@@ -13,6 +13,7 @@ test('a connection that took no timestamp, such as a health probe, closes unnoti
   onTestFinished(() => ports.close());
   await ports.follow(new Map([['pd1', 'up']]));
   const probe = connect(ports.numberOf('pd1')!, options.host).resume();
+  probe.write('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
   const connected = (count: number) =>
     vi.waitFor(() => expect(ports.programs).toBe(count), { timeout: 40_000, interval: 5 });
   await connected(1);

@@ -1,18 +1,23 @@
-// Gives PD and each store a port that is open while the node has power. A dead node refuses connections, as a dead
-// process does, and it gets the same port back when it restarts.
+// Gives PD and each store ports that are open while the node has power. A dead node refuses connections, as a dead
+// process does, and it gets the same ports back when it restarts.
 
 import { once } from 'node:events';
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import type { NodeStatuses } from '../../sim/commands/refusing.ts';
 import { parseNodeId, PD_NODE, type NodeId } from '../../tikv/ids.ts';
-import type { Services } from './call.ts';
+import type { PortKind, Services } from './call.ts';
 import { GrpcServer } from './grpc-server.ts';
+import { httpServer, type HttpApi } from './http-server.ts';
+import { pdApi } from './http-pd.ts';
+import { GRPC_ONLY, STATUS_API } from './http-store.ts';
 import type { Connection } from './key-spaces.ts';
 import { CONNECTIONS_MAX } from './limits.ts';
 
 export const PD_PORT = 2379;
-/** The first store's port in `tiup playground`. */
-const STORE_PORT = 20_160;
+/** The first store's ports in `tiup playground`. */
+const STORE_PORTS = { main: 20_160, status: 20_180 };
+/** Every HTTP/2 connection begins with this, and no method of HTTP/1 does. */
+const HTTP2_START = 'PRI';
 
 export interface PortsOptions {
   readonly host: string;
@@ -25,34 +30,38 @@ export interface PortsOptions {
 }
 
 interface Port {
+  readonly node: NodeId;
+  readonly kind: PortKind;
   number: number;
-  readonly grpc: GrpcServer;
+  /** A status port has none. */
+  readonly grpc: GrpcServer | null;
+  readonly http: Server;
   listener: Server | null;
-  /** By `address:port`, as gRPC names a peer. */
-  readonly connections: Map<string, Connection & { readonly socket: Socket }>;
+  readonly sockets: Set<Socket>;
+  /** The gRPC connections, by `address:port`, as gRPC names a peer. */
+  readonly connections: Map<string, Connection>;
 }
 
 export class Ports {
   readonly #options: PortsOptions;
   readonly #services: Services;
-  readonly #ports = new Map<NodeId, Port>();
+  readonly #ports: Port[] = [];
+  readonly #pdApi = pdApi();
   readonly #inFlight = { requests: 0, bytes: 0 };
   #seen: NodeStatuses | null = null;
 
   constructor(options: PortsOptions, services: Omit<Services, 'portOf'>) {
     this.#options = options;
-    this.#services = { ...services, portOf: (node) => this.numberOf(node) };
+    this.#services = { ...services, portOf: (node, kind) => this.numberOf(node, kind) };
   }
 
-  numberOf(node: NodeId): number | undefined {
-    return this.#ports.get(node)?.number;
+  numberOf(node: NodeId, kind: PortKind = 'main'): number | undefined {
+    return this.#find(node, kind)?.number;
   }
 
-  /** Open connections to PD. */
+  /** Open gRPC connections to PD. */
   get programs(): number {
-    const sizes = [...this.#ports].map(([node, port]) =>
-      node.startsWith('pd') ? port.connections.size : 0,
-    );
+    const sizes = this.#ports.map(({ node, connections }) => (isPd(node) ? connections.size : 0));
     return Math.max(0, ...sizes);
   }
 
@@ -64,81 +73,141 @@ export class Ports {
     if (statuses === this.#seen) return;
     const isStart = this.#seen === null;
     this.#seen = statuses;
-    if (isStart) await this.#listen(PD_NODE, this.#portFor(PD_NODE));
+    if (isStart) await this.#listen(this.#portFor(PD_NODE, 'main'));
     for (const [node, status] of statuses) {
       if (parseNodeId(node)?.kind === 'client') continue;
-      const port = this.#portFor(node);
-      if (status !== 'up' && status !== 'paused') shut(port);
-      else if (port.listener === null) await this.#open(node, port, isStart);
+      const kinds: PortKind[] = isPd(node) ? ['main'] : ['main', 'status'];
+      for (const kind of kinds) {
+        const port = this.#portFor(node, kind);
+        if (status !== 'up' && status !== 'paused') shut(port);
+        else if (port.listener === null) await this.#open(port, isStart);
+      }
     }
   }
 
   close(): void {
-    for (const port of this.#ports.values()) shut(port);
+    for (const port of this.#ports) shut(port);
   }
 
-  #portFor(node: NodeId): Port {
-    const known = this.#ports.get(node);
+  #find(node: NodeId, kind: PortKind): Port | undefined {
+    return this.#ports.find((port) => port.node === node && port.kind === kind);
+  }
+
+  #portFor(node: NodeId, kind: PortKind): Port {
+    const known = this.#find(node, kind);
     if (known !== undefined) return known;
+    const { host, onRefusal } = this.#options;
     const connections: Port['connections'] = new Map();
-    const grpc = new GrpcServer({
+    const port: Port = {
+      node,
+      kind,
+      number: this.#wanted(node, kind),
+      grpc: kind === 'main' ? this.#grpcServer(node, connections) : null,
+      http: httpServer(this.#apiOf(node, kind), {
+        node,
+        host,
+        services: this.#services,
+        onRefusal,
+      }),
+      listener: null,
+      sockets: new Set(),
+      connections,
+    };
+    this.#ports.push(port);
+    return port;
+  }
+
+  #grpcServer(node: NodeId, connections: Port['connections']): GrpcServer {
+    return new GrpcServer({
       node,
       services: this.#services,
       inFlight: this.#inFlight,
       connectionOf: (peer) => connections.get(peer) ?? { space: null },
       onRefusal: this.#options.onRefusal,
     });
-    const port = { number: this.#wanted(node), grpc, listener: null, connections };
-    this.#ports.set(node, port);
-    return port;
+  }
+
+  #apiOf(node: NodeId, kind: PortKind): HttpApi {
+    if (isPd(node)) return this.#pdApi;
+    return kind === 'status' ? STATUS_API : GRPC_ONLY;
   }
 
   /** Beside the usual port of PD, the other nodes try their usual ports. Clients learn all of them from PD anyway. */
-  #wanted(node: NodeId): number {
+  #wanted(node: NodeId, kind: PortKind): number {
     const { port } = this.#options;
     if (node === PD_NODE) return port;
-    const { kind, number = 1 } = parseNodeId(node) ?? {};
+    const { number = 1 } = parseNodeId(node) ?? {};
     if (port !== PD_PORT) return 0;
-    return kind === 'pd' ? PD_PORT + 2 * (number - 1) : STORE_PORT + number - 1;
+    return isPd(node) ? PD_PORT + 2 * (number - 1) : STORE_PORTS[kind] + number - 1;
   }
 
-  async #open(node: NodeId, port: Port, isStart: boolean): Promise<void> {
+  async #open(port: Port, isStart: boolean): Promise<void> {
     const wanted = port.number;
     try {
-      await this.#listen(node, port);
+      await this.#listen(port);
     } catch {
       port.number = 0;
-      await this.#listen(node, port);
+      await this.#listen(port);
       if (!isStart)
         this.#options.say(
-          `Port ${wanted} is in use, so ${node.toUpperCase()} now listens on ${port.number}.`,
+          `Port ${wanted} is in use, so ${port.node.toUpperCase()} now listens on ${port.number}.`,
         );
     }
   }
 
-  async #listen(node: NodeId, port: Port): Promise<void> {
-    const listener = createServer({ noDelay: true }, (socket) => {
-      const peer = `${socket.remoteAddress}:${socket.remotePort}`;
-      const connection: Connection & { socket: Socket } = { space: null, socket };
-      port.connections.set(peer, connection);
-      socket.on('close', () => {
-        port.connections.delete(peer);
-        if (port.listener === listener && connection.space === 'txn') this.#options.onHangUp();
-      });
-      port.grpc.injector.injectConnection(socket);
-    });
+  async #listen(port: Port): Promise<void> {
+    const listener = createServer({ noDelay: true }, (socket) => this.#accept(port, socket));
     listener.maxConnections = CONNECTIONS_MAX;
     await once(listener.listen(port.number, this.#options.host), 'listening');
     listener.on('error', ({ message }) =>
-      this.#options.onRefusal(`${node.toUpperCase()} could not accept a connection: ${message}.`),
+      this.#options.onRefusal(
+        `${port.node.toUpperCase()} could not accept a connection: ${message}.`,
+      ),
     );
     port.listener = listener;
     port.number = (listener.address() as AddressInfo).port;
   }
+
+  /** gRPC and HTTP/1 share a port, as they do in PD. The first bytes tell them apart. */
+  #accept(port: Port, socket: Socket): void {
+    port.sockets.add(socket);
+    socket.on('close', () => port.sockets.delete(socket));
+    // A program may reset its connection before a server has taken it.
+    socket.on('error', () => undefined);
+    peek(socket, HTTP2_START.length, (start) => {
+      if (start === HTTP2_START && port.grpc !== null) this.#serveGrpc(port, port.grpc, socket);
+      else port.http.emit('connection', socket);
+    });
+  }
+
+  #serveGrpc(port: Port, grpc: GrpcServer, socket: Socket): void {
+    const { listener } = port;
+    const peer = `${socket.remoteAddress}:${socket.remotePort}`;
+    const connection: Connection = { space: null };
+    port.connections.set(peer, connection);
+    socket.on('close', () => {
+      port.connections.delete(peer);
+      if (port.listener === listener && connection.space === 'txn') this.#options.onHangUp();
+    });
+    grpc.injector.injectConnection(socket);
+  }
+}
+
+const isPd = (node: NodeId): boolean => parseNodeId(node)?.kind === 'pd';
+
+/** Waits for the first bytes of a socket, and leaves them for its next reader. */
+function peek(socket: Socket, count: number, then: (start: string) => void): void {
+  socket.on('readable', function look(): void {
+    const start = socket.read(count) as Buffer | null;
+    if (start === null) return;
+    socket.off('readable', look);
+    socket.unshift(start);
+    then(start.toString('latin1'));
+  });
 }
 
 function shut(port: Port): void {
   port.listener?.close();
   port.listener = null;
-  for (const { socket } of port.connections.values()) socket.destroy();
+  for (const socket of port.sockets) socket.destroy();
 }

@@ -12,8 +12,19 @@ import {
 } from '../../tikv/raftstore/message.ts';
 import { SCAN_MAX } from '../../tikv/raftstore/raw-data.ts';
 import { method, send, type Call, type Method } from './call.ts';
+import { RANGES_MAX } from './limits.ts';
 import { regionRefusal } from './store-errors.ts';
-import { boundOf, capped, contextOf, keyOf, keysOf, takeRoom } from './store-request.ts';
+import {
+  boundOf,
+  capped,
+  checkSpace,
+  contextOf,
+  edgesOf,
+  keyOf,
+  keysLookedUp,
+  keysOf,
+  takeRoom,
+} from './store-request.ts';
 import { lacks, Refusal, type Decoded } from './wire/codec.ts';
 
 interface RawCall {
@@ -21,8 +32,9 @@ interface RawCall {
   readonly cf?: string;
 }
 
-/** Ranges in one RawBatchScan. */
-const RANGES_MAX = 256;
+function checkRanges({ rpc }: Call, ranges: readonly unknown[]): void {
+  if (ranges.length > RANGES_MAX) throw new Refusal(`${rpc} takes at most ${RANGES_MAX} ranges.`);
+}
 
 async function ask<Request extends RawRequest>(
   call: Call,
@@ -32,17 +44,18 @@ async function ask<Request extends RawRequest>(
   if (cf !== '' && cf !== 'default')
     throw lacks(`the column family ${cf.slice(0, 40)} for raw keys`);
   const context = contextOf(call, wire, isRawRead(request));
-  const answer = await send(call, { type: 'kv-request', context, request });
+  const message = { type: 'kv-request', context, request } as const;
+  const space = 'space' in request ? 'txn' : 'raw';
+  checkSpace(call, wire, space, () => keysLookedUp(message));
+  const answer = await send(call, message);
   assert(answer.type === 'kv-response', 'a raw request is answered as one');
   const { result } = answer;
   if (result.ok) return result.response as Extract<RawResponse, { type: Request['type'] }>;
   let { error } = result;
-  if (error.type === 'KeyNotInRegion') {
-    // A write is refused as it is applied, by which time its keys are encoded.
-    if (isBlindWrite(request)) error = { ...error, key: keyOfBound(error.key)?.key ?? error.key };
-    call.spaces.noteMisrouted(error.key);
-  }
-  throw regionRefusal(error, 'space' in request ? 'txn' : 'raw', context.regionId);
+  // A write is refused as it is applied, by which time its keys are encoded.
+  if (error.type === 'KeyNotInRegion' && isBlindWrite(request))
+    error = { ...error, key: keyOfBound(error.key)?.key ?? error.key };
+  throw regionRefusal(error, space, wire);
 }
 
 const pairsOnWire = (pairs: readonly RawPair[]) => pairs.map(([key, value]) => ({ key, value }));
@@ -66,9 +79,6 @@ async function scan(
   return pairsOnWire(pairs);
 }
 
-const deleteRange = ({ startKey, endKey }: Decoded<'KeyRange'>) =>
-  ({ type: 'raw-delete-range', startKey: boundOf(startKey), endKey: boundOf(endKey) }) as const;
-
 export const RAW_CALLS: Readonly<Record<string, Method>> = {
   RawGet: method(
     ['RawGetRequest', 'RawGetResponse'],
@@ -89,7 +99,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
   RawPut: method(
     ['RawPutRequest', 'RawPutResponse'],
     async (asked, call) => {
-      takeRoom(call, [asked]);
+      await takeRoom(call, [asked]);
       await ask(call, asked, { type: 'raw-put', key: keyOf(asked.key), value: asked.value });
       return {};
     },
@@ -99,7 +109,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     ['RawBatchPutRequest', 'RawBatchPutResponse'],
     async (asked, call) => {
       if (asked.ttls.some((ttl) => ttl !== 0)) throw lacks('the option ttls of RawBatchPutRequest');
-      takeRoom(call, asked.pairs);
+      await takeRoom(call, asked.pairs);
       const pairs = [...new Map(asked.pairs.map(({ key, value }) => [keyOf(key), value]))];
       await ask(call, asked, { type: 'raw-batch-put', pairs });
       return {};
@@ -130,7 +140,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
   RawDeleteRange: method(
     ['RawDeleteRangeRequest', 'RawDeleteRangeResponse'],
     async (asked, call) => {
-      await ask(call, asked, deleteRange(asked));
+      await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked) });
       return {};
     },
     { batch: 20 },
@@ -139,8 +149,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     ['RawBatchScanRequest', 'RawBatchScanResponse'],
     async (asked, call) => {
       const { ranges, eachLimit: limit } = asked;
-      if (ranges.length > RANGES_MAX)
-        throw new Refusal(`RawBatchScan takes at most ${RANGES_MAX} ranges.`);
+      checkRanges(call, ranges);
       const found = [];
       // As in TiKV, a range without an end stops where the next one starts.
       for (const [i, { startKey, endKey }] of ranges.entries()) {
@@ -151,8 +160,19 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
     },
     { batch: 21 },
   ),
+  RawChecksum: method(['RawChecksumRequest', 'RawChecksumResponse'], async (asked, call) => {
+    checkRanges(call, asked.ranges);
+    const sum = { checksum: 0n, totalKvs: 0, totalBytes: 0 };
+    for (const range of asked.ranges) {
+      const part = await ask(call, asked, { type: 'raw-checksum', ...edgesOf(range) });
+      sum.checksum ^= BigInt(`0x${part.checksum}`);
+      sum.totalKvs += part.totalKvs;
+      sum.totalBytes += part.totalBytes;
+    }
+    return sum;
+  }),
   RawCompareAndSwap: method(['RawCASRequest', 'RawCASResponse'], async (asked, call) => {
-    takeRoom(call, [asked]);
+    await takeRoom(call, [asked]);
     const { succeeded, previous } = await ask(call, asked, {
       type: 'raw-cas',
       key: keyOf(asked.key),
@@ -165,7 +185,7 @@ export const RAW_CALLS: Readonly<Record<string, Method>> = {
   KvDeleteRange: method(
     ['DeleteRangeRequest', 'DeleteRangeResponse'],
     async (asked, call) => {
-      await ask(call, asked, { ...deleteRange(asked), space: 'txn' });
+      await ask(call, asked, { type: 'raw-delete-range', ...edgesOf(asked), space: 'txn' });
       return {};
     },
     { batch: 12 },

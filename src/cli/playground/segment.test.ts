@@ -1,6 +1,7 @@
 // What the judges say of a segment that begins in the middle of transactions.
 
 import { expect, test } from 'vitest';
+import { canonicalJson, canonicalPieces } from '../../lab/recording/recording-format.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
@@ -22,7 +23,18 @@ test('a transaction that began in an earlier segment raises no alarm, and a late
     segment = await nextSegment(segment, (records) => found.push(...monitor.observe(records)));
   }
   expect(found.map(({ text }) => text)).toEqual([]);
-  await run('mutate txn/write-conflict on', 'begin', 'put a 2');
+  // The last rollover may have left a lock, which has to expire.
+  await run('wait 4s', 'mutate txn/write-conflict on', 'begin', 'put a 2');
   await run('c2: begin', 'c2: put a 3', 'c2: commit', 'wait 100ms', 'commit', 'wait 100ms');
   expect(found.map(({ name }) => name)).toContain('no-lost-update');
+});
+
+test('a segment that is saved in pieces has the text of one that is saved at once', async () => {
+  const cluster = { stores: 1, clients: 2, settings: PLAYGROUND_SETTINGS };
+  const segment = await startSegment({ edition: NEWEST_EDITION, seed: 1, cluster }, () => {});
+  await getReady(segment);
+  for (let i = 0; i < 40; i++) await segment.lab.run(`put k${i} é`);
+  await segment.lab.pass(1_000_000);
+  const recording = (await nextSegment(segment, () => {})).lab.conductor.recording();
+  expect([...canonicalPieces(recording)].join('')).toBe(canonicalJson(recording));
 });

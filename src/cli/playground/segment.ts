@@ -7,11 +7,15 @@ import type { World } from '../../projections/state/world.ts';
 import { clusterAfter } from '../../sim/cluster-after.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
+import type { Hosts } from '../../sim/host.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { planOf, type Plan } from '../../sim/recording.ts';
 import { standingFaults } from '../../sim/standing-faults.ts';
+import { microsOf } from '../../tikv/config.ts';
+import type { DiskImage } from '../../tikv/disk.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { advanceOneTurn, Breaks, nextTurn } from './turns.ts';
 
 export interface Segment {
   readonly lab: Lab;
@@ -23,16 +27,32 @@ export type OnRecords = (records: readonly JournalRecord[]) => void;
 /** The time that a new cluster gets to elect its leaders, and that a restarted one gets to bring them back. */
 const FIRST_ELECTIONS: Micros = 600_000_000;
 const REELECTIONS: Micros = 5_000_000;
+/** Without faults, the stores have registered with a lone PD by then. */
+const STORE_START: Micros = 10_000;
 
-export async function startSegment(plan: Plan, onRecords: OnRecords): Promise<Segment> {
+/** `hosts` must hold the plan's disks. */
+export async function startSegment(
+  plan: Plan,
+  onRecords: OnRecords,
+  hosts = memoryHosts({ images: plan.base ?? [] }),
+): Promise<Segment> {
+  const breaks = new Breaks();
   const lab = new Lab({ loom: 'playground', build: __BUILD_ID__, edition: plan.edition });
-  const hosts = memoryHosts({ images: plan.base ?? [] });
   if (plan.base !== undefined) lab.begin(plan.base);
   const take: OnRecords = (records) => {
     lab.take(records);
     onRecords(records);
   };
-  lab.attach(await Conductor.start({ ...plan, hosts, onRecords: take }));
+  // A node reads its whole disk when it boots, so each gets a turn of its own.
+  let beforeBoot = (): Promise<void> => breaks.take();
+  const inTurns: Hosts = {
+    ...hosts,
+    start: (...args) => beforeBoot().then(() => hosts.start(...args)),
+  };
+  lab.attach(await Conductor.start({ ...plan, hosts: inTurns, onRecords: take }));
+  await breaks.take();
+  // A later restart follows no such work.
+  beforeBoot = nextTurn;
   return { lab, hosts };
 }
 
@@ -51,11 +71,53 @@ export function getReady({ lab: { conductor, world } }: Segment): Promise<boolea
   return conductor.advance(conductor.now + FIRST_ELECTIONS, isReady, 'window');
 }
 
+export interface Handover {
+  /** When the next segment begins. The default is the end of this one. */
+  readonly begins?: Micros;
+  readonly firstReserved?: number | undefined;
+}
+
+async function nextPlan(
+  { lab, hosts }: Segment,
+  { begins = lab.conductor.now, firstReserved }: Handover,
+): Promise<Plan> {
+  const recording = lab.conductor.recording();
+  const base: [NodeId, DiskImage][] = [];
+  const breaks = new Breaks();
+  for (const image of hosts.eachImage()) {
+    base.push(image);
+    await breaks.take();
+  }
+  const cluster = { ...clusterAfter(recording.cluster, recording.commands), begins };
+  if (cluster.program !== undefined) {
+    const { client, origin } = cluster.program;
+    cluster.program = { client, origin, ...(firstReserved !== undefined && { firstReserved }) };
+  }
+  return { ...planOf(recording), cluster, base };
+}
+
+/** A store counts all its data when it starts, which few records show. So each store gets a turn of its own. */
+async function startStores({ conductor, journal }: Lab): Promise<void> {
+  const end = conductor.now + STORE_START;
+  const started = (): number => journal.ofType('raftstore/store-started').length;
+  const breaks = new Breaks();
+  for (let isMore = true; isMore;) {
+    const before = started();
+    isMore = await conductor.advance(end, () => started() > before);
+    await breaks.take();
+  }
+}
+
 /**
- * Every node restarts from its disk, and the old leaders campaign at once. This runs faster than the wall clock while
- * the programs' requests wait, so they meet no election.
+ * Every node restarts from its disk, and the old leaders campaign first. This runs faster than the wall clock while
+ * the programs' requests wait, so they meet no election. The old segment gives up its disks, and must not run again.
  */
-export async function nextSegment({ lab, hosts }: Segment, onRecords: OnRecords): Promise<Segment> {
+export async function nextSegment(
+  segment: Segment,
+  onRecords: OnRecords,
+  handover: Handover = {},
+): Promise<Segment> {
+  const { lab, hosts } = segment;
   const recording = lab.conductor.recording();
   const leaders = Object.keys(lab.world.regions).flatMap((id): [RegionId, NodeId][] => {
     const leader = leaderOf(lab.world, Number(id));
@@ -63,15 +125,8 @@ export async function nextSegment({ lab, hosts }: Segment, onRecords: OnRecords)
       ? []
       : [[leader.region, leader.store]];
   });
-  const cluster = {
-    ...clusterAfter(recording.cluster, recording.commands),
-    begins: lab.conductor.now,
-  };
-  const next = await startSegment(
-    { ...planOf(recording), cluster, base: hosts.images() },
-    onRecords,
-  );
-  const { conductor, world } = next.lab;
+  const next = await startSegment(await nextPlan(segment, handover), onRecords, hosts);
+  const { conductor } = next.lab;
   const having = (status: string, type: 'destroy' | 'pause'): Command[] =>
     [...lab.conductor.nodes].flatMap(([node, each]) => (each === status ? [{ type, node }] : []));
   const faults = [
@@ -81,17 +136,32 @@ export async function nextSegment({ lab, hosts }: Segment, onRecords: OnRecords)
   ];
   for (const fault of faults) await conductor.give(fault);
 
+  await startStores(next.lab);
+  await restoreLeaders(next.lab, leaders);
+  return next;
+}
+
+async function restoreLeaders(
+  { conductor, world }: Lab,
+  leaders: readonly [RegionId, NodeId][],
+): Promise<void> {
+  const { settings } = world;
+  const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
+  // A store that has just started ignores votes for one election timeout, so earlier campaigns would be wasted.
+  const votesFrom =
+    (world.cluster.begins ?? 0) + settings['raftstore.raft-election-timeout-ticks'] * tick;
   const end = conductor.now + REELECTIONS;
   let waiting = leaders.filter(([, node]) => conductor.nodes.get(node) === 'up');
   const isBack = ([region]: [RegionId, NodeId]): boolean => pdKnowsLeader(world, region);
   // A store takes part only once it has registered with PD, so the first campaign may come too early.
   for (let pause = 5000; waiting.length > 0 && conductor.now < end; pause *= 2) {
-    const until = Math.min(end, conductor.now + pause);
-    await conductor.advance(until, () => waiting.every(isBack), 'window');
+    const until = Math.min(end, Math.max(votesFrom, conductor.now + pause));
+    const areBack = (): boolean => waiting.every(isBack);
+    do await nextTurn();
+    while (!(await advanceOneTurn(conductor, until, areBack)));
     waiting = waiting.filter((each) => !isBack(each));
     for (const [region, node] of waiting)
       if (leaderOf(world, region) === null)
         await conductor.give({ type: 'campaign', node, region });
   }
-  return next;
 }

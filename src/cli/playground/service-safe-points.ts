@@ -4,7 +4,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { SERVICES_MAX } from './limits.ts';
-import { Refusal } from './wire/codec.ts';
+import { BEFORE_START, Refusal } from './wire/codec.ts';
 
 /** The service that stands for garbage collection itself. */
 export const GC_WORKER = 'gc_worker';
@@ -12,16 +12,28 @@ export const GC_WORKER = 'gc_worker';
 const FOREVER: Micros = Number.MAX_SAFE_INTEGER;
 const ID_BYTES_MAX = 256;
 
+/** A safe point, counted from the playground's start. It is often negative, because programs subtract a life time. */
+export type Point = bigint;
+
+/** Before any timestamp that a program can name. */
+const UNSET: Point = -(2n ** 64n);
+
+export const later = (a: Point, b: Point): Point => (a > b ? a : b);
+
+export const inCluster = (point: Point): number => Math.max(BEFORE_START, Number(point));
+
 export interface Service {
   readonly id: Bytes;
-  readonly safePoint: number;
+  readonly safePoint: Point;
   readonly until: Micros;
 }
 
 export class ServiceSafePoints {
+  /** How far programs have moved PD's safe points. PD itself knows every point before the start as the same one. */
+  readonly reached = { txnSafePoint: UNSET, gcSafePoint: UNSET };
   readonly #services = new Map<Bytes, Service>();
   /** The highest safe point that any collection has aimed at. It may not have reached PD yet. */
-  #allowed = 0;
+  #allowed = UNSET;
 
   #alive(now: Micros): Service[] {
     for (const { id, until } of this.#services.values())
@@ -30,10 +42,16 @@ export class ServiceSafePoints {
   }
 
   /** How far a collection that wants to reach `target` may go. */
+  allowPoint(target: Point, now: Micros): Point {
+    let point = target;
+    for (const { safePoint } of this.#alive(now)) if (safePoint < point) point = safePoint;
+    this.#allowed = later(this.#allowed, point);
+    return point;
+  }
+
+  /** The same in the cluster's own timestamps. */
   allow(target: number, now: Micros): number {
-    const safePoint = Math.min(target, ...this.#alive(now).map((each) => each.safePoint));
-    this.#allowed = Math.max(this.#allowed, safePoint);
-    return safePoint;
+    return inCluster(this.allowPoint(BigInt(target), now));
   }
 
   /** One that has expired is removed. One that comes too late is dropped, which its program learns from `oldest`. */
@@ -49,8 +67,8 @@ export class ServiceSafePoints {
   }
 
   /** The service that holds collection back the most. `txnSafePoint` is PD's, which the console can move too. */
-  oldest(txnSafePoint: number, now: Micros): Service {
-    const safePoint = Math.max(this.#allowed, txnSafePoint);
+  oldest(txnSafePoint: Point, now: Micros): Service {
+    const safePoint = later(this.#allowed, txnSafePoint);
     const holder = this.#alive(now).find((each) => each.safePoint === safePoint);
     return holder ?? { id: GC_WORKER, safePoint, until: FOREVER };
   }

@@ -6,21 +6,26 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Bytes } from '../../base/bytes.ts';
 import { SPLIT_KEYS_MAX } from '../../lab/commands/atoms.ts';
 import type { Command } from '../../sim/command.ts';
-import type { Micros } from '../../tikv/ids.ts';
-import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
+import type { RegionAndLeader } from '../../tikv/pd/message.ts';
+import { boundOf, justBefore, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 import { peerById, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { method, type Call, type Method } from './call.ts';
-import { regionOnWire } from './key-spaces.ts';
+import { regionOnWire, startInEngine } from './key-spaces.ts';
 import { checkCount } from './pd-regions.ts';
-import { beliefs, ofLeader } from './pd-request.ts';
+import { beliefs, HeaderRefusal, ofLeader } from './pd-request.ts';
+import { statusOf } from './refusals.ts';
+import { isPlain, OTHER } from './space-guesses.ts';
 import { regionRefusal } from './store-errors.ts';
-import { contextOf, keysOf } from './store-request.ts';
+import { checkSpace, contextOf, keysOf } from './store-request.ts';
 import { Refusal, type Decoded, type Encodable } from './wire/codec.ts';
 
 /** A split or a report to PD that takes longer has met a fault. */
 const PATIENCE: Micros = 2_000_000;
 const LOOK_MS = 5;
+/** A Region may split by its size, or change its leader, just when PD asks it to split. */
+const SPLIT_ATTEMPTS = 3;
 
 async function give({ live }: Call, command: Command) {
   const answer = await live.inTurn((lab) => lab.give(command));
@@ -84,8 +89,9 @@ async function split(
   const keys = keysOf(asked.splitKey === '' ? asked.splitKeys : [asked.splitKey]);
   checkCount(keys.length);
   await call.live.reach(call.node, call.caller);
+  checkSpace(call, asked.context, space, () => keys);
   const error = obstacle(call, regionId, regionEpoch.version);
-  if (error !== null) throw regionRefusal(error, space, regionId);
+  if (error !== null) throw regionRefusal(error, space, asked.context);
   const whole = replicasOn(call)[regionId]!.described!;
   const bounds = keys
     .flatMap((key) => (key === '' ? [] : boundOf(space, key)))
@@ -99,11 +105,71 @@ async function split(
     ...[regionOn(call, ({ startKey }) => startKey === bounds.at(-1)) ?? []].flat(),
   ].map((region) => regionOnWire(space, region));
   if (!isDone || regions.length <= bounds.length)
-    throw regionRefusal({ type: 'StaleCommand' }, space, regionId);
+    throw regionRefusal({ type: 'StaleCommand' }, space, asked.context);
   return { regions, ...(regions.length === 2 && { left: regions[0], right: regions[1] }) };
 }
 
 export const SPLIT_REGION = method(['SplitRegionRequest', 'SplitRegionResponse'], split);
+
+const knownToPd = ({ live }: Call, bound: Bytes): RegionAndLeader | undefined =>
+  Object.values(live.lab.world.pd.regions).find(({ region }) => regionHolds(region, bound));
+
+/** The id of the Region that starts at this bound, once PD knows both parts. Null if a fault came between. */
+async function splitForPd(call: Call, bound: Bytes): Promise<number | null> {
+  const isDone = (): boolean =>
+    knownToPd(call, bound)?.region.startKey === bound &&
+    knownToPd(call, justBefore(bound)) !== undefined;
+  for (let attempt = 0; !isDone(); attempt++) {
+    if (attempt === SPLIT_ATTEMPTS || call.caller.cancelled) return null;
+    const leader = knownToPd(call, bound)?.leader;
+    if (leader) await splitAt({ ...call, node: storeNode(leader.storeId) }, [bound]);
+    await comesTrue(call, isDone);
+  }
+  return knownToPd(call, bound)?.region.id ?? null;
+}
+
+/** The ids of the Regions that start at these keys, from the last key backward until a fault comes between. */
+async function splitSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): Promise<number[]> {
+  const ids: number[] = [];
+  // The last key comes first, so that no Region is split again after its id was noted.
+  for (const key of keys.toSorted().toReversed()) {
+    const id = await splitForPd(call, startInEngine(space, key));
+    if (id === null) break;
+    ids.push(id);
+  }
+  return ids;
+}
+
+const KINDS = { raw: 'raw', txn: 'transactional' } as const;
+
+/** The program may have had its answer long ago, so only the terminal hears how this went. */
+async function splitOtherSpace(call: Call, space: KeySpace, keys: readonly Bytes[]): Promise<void> {
+  const unhurried = { ...call, caller: { cancelled: false } };
+  const outcome = await splitSpace(unhurried, space, keys).then(
+    (ids) => (ids.length === keys.length ? 'has split those too.' : 'could not split them all.'),
+    (error: unknown) => `could not split them. ${statusOf(error).details}`,
+  );
+  call.notices.add(`SplitRegions may have meant ${KINDS[space]} keys. PD ${outcome}`);
+}
+
+async function splitRegions(
+  { splitKeys }: Decoded<'SplitRegionsRequest'>,
+  call: Call,
+): Promise<Encodable<'SplitRegionsResponse'>> {
+  const keys = keysOf(splitKeys).filter((key) => key !== '');
+  checkCount(keys.length);
+  await beliefs(call);
+  const isRaw = keys.some(isPlain);
+  const space = isRaw ? 'raw' : call.encodedSplits.likelySpace(call.connection);
+  const regionsId = await splitSpace(call, space, keys);
+  if (!isRaw && regionsId.length > 0) {
+    const other = OTHER[space];
+    const done = keys.toSorted().slice(-regionsId.length);
+    await call.encodedSplits.owe(other, done, (owed) => splitOtherSpace(call, other, owed));
+  }
+  const share = keys.length === 0 ? 1 : regionsId.length / keys.length;
+  return { finishedPercentage: Math.floor(100 * share), regionsId };
+}
 
 /** False if PD cannot scatter the Region now. */
 async function scatter(call: Call, region: number): Promise<boolean> {
@@ -121,7 +187,8 @@ const STATUSES = {
   TIMEOUT: 'Timeout',
 } as const;
 
-export const SCATTER_CALLS: Readonly<Record<string, Method>> = {
+export const PD_SPLIT_CALLS: Readonly<Record<string, Method>> = {
+  SplitRegions: ofLeader(['SplitRegionsRequest', 'SplitRegionsResponse'], splitRegions),
   ScatterRegion: ofLeader(
     ['ScatterRegionRequest', 'ScatterRegionResponse'],
     async ({ regionId, regionsId }, call) => {
@@ -133,10 +200,8 @@ export const SCATTER_CALLS: Readonly<Record<string, Method>> = {
       await comesTrue(call, () => ids.every(isKnown));
       const failed = [];
       for (const id of ids) if (!isKnown(id) || !(await scatter(call, id))) failed.push(id);
-      if (regionsId.length === 0 && failed.length > 0) {
-        const message = `PD cannot scatter Region ${regionId} now.`;
-        return { header: { clusterId: call.origin, error: { type: 'Unknown', message } } } as const;
-      }
+      if (regionsId.length === 0 && failed.length > 0)
+        throw new HeaderRefusal(call, `PD cannot scatter Region ${regionId} now.`);
       const finishedPercentage = Math.floor(100 - (100 * failed.length) / ids.length);
       return { finishedPercentage, failedRegionsId: failed };
     },

@@ -6,7 +6,8 @@ import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import { boundOnWire, reachesInto, regionOnWire } from './key-spaces.ts';
 import { Unavailable } from './live-cluster.ts';
-import type { Encodable } from './wire/codec.ts';
+import { marked, markIn } from './space-guesses.ts';
+import type { Decoded, Encodable } from './wire/codec.ts';
 
 type WireRegionError = Encodable<'errorpb.Error'>;
 type PlainLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
@@ -14,28 +15,41 @@ type PlainLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
 /** Ends a call with a Region error, which makes the client look the Region up or back off, and try again. */
 export class RegionRefusal extends Error {
   readonly regionError: WireRegionError;
+  /** What the terminal says, if the program's author should know. */
+  readonly notice: string | null;
 
-  constructor(regionError: WireRegionError) {
+  constructor(regionError: WireRegionError, notice: string | null = null) {
     super(regionError.message ?? '');
     this.regionError = regionError;
+    this.notice = notice;
   }
 }
 
-export function regionRefusal(error: RegionError, space: KeySpace, regionId: number): Error {
+export function regionRefusal(
+  error: RegionError,
+  space: KeySpace,
+  asked: Decoded<'Context'>,
+): Error {
   // Older clients would take this error for a definite one. A broken connection tells every client the truth.
   if (error.type === 'UndeterminedResult')
     return new Unavailable('The store cannot tell whether the write was committed.');
-  return new RegionRefusal({ message: error.type, ...detailOf(error, space, regionId) });
+  const notice =
+    error.type === 'RaftEntryTooLarge'
+      ? `A write may have at most ${error.limit} bytes (raftstore.raft-entry-max-size). Write less at a time.`
+      : null;
+  return new RegionRefusal({ message: error.type, ...detailOf(error, space, asked) }, notice);
 }
 
 function detailOf(
   error: Exclude<RegionError, { type: 'UndeterminedResult' }>,
   space: KeySpace,
-  regionId: number,
+  { regionId, peer }: Decoded<'Context'>,
 ): WireRegionError {
   switch (error.type) {
     case 'NotLeader':
-      return { notLeader: error };
+      return {
+        notLeader: { regionId, leader: error.leader && marked(error.leader, markIn(peer.id)) },
+      };
     case 'RegionNotFound':
       return { regionNotFound: error };
     case 'KeyNotInRegion': {

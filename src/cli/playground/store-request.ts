@@ -3,18 +3,64 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { OUTSIDE_COUNT_MAX } from '../../lab/commands/outside.ts';
 import { KEY_BYTES_MAX } from '../../lab/recording/limits.ts';
+import { keysAsked } from '../../projections/programs/wire.ts';
+import type { OutsideMessage } from '../../tikv/client/outside.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { RequestContext } from '../../tikv/raftstore/message.ts';
-import type { Call } from './call.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import { checkClusterId, checkKeyspace, type Call } from './call.ts';
 import { MIB, STORED_BYTES_MAX } from './limits.ts';
+import { markIn, type Routed } from './space-guesses.ts';
+import { RegionRefusal } from './store-errors.ts';
 import { lacks, Refusal, type Decoded } from './wire/codec.ts';
 
-export function contextOf(call: Call, wire: Decoded<'Context'>, isRead: boolean): RequestContext {
+/** Refuses a request that is meant for another cluster, or for another kind of cluster. */
+export function checkContext(call: Call, wire: Decoded<'Context'>): void {
   if (wire.apiVersion !== 'V1') throw lacks(`API ${wire.apiVersion}. Use API V1`);
+  checkKeyspace(wire);
+  checkClusterId(call, wire.clusterId);
+}
+
+export function contextOf(call: Call, wire: Decoded<'Context'>, isRead: boolean): RequestContext {
+  checkContext(call, wire);
   const { regionId, regionEpoch, term } = wire;
-  const peer = { id: wire.peer.id, storeId: wire.peer.storeId, role: wire.peer.role };
+  const { id, storeId, role } = wire.peer;
+  const peer = { id: id - markIn(id), storeId, role };
   const leaderRead = call.live.lab.world.settings['client.lease-reads'] ? 'lease' : 'read-index';
   const read = isRead && wire.replicaRead ? 'replica' : leaderRead;
   return { regionId, regionEpoch, peer, term, read };
+}
+
+const MISTAKEN = {
+  raw: 'PD took a raw client for a transactional one. The client will ask PD again, except in Python’s raw scan, which leaves keys out.',
+  txn: 'PD took a transactional client for a raw one. The client will ask PD again.',
+} as const;
+
+/** The Region in the version that a request names. Its bounds are the same wherever that version is known. */
+function regionNamed({ live, node }: Call, wire: Decoded<'Context'>): Region | undefined {
+  const { replicas, pd } = live.lab.world;
+  const known = [replicas[node]?.[wire.regionId]?.described, pd.regions[wire.regionId]?.region];
+  return known.find((each) => each?.epoch.version === wire.regionEpoch.version) ?? undefined;
+}
+
+/** Sends a request back if PD guessed its key space wrongly. A store would clip a range to the Region and answer. */
+export function checkSpace(
+  call: Call,
+  wire: Decoded<'Context'>,
+  space: KeySpace,
+  keys: Routed['keys'],
+): void {
+  const routed = { space, peerId: wire.peer.id, keys };
+  call.encodedSplits.check(routed);
+  if (call.spaces.check(routed, regionNamed(call, wire))) return;
+  const keyNotInRegion = { key: keys()[0] ?? '', regionId: wire.regionId };
+  throw new RegionRefusal({ message: 'KeyNotInRegion', keyNotInRegion }, MISTAKEN[space]);
+}
+
+/** A client may look up either end of a range. */
+export function keysLookedUp(message: Exclude<OutsideMessage, { type: 'pd-request' }>): Bytes[] {
+  const endKey = 'endKey' in message.request ? message.request.endKey : null;
+  return keysAsked(message).concat(endKey || []);
 }
 
 /** Python and Rust send 2^64 − 1 for "large". */
@@ -23,30 +69,35 @@ export const capped = (count: number): number => Math.min(count, OUTSIDE_COUNT_M
 /** The edge of a range. It may be a key with a byte added, as clients make it to get past that key. */
 export function boundOf(bound: Bytes): Bytes {
   if (bound.length <= KEY_BYTES_MAX + 1) return bound;
-  throw tooLarge(bound);
+  throw tooLarge();
 }
+
+export const edgesOf = ({ startKey, endKey }: Decoded<'KeyRange'>): Decoded<'KeyRange'> => ({
+  startKey: boundOf(startKey),
+  endKey: boundOf(endKey),
+});
 
 /** The empty key is a key too. The Java client writes it while it warms up. */
 export function keyOf(key: Bytes): Bytes {
-  if (key.length > KEY_BYTES_MAX) throw tooLarge(key);
+  if (key.length > KEY_BYTES_MAX) throw tooLarge();
   return key;
 }
 
-const tooLarge = ({ length }: Bytes): Refusal =>
-  new Refusal(`KeyTooLarge: a key has ${length} bytes, and the limit is ${KEY_BYTES_MAX}.`);
+/** The words leave out the key's length, so that the terminal hears of many such keys only once. */
+const tooLarge = (): Refusal =>
+  new Refusal(`KeyTooLarge: a key may have at most ${KEY_BYTES_MAX} bytes.`);
 
 /** Each key once. */
 export const keysOf = (keys: readonly Bytes[]): Bytes[] => [...new Set(keys.map(keyOf))];
 
 /** Counts a write toward the limit on stored data, or refuses it. */
-export function takeRoom(
+export async function takeRoom(
   { housekeeping }: Call,
   pairs: readonly { readonly key: Bytes; readonly value: Bytes }[],
-): void {
+): Promise<void> {
   const bytes = pairs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
-  if (bytes > 0 && housekeeping.stored + bytes > STORED_BYTES_MAX)
+  if (bytes > 0 && !(await housekeeping.takeRoom(bytes)))
     throw new Refusal(
       `The playground is full: a store holds at most ${STORED_BYTES_MAX / MIB} MiB. Delete some keys, or start a new playground.`,
     );
-  housekeeping.noteWrite(bytes);
 }

@@ -4,7 +4,7 @@ import { OUTSIDE_TS_MAX } from '../../lab/commands/outside.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import { method, plausible, type Call, type Method } from './call.ts';
 import { countOf, keyErrorOnWire, lockOnWire } from './store-errors.ts';
-import { boundOf, capped, keyOf, keysOf, takeRoom } from './store-request.ts';
+import { boundOf, capped, edgesOf, keyOf, keysOf, takeRoom } from './store-request.ts';
 import {
   afterSafePoint,
   ask,
@@ -97,11 +97,16 @@ async function lockOrFail(
   asked: Decoded<'PessimisticLockRequest'>,
   call: Call,
 ): Promise<Encodable<'PessimisticLockResponse'>> {
+  call.lockTags.add(asked);
   try {
     return await lock(asked, call);
   } catch (error) {
-    if (asked.wakeUpMode !== 'WakeUpModeForceLock' || !(error instanceof KeyRefusal)) throw error;
-    return { errors: error.errors.map(keyErrorOnWire), results: [{ type: 'LockResultFailed' }] };
+    if (!(error instanceof KeyRefusal)) throw error;
+    const errors = error.errors.map((each) => call.lockTags.addedTo(keyErrorOnWire(each)));
+    const isForced = asked.wakeUpMode === 'WakeUpModeForceLock';
+    return { errors, results: isForced ? [{ type: 'LockResultFailed' }] : [] };
+  } finally {
+    call.lockTags.delete(asked);
   }
 }
 
@@ -164,7 +169,7 @@ export const TXN_CALLS: Readonly<Record<string, Method>> = {
     ['PrewriteRequest', 'PrewriteResponse'],
     async (asked, call) => {
       const mutations = mutationsOf(call, asked);
-      takeRoom(
+      await takeRoom(
         call,
         mutations.filter(({ value }) => value !== ''),
       );
@@ -256,6 +261,13 @@ export const TXN_CALLS: Readonly<Record<string, Method>> = {
       return {};
     },
     { batch: 11 },
+  ),
+  UnsafeDestroyRange: method(
+    ['UnsafeDestroyRangeRequest', 'UnsafeDestroyRangeResponse'],
+    async (asked, call) => {
+      await ask(call, asked, { type: 'unsafe-destroy-range', ...edgesOf(asked) });
+      return {};
+    },
   ),
   KvPessimisticLock: method(['PessimisticLockRequest', 'PessimisticLockResponse'], lockOrFail, {
     batch: 23,

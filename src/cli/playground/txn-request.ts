@@ -8,7 +8,7 @@ import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import type { Mutation, TxnRequest } from '../../tikv/txn/request.ts';
 import { plausible, send, type Call } from './call.ts';
 import { regionRefusal } from './store-errors.ts';
-import { contextOf, keyOf } from './store-request.ts';
+import { checkSpace, contextOf, keyOf, keysLookedUp } from './store-request.ts';
 import { BEFORE_START, lacks, Refusal, type Decoded } from './wire/codec.ts';
 
 /** Ends a call with the errors of keys, such as a lock or a conflict. */
@@ -27,12 +27,14 @@ export async function ask<Request extends TxnRequest>(
   { context: wire }: { readonly context: Decoded<'Context'> },
   request: Request,
 ): Promise<Extract<TxnAnswer, { type: Request['type'] }>> {
-  call.spaces.noteTransaction();
   const context = contextOf(call, wire, 'isReplicaRead' in request);
-  const answer = await send(call, { type: 'txn-request', context, request });
+  const message = { type: 'txn-request', context, request } as const;
+  if (request.type !== 'unsafe-destroy-range')
+    checkSpace(call, wire, 'txn', () => keysLookedUp(message));
+  const answer = await send(call, message);
   assert(answer.type === 'txn-response', 'a transactional request is answered as one');
   const { result } = answer;
-  if (!result.ok) throw regionRefusal(result.error, 'txn', context.regionId);
+  if (!result.ok) throw regionRefusal(result.error, 'txn', wire);
   if (result.response.type === 'refused') throw new KeyRefusal(result.response.errors);
   return result.response as Extract<TxnAnswer, { type: Request['type'] }>;
 }

@@ -2,31 +2,37 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 
-/** A cluster that is further behind than this stops trying to catch up. */
-const LAG_MAX: Micros = 10_000_000;
-
-const wall = (): Micros => Math.floor(performance.now() * 1000);
+/** The monotonic clock stands still while a computer sleeps, and the time of day jumps. A longer jump is a reset clock. */
+const SLEEP_MS_MIN = 1000;
+const SLEEP_MS_MAX = 30 * 24 * 3_600_000;
 
 export class WallClock {
-  /** What the wall clock read when virtual time was 0. */
-  #zero: Micros;
-  #askedAt = wall();
+  /** The virtual time that matches the last reading. */
+  #time: Micros;
+  #monotonicMs = performance.now();
+  #timeOfDayMs = Date.now();
+  #lastDue: Micros;
 
   constructor(now: Micros) {
-    this.#zero = wall() - now;
+    this.#time = now;
+    this.#lastDue = now;
   }
 
-  /** Goes on from `now`, and forgets any lag, as after a pause. */
-  restart(now: Micros): void {
-    this.#askedAt = wall();
-    this.#zero = this.#askedAt - now;
+  /** The wall clock, as a virtual time. */
+  read(): Micros {
+    const passed = performance.now() - this.#monotonicMs;
+    const shown = Date.now() - this.#timeOfDayMs;
+    this.#monotonicMs += passed;
+    this.#timeOfDayMs += shown;
+    const hasSlept = shown > passed + SLEEP_MS_MIN && shown < SLEEP_MS_MAX;
+    this.#time += 1000 * (hasSlept ? shown : passed);
+    return Math.floor(this.#time);
   }
 
   /** The instant that the cluster should have reached. One that is ahead, after a rollover, runs at half speed. */
   due(now: Micros): Micros {
-    const passed = wall() - this.#askedAt;
-    this.#askedAt += passed;
-    this.#zero = Math.max(this.#zero, this.#askedAt - now - LAG_MAX);
-    return Math.max(this.#askedAt - this.#zero, now + Math.floor(passed / 2));
+    const passed = this.read() - this.#lastDue;
+    this.#lastDue += passed;
+    return this.#lastDue >= now ? this.#lastDue : now + Math.floor(passed / 2);
   }
 }

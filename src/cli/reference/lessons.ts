@@ -1,7 +1,8 @@
-// The built-in lessons and challenges, the fields of a scene, and the glossary.
+// The built-in lessons, challenges and rule exercises, the fields of a scene, and the glossary.
 
 import { must } from '../../base/assert.ts';
-import { inLanguage, type SceneSource } from '../../scenes/scene-format.ts';
+import { builtInExercises } from '../../exercises/catalog.ts';
+import type { SceneSource } from '../../scenes/scene-format.ts';
 import { BUILT_IN, CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
 import { CHAPTERS, placeOf, type ItemKind } from '../../lessons/road.ts';
 import { FIGURES } from '../../projections/figures/all.ts';
@@ -10,7 +11,8 @@ import { capital } from '../../projections/state/format.ts';
 import { TERMS } from '../../projections/wording/terms.ts';
 import { KEY_PICTURE_MARKS } from '../../scenes/picture-marks.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
-import { blocks, code, table, type Parts } from './markup.ts';
+import { inLanguage } from '../../language/authored.ts';
+import { blocks, code, codes, table, type Parts } from './markup.ts';
 
 const ACRONYMS: ReadonlySet<string> = new Set(['pd', 'mvcc', 'gc']);
 
@@ -33,6 +35,15 @@ export const lessonParts = (): Parts => ({
         source.challenge?.task ?? source.script.findLast(({ ask }) => ask)?.ask?.question ?? '',
       ),
       code(`?scene=${source.id}`),
+    ]),
+  ),
+  exercises: table(
+    ['Number', 'Name', 'Question', 'Facts'],
+    builtInExercises().map(({ number, name, title, facts }) => [
+      `${number}`,
+      code(name),
+      title,
+      codes(facts.map((fact) => fact.name)),
     ]),
   ),
   ...Object.fromEntries(

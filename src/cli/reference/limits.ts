@@ -3,7 +3,8 @@
 import { BUDGET } from '../../base/expression-interpreter.ts';
 import { LONGEST as CONDITION_MAX } from '../../base/expression-parser.ts';
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
-import { SCAN_LIMIT_MAX } from '../../lab/commands/clients.ts';
+import * as experiment from '../../experiments/limits.ts';
+import { SCAN_LIMIT_MAX } from '../../lab/commands/client-verbs.ts';
 import { KEPT_BY_TYPE } from '../../lab/conditions/journal-tail.ts';
 import { LONGEST as LINE_MAX } from '../../lab/console/console.ts';
 import { ROOM } from '../../lab/recording/gate.ts';
@@ -11,10 +12,9 @@ import { LONGEST_RULE } from '../../base/flat-rule.ts';
 import * as input from '../../lab/recording/limits.ts';
 import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
 import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
-import { SEED_MAX } from '../../lab/recording/recording-format.ts';
 import { LINES_MAX } from '../../lab/recording/script.ts';
 import { LONGEST_WAIT } from '../../scenes/scene-format.ts';
-import { KEYS_MAX, WITHIN_MAX } from '../../lab/syntax/line-args.ts';
+import { KEYS_MAX, WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
 import { ENDED_KEPT } from '../../projections/state/clients.ts';
 import {
   COLLECTED_KEPT,
@@ -31,12 +31,14 @@ import { LONGEST_SAY, STEPS_MAX } from '../../scenes/scene-reader.ts';
 import { LONGEST as SCENE_TEXT_MAX } from '../../scenes/scene-text.ts';
 import { SCRIPT_TIME_MAX } from '../../scenes/script-recording.ts';
 import * as cluster from '../../sim/cluster-config.ts';
-import { TIME_MAX } from '../../sim/recording.ts';
+import { SEED_MAX, TIME_MAX } from '../../sim/recording.ts';
 import * as playground from '../playground/limits.ts';
+import { LIST_ITEMS_MAX } from '../playground/wire/codec.ts';
 import { blocks, bytesText, countText, durationText, table, type Parts } from './markup.ts';
 
 const characters = (count: number): string => `${countText(count)} characters`;
-const time = (micros: number): string => durationText(micros / 1000);
+/** In minutes, because a duration that you type has no larger unit. */
+const minutes = (micros: number): string => `${micros / 60_000_000} min`;
 
 const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Clusters: {
@@ -61,32 +63,53 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'A rule that you write': characters(LONGEST_RULE),
     'Steps to evaluate a condition once': countText(BUDGET),
   },
+  Experiments: {
+    Runs: countText(experiment.RUNS_MAX),
+    Points: `${experiment.COLUMNS_MAX} values on the x axis, in each of ${experiment.SERIES_MAX} series`,
+    Measures: countText(experiment.MEASURES_MAX),
+    'Virtual seconds of one run': countText(experiment.RUN_SECONDS_MAX),
+    'Virtual seconds of the fixed waits in all runs': countText(experiment.TOTAL_SECONDS_MAX),
+    'Records of one run': countText(experiment.RUN_RECORDS_MAX),
+    'Lines that the lists in one line give': countText(experiment.EXPANDED_LINES_MAX),
+  },
   'Files and links': {
     'A file': bytesText(input.FILE_BYTES_MAX),
     'What a zip archive unpacks to, with the archives in it': bytesText(input.FILE_BYTES_MAX),
     'Files and folders in a zip archive': countText(input.ARCHIVE_FILES_MAX),
     'Archives and mails inside each other': countText(input.NESTING_MAX),
     'Lines in a script': countText(LINES_MAX),
-    'Virtual time of a script that the page opens': time(SCRIPT_TIME_MAX),
+    'Virtual time of a script that the page opens': minutes(SCRIPT_TIME_MAX),
     'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
     'A link with a lesson or an assignment that Loom makes': characters(SCENE_LINK_MAX),
     'A link that Loom opens': characters(LINK_LENGTH_MAX),
   },
   'The playground': {
-    'A gRPC message': bytesText(playground.MESSAGE_BYTES_MAX),
-    'Requests under way. More are refused as busy': countText(playground.IN_FLIGHT_MAX),
+    'A request, alone or in a batch': bytesText(playground.REQUEST_BYTES_MAX),
+    'The keys and values of one write, which is one Raft entry': bytesText(
+      playground.ENTRY_BYTES_MAX,
+    ),
+    'A gRPC message with a batch of requests': bytesText(playground.MESSAGE_BYTES_MAX),
+    'Keys in a request, or requests in a batch': countText(LIST_ITEMS_MAX),
+    'Reads and writes under way. More are refused as busy': countText(playground.IN_FLIGHT_MAX),
     'Their size': bytesText(playground.IN_FLIGHT_BYTES_MAX),
     'Connections to one port': countText(playground.CONNECTIONS_MAX),
     'Data on one store. Then writes are refused, but deletes work': bytesText(
       playground.STORED_BYTES_MAX,
     ),
     'Regions that one call looks up': countText(playground.LOOKUPS_MAX),
+    'Ranges in one `RawBatchScan` or `RawChecksum`': countText(playground.RANGES_MAX),
+    'Service safe points': countText(playground.SERVICES_MAX),
     'How far a timestamp may be ahead of PD': durationText(playground.DRIFT_MS_MAX),
     'The age of a version that can be read, by default': durationText(playground.GC_LIFE_TIME_MS),
-    'Commands of one segment, or half of a store’s data if that is more': characters(
-      playground.SEGMENT_CHARACTERS_MAX,
+    'Commands of one segment, or half of a store’s data if that is more': bytesText(
+      playground.SEGMENT_BYTES_MAX,
     ),
     'Records of one segment': countText(playground.SEGMENT_RECORDS_MAX),
+    'Both, while a large transaction commits': `${playground.SEGMENT_STRETCH_MAX} times as many`,
+    'Commands of one segment, as a recording writes them': characters(
+      playground.SEGMENT_CHARACTERS_MAX,
+    ),
+    'Lag behind the wall clock. Then the cluster skips ahead': durationText(playground.LAG_MS_MAX),
     'Earlier segments in memory': countText(playground.SEGMENTS_KEPT),
   },
   Lessons: {
@@ -96,8 +119,8 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'The text of a step': characters(LONGEST_SAY),
     'Regions in the picture `range-or-hash`': countText(TRIAL_REGIONS_MAX),
     'Keys in the picture `range-or-hash`': countText(TRIAL_KEYS_MAX),
-    'One wait in a scene': time(LONGEST_WAIT),
-    'Virtual time of a graded attempt': time(GRADED_MAX),
+    'One wait in a scene': minutes(LONGEST_WAIT),
+    'Virtual time of a graded attempt': minutes(GRADED_MAX),
     'A name in a hand-in. Longer ones are cut': characters(NAME_MAX),
     'Tasks in an assignment': countText(TASKS_MAX),
     'Your own lessons in one browser': countText(input.OWN_LESSONS_MAX),
@@ -110,6 +133,7 @@ const KEPT: Readonly<Record<string, number>> = {
   'Finished operations of each client': ENDED_KEPT,
   Transactions: TRANSACTIONS_KEPT,
   'Keys whose versions are shown': KEYS_KEPT,
+  'Keys that are shown of a program’s transaction': KEYS_KEPT,
   'Versions of each key': VERSIONS_KEPT,
   'Removed versions of each key': COLLECTED_KEPT,
 };

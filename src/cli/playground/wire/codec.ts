@@ -3,7 +3,7 @@
 // A field is written as its number and its kind: a message, an enum, or one of these, with `[]` for a list.
 //   bytes    a string with one code unit per byte, as in the engine
 //   uint     a number; anything above 2^53 − 1 reads as that
-//   id       a bigint that is only handed back
+//   id       a bigint, exactly as it was sent
 //   ts       a timestamp, shifted between the program's clock and Loom's
 //   encoded  a message that is left as it is
 //   hint     read and dropped, because it cannot change an answer here
@@ -12,6 +12,7 @@
 
 import protobuf from 'protobufjs/minimal.js';
 import type { Bytes } from '../../../base/bytes.ts';
+import { NONE } from '../../../base/lists.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { KV_ENUMS, KV_MESSAGES } from './kv-messages.ts';
 import { PD_ENUMS, PD_MESSAGES } from './pd-messages.ts';
@@ -71,7 +72,12 @@ export class Malformed extends Error {}
 export const BEFORE_START = 1;
 
 /** Their other fields are for tracing, accounting and priorities, and each release of a client adds more. */
-const ENVELOPES: ReadonlySet<string> = new Set(['Context', 'RequestHeader']);
+const ENVELOPES: ReadonlySet<string> = new Set([
+  'Context',
+  'RequestHeader',
+  'tikvpb.BatchCommandsRequest',
+]);
+export const LIST_ITEMS_MAX = 1_000_000;
 const U64_MAX = 2n ** 64n - 1n;
 const VARINT = 0;
 const DELIMITED = 2;
@@ -134,12 +140,20 @@ function skipIsSet(reader: Reader, wireType: number): boolean {
   return true;
 }
 
+/** An item takes far more memory than its bytes on the wire, so the size of a message does not bound a list enough. */
+function append(items: unknown[], item: unknown): void {
+  if (items.push(item) > LIST_ITEMS_MAX)
+    throw new Refusal(`A list in a message may have at most ${LIST_ITEMS_MAX} items.`);
+}
+
 export class Codec {
-  readonly #shift: bigint;
+  /** Each message with its defaults. Decoded messages share these, and nobody changes them. */
+  readonly #blanks = new Map<MessageName, Loose>();
+  readonly shift: bigint;
 
   /** `shift` is what a program's timestamps are ahead of Loom's. */
   constructor(shift: bigint) {
-    this.#shift = shift;
+    this.shift = shift;
   }
 
   /** @throws Malformed or Refusal. */
@@ -161,19 +175,18 @@ export class Codec {
   /** A timestamp of Loom's as programs see it. */
   outward(ts: PlainTs): bigint {
     if (ts === 'max' || ts === Infinity) return U64_MAX;
-    return ts === 0 ? 0n : BigInt(ts) + this.#shift;
+    return ts === 0 ? 0n : BigInt(ts) + this.shift;
   }
 
   #inward(ts: bigint): number {
     if (ts === 0n) return 0;
-    return ts === U64_MAX ? Infinity : Math.max(BEFORE_START, Number(ts - this.#shift));
+    return ts === U64_MAX ? Infinity : Math.max(BEFORE_START, Number(ts - this.shift));
   }
 
   #read(name: MessageName, bytes: Uint8Array): Loose {
-    const { list, byNumber } = FIELDS.get(name)!;
+    const { byNumber } = FIELDS.get(name)!;
     const reader = protobuf.Reader.create(bufferOf(bytes));
-    const message: Loose = {};
-    for (const field of list) message[field.name] = field.isList ? [] : undefined;
+    const message = { ...this.#blankOf(name) };
     while (reader.pos < reader.len) {
       const tag = reader.uint32();
       const number = tag >>> 3;
@@ -188,22 +201,36 @@ export class Codec {
       else if (skipIsSet(reader, wireType))
         throw lacks(`the option ${snakeCase(field.name)} of ${name}`);
     }
-    for (const field of list) message[field.name] ??= this.#defaultOf(field.kind);
     return message;
   }
 
+  #blankOf(name: MessageName): Loose {
+    let blank = this.#blanks.get(name);
+    if (blank === undefined) {
+      blank = Object.fromEntries(
+        fieldsOf(name).map((field) => [
+          field.name,
+          field.isList ? NONE : this.#defaultOf(field.kind),
+        ]),
+      );
+      this.#blanks.set(name, blank);
+    }
+    return blank;
+  }
+
   #readField(reader: Reader, field: Field, wireType: number, message: Loose): void {
+    if (field.isList && message[field.name] === NONE) message[field.name] = [];
     const items = message[field.name] as unknown[];
     if (wireType === field.wireType) {
       const value = this.#readValue(reader, field.kind);
-      if (field.isList) items.push(value);
+      if (field.isList) append(items, value);
       else message[field.name] = value;
       return;
     }
     if (!field.isList || wireType !== DELIMITED)
       throw new RangeError(`${snakeCase(field.name)} has the wrong wire type`);
     const packed = protobuf.Reader.create(reader.bytes());
-    while (packed.pos < packed.len) items.push(this.#readValue(packed, field.kind));
+    while (packed.pos < packed.len) append(items, this.#readValue(packed, field.kind));
   }
 
   #readValue(reader: Reader, kind: string): unknown {
@@ -238,7 +265,7 @@ export class Codec {
     if (kind === 'bytes' || kind === 'string') return '';
     if (kind === 'bool') return false;
     if (kind === 'id') return 0n;
-    return isMessage(kind) ? this.#read(kind, Buffer.alloc(0)) : (namesOf(kind)?.[0] ?? 0);
+    return isMessage(kind) ? this.#blankOf(kind) : (namesOf(kind)?.[0] ?? 0);
   }
 
   #write(name: MessageName, message: Loose, writer: protobuf.Writer): void {

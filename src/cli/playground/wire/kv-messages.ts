@@ -11,8 +11,9 @@ const isTxnFile = '100 lacked';
 export const KV_MESSAGES = {
   Context: {
     regionId: '1 uint', regionEpoch: '2 RegionEpoch', peer: '3 Peer', term: '5 uint', isolationLevel: '7 IsolationLevel',
-    replicaRead: '12 bool', resolvedLocks: '13 ts[]', staleRead: '17 lacked', isRetryRequest: '20 bool',
-    apiVersion: '21 APIVersion', committedLocks: '22 ts[]',
+    replicaRead: '12 bool', resolvedLocks: '13 ts[]', staleRead: '17 lacked', resourceGroupTag: '18 bytes',
+    isRetryRequest: '20 bool', apiVersion: '21 APIVersion', committedLocks: '22 ts[]', keyspaceName: '31 string',
+    keyspaceId: '32 uint', clusterId: '35 uint', keyspaceIdentity: '38 lacked',
   },
   KvPair: { error: '1 KeyError', key: '2 bytes', value: '3 bytes' },
   KeyRange: { startKey: '1 bytes', endKey: '2 bytes' },
@@ -84,6 +85,9 @@ export const KV_MESSAGES = {
   GCResponse: keyAnswer,
   DeleteRangeRequest: { context, startKey: '2 bytes', endKey: '3 bytes', notifyOnly: '4 lacked' },
   DeleteRangeResponse: rawAnswer,
+  UnsafeDestroyRangeRequest: { context, startKey: '2 bytes', endKey: '3 bytes' },
+  // TiKV never sends a Region error here, so client-go would take one for a success.
+  UnsafeDestroyRangeResponse: { error: '2 string' },
   MvccGetByKeyRequest: { context, key: '2 bytes' },
   MvccGetByKeyResponse: { ...rawAnswer, info: '3 MvccInfo' },
   MvccGetByStartTsRequest: { context, startTs: '2 ts' },
@@ -117,6 +121,8 @@ export const KV_MESSAGES = {
   RawBatchScanResponse: { regionError, kvs: '2 KvPair[]' },
   RawDeleteRangeRequest: { context, startKey: '2 bytes', endKey: '3 bytes', cf: '4 string' },
   RawDeleteRangeResponse: rawAnswer,
+  RawChecksumRequest: { context, algorithm: '2 ChecksumAlgorithm', ranges: '3 KeyRange[]' },
+  RawChecksumResponse: { ...rawAnswer, checksum: '3 id', totalKvs: '4 uint', totalBytes: '5 uint' },
   RawCASRequest: {
     context, key: '2 bytes', value: '3 bytes', previousNotExist: '4 bool', previousValue: '5 bytes', cf: '6 string',
     ttl: '7 lacked', delete: '8 lacked',
@@ -133,20 +139,20 @@ export const KV_MESSAGES = {
 
   // Each command of a batch is a message with one field. It is decoded apart, so that a bad one fails alone.
   'tikvpb.BatchCommandsRequest': { requests: '1 encoded[]', requestIds: '2 id[]', clientSendTimeNs: '3 hint' },
-  'tikvpb.BatchCommandsResponse': { responses: '1 encoded[]', requestIds: '2 id[]' },
+  'tikvpb.BatchCommandsResponse': { responses: '1 encoded[]', requestIds: '2 id[]', healthFeedback: '4 HealthFeedback' },
   'tikvpb.BatchCommandsEmptyRequest': { testId: '1 id', delayTime: '2 lacked' },
   'tikvpb.BatchCommandsEmptyResponse': { testId: '1 id' },
 
   // These only ever carry a refusal.
   'coprocessor.Response': { otherError: '4 string' },
+  ImportResponse: rawAnswer,
+  BroadcastTxnStatusResponse: {},
   RawCoprocessorResponse: rawAnswer,
   FlashbackToVersionResponse: rawAnswer,
   PrepareFlashbackToVersionResponse: rawAnswer,
   FlushResponse: { regionError, errors: '2 KeyError[]' },
   BufferBatchGetResponse: { error: '2 KeyError' },
   RawGetKeyTTLResponse: rawAnswer,
-  RawChecksumResponse: rawAnswer,
-  UnsafeDestroyRangeResponse: rawAnswer,
 
   KeyError: {
     locked: '1 LockInfo', retryable: '2 string', abort: '3 string', conflict: '4 WriteConflict', alreadyExist: '5 AlreadyExist',
@@ -159,7 +165,7 @@ export const KV_MESSAGES = {
   },
   AlreadyExist: { key: '1 bytes' },
   Deadlock: { lockTs: '1 ts', lockKey: '2 bytes', deadlockKeyHash: '3 uint', waitChain: '4 deadlock.WaitForEntry[]' },
-  'deadlock.WaitForEntry': { txn: '1 ts', waitForTxn: '2 ts', keyHash: '3 uint', key: '4 bytes' },
+  'deadlock.WaitForEntry': { txn: '1 ts', waitForTxn: '2 ts', keyHash: '3 uint', key: '4 bytes', resourceGroupTag: '5 bytes' },
   CommitTsExpired: { startTs: '1 ts', attemptedCommitTs: '2 ts', key: '3 bytes', minCommitTs: '4 ts' },
   TxnNotFound: { startTs: '1 ts', primaryKey: '2 bytes' },
   CommitTsTooLarge: { commitTs: '1 ts' },
@@ -197,6 +203,7 @@ export const KV_MESSAGES = {
 export const KV_ENUMS = {
   IsolationLevel: ['SI', 'RC', 'RCCheckTS'],
   APIVersion: ['V1', 'V1TTL', 'V2', 'V3'],
+  ChecksumAlgorithm: ['Crc64Xor'],
   Op: ['Put', 'Del', 'Lock', 'Rollback', 'Insert', 'PessimisticLock', 'CheckNotExists', 'SharedLock', 'SharedPessimisticLock'],
   Assertion: ['None', 'Exist', 'NotExist'],
   AssertionLevel: ['Off', 'Fast', 'Strict'],

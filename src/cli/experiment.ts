@@ -1,0 +1,189 @@
+// `loom experiment`: runs an experiment on every core, and prints one line for each point.
+
+import { parseArgs } from 'node:util';
+import { closestWord } from '../base/closest-word.ts';
+import { experimentSvg } from '../experiments/chart/experiment-svg.ts';
+import {
+  checkExperiment,
+  failureLines,
+  type ExperimentCheck,
+} from '../experiments/check-experiment.ts';
+import { experimentCsv, variedColumns } from '../experiments/csv.ts';
+import { withSeeds } from '../experiments/experiment-file.ts';
+import {
+  EXPERIMENT_MARK,
+  readExperimentLink,
+  writeExperimentLink,
+} from '../experiments/experiment-link.ts';
+import {
+  isExperimentText,
+  readExperimentText,
+  writeExperimentText,
+} from '../experiments/experiment-text.ts';
+import type { Experiment, Run } from '../experiments/experiment.ts';
+import { findingsOf } from '../experiments/findings.ts';
+import { recordRun } from '../experiments/play-run.ts';
+import { summarize } from '../experiments/results.ts';
+import { runExperiment } from '../experiments/run-experiment.ts';
+import { failureWords, measureWords } from '../experiments/value-words.ts';
+import type { Read } from '../lab/recording/recording-format.ts';
+import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts';
+import { commas, suggestion } from '../projections/state/format.ts';
+import { textOfParts } from '../projections/wording/line.ts';
+import { ExitError } from './exit-error.ts';
+import { say, wholeNumber } from './program.ts';
+import { Progress } from './progress.ts';
+import { readAuthored } from './read-file.ts';
+import { ensureWritable, writeOut } from './run.ts';
+import { jobCount, withThreads } from './threads.ts';
+
+export const EXPERIMENT_USAGE = `loom experiment [NAME|FILE|LINK] [--csv FILE] [--svg FILE] [--seeds N] [--jobs N]
+
+  NAME|FILE|LINK  a built-in experiment, a YAML file, or a link. Without one, lists the built-in ones.
+  --csv FILE      writes one row for each run
+  --svg FILE      writes the chart
+  --seeds N       runs seeds 1 to N at each point
+  --jobs N        how many runs are played at once (one for each core)
+  --yaml          prints the experiment's file instead, as a start for your own
+  --link          prints the ending of a link to it instead
+  --run ROW       prints the recording of one run instead. ROW is how its row of the CSV begins: 150,equal,7
+
+  The exit code is 1 if a run failed. The results of the others are still written.`;
+
+const OPTIONS = {
+  csv: { type: 'string' },
+  svg: { type: 'string' },
+  seeds: { type: 'string' },
+  jobs: { type: 'string' },
+  yaml: { type: 'boolean' },
+  link: { type: 'boolean' },
+  run: { type: 'string' },
+} as const;
+
+export async function experimentCommand(args: string[]): Promise<void> {
+  const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
+  const [name, more] = positionals;
+  if (args.length === 0) return listBuiltIn();
+  if (name === undefined || more !== undefined)
+    throw new ExitError(2, `Name one experiment.\n\n${EXPERIMENT_USAGE}`);
+  const experiment = withSeedsOption(experimentNamed(name), values.seeds);
+  if (values.yaml === true) return say(writeExperimentText(experiment).trimEnd());
+  if (values.link === true) return say(orRefuse(name, writeExperimentLink(experiment)).fragment);
+  if (values.run !== undefined) return printRecording(experiment, values.run);
+  const jobs = jobCount(values.jobs);
+  for (const file of [values.csv, values.svg]) if (file !== undefined) ensureWritable(file);
+  say(`${experiment.title} (${experiment.id})\n`);
+  const runs = await runWithProgress(experiment, jobs);
+  if (values.csv !== undefined) writeOut(values.csv, experimentCsv(experiment, runs));
+  if (values.svg !== undefined) writeOut(values.svg, experimentSvg(experiment, runs));
+  printResults(experiment, runs);
+  const failures = failureLines(experiment, runs);
+  if (failures.length > 0) throw new ExitError(1, failures.join('\n'));
+}
+
+function listBuiltIn(): void {
+  for (const id of EXPERIMENT_IDS) say(`${id.padEnd(16)}${experimentNamed(id).title}`);
+}
+
+function orRefuse<Found>(place: string, read: Read<Found>): Found {
+  if (!read.ok) throw new ExitError(2, `${place}: ${read.reason}`);
+  return read;
+}
+
+function experimentNamed(name: string): Experiment {
+  const builtIn = builtInExperiment(name);
+  if (builtIn !== null) return builtIn;
+  const mark = name.indexOf(EXPERIMENT_MARK);
+  if (mark >= 0) return orRefuse('The link', readExperimentLink(name.slice(mark))).experiment;
+  const file = readAuthored(name);
+  if (file !== null)
+    return orRefuse(name, readExperimentText(orRefuse(name, file).text)).experiment;
+  const meant = suggestion(closestWord(name, EXPERIMENT_IDS), EXPERIMENT_IDS);
+  throw new ExitError(2, `There is no experiment or file ${name}. ${meant}`);
+}
+
+function withSeedsOption(experiment: Experiment, option: string | undefined): Experiment {
+  if (option === undefined) return experiment;
+  const read = withSeeds(experiment, wholeNumber('seeds', option, 1));
+  if (!read.ok) throw new ExitError(2, `--seeds: ${read.problem}`);
+  return read.experiment;
+}
+
+async function runWithProgress(experiment: Experiment, jobs: number): Promise<Run[]> {
+  const progress = new Progress();
+  const onProgress = (done: number, total: number): void =>
+    progress.show(() => `${commas(done)} of ${commas(total)} runs`);
+  const runs = await withThreads(jobs, (threads) =>
+    runExperiment(experiment, { threads, onProgress }),
+  );
+  progress.clear();
+  return runs;
+}
+
+function printResults(experiment: Experiment, runs: readonly Run[]): void {
+  const rows = tableOf(experiment, runs);
+  const widthOf = (column: number): number =>
+    Math.max(...rows.map((row) => row[column]?.length ?? 0));
+  const widths = (rows[0] ?? []).map((_, column) => widthOf(column));
+  const { title, paragraphs } = findingsOf(experiment, runs);
+  const lines = [
+    experiment.measures[0].label,
+    ...rows.map((row) => row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')),
+    '',
+    title,
+    ...paragraphs.map(textOfParts),
+  ];
+  // A terminal breaks no lines at spaces, and a search for `156 ms` should find it.
+  say(lines.join('\n').replaceAll('\u00A0', ' '));
+}
+
+function tableOf(experiment: Experiment, runs: readonly Run[]): string[][] {
+  const { points, theories } = experiment;
+  const [measure] = experiment.measures;
+  const shown = (value: number | null | undefined): string =>
+    typeof value === 'number' ? measureWords(measure, value) : '-';
+  const band = measure.summary === 'share' ? '95% interval' : '80% of runs';
+  const head = [
+    ...variedColumns(experiment),
+    'runs',
+    'late',
+    measure.summary,
+    band,
+    ...theories.map(({ name }) => name),
+  ];
+  const rows = summarize(experiment, runs).map(({ runs: count, late, estimate }, point) => [
+    ...Object.values(points[point]?.values ?? {}).map(String),
+    `${count}`,
+    `${late}`,
+    shown(estimate?.value),
+    estimate === null ? '-' : `${shown(estimate.low)} to ${shown(estimate.high)}`,
+    ...theories.map(({ values }) => shown(values[point])),
+  ]);
+  return [head, ...rows];
+}
+
+async function printRecording(experiment: Experiment, row: string): Promise<void> {
+  const starts = experiment.points.map(({ values }) => `${Object.values(values).join(',')},`);
+  const point = starts.findIndex((start) => row.startsWith(start));
+  const seed = /^\d{1,9}(?=,|$)/.exec(row.slice(starts[point]?.length))?.[0];
+  if (point < 0 || seed === undefined)
+    throw new ExitError(
+      2,
+      `--run needs one of the experiment's points and a seed, such as --run ${starts[0]}1`,
+    );
+  const { recording, run } = await recordRun({ experiment, run: { point, seed: Number(seed) } });
+  say(recording);
+  if (!run.ok) throw new ExitError(1, failureWords(experiment, run));
+}
+
+/** This is the part of `loom check` for experiments. It returns null if the name means something else. */
+export async function experimentChecks(name: string): Promise<ExperimentCheck[] | null> {
+  // Standard input can be read only once, and may hold a scene.
+  const file = name === '-' ? null : readAuthored(name);
+  const isExperiment =
+    file?.ok === true ? isExperimentText(file.text) : EXPERIMENT_IDS.includes(name);
+  if (!isExperiment) return null;
+  const experiment = experimentNamed(name);
+  say(`${experiment.title} (${experiment.id})`);
+  return checkExperiment(experiment, await runWithProgress(experiment, jobCount()));
+}

@@ -1,0 +1,108 @@
+// `loom odds`: measures the odds of an outcome along a run, and names the random draws that decided it.
+
+import { answerOf, methodWords } from '../experiments/odds/answer.ts';
+import { oddsSvg } from '../experiments/odds/chart/odds-chart.ts';
+import { stepLabel, timeWords } from '../experiments/odds/draw-words.ts';
+import { oddsCsv, oddsOf, otherWay, type Odds } from '../experiments/odds/odds.ts';
+import { oddsHeading, oddsWords } from '../experiments/odds/outcome-words.ts';
+import { runsProblem, USUAL_RUNS, usualRuns } from '../experiments/odds/plan.ts';
+import { searchOdds, type SearchProgress } from '../experiments/odds/search.ts';
+import { recordContinuation } from '../experiments/odds/work/continuations.ts';
+import { outcomeName } from '../experiments/odds/work/outcome.ts';
+import { surveyRun, type Survey } from '../experiments/odds/work/survey.ts';
+import { commas } from '../projections/state/format.ts';
+import { textOfParts } from '../projections/wording/line.ts';
+import { ExitError, readOptions } from './exit-error.ts';
+import { say, wholeNumber } from './program.ts';
+import { Progress } from './progress.ts';
+import { ensureWritable, playQuietly, writeOut } from './run.ts';
+import { jobCount, withThreads } from './threads.ts';
+
+export const ODDS_USAGE = `loom odds FILE|LINK --outcome EXPR [--runs N] [--csv FILE] [--svg FILE] [--jobs N]
+
+  FILE|LINK    a recording, a script or a link, as for loom run
+  --outcome E  a condition that counts if it holds at the run's end, such as "leader('r1') == 's2'",
+               or one of split-vote, elected, failed-op and broken-rule
+  --runs N     continues each moment N times (${USUAL_RUNS}, or fewer if the run is long)
+  --csv FILE   writes the columns at, runs and odds
+  --svg FILE   writes the chart
+  --save FILE  writes a recording that went the other way
+  --jobs N     how many runs are played at once (one for each core)`;
+
+const OPTIONS = {
+  outcome: { type: 'string' },
+  runs: { type: 'string' },
+  csv: { type: 'string' },
+  svg: { type: 'string' },
+  save: { type: 'string' },
+  jobs: { type: 'string' },
+} as const;
+
+function checkedRuns(runs: number, survey?: Survey): number {
+  const problem = runsProblem(runs, survey);
+  if (problem !== null) throw new ExitError(2, `--runs: ${problem}`);
+  return runs;
+}
+
+async function surveyFile(name: string, outcome: string): Promise<Survey> {
+  const lab = await playQuietly(name);
+  const surveyed = await surveyRun({ recording: lab.conductor.recording(), outcome });
+  if (!surveyed.ok) throw new ExitError(2, `${name}, --outcome ${outcome}: ${surveyed.reason}`);
+  return surveyed.survey;
+}
+
+async function searchWithProgress(survey: Survey, runs: number, jobs: number): Promise<Odds> {
+  const progress = new Progress();
+  const onProgress = ({ done, planned }: SearchProgress): void =>
+    progress.show(() => `${commas(done)} of ${commas(planned)} runs`);
+  const odds = await withThreads(jobs, (threads) =>
+    searchOdds(survey, { threads, runs, onProgress }),
+  );
+  progress.clear();
+  return odds;
+}
+
+function reportOf(odds: Odds): string {
+  const { outcome } = odds.survey.question;
+  const { title } = oddsHeading(outcome);
+  const { headline, paragraphs } = answerOf(odds);
+  const steps = odds.steps.map((step) => {
+    const [before, after] = [step.before, step.after].map((each) =>
+      oddsWords(oddsOf(each)).padStart(4),
+    );
+    return `${timeWords(step.at).padStart(10)}  ${before} to ${after}  ${stepLabel(odds.survey, step)}`;
+  });
+  const blocks = [
+    outcome.kind === 'condition' ? title : `${title} (${outcomeName(outcome)})`,
+    [headline, ...paragraphs.map(textOfParts)].join('\n'),
+    steps.join('\n'),
+    methodWords(odds),
+  ];
+  return blocks.filter(Boolean).join('\n\n').replaceAll('\u00A0', ' ');
+}
+
+async function saveOtherWay(odds: Odds, file: string): Promise<void> {
+  const other = otherWay(odds);
+  if (other === null)
+    throw new ExitError(1, `No run went the other way, so ${file} was not written.`);
+  writeOut(file, `${await recordContinuation(other)}\n`);
+}
+
+export async function oddsCommand(args: string[]): Promise<void> {
+  const given = readOptions(args, OPTIONS, { usage: ODDS_USAGE, which: 'The file is missing.' });
+  const { name, outcome, csv, svg, save } = given;
+  if (outcome === undefined) throw new ExitError(2, `--outcome is missing.\n\n${ODDS_USAGE}`);
+  const asked = given.runs === undefined ? null : checkedRuns(wholeNumber('runs', given.runs, 1));
+  const jobs = jobCount(given.jobs);
+  for (const file of [csv, svg, save]) if (file !== undefined) ensureWritable(file);
+  const survey = await surveyFile(name, outcome);
+  const odds = await searchWithProgress(
+    survey,
+    checkedRuns(asked ?? usualRuns(survey), survey),
+    jobs,
+  );
+  if (csv !== undefined) writeOut(csv, oddsCsv(odds));
+  if (svg !== undefined) writeOut(svg, oddsSvg(odds));
+  say(reportOf(odds));
+  if (save !== undefined) await saveOtherWay(odds, save);
+}

@@ -1,0 +1,147 @@
+// A store's stream of batches. A client packs the requests of unrelated callers into them, so each command is answered
+// or refused alone. (TiKV: src/server/service/kv.rs batch_commands)
+
+import type { ServerDuplexStream } from '@grpc/grpc-js';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Call, Method } from './call.ts';
+import { IN_FLIGHT_MAX } from './limits.ts';
+import { Unavailable } from './live-cluster.ts';
+import { statusOf } from './refusals.ts';
+import { EMPTY, healthFeedbackOf, TIKV_CALLS } from './services.ts';
+import { asOnlyField, lacks, Malformed, onlyField, type Encodable } from './wire/codec.ts';
+
+export type Stream = ServerDuplexStream<Buffer, Buffer>;
+
+interface Host {
+  /** Rejects if the answer has no room for the error, which it has reported by then. */
+  readonly answer: (called: Method, bytes: Uint8Array, call: Call) => Promise<Buffer>;
+  readonly report: (error: unknown) => void;
+}
+
+const BY_FIELD = new Map(
+  Object.entries({ ...TIKV_CALLS, Empty: EMPTY }).map(([rpc, called]) => [
+    called.batch,
+    { rpc, called },
+  ]),
+);
+
+/** TiKV's answer to a command that it does not know. client-go takes it for a failed call, and retries that one. */
+const NO_COMMAND = new Uint8Array();
+/** (TiKV: server.health-feedback-interval) */
+const FEEDBACK_INTERVAL: Micros = 1_000_000;
+
+/** Ends a stream with an error. The client opens another. */
+export function fail(stream: Stream, error: unknown): void {
+  if (!stream.writableEnded) stream.emit('error', statusOf(error));
+}
+
+export class BatchStream {
+  readonly #stream: Stream;
+  readonly #call: Call;
+  readonly #host: Host;
+  #responses: Uint8Array[] = [];
+  #requestIds: bigint[] = [];
+  /** Commands whose answers have not been written yet. */
+  #open = 0;
+  #feedbackDue: Micros = 0;
+  /** Why a batch could not be read. Only the end of the stream can say so, and it waits for the open commands. */
+  #unreadable: unknown = null;
+
+  constructor(stream: Stream, call: Call, host: Host) {
+    this.#stream = stream;
+    this.#call = call;
+    this.#host = host;
+  }
+
+  serve(): void {
+    this.#stream.on('data', (bytes: Buffer) => {
+      if (this.#unreadable !== null) return;
+      this.#serveBatch(bytes).catch((error: unknown) => {
+        this.#host.report(error);
+        this.#unreadable = error;
+        this.#endIfDone();
+      });
+    });
+    this.#stream.on('drain', () => this.#stream.resume());
+    this.#stream.on('end', () => this.#endIfDone());
+  }
+
+  /** A long batch is served in parts, so that it does not make the playground busy all by itself. */
+  async #serveBatch(bytes: Buffer): Promise<void> {
+    const { requests, requestIds } = this.#call.codec.decode('tikvpb.BatchCommandsRequest', bytes);
+    if (requests.length !== requestIds.length)
+      throw new Malformed('A batch needs one id for each command.');
+    this.#open += requests.length;
+    for (
+      let first = 0;
+      first < requests.length && !this.#stream.cancelled;
+      first += IN_FLIGHT_MAX
+    ) {
+      if (first > 0) await nextTurn();
+      const part = requests.slice(first, first + IN_FLIGHT_MAX);
+      await Promise.all(part.map((each, i) => this.#serveCommand(each, requestIds[first + i]!)));
+    }
+  }
+
+  async #serveCommand(command: Uint8Array, id: bigint): Promise<void> {
+    const field = onlyField(command);
+    if (field === null)
+      return this.#refuse(id, new Malformed('A command of the batch is not valid.'));
+    const found = BY_FIELD.get(field.number);
+    if (found === undefined)
+      return this.#refuse(id, lacks(`command ${field.number} of BatchCommands`));
+    const { called, rpc } = found;
+    try {
+      const answer = await this.#host.answer(called, field.bytes, { ...this.#call, rpc });
+      if (called.response === 'GetHealthFeedbackResponse') this.#feedbackDue = 0;
+      this.#reply(id, asOnlyField(field.number, answer));
+    } catch (error) {
+      // The connection breaks only if nothing gets through. Otherwise the other requests would lose their answers.
+      const { live, node } = this.#call;
+      if (error instanceof Unavailable && !live.isReachable(node)) fail(this.#stream, error);
+      else this.#reply(id, NO_COMMAND);
+    }
+  }
+
+  #refuse(id: bigint, error: Error): void {
+    this.#host.report(error);
+    this.#reply(id, NO_COMMAND);
+  }
+
+  #reply(id: bigint, response: Uint8Array): void {
+    if (this.#responses.length === 0) setImmediate(() => this.#flush());
+    this.#responses.push(response);
+    this.#requestIds.push(id);
+  }
+
+  #flush(): void {
+    const stream = this.#stream;
+    const batch = {
+      responses: this.#responses,
+      requestIds: this.#requestIds,
+      healthFeedback: this.#feedbackIfDue(),
+    };
+    this.#responses = [];
+    this.#requestIds = [];
+    this.#open -= batch.responses.length;
+    if (stream.writableEnded || stream.cancelled) return;
+    // A program that does not read its answers is not read either.
+    if (!stream.write(this.#call.codec.encode('tikvpb.BatchCommandsResponse', batch)))
+      stream.pause();
+    this.#endIfDone();
+  }
+
+  #feedbackIfDue(): Encodable<'HealthFeedback'> | null {
+    const { now } = this.#call.live;
+    if (now < this.#feedbackDue) return null;
+    this.#feedbackDue = now + FEEDBACK_INTERVAL;
+    return healthFeedbackOf(this.#call);
+  }
+
+  #endIfDone(): void {
+    if (this.#open > 0) return;
+    if (this.#unreadable !== null) fail(this.#stream, this.#unreadable);
+    else if (this.#stream.readableEnded) this.#stream.end();
+  }
+}

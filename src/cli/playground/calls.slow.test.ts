@@ -1,0 +1,123 @@
+// The details of single calls that TiKV's clients rely on.
+
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { crc64 } from '../../base/crc64.ts';
+import {
+  replayProblem,
+  testPlayground,
+  type TestPlayground,
+} from '../../testing/playground/test-playground.ts';
+import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
+import { asOnlyField, type Decoded } from './wire/codec.ts';
+
+let running: TestPlayground;
+
+beforeEach(async () => {
+  running = await testPlayground();
+});
+
+afterEach(async () => {
+  await running.close();
+  for (const { file, problem } of running.segments)
+    expect([problem, await replayProblem(file)]).toEqual([null, null]);
+});
+
+test('a batch of answers carries the store’s health feedback', async () => {
+  const { client } = running;
+  const { address, context } = await client.route('raw', 'k');
+  for (const command of [39, 255]) {
+    const [answer] = await client.batch(address, [asOnlyField(command, Buffer.alloc(0))]);
+    expect(answer?.healthFeedback).toMatchObject({ storeId: context.peer?.storeId, slowScore: 1 });
+  }
+});
+
+test('a deadlock names the tag of each request that waits', async () => {
+  const { client } = running;
+  const first = await client.timestamp();
+  const second = await client.timestamp();
+  const route = await client.route('txn', 'a');
+  const lock = (
+    ts: number,
+    key: string,
+    tag: string,
+  ): Promise<Decoded<'PessimisticLockResponse'>> =>
+    client.store(route, 'PessimisticLock', {
+      context: { ...route.context, resourceGroupTag: tag },
+      mutations: [{ op: 'PessimisticLock', key }],
+      primaryLock: ts === first ? 'a' : 'b',
+      startVersion: ts,
+      forUpdateTs: ts,
+    });
+  await lock(first, 'a', 'holds a');
+  await lock(second, 'b', 'holds b');
+  const answers = await Promise.all([lock(first, 'b', 'wants b'), lock(second, 'a', 'wants a')]);
+  const chain = answers.flatMap(({ errors }) => errors[0]?.deadlock.waitChain ?? []);
+  const tags = Object.fromEntries(chain.map((each) => [each.key, each.resourceGroupTag]));
+  expect(tags).toEqual({ a: 'wants a', b: 'wants b' });
+});
+
+test('a batch get of no keys finds nothing', async () => {
+  const { client } = running;
+  const version = await client.timestamp();
+  const answer = await client.store(await client.route('txn', 'a'), 'BatchGet', { version });
+  expect([answer.error.abort, answer.pairs]).toEqual(['', []]);
+});
+
+const hoursAgo = (hours: number): bigint => BigInt(Date.now() - hours * 3_600_000) << 18n;
+
+test('the GC safe point must not pass the transaction safe point', async () => {
+  const { client } = running;
+  for (const target of [hoursAgo(3), client.codec.outward(await client.timestamp())]) {
+    const early = await client.pd('AdvanceGCSafePoint', { target });
+    expect(early.header.error.message).toContain('AdvanceTxnSafePoint first');
+    await client.pd('AdvanceTxnSafePoint', { target });
+    expect((await client.pd('AdvanceGCSafePoint', { target })).newGcSafePoint).toBe(target);
+  }
+  expect(running.said).toEqual([expect.stringContaining('Refused AdvanceGCSafePoint')]);
+});
+
+test('safe points from before the start come back as they were given', async () => {
+  const { client } = running;
+  const update = async (safePoint: bigint): Promise<bigint> =>
+    (await client.pd('UpdateGCSafePoint', { safePoint })).newSafePoint;
+  const hold = async (serviceId: string, safePoint: bigint): Promise<bigint> =>
+    (await client.pd('UpdateServiceGCSafePoint', { serviceId, safePoint, ttl: 600 })).minSafePoint;
+  const older = hoursAgo(4);
+  const held = hoursAgo(3);
+  expect([await update(101n), await update(older), await update(101n)]).toEqual([
+    101n,
+    older,
+    older,
+  ]);
+  expect([await hold('late', older - 1n), await hold('backup', held)]).toEqual([older, older]);
+  expect(await hold('gc_worker', hoursAgo(1))).toBe(held);
+  const { gcState } = await client.pd('GetGCState', {});
+  expect(gcState).toMatchObject({ txnSafePoint: held, gcSafePoint: older });
+});
+
+test('RawChecksum adds up its ranges', async () => {
+  const { client } = running;
+  const route = await client.route('raw', 'a');
+  const pairs = ['a', 'b', 'c'].map((key) => ({ key, value: '\xff\0' }));
+  await client.store(route, 'RawBatchPut', { pairs });
+  const ranges = [{ endKey: 'b' }, { startKey: 'c' }];
+  expect(await client.store(route, 'RawChecksum', { ranges })).toMatchObject({
+    error: '',
+    checksum: crc64('a\xff\0') ^ crc64('c\xff\0'),
+    totalKvs: 2,
+    totalBytes: 6,
+  });
+});
+
+test('PD splits Regions at plain and at encoded keys, and knows the parts when it answers', async () => {
+  const { client } = running;
+  const endsFrom = async (startKey: string): Promise<string[]> =>
+    (await client.pd('ScanRegions', { startKey })).regionMetas.map(({ endKey }) => endKey);
+  for (const splitKeys of [['m'], ['t', 'm', 'c', 'd'], [encodeBytes('f')]]) {
+    const { finishedPercentage, regionsId } = await client.pd('SplitRegions', { splitKeys });
+    expect([finishedPercentage, regionsId.length]).toEqual([100, splitKeys.length]);
+  }
+  await client.timestamp();
+  expect(await endsFrom('a')).toEqual(['c', 'd', 'm', 't', '']);
+  expect(await endsFrom(encodeBytes(''))).toEqual([encodeBytes('f'), '']);
+});

@@ -1,0 +1,41 @@
+// SplitRegions does not say whose keys it carries, and raw keys may look encoded. So PD splits the likely key space at
+// once, and owes the same splits to the other one until a request shows that it has such keys too.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+import type { Connection } from './key-spaces.ts';
+import { isPlain, type Routed } from './space-guesses.ts';
+
+type Split = (keys: readonly Bytes[]) => Promise<void>;
+
+interface Debt {
+  /** Each key is a bound in the other space, so the limit on Regions bounds them. */
+  readonly keys: ReadonlySet<Bytes>;
+  readonly split: Split;
+}
+
+export class EncodedSplits {
+  readonly #hasEncodedKeys = { raw: false, txn: false };
+  readonly #debts = new Map<KeySpace, Debt>();
+
+  likelySpace(connection: Connection): KeySpace {
+    return this.#hasEncodedKeys.raw && connection.space !== 'txn' ? 'raw' : 'txn';
+  }
+
+  /** Splits now if the space is known to have encoded keys, and otherwise as soon as that shows. */
+  async owe(space: KeySpace, keys: readonly Bytes[], split: Split): Promise<void> {
+    if (this.#hasEncodedKeys[space]) return split(keys);
+    const earlier = this.#debts.get(space)?.keys ?? [];
+    this.#debts.set(space, { keys: new Set([...earlier, ...keys]), split });
+  }
+
+  /** Sees each request to a store. */
+  check({ space, keys }: Routed): void {
+    if (this.#hasEncodedKeys[space]) return;
+    if (space === 'raw' && keys().every((key) => key === '' || isPlain(key))) return;
+    this.#hasEncodedKeys[space] = true;
+    const debt = this.#debts.get(space);
+    this.#debts.delete(space);
+    void debt?.split([...debt.keys]);
+  }
+}

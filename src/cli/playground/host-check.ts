@@ -1,0 +1,17 @@
+// The host check of the playground's HTTP servers. A website can point its own name at this computer, and would then
+// count as the same origin. It cannot do that with an IP address.
+
+import type { IncomingMessage } from 'node:http';
+import { isIP } from 'node:net';
+
+export const FOREIGN_NAME =
+  'Loom’s playground does not answer under this host name. Open the address that it printed.';
+
+/** The request's URL, or null under a foreign host name. `host` is the address that the server listens on. */
+export function urlOf({ url = '/', headers }: IncomingMessage, host: string): URL | null {
+  const whole = `http://${headers.host ?? ''}${url}`;
+  if (headers.host === undefined || !URL.canParse(whole)) return null;
+  const parsed = new URL(whole);
+  const name = parsed.hostname.replace(/^\[|\]$/g, '');
+  return isIP(name) !== 0 || name === 'localhost' || name === host.toLowerCase() ? parsed : null;
+}

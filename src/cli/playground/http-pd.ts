@@ -1,0 +1,211 @@
+// PD's HTTP API. The answers are those of the console's pd-ctl, with the addresses and keys that programs get over gRPC.
+// (PD: server/api)
+
+import { bytesOfHex, type Bytes } from '../../base/bytes.ts';
+import { configJson } from '../../lab/pd-ctl/pd-config-json.ts';
+import {
+  oneRegionJson,
+  oneStoreJson,
+  print,
+  regionsJson,
+  storesJson,
+} from '../../lab/pd-ctl/pd-json.ts';
+import { healthJson, leaderJson, membersJson } from '../../lab/pd-ctl/pd-members.ts';
+import type { PdNotation } from '../../lab/pd-ctl/pd-notation.ts';
+import { operatorsJson } from '../../lab/pd-ctl/pd-operator-json.ts';
+import { OPERATOR_WORDS, regionsBetween } from '../../lab/pd-ctl/pd-select.ts';
+import { pdLeader } from '../../projections/cluster/pd-group.ts';
+import { storeCounts } from '../../projections/state/pd.ts';
+import { linkKey, type World } from '../../projections/state/world.ts';
+import { storeNode, type NodeId, type StoreId } from '../../tikv/ids.ts';
+import { decodeBytes } from '../../tikv/kv/memcomparable.ts';
+import type { StoreInfo } from '../../tikv/pd/message.ts';
+import { keyOfBound, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import { addressOf } from './call.ts';
+import { boundOnWire, endInEngine, reachesInto, startInEngine } from './key-spaces.ts';
+import { Unavailable } from './live-cluster.ts';
+import { TIKV_VERSION } from './pd-calls.ts';
+import { lacks } from './wire/codec.ts';
+import { HttpRefusal, NotFound, type HttpApi, type HttpCall, type Route } from './http-server.ts';
+import { RESOLVE_EVERY, ResolvedTs } from './resolved-ts.ts';
+import { pdRegionSize, pdSize } from './http-units.ts';
+
+const PREFIX = '/pd/api/v1/';
+
+type Answer = (world: World, call: HttpCall) => string | Promise<string>;
+
+/** One of these serves all of PD's members. */
+export function pdApi(): HttpApi {
+  const resolved = new ResolvedTs();
+  const answers: Readonly<Record<string, Answer>> = {
+    stores,
+    'store/ID': storeById,
+    regions,
+    'region/id/ID': regionById,
+    'region/key/KEY': regionByKey,
+    members: (world, call) => membersJson(world, notationOf(call)),
+    leader: (world, call) => leaderJson(world, notationOf(call)),
+    health: (world, call) => healthJson(world, notationOf(call)),
+    version: () => print({ version: `v${TIKV_VERSION}` }),
+    config: (world, call) => configJson(world, null, notationOf(call)),
+    operators,
+    'min-resolved-ts': (world, call) => minResolvedTs(world, call, resolved),
+  };
+  const routes = Object.entries(answers).map(([path, answer]): [string, Route] => [
+    PREFIX + path,
+    atLeader(answer),
+  ]);
+  const help = `Path not found. Under ${PREFIX}, Loom has ${Object.keys(answers).join(', ')}.`;
+  return { routes: Object.fromEntries(routes), help: () => help };
+}
+
+/** Unlike a gRPC call, an HTTP request to a follower is forwarded to the leader. */
+function atLeader(answer: Answer): Route {
+  return (call) => {
+    const { world } = call.live.lab;
+    const leader = pdLeader(world);
+    const isCut = (from: NodeId, to: NodeId): boolean =>
+      world.links[linkKey(from, to)]?.cut === true;
+    if (leader === null || isCut(call.node, leader) || isCut(leader, call.node))
+      throw new Unavailable('[PD:apiutil:ErrRedirectNoLeader]redirect finds no leader');
+    return answer(world, { ...call, node: leader });
+  };
+}
+
+/** Without a key space, each bound is written as the clients of its own space know it. */
+function notationOf(call: HttpCall, space: KeySpace | null = null): PdNotation {
+  const urlOf = (member: NodeId): string => `http://${addressOf(call, member)}`;
+  return {
+    clusterId: call.origin,
+    memberUrls: (member) => ({ peer: urlOf(member), client: urlOf(member) }),
+    storeFields: (store) => storeFields(call, store),
+    bound: (bound) => boundOnWire(space ?? keyOfBound(bound)?.space ?? 'raw', bound),
+    diskSize: pdSize,
+    regionSize: pdRegionSize,
+    flag: String,
+  };
+}
+
+function idOf(text: string): number {
+  if (/^\d{1,20}$/.test(text)) return Number(text);
+  throw new HttpRefusal(400, 'An id must be a whole number, such as 1.');
+}
+
+/** The values of a query parameter, which may be repeated. */
+function choices<Word extends string>(
+  { query }: HttpCall,
+  name: string,
+  words: readonly Word[],
+): Word[] {
+  return query.getAll(name).map((value) => {
+    const word = words.find((each) => each === value);
+    if (word === undefined)
+      throw new HttpRefusal(400, `The parameter ${name} must be one of: ${words.join(', ')}.`);
+    return word;
+  });
+}
+
+/** The number of a metapb.StoreState. A store that is down still counts as Up there. */
+function stateNumber({ state }: StoreInfo): number {
+  if (state === 'Tombstone') return 2;
+  return state === 'Offline' ? 1 : 0;
+}
+
+function storeFields(call: HttpCall, store: StoreInfo): object {
+  const state = stateNumber(store);
+  return {
+    address: addressOf(call, storeNode(store.id)),
+    // PD leaves out a state of 0.
+    state: state === 0 ? undefined : state,
+    version: TIKV_VERSION,
+    status_address: addressOf(call, storeNode(store.id), 'status'),
+    // A metapb.NodeState has the same order, after Preparing.
+    node_state: state + 1,
+  };
+}
+
+function stores(world: World, call: HttpCall): string {
+  const asked = choices(call, 'state', ['0', '1', '2']).map(Number);
+  const states = asked.length === 0 ? [0, 1] : asked;
+  const ids = Object.values(world.pd.stores)
+    .filter((store) => states.includes(stateNumber(store)))
+    .map(({ id }) => id);
+  return storesJson(world, ids, notationOf(call));
+}
+
+function storeById(world: World, call: HttpCall): string {
+  const id = idOf(call.argument);
+  if (world.pd.stores[id] === undefined)
+    throw new NotFound(`[PD:core:ErrStoreNotFound]store ${call.argument} not found`);
+  return oneStoreJson(world, id, notationOf(call));
+}
+
+const askedSpace = (call: HttpCall): KeySpace | null =>
+  choices(call, 'space', ['raw', 'txn'])[0] ?? null;
+
+const noRegion = ({ argument }: HttpCall): NotFound =>
+  new NotFound(`[PD:region:ErrRegionNotFound]region ${argument} not found`);
+
+function regions(world: World, call: HttpCall): string {
+  const space = askedSpace(call);
+  const from = space === null ? '' : startInEngine(space, '');
+  const to = space === null ? '' : endInEngine(space, '');
+  return regionsJson(world, regionsBetween(from, to, Infinity)(world), notationOf(call, space));
+}
+
+function regionById(world: World, call: HttpCall): string {
+  const id = idOf(call.argument);
+  if (id === 0) throw new HttpRefusal(400, '[PD:region:ErrRegionInvalidID]invalid region id');
+  const space = askedSpace(call);
+  const region = world.pd.regions[id]?.region;
+  if (region === undefined || (space !== null && !reachesInto(space, region))) throw noRegion(call);
+  return oneRegionJson(world, id, notationOf(call, space));
+}
+
+function regionByKey(world: World, call: HttpCall): string {
+  const key = keyOf(call);
+  const space = askedSpace(call) ?? (decodeBytes(key) === null ? 'raw' : 'txn');
+  const bound = startInEngine(space, key);
+  const [id] = regionsBetween(bound, `${bound}\0`, 1)(world);
+  if (id === undefined) throw noRegion(call);
+  return oneRegionJson(world, id, notationOf(call, space));
+}
+
+/** A key is any bytes, whereas `decodeURIComponent` takes only UTF-8. As in PD, `+` is a space. */
+function keyOf({ argument, query }: HttpCall): Bytes {
+  if (query.get('format') === 'hex') return fromHex(argument);
+  return argument
+    .replaceAll('+', ' ')
+    .replace(/%(.{0,2})/g, (_, digits: string) => fromHex(digits.padEnd(2)));
+}
+
+function fromHex(digits: string): Bytes {
+  const bytes = bytesOfHex(digits);
+  if (bytes !== null) return bytes;
+  throw new HttpRefusal(400, 'A byte needs two hexadecimal digits, as in a%FF or 61FF?format=hex.');
+}
+
+function operators(world: World, call: HttpCall): string {
+  if (call.query.has('object')) throw new HttpRefusal(400, lacks('operators as objects').message);
+  const kinds = choices(call, 'kind', OPERATOR_WORDS);
+  return operatorsJson(world, kinds.length === 0 ? [null] : kinds);
+}
+
+async function minResolvedTs({ pd }: World, call: HttpCall, resolved: ResolvedTs): Promise<string> {
+  const scope = call.query.get('scope') ?? '';
+  const named = scope === '' || scope === 'cluster' ? null : scope.split(',').map(idOf);
+  const ids = named ?? Object.values(pd.stores).map(({ id }) => id);
+  const ts = await resolved.read(call);
+  // As in PD, a store that leads no Region holds nothing back.
+  const tsOf = (id: StoreId): number => (storeCounts(pd, id).leaders > 0 ? ts : Infinity);
+  const digits = (each: number): string => `${call.codec.outward(each)}`;
+  const json = print({
+    is_real_time: true,
+    min_resolved_ts: digits(named === null ? ts : Math.min(...named.map(tsOf))),
+    persist_interval: `${RESOLVE_EVERY / 1_000_000}s`,
+    stores_min_resolved_ts:
+      scope === '' ? null : Object.fromEntries(ids.map((id) => [id, digits(tsOf(id))])),
+  });
+  // Timestamps are JSON numbers of 64 bits, which `JSON.stringify` cannot write.
+  return json.replace(/: "(\d+)"/g, ': $1');
+}

@@ -1,0 +1,133 @@
+// Answers the HTTP requests to one port from a table of paths. Every path is read-only.
+
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { NodeId } from '../../tikv/ids.ts';
+import type { Call, Services } from './call.ts';
+import { Unavailable } from './live-cluster.ts';
+import { FOREIGN_NAME, urlOf } from './host-check.ts';
+
+export interface HttpCall extends Call {
+  /** The text in place of the path's `ID` or `KEY`, still percent-encoded. */
+  readonly argument: string;
+  readonly query: URLSearchParams;
+}
+
+/** Returns the body of the answer, which is JSON or empty. */
+export type Route = (call: HttpCall) => string | Promise<string>;
+
+export interface HttpApi {
+  /** A path may end in `ID` or `KEY`. */
+  readonly routes: Readonly<Record<string, Route>>;
+  /** The answer to any other path. */
+  readonly help: (call: Call) => string;
+}
+
+export interface HttpOptions {
+  readonly node: NodeId;
+  readonly host: string;
+  readonly services: Services;
+  readonly onRefusal: (text: string) => void;
+}
+
+/** A request that the playground does not take. The terminal prints it too. */
+export class HttpRefusal extends Error {
+  readonly status: number;
+
+  constructor(status: number, message: string) {
+    super(message);
+    this.status = status;
+  }
+}
+
+/** A valid question about a store or a Region that does not exist. */
+export class NotFound extends Error {}
+
+interface Reply {
+  readonly status: number;
+  readonly body: string;
+  readonly isJson: boolean;
+}
+
+/** The terminal shows this much of a refused path. */
+const PATH_SHOWN = 100;
+
+/** The server does not listen. Its port hands it sockets, as `connection` events. */
+export function httpServer(api: HttpApi, options: HttpOptions): Server {
+  return createServer((request, response) => {
+    const caller = { cancelled: false };
+    response.on('close', () => (caller.cancelled = true));
+    void answer(api, options, request, caller)
+      .catch((error: Error) => failure(error, request, options))
+      .then((reply) => send(response, reply));
+  });
+}
+
+async function answer(
+  api: HttpApi,
+  { node, host, services }: HttpOptions,
+  request: IncomingMessage,
+  caller: Call['caller'],
+): Promise<Reply> {
+  const url = urlOf(request, host);
+  if (url === null) throw new HttpRefusal(403, FOREIGN_NAME);
+  if (request.method !== 'GET' && request.method !== 'HEAD')
+    throw new HttpRefusal(
+      405,
+      'The playground’s HTTP API only reads. Use GET, or change the cluster in the playground’s console.',
+    );
+  const connection = { space: null };
+  const call: Call = {
+    ...services,
+    rpc: 'GET',
+    node,
+    caller,
+    connection,
+    host: () => url.hostname,
+  };
+  const found = routeOf(api, pathOf(request));
+  if (found === null) throw new HttpRefusal(404, api.help(call));
+  await call.live.reach(node, caller);
+  const body = await found.route({ ...call, argument: found.argument, query: url.searchParams });
+  return { status: 200, body, isJson: body !== '' };
+}
+
+/** The path as it was sent. `URL` would take the dots and backslashes of a key for directories. */
+const pathOf = ({ url = '/' }: IncomingMessage): string => url.replace(/\?.*/, '');
+
+function routeOf({ routes }: HttpApi, path: string): { route: Route; argument: string } | null {
+  for (const [pattern, route] of Object.entries(routes)) {
+    const stem = pattern.replace(/(?:ID|KEY)$/, '');
+    if (stem === pattern ? path === stem : path.startsWith(stem))
+      return { route, argument: path.slice(stem.length) };
+  }
+  return null;
+}
+
+/** As in PD, an error about a path's argument is a JSON string, and the others are plain text. */
+function failure(error: Error, request: IncomingMessage, { onRefusal }: HttpOptions): Reply {
+  if (error instanceof Unavailable) return textReply(503, error.message);
+  if (error instanceof NotFound) return jsonReply(404, error.message);
+  const status = error instanceof HttpRefusal ? error.status : 500;
+  const reason = status === 500 ? `This is a bug in Loom: ${error.message}` : error.message;
+  onRefusal(`Refused ${request.method} ${pathOf(request).slice(0, PATH_SHOWN)}. ${reason}`);
+  return status === 400 ? jsonReply(status, reason) : textReply(status, reason);
+}
+
+const textReply = (status: number, body: string): Reply => ({ status, body, isJson: false });
+
+const jsonReply = (status: number, text: string): Reply => ({
+  status,
+  body: JSON.stringify(text),
+  isJson: true,
+});
+
+function send(response: ServerResponse, { status, body, isJson }: Reply): void {
+  response.statusCode = status;
+  response.setHeader(
+    'Content-Type',
+    `${isJson ? 'application/json' : 'text/plain'}; charset=utf-8`,
+  );
+  response.setHeader('X-Content-Type-Options', 'nosniff');
+  if (status === 405) response.setHeader('Allow', 'GET, HEAD');
+  response.end(body === '' ? body : `${body}\n`);
+}

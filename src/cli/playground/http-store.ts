@@ -1,0 +1,46 @@
+// What a store answers over HTTP. (TiKV: src/server/status_server/mod.rs)
+
+import { print } from '../../lab/pd-ctl/pd-json.ts';
+import { SETTINGS, type SettingName } from '../../tikv/config.ts';
+import { addressOf, type Call } from './call.ts';
+import type { HttpApi } from './http-server.ts';
+import { tikvDuration, tikvSize } from './http-units.ts';
+
+export const STATUS_API: HttpApi = {
+  routes: { '/config': configJson, '/status': () => '' },
+  help: () => 'Path not found. A store’s status address serves /config and /status.',
+};
+
+/** A store's main port has no paths, but it says where they are. */
+export const GRPC_ONLY: HttpApi = {
+  routes: {},
+  help: (call) =>
+    `This port takes only gRPC. The store’s status address is ${addressOf(call, call.node, 'status')}.`,
+};
+
+function configJson(call: Call): string {
+  return print({
+    server: {
+      addr: addressOf(call, call.node),
+      'status-addr': addressOf(call, call.node, 'status'),
+      ...section(call, 'server.'),
+    },
+    storage: { 'api-version': 1, 'enable-ttl': false, ...section(call, 'storage.') },
+    raftstore: section(call, 'raftstore.'),
+    coprocessor: section(call, 'coprocessor.'),
+  });
+}
+
+function section({ live }: Call, prefix: string): Record<string, unknown> {
+  const { settings } = live.lab.world;
+  const names = (Object.keys(SETTINGS) as SettingName[]).filter((name) => name.startsWith(prefix));
+  return Object.fromEntries(
+    names.map((name) => [name.slice(prefix.length), settingJson(name, settings[name])]),
+  );
+}
+
+function settingJson(name: SettingName, value: number | boolean): unknown {
+  const { unit } = SETTINGS[name];
+  if (typeof value === 'boolean' || unit === 'count') return value;
+  return unit === 'ms' ? tikvDuration(value) : tikvSize(value);
+}

@@ -1,0 +1,33 @@
+// Sizes and durations as PD and TiKV write them in JSON. Their clients parse these strings.
+
+import { MIB } from './limits.ts';
+
+const SIZE_UNITS = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
+
+/** `63.99GiB`: four significant digits. (PD: typeutil.ByteSize) */
+export function pdSize(bytes: number): string {
+  const power = SIZE_UNITS.findLastIndex((_, i) => i === 0 || bytes >= 1024 ** i);
+  return `${Number((bytes / 1024 ** power).toPrecision(4))}${SIZE_UNITS[power]}`;
+}
+
+/** PD counts a Region in whole MiB, and a small one as 1. (PD: RegionFromHeartbeat) */
+export const pdRegionSize = (bytes: number): number =>
+  bytes === 0 ? 0 : Math.max(1, Math.floor(bytes / MIB));
+
+/** `768KiB`: the largest unit that leaves no remainder. (TiKV: ReadableSize) */
+export function tikvSize(bytes: number): string {
+  const power = bytes === 0 ? 1 : SIZE_UNITS.findLastIndex((_, i) => bytes % 1024 ** i === 0);
+  return `${bytes / 1024 ** power}${SIZE_UNITS[power]}`;
+}
+
+/** `1m30s`, `1s500ms`. (TiKV: ReadableDuration) */
+export function tikvDuration(ms: number): string {
+  const counts = {
+    h: Math.floor(ms / 3_600_000),
+    m: Math.floor(ms / 60_000) % 60,
+    s: Math.floor(ms / 1000) % 60,
+    ms: ms % 1000,
+  };
+  const parts = Object.entries(counts).map(([unit, count]) => (count > 0 ? `${count}${unit}` : ''));
+  return parts.join('') || '0s';
+}

@@ -1,0 +1,35 @@
+// The resource group tags of the lock requests that are under way. A store only hands a tag back, in a deadlock's wait
+// chain, so the tags stay out of the cluster and its recording.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Decoded, Encodable } from './wire/codec.ts';
+
+type LockRequest = Decoded<'PessimisticLockRequest'>;
+
+export class LockTags {
+  readonly #underWay = new Set<LockRequest>();
+
+  add(request: LockRequest): void {
+    if (request.context.resourceGroupTag !== '') this.#underWay.add(request);
+  }
+
+  delete(request: LockRequest): void {
+    this.#underWay.delete(request);
+  }
+
+  /** The same error, with the tag of each wait if it is a deadlock. */
+  addedTo(error: Encodable<'KeyError'>): Encodable<'KeyError'> {
+    const waitChain = error.deadlock?.waitChain?.map((wait) => ({
+      ...wait,
+      resourceGroupTag: this.#tagOf(wait),
+    }));
+    return waitChain === undefined ? error : { deadlock: { ...error.deadlock, waitChain } };
+  }
+
+  #tagOf({ txn, key }: Encodable<'deadlock.WaitForEntry'>): Bytes | null {
+    for (const { startVersion, mutations, context } of this.#underWay)
+      if (startVersion === txn && mutations.some((each) => each.key === key))
+        return context.resourceGroupTag;
+    return null;
+  }
+}

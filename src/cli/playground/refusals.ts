@@ -1,0 +1,83 @@
+// The form in which a refusal reaches a program. Clients retry a call that fails as a whole, and nearly every Region
+// error, so a refusal goes into the part of the answer that makes them stop and report it.
+
+import { status } from '@grpc/grpc-js';
+import { Unavailable } from './live-cluster.ts';
+import { HeaderRefusal } from './pd-request.ts';
+import { keyErrorOnWire, RegionRefusal } from './store-errors.ts';
+import { KeyRefusal } from './txn-request.ts';
+import { fieldsOf, Malformed, Refusal, type MessageName } from './wire/codec.ts';
+
+interface Refused {
+  readonly response: MessageName;
+  readonly requestBytes: number;
+  readonly isBatched: boolean;
+}
+
+/** client-go reads only the Region error of these answers, and would take any other refusal for a success. */
+const ERROR_UNREAD: ReadonlySet<MessageName> = new Set([
+  'CheckSecondaryLocksResponse',
+  'PessimisticRollbackResponse',
+  'RawChecksumResponse',
+] as const);
+
+const kindOf = (response: MessageName, name: string): string | undefined =>
+  fieldsOf(response).find((field) => field.name === name)?.kind;
+
+export const hasRegionError = (response: MessageName): boolean =>
+  kindOf(response, 'regionError') !== undefined;
+
+/** The answer that reports an error. Null if the call has to fail as a whole. */
+export function answerFor(error: unknown, refused: Refused): object | null {
+  if (error instanceof RegionRefusal) return hasRegionError(refused.response) ? error : null;
+  if (error instanceof HeaderRefusal) return { header: error.header };
+  if (error instanceof Refusal || (error instanceof Malformed && refused.isBatched))
+    return inWords(error.message, refused);
+  if (!(error instanceof KeyRefusal)) return null;
+  if (kindOf(refused.response, 'error') === 'string') return { error: error.message };
+  try {
+    return inKeyErrors(error.errors.map(keyErrorOnWire));
+  } catch (instead) {
+    return answerFor(instead, refused);
+  }
+}
+
+function inWords(message: string, { response, requestBytes, isBatched }: Refused): object | null {
+  // Python takes any answer to a raw scan for a success. Like Rust, it sends no batches and does not retry this call.
+  if (response === 'RawScanResponse' && !isBatched) return null;
+  // This is the only Region error at which Go, Rust and Python all stop, and each of them reports its message.
+  const final = { regionError: { message, raftEntryTooLarge: { entrySize: requestBytes } } };
+  const own = inOwnField(message, response);
+  if (own === null) return hasRegionError(response) ? final : null;
+  return ERROR_UNREAD.has(response) ? { ...own, ...final } : own;
+}
+
+function inOwnField(message: string, response: MessageName): object | null {
+  if (kindOf(response, 'otherError') !== undefined) return { otherError: message };
+  const kind = kindOf(response, 'error') ?? kindOf(response, 'errors');
+  if (kind === undefined) return null;
+  return kind === 'string' ? { error: message } : inKeyErrors([{ abort: message }]);
+}
+
+/** As in TiKV, a scan or a batch get repeats the error in a pair. Rust and Python would otherwise read no keys. */
+const inKeyErrors = (errors: readonly object[]): object => ({
+  errors,
+  error: errors[0],
+  pairs: [{ error: errors[0] }],
+});
+
+export function statusOf(error: unknown): { code: status; details: string } {
+  const details = error instanceof Error ? error.message : String(error);
+  if (error instanceof Unavailable) return { code: status.UNAVAILABLE, details };
+  if (error instanceof Malformed) return { code: status.INVALID_ARGUMENT, details };
+  if (error instanceof Refusal) return { code: status.FAILED_PRECONDITION, details };
+  if (error instanceof RegionRefusal) return { code: status.RESOURCE_EXHAUSTED, details };
+  return { code: status.INTERNAL, details: `This is a bug in Loom: ${details}` };
+}
+
+/** What the terminal says about an error. Null for those that any cluster gives, such as a conflict or a new leader. */
+export function noticeOf(error: unknown): string | null {
+  if (error instanceof RegionRefusal) return error.notice;
+  if (error instanceof KeyRefusal || error instanceof Unavailable) return null;
+  return statusOf(error).details;
+}

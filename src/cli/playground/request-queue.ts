@@ -1,0 +1,89 @@
+// Requests that wait to enter the cluster. The simulation does all work of one instant before any of the next, so a
+// timestamp would wait for everything that entered with it. Stores therefore get a limited amount at a time.
+// The ports bound the queue, by `IN_FLIGHT_MAX`.
+
+import { keysAsked } from '../../projections/programs/wire.ts';
+import type { OutsideRequest } from '../../tikv/client/outside.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { CommandSize } from './command-size.ts';
+
+export interface Queued {
+  readonly request: OutsideRequest;
+  readonly size: CommandSize;
+}
+
+/** Work is counted in written keys. This many bytes, or keys of a scan, cost about as much as one. */
+const BYTES_PER_KEY = 400;
+const SCANNED_PER_KEY = 16;
+const SMALL_WORK_MAX = 32;
+const WORK_PER_ROUND = 256;
+/** A write is applied about this long after it enters. Until then its cost does not show as lag. */
+const WRITE_TIME: Micros = 5000;
+/** Time for the calls that piled up behind a full share, so that they do not wait for the next one too. */
+const REST: Micros = 6000;
+
+function workOf({ request: { message }, size }: Queued): number {
+  const scanned = 'request' in message && 'limit' in message.request ? message.request.limit : 0;
+  // A scan often finds far fewer keys than its limit, so one alone does not fill a round.
+  const scanning = Math.min(scanned / SCANNED_PER_KEY, WORK_PER_ROUND / 2);
+  return keysAsked(message).length + size.bytes / BYTES_PER_KEY + scanning;
+}
+
+export const isLarge = (queued: Queued): boolean => workOf(queued) > SMALL_WORK_MAX;
+
+class Lane<Item> {
+  readonly waiting: { readonly item: Item; readonly work: number }[] = [];
+  #opensAt: Micros = 0;
+  #needsRest = false;
+
+  /** The oldest requests. After a full share, the lane stays closed until that is done, and for a rest. */
+  takeShare(now: Micros, due: Micros): Item[] {
+    if (now < this.#opensAt) return [];
+    if (this.#needsRest) {
+      this.#needsRest = false;
+      this.#opensAt = due + REST;
+      return [];
+    }
+    let count = 0;
+    let work = 0;
+    while (count < this.waiting.length && work < WORK_PER_ROUND)
+      work += this.waiting[count++]!.work;
+    this.#needsRest = work >= WORK_PER_ROUND;
+    if (this.#needsRest) this.#opensAt = now + WRITE_TIME;
+    return this.waiting.splice(0, count).map(({ item }) => item);
+  }
+}
+
+export class RequestQueue<Item extends Queued> {
+  readonly #toPd: Item[] = [];
+  /** Small requests have a lane of their own, so that they pass another program's bulk load. */
+  readonly #small = new Lane<Item>();
+  readonly #large = new Lane<Item>();
+
+  get isEmpty(): boolean {
+    return this.#toPd.length + this.#small.waiting.length + this.#large.waiting.length === 0;
+  }
+
+  add(item: Item): void {
+    if (item.request.message.type === 'pd-request') return void this.#toPd.push(item);
+    const work = workOf(item);
+    (work <= SMALL_WORK_MAX ? this.#small : this.#large).waiting.push({ item, work });
+  }
+
+  takeLarge(isMeant: (item: Item) => boolean): Item[] {
+    const taken: Item[] = [];
+    for (const each of this.#large.waiting.splice(0))
+      if (isMeant(each.item)) taken.push(each.item);
+      else this.#large.waiting.push(each);
+    return taken;
+  }
+
+  takeForPd(): Item[] {
+    return this.#toPd.splice(0);
+  }
+
+  /** One round's share. `due` is where the next round will end. */
+  takeForStores(now: Micros, due: Micros): Item[] {
+    return [...this.#small.takeShare(now, due), ...this.#large.takeShare(now, due)];
+  }
+}

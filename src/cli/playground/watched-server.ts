@@ -1,0 +1,38 @@
+// A gRPC server that reports the calls which grpc-js turns away before any handler sees them. It has no hook for
+// either kind, so this file is the only one that relies on how it works inside.
+
+import {
+  Server,
+  ServerInterceptingCall,
+  status,
+  type ServerInterceptor,
+  type ServerOptions,
+} from '@grpc/grpc-js';
+
+export interface Watcher {
+  /** The registered path that serves every method which is not registered. */
+  readonly fallback: string;
+  /** A message could not be received, because of its size or its compression. */
+  readonly onUnreadable: (path: string, reason: string) => void;
+}
+
+export function watchedServer(options: ServerOptions, { fallback, onUnreadable }: Watcher): Server {
+  const server = new Server({ ...options, interceptors: [reportOwnStatus(onUnreadable)] });
+  const { handlers } = server as unknown as { handlers: Map<string, object> };
+  const registered = handlers.get.bind(handlers);
+  handlers.get = (path) => registered(path) ?? { ...registered(fallback), path };
+  return server;
+}
+
+/** A handler's status passes through the interceptor, and one that grpc-js sends by itself does not. */
+const reportOwnStatus =
+  (report: Watcher['onUnreadable']): ServerInterceptor =>
+  ({ path }, call) => {
+    const send = call.sendStatus.bind(call);
+    call.sendStatus = (own) => {
+      if (own.code === status.RESOURCE_EXHAUSTED || own.code === status.UNIMPLEMENTED)
+        report(path, `${own.details}.`);
+      send(own);
+    };
+    return new ServerInterceptingCall(call, { sendStatus: send });
+  };

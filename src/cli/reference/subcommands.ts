@@ -1,0 +1,30 @@
+// The subcommands of `loom`, each with a link to the page that explains it.
+
+import { code, table, type Parts } from './markup.ts';
+
+/** The others have a section of their own in command-line.md. */
+const EXPLAINED_IN: Readonly<Record<string, string>> = {
+  playground: 'playground.md',
+  scene: 'writing-lessons.md#try-it',
+  check: 'writing-lessons.md#try-it',
+  assign: 'homework.md#the-assignments-file',
+  scorm: 'homework.md#inside-a-learning-platform',
+  grade: 'grading.md',
+  rule: 'rules.md#on-the-command-line',
+  experiment: 'experiments.md',
+  odds: 'odds.md',
+  shrink: 'storms.md#shrink-a-run-of-your-own',
+  film: 'demos.md',
+};
+
+export const subcommandParts = (
+  subcommands: readonly { readonly name: string; readonly summary: string }[],
+): Parts => ({
+  subcommands: table(
+    ['Subcommand', 'What it does'],
+    subcommands.map(({ name, summary }) => [
+      `[${code(name)}](${EXPLAINED_IN[name] ?? `#${name}`})`,
+      summary,
+    ]),
+  ),
+});

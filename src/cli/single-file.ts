@@ -1,0 +1,44 @@
+// `loom site --single`: writes all of Loom as one HTML file, with an assignment or lessons inside.
+
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { classContent, classFile } from '../grading/class-file.ts';
+import { isClassFile } from '../grading/files/markup.ts';
+import { builtPage } from '../package/built-page.ts';
+import { assignmentIn, checkTasks, isAssignment } from './course.ts';
+import { ExitError, orExit } from './exit-error.ts';
+import { say } from './program.ts';
+import { sceneNamed } from './scenes.ts';
+
+/** `names` are at most one assignment, and any number of lessons. */
+export async function writeSingleFile(
+  file: string,
+  names: readonly string[],
+  update: boolean,
+): Promise<void> {
+  await orExit(() => checkTarget(file, update), `Cannot read ${file}`);
+  const [assignment = null, another] = names.filter(isAssignment).map(assignmentIn);
+  if (another !== undefined)
+    throw new ExitError(2, 'A file holds one assignment. Write a file for each.');
+  const lessons = names.filter((name) => !isAssignment(name)).map(sceneNamed);
+  if (assignment !== null) await checkTasks(assignment, []);
+  const page = await orExit(builtPage);
+  const content = classContent(assignment, lessons);
+  const made = await classFile(content, (path) => readFileSync(join(page, path)));
+  if (!made.ok) throw new ExitError(1, made.reason);
+  await orExit(() => writeFileSync(file, made.html), `Cannot write ${file}`);
+  const size = (made.html.length / 1e6).toFixed(1);
+  say(`Wrote ${file} (${size} MB). It opens with a double-click, without a server or a network.`);
+}
+
+function checkTarget(file: string, update: boolean): void {
+  if (!/\.html?$/i.test(file))
+    throw new ExitError(
+      2,
+      `${file} must end in .html, or a double-click will not open it. Write: loom site --single loom.html [ASSIGNMENT] [LESSON…]`,
+    );
+  if (!existsSync(file)) return;
+  if (!isClassFile(readFileSync(file, 'utf8')))
+    throw new ExitError(2, `${file} exists, and is not a copy of Loom. Name a new file.`);
+  if (!update) throw new ExitError(2, `${file} is a copy of Loom. To overwrite it, add --update.`);
+}

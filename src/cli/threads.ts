@@ -1,0 +1,95 @@
+// Spreads storms, experiments and odds over threads. Each thread runs the `loom` program again, so no bundle needs a
+// second entry.
+
+import { once } from 'node:events';
+import { realpathSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
+import { doJob, ThreadPool, thisThread, type Pool, type PoolThread } from '../base/thread-pool.ts';
+import { JOBS as EXPERIMENT_JOBS } from '../experiments/jobs.ts';
+import { wholeNumber } from './program.ts';
+import { JOBS as STORM_JOBS } from './storm-jobs.ts';
+
+const JOBS = { ...STORM_JOBS, ...EXPERIMENT_JOBS };
+
+type Jobs = typeof JOBS;
+type Job<Kind extends keyof Jobs> = Parameters<Jobs[Kind]>[0];
+type Result<Kind extends keyof Jobs> = Awaited<ReturnType<Jobs[Kind]>>;
+
+const JOB_THREAD = 'loom jobs';
+
+export const isJobThread = workerData === JOB_THREAD;
+
+/** Tests import the sources, which a thread cannot load. */
+const isBundled = !import.meta.url.endsWith('.ts');
+
+/** More threads than this only take memory, whatever `--jobs` says. */
+const THREADS_MAX = Math.max(16, availableParallelism());
+
+/** Each thread may be this many jobs ahead of the oldest unfinished one. Their results wait in memory. */
+const AHEAD = 32;
+
+/** Reads the value of `--jobs`. The default is one for each core. */
+export const jobCount = (option?: string): number =>
+  option === undefined ? availableParallelism() : wholeNumber('jobs', option, 1);
+
+/** A job that throws ends the thread, and the error reaches the caller that waits for its result. */
+export function serveJobs(): void {
+  parentPort?.on('message', ([kind, job]: [string, unknown]) => {
+    void doJob(JOBS, kind, job).then((result) => parentPort?.postMessage(result));
+  });
+}
+
+async function startThread(): Promise<PoolThread> {
+  const worker = new Worker(realpathSync(process.argv[1] ?? ''), { workerData: JOB_THREAD });
+  return {
+    async work(kind, job) {
+      worker.postMessage([kind, job]);
+      const [result] = (await once(worker, 'message')) as [unknown];
+      return result;
+    },
+    end: () => void worker.terminate(),
+  };
+}
+
+const startPool = (size: number): ThreadPool<Jobs> =>
+  size > 1 && isBundled
+    ? new ThreadPool(Math.min(size, THREADS_MAX), startThread)
+    : thisThread(JOBS);
+
+export async function withThreads<Answer>(
+  size: number,
+  work: (threads: Pool<Jobs>) => Promise<Answer>,
+): Promise<Answer> {
+  const pool = startPool(size);
+  try {
+    return await work(pool);
+  } finally {
+    pool.end();
+  }
+}
+
+/** Does `count` jobs on up to `threads` threads, and yields each with its result, in the order of the jobs. */
+export async function* inOrder<Kind extends keyof Jobs>(
+  kind: Kind,
+  count: number,
+  jobAt: (index: number) => Job<Kind>,
+  threads: number,
+): AsyncGenerator<readonly [Job<Kind>, Result<Kind>]> {
+  const pool = startPool(Math.min(threads, count));
+  const ahead = pool.size === 1 ? 1 : AHEAD * pool.size;
+  const open: Promise<Result<Kind>>[] = [];
+  try {
+    for (let next = 0; next < count; next++) {
+      while (open.length < Math.min(ahead, count - next)) {
+        const result = pool.work(kind, jobAt(next + open.length));
+        // A failure is reported in its turn, after the results before it.
+        result.catch(() => undefined);
+        open.push(result);
+      }
+      yield [jobAt(next), (await open.shift()) as Result<Kind>];
+    }
+  } finally {
+    pool.end();
+  }
+}
