@@ -6,12 +6,19 @@ import './closed-pipe.mjs';
 import { cache, ensureInstalled, ensureNode, root } from './house.mjs';
 import { fingerprint } from './sources.mjs';
 
+/** Only local variables are renamed. Functions, classes and lines stay, so that stack traces remain readable. */
+const SHORT_LOCALS = {
+  compress: false,
+  mangle: { toplevel: false, keepNames: true },
+  codegen: { removeWhitespace: false },
+};
+
 /**
  * Writes `NAME.mjs` for each entry into `folder`, which is emptied first.
  * @param {string[]} entries paths from the project's root
  * @param {string} folder
  */
-export async function bundleForNode(entries, folder, { sourcemap = true } = {}) {
+export async function bundleForNode(entries, folder, { isPackage = false } = {}) {
   const { build } = await import('vite');
   await build({
     root: join(root, 'src'),
@@ -22,17 +29,19 @@ export async function bundleForNode(entries, folder, { sourcemap = true } = {}) 
       outDir: folder,
       emptyOutDir: true,
       copyPublicDir: false,
-      sourcemap,
+      sourcemap: !isPackage,
       target: 'node20',
       rolldownOptions: {
         input: entries.map((entry) => join(root, entry)),
-        external: [/^playwright(?:\/|$)/, 'vite'],
+        // gRPC loads its .proto parser only for channelz and load reports, which the playground does not serve.
+        external: [/^playwright(?:\/|$)/, 'vite', '@grpc/proto-loader'],
         output: {
           entryFileNames: '[name].mjs',
           chunkFileNames: 'chunk-[hash].mjs',
           format: 'es',
           // The declarations carry the documentation, so the package need not ship it twice.
           comments: { jsdoc: false },
+          ...(isPackage && { minify: SHORT_LOCALS }),
         },
       },
     },

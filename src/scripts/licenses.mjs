@@ -3,23 +3,20 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { root } from './house.mjs';
 
-/**
- * Workers are bundled on their own and before the page ends, so their plugin only adds to `files`.
- * @param {Set<string>} files the sources that the bundles contain
- * @param {{ writes: boolean }} options
- * @returns {import('vite').Plugin}
- */
-export const licenseList = (files, { writes }) => ({
+/** @returns {import('vite').Plugin} */
+export const licenseList = () => ({
   name: 'license-list',
   apply: 'build',
   generateBundle(_, bundle) {
+    /** @type {Set<string>} */
+    const files = new Set();
     for (const part of Object.values(bundle))
       if (part.type === 'asset')
         for (const name of part.originalFileNames) files.add(resolve(root, 'src', name));
       else
         for (const [id, { renderedLength }] of Object.entries(part.modules))
           if (renderedLength > 0) files.add(id);
-    if (writes) this.emitFile({ type: 'asset', fileName: 'licenses.txt', source: licenses(files) });
+    this.emitFile({ type: 'asset', fileName: 'licenses.txt', source: licenses(files) });
   },
 });
 

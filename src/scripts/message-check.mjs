@@ -8,11 +8,29 @@ import { parseAst } from 'vite';
  * @typedef {import('@formatjs/icu-messageformat-parser').MessageFormatElement} Element
  */
 
-const TAGS = ['strong', 'muted'];
+/** The functions that format a message, each with the tags that it knows. @type {Record<string, string[]>} */
+const FORMATTERS = {
+  t: [],
+  phrase: [],
+  rich: ['strong', 'muted'],
+  sentence: ['strong', 'code', 'kbd'],
+};
+const IMPORT = /\{[^{}]*\}(?= from '[^']*\/(?:translate\.ts|phrase\.ts|sentence\.tsx)')/g;
+/** People read these attributes, so even one word in them is prose. */
+const READ_ATTRIBUTES =
+  /^(?:title|label|hint|alt|placeholder|about|closes|aria-(?:label|valuetext|roledescription|description))$/;
+/** The browser reads these attributes and properties. */
+const FOR_THE_BROWSER =
+  /^(?:className|look|d|style|transform|viewBox|points|rel|accept|font|stroke\w*|shortcut|aria-keyshortcuts|data-.*)$/;
+/** A key's name, as `KeyboardEvent` has it. */
+const KEY_NAME =
+  /^(?:Enter|Escape|Home|End|Tab|Backspace|Delete|Space|Shift|Control|Ctrl|Alt|Meta|Mod)$/;
 /** The text of these calls is meant for developers: it reports a bug in Loom, or names a random stream. */
 const FOR_DEVELOPERS = ['assert', 'must', 'newRng'];
 /** In `lab`, these properties of a verb hold console lines. */
 const CONSOLE_LINES = ['usage', 'example', 'before'];
+/** These calls take the name of an export, a selector or a media query. */
+const TAKE_CODE = /^(?:later|soon|matchMedia|querySelector(?:All)?|closest|matches)$/;
 const FUNCTIONS = ['ArrowFunctionExpression', 'FunctionExpression', 'FunctionDeclaration'];
 const WORD_BESIDE_A_SPACE = /\p{L}{2} | \p{L}{2}/u;
 
@@ -25,21 +43,26 @@ const calleeName = (node) => (node.type === 'CallExpression' ? node.callee.name 
  * @returns {{ messages: string[], problems: Problem[] }}
  */
 export function checkMessages(path, source, isConverted) {
-  const usesMessages = source.includes('/translate.ts');
+  // Other files have functions of their own with these names.
+  const imported = source.match(IMPORT)?.join(' ').match(/\w+/g) ?? [];
+  const formatters = Object.keys(FORMATTERS).filter((name) =>
+    imported.some((each) => each === name),
+  );
   const checksProse = isConverted && !source.includes('// Untranslated file: ');
   /** @type {string[]} */
   const messages = [];
   /** @type {Problem[]} */
   const problems = [];
-  if (!usesMessages && !checksProse) return { messages, problems };
+  if (formatters.length === 0 && !checksProse) return { messages, problems };
   const exempt = untranslatedOffsets(source);
+  const isInUi = /(^|[/\\])ui[/\\]/.test(path);
   const isInLab = /(^|[/\\])lab[/\\]/.test(path);
 
   /** @param {Node} node @param {string} problem */
   const report = (node, problem) =>
     problems.push({ line: source.slice(0, node.start).split('\n').length, problem });
   /** @param {Node} node */
-  const isMessage = (node) => usesMessages && ['t', 'rich'].includes(calleeName(node));
+  const isMessage = (node) => formatters.includes(calleeName(node));
 
   /** @param {Node} node @param {{ inFunction: boolean, isExempt: boolean }} outer */
   function visit(node, outer) {
@@ -48,6 +71,8 @@ export function checkMessages(path, source, isConverted) {
       outer.isExempt ||
       exempt.has(node.start) ||
       (isInLab && isConsoleLine(node)) ||
+      (isInUi && FOR_THE_BROWSER.test(fieldName(node))) ||
+      (isInUi && isForTheCode(node)) ||
       FOR_DEVELOPERS.includes(calleeName(node));
     let inner = childrenOf(node);
     if (isMessage(node)) {
@@ -58,8 +83,8 @@ export function checkMessages(path, source, isConverted) {
       inner = node.arguments.slice(1);
     } else if (gluedParts(node).some(isMessage)) {
       report(node, 'This glues a message to other text. Make it one message.');
-    } else if (checksProse && !isExempt && WORD_BESIDE_A_SPACE.test(textIn(node))) {
-      report(node, `This is not a message: ${textIn(node).slice(0, 60)}`);
+    } else if (checksProse && !isExempt && isProse(node, isInUi)) {
+      report(node, `This is not a message: ${textIn(node).trim().slice(0, 60)}`);
     }
     // The second argument of `entry` prints a command's console line.
     const line = isInLab && calleeName(node) === 'entry' ? node.arguments[1] : null;
@@ -71,6 +96,28 @@ export function checkMessages(path, source, isConverted) {
   return { messages, problems };
 }
 
+/** The name of an attribute or a property. @param {Node} node @returns {string} */
+const fieldName = (node) =>
+  (node.type === 'JSXAttribute' && node.name.name) ||
+  (node.type === 'Property' && node.key.name) ||
+  '';
+
+/** A label in the page can be a single word. @param {Node} node @param {boolean} isInUi @returns {boolean} */
+function isProse(node, isInUi) {
+  const text = textIn(node);
+  if (node.type === 'JSXAttribute')
+    return READ_ATTRIBUTES.test(node.name.name) && /^\p{Ll}{2,}$/u.test(text);
+  if (WORD_BESIDE_A_SPACE.test(text)) return true;
+  if (node.type === 'JSXText') return /\p{Ll}{2}/u.test(text);
+  return isInUi && /^\p{Lu}\p{Ll}+[.…?:]?$/u.test(text) && !KEY_NAME.test(text);
+}
+
+/** A literal that is compared with something is not shown either. @param {Node} node @returns {boolean} */
+const isForTheCode = (node) =>
+  node.type === 'CallExpression'
+    ? TAKE_CODE.test(node.callee.name ?? node.callee.property?.name ?? '')
+    : /^[!=]==$/.test(node.operator ?? '') && node.right.type === 'Literal';
+
 /** A verb's usage and examples, and functions such as `printSplit`, write console lines. @param {Node} node */
 const isConsoleLine = (node) =>
   node.type === 'Property'
@@ -79,7 +126,9 @@ const isConsoleLine = (node) =>
 
 /** Where the code starts that follows an `// Untranslated:` comment. @param {string} source */
 function untranslatedOffsets(source) {
-  const comments = source.matchAll(/\/\/ Untranslated: .*\n(?:\s*\/\/.*\n)*\s*/g);
+  const comments = source.matchAll(
+    /\/\/ Untranslated: .*\n(?:\s*\/\/.*\n)*\s*|\{\/\* Untranslated: .*\*\/\}\s*/g,
+  );
   return new Set([...comments].map((comment) => comment.index + comment[0].length));
 }
 
@@ -93,6 +142,7 @@ function childrenOf(node) {
 
 /** @param {Node} node @returns {string} */
 function textIn(node) {
+  if (node.type === 'JSXAttribute') return node.value === null ? '' : textIn(node.value);
   if (node.type === 'TemplateLiteral')
     return node.quasis.map((/** @type {Node} */ part) => part.value.cooked).join('_');
   const isText = node.type === 'Literal' || node.type === 'JSXText';
@@ -112,31 +162,29 @@ function callProblems(call) {
   /** @type {(string | undefined)[]} */
   const given = values.properties?.map((/** @type {Node} */ { key }) => key?.name) ?? [undefined];
   if (given.includes(undefined)) return ['Write the values as an object literal, with no spread.'];
-  const hasTags = calleeName(call) === 'rich';
+  const tags = FORMATTERS[calleeName(call)] ?? [];
   /** @type {Set<string | undefined>} */
   let used;
   try {
-    used = new Set(namesIn(parse(message.value, { ignoreTag: !hasTags })));
+    used = new Set(namesIn(parse(message.value, { ignoreTag: tags.length === 0 })));
   } catch (error) {
     return [`The message is not valid ICU (${String(error)}): ${message.value}`];
   }
-  const missing = [...used].filter((name) => !given.includes(name));
+  const missing = [...used].filter((name) => !given.includes(name) && !tags.includes(name ?? ''));
   const unused = given.filter((name) => !used.has(name));
+  const isTooRich = calleeName(call) === 'phrase' && /\{\w+,|'/.test(message.value);
   return [
+    ...(isTooRich ? ['A phrase has only simple placeholders, and no straight apostrophe.'] : []),
     ...missing.map((name) => `The value {${name}} is missing.`),
     ...unused.map((name) => `The message does not use the value ${name}.`),
   ];
 }
 
-/** The values that a message needs. An unknown tag counts as one. @param {Element[]} elements @returns {string[]} */
+/** The values and tags that a message needs. @param {Element[]} elements @returns {string[]} */
 function namesIn(elements) {
   return elements.flatMap((element) => {
     if (element.type === TYPE.literal || element.type === TYPE.pound) return [];
-    if (element.type === TYPE.tag)
-      return [
-        ...(TAGS.includes(element.value) ? [] : [element.value]),
-        ...namesIn(element.children),
-      ];
+    if (element.type === TYPE.tag) return [element.value, ...namesIn(element.children)];
     const options = 'options' in element ? Object.values(element.options) : [];
     return [element.value, ...options.flatMap(({ value }) => namesIn(value))];
   });

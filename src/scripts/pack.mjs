@@ -13,7 +13,7 @@ if (!isPlainInstall()) {
   await ensureInstalled();
   if (!(await ensureBuilt('error'))) process.exit(1);
   const entries = ['cli/bin.ts', ...MODULES].map((path) => `src/${path}`);
-  await bundleForNode(entries, lib, { sourcemap: false });
+  await bundleForNode(entries, lib, { isPackage: true });
   await writeTypes();
 }
 

@@ -16,6 +16,7 @@ export const fingerprint = () => digestOf(ingredients.flatMap(filesUnder).filter
 /** A checkpoint holds the state of these modules, and of all that they run. */
 const CHECKPOINTED = [
   'src/sim/conductor.ts',
+  'src/sim/judges/invariant-monitor.ts',
   'src/sim/memory-hosts.ts',
   'src/projections/fold/fold.ts',
   'src/projections/fold/world-on-disks.ts',
@@ -25,7 +26,7 @@ const CHECKPOINTED = [
 ];
 /** These put a checkpoint together. What else they import has no state in it. */
 const ASSEMBLING = [
-  'src/lab/lab.ts',
+  'src/lab/lab-core.ts',
   'src/browser/storage/checkpoints.ts',
   'src/browser/worker/readers.ts',
 ];

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBuilt } from './build.mjs';
+import { ensureChineseFont } from './chinese-font.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { cache, root, runTool } from './house.mjs';
 import { ensureOtherBrowsers } from './other-browsers.mjs';
@@ -52,6 +53,7 @@ async function runUnitTests({ tier, args, print }) {
 async function runPageTests(order) {
   const chromium = await ensureChromium();
   if (!chromium) return sum({ failed: 1 });
+  if (order.tier !== 'quick') await ensureChineseFont();
   return runPlaywright(order, { LOOM_CHROMIUM: chromium, LOOM_TIER: order.tier });
 }
 

@@ -1,8 +1,9 @@
 // The page: the screen, or what stands in its place, in the theme that was chosen.
 
-import { useEffect } from 'react';
+import { Fragment, useEffect } from 'react';
 import { kindOf } from './navigation/route.ts';
 import { useNavigation } from './navigation/navigate.ts';
+import { useLanguage } from './platform/language.ts';
 import { Failed, PhasePage } from './shell/clusters/pages.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { PageOverlays } from './shell/page-overlays.tsx';
@@ -16,11 +17,13 @@ export function App({ live }: { live: Live }) {
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme;
   }, [theme]);
+  // Components keep sentences in their memos and state, so another language draws the page from scratch.
+  const language = useLanguage(({ code }) => code);
   return (
-    <>
+    <Fragment key={language}>
       <Drawn live={live} />
       <PageOverlays />
-    </>
+    </Fragment>
   );
 }
 

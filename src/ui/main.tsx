@@ -1,13 +1,14 @@
-// The page's first step: open the session, begin to draw.
+// Opens the session, unless boot.ts already has, and begins to draw.
 
-import './styles.ts';
-import { createRoot } from 'react-dom/client';
-import { openSession } from '../browser/page/session.ts';
+import { createRoot, type Root } from 'react-dom/client';
+import { openSession, type OpenedSession } from '../browser/page/session.ts';
 import type { Remote } from '../browser/protocol/remote.ts';
 import type { Session } from '../browser/protocol/session-types.ts';
 import { clusterScreen, followClusterScreen, followViews } from './actions/cluster-screen.ts';
 import { startKeys } from './navigation/keys.ts';
+import { openingAddress, packagedAssignment } from './navigation/page-meta.ts';
 import {
+  isPackaged,
   pageSearch,
   routeNow,
   startNavigation,
@@ -19,9 +20,15 @@ import { drawClusters } from './player/scene-threads.ts';
 import { isOnBench } from './navigation/route.ts';
 import { App } from './app.tsx';
 import { keepPins } from './world/pins.ts';
+import { holdLaterParts } from './kit/later.ts';
+import { loadSoonParts } from './kit/soon.ts';
+import { hasEarlyScreen, removeEarlyScreen } from './shell/early/early-state.ts';
+import { takeOver } from './shell/early/take-over.ts';
+import type { Live } from './world/live.ts';
 import { enlargeType } from './kit/use-size.ts';
 import { Failed } from './shell/clusters/pages.tsx';
 import { checkEmbedding } from './platform/embedding.ts';
+import { followLanguage } from './platform/language.ts';
 import { showNotice } from './platform/notices.ts';
 import { persistOnUse } from './platform/persistence.ts';
 import { followBankPace } from './actions/bank-pace.ts';
@@ -48,41 +55,72 @@ declare global {
 const typeOf = (query: URLSearchParams): number =>
   Math.min(2, Math.max(1, Number(query.get('type') ?? 1) || 1));
 
-/** The assignment of a SCORM package (grading/scorm.ts). */
-const packaged = document.querySelector<HTMLMetaElement>('meta[name="loom-assignment"]')?.content;
-
 /** Such a page always opens live, and is not kept offline, because it must be the build that its server has. */
 const isPlayground = (): boolean => new URLSearchParams(pageSearch()).has('playground');
 
-async function openPage(): Promise<Session> {
+type HeadStart = Promise<OpenedSession | null>;
+
+async function openPage(headStart: HeadStart): Promise<Session> {
   const query = new URLSearchParams(pageSearch());
   if (query.has('type')) enlargeType(typeOf(query));
   if (query.has('still')) {
     const { waitForStaticPage } = await import('./static-page/static-page.ts');
     return waitForStaticPage();
   }
-  const left = new AbortController();
   // All packages of a platform share one origin, and would compete for the stored cluster.
-  const search = packaged === undefined ? pageSearch() : '?storage=memory';
-  const session = await openSession(search, linkToOpen(), {
-    signal: left.signal,
-    filled: clusterScreen().screen === 'first',
-  });
-  endWhenCached(session, () => left.abort());
+  const search = isPackaged() ? '?storage=memory' : pageSearch();
+  const filled = clusterScreen().screen === 'first';
+  const { session, showLab, end } =
+    (await headStart) ?? (await openSession(search, linkToOpen(), { filled }));
+  showLab();
+  endWhenCached(session, end);
   return session;
 }
 
-async function start(root: HTMLElement): Promise<void> {
+let common: Promise<unknown> | undefined;
+/** Every screen but the early one waits for these. */
+const loadCommon = (): Promise<unknown> =>
+  (common ??= Promise.all([import('./styles.ts'), loadSoonParts()]));
+
+/** A page that animates on a slow machine may never be idle. */
+const IDLE_WITHIN_MS = 300;
+
+/** Safari has no idle callbacks. */
+const idle = (): Promise<unknown> =>
+  new Promise((resolve) => {
+    if ('requestIdleCallback' in window) requestIdleCallback(resolve, { timeout: IDLE_WITHIN_MS });
+    else setTimeout(resolve, IDLE_WITHIN_MS);
+  });
+
+/** Draws the page, and resolves once the rest of it may be loaded. */
+async function draw(root: Root, live: Live): Promise<void> {
+  const render = (): void => root.render(<App live={live} />);
+  if (hasEarlyScreen()) {
+    const complete = takeOver(live, render).then(idle).then(loadCommon);
+    holdLaterParts(complete);
+    await complete;
+  } else {
+    await loadCommon();
+    render();
+  }
+}
+
+async function start(root: Root, headStart: HeadStart): Promise<void> {
   watchForUpdates();
   try {
-    startNavigation(packaged);
+    startNavigation(packagedAssignment(), openingAddress());
     startKeys();
     followClusterScreen();
     if (isPlayground() && routeNow().screen === 'first')
       replaceRoute({ ...routeNow(), screen: 'bench' });
+    if (!hasEarlyScreen()) {
+      removeEarlyScreen();
+      // `draw` reports it if this fails.
+      loadCommon().catch(() => undefined);
+    }
     // The tools load while the cluster starts.
     if (isOnBench(routeNow())) void import('./shell/bench/bench.tsx');
-    const session = await openPage();
+    const session = await openPage(headStart);
     if (!isPlayground()) keepClock(session);
     const source = new WorldSource(session);
     const live = { session: actingInPast(persistOnUse(session), source), source };
@@ -98,8 +136,9 @@ async function start(root: HTMLElement): Promise<void> {
     checkEmbedding();
     window.loomRemote = async () => (await import('./shell/remote.ts')).remoteOf(live);
     followRoute();
-    createRoot(root).render(<App live={live} />);
-    if (packaged === undefined && !isPlayground()) keepPage();
+    await draw(root, live);
+    session.loadRest();
+    if (!isPackaged() && !isPlayground()) keepPage();
     const { route, by } = useNavigation.getState();
     if (route.screen === 'bank' && by === 'address')
       void import('./actions/open-bank.ts').then((bank) => bank.openBankAddress(live));
@@ -109,7 +148,8 @@ async function start(root: HTMLElement): Promise<void> {
     keepAddress();
   } catch (error) {
     const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    createRoot(root).render(
+    removeEarlyScreen();
+    root.render(
       <>
         <Failed reason={reason} />
         <PageOverlays />
@@ -118,9 +158,11 @@ async function start(root: HTMLElement): Promise<void> {
   }
 }
 
-// Not awaited: the parts that it waits for import this script, and would wait for it in turn.
-const root = document.getElementById('root');
-// The check in index.html sets these in an old browser.
-const { outdated, unusable } = document.documentElement.dataset;
-if (outdated !== undefined) showNotice({ topic: 'browser', text: outdated });
-if (root !== null && unusable === undefined) void start(root);
+export function startPage(headStart: HeadStart): void {
+  const root = document.getElementById('root');
+  // The check in index.html sets this in an old browser.
+  const { outdated } = document.documentElement.dataset;
+  if (outdated !== undefined) showNotice({ topic: 'browser', text: outdated });
+  followLanguage();
+  if (root !== null) void start(createRoot(root), headStart);
+}

@@ -1,5 +1,5 @@
-// Every style sheet, in the order in which one may override another of its layer. They come with the first picture; parts of the
-// page that are fetched later find them there.
+// Every style sheet, in the order in which one may override another of its layer. The build copies what the first
+// screen needs into the HTML (scripts/first-screen.mjs), and all other screens wait for this module.
 
 import './tokens.css';
 import './base.css';
@@ -88,12 +88,18 @@ import './controls/raft/settings.css';
 import './controls/raft/reproduction-dialog.css';
 import './shell/bench/bench-phone.css';
 import './shell/controls.css';
+import './shell/early/early.css';
 import './shell/page-overlays.css';
 import './lessons/rules/rules.css';
 import './lessons/rules/rule-pictures.css';
 import './lessons/rules/rule-reproduction.css';
 import './lessons/rules/rule-fits.css';
+import './lessons/experiments/odds/odds.css';
+import './lessons/experiments/frame/chart-frame.css';
+import './lessons/experiments/experiments.css';
 import './lessons/teach/handouts.css';
+import './kit/yaml-editor.css';
+import './lessons/experiments/setup/setup.css';
 import './lessons/teach/editor.css';
 import './lessons/homework/homework.css';
 import './lessons/gradebook/gradebook.css';

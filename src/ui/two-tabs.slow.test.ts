@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
 import { readScene } from '../scenes/scene-reader.ts';
+import { mainText } from '../language/authored.ts';
 import type { Progress } from './lessons/learn/progress.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
@@ -122,7 +123,8 @@ function lesson(id: string, title = id): Scene {
   return read.scene;
 }
 
-const titles = ({ page }: Tab) => page.useOwnScenes.getState().scenes.map(({ title }) => title);
+const titles = ({ page }: Tab) =>
+  page.useOwnScenes.getState().scenes.map(({ title }) => mainText(title));
 const notes = ({ page }: Tab) => page.useNotices.getState().notices;
 const a = new Tab();
 const b = new Tab();
@@ -169,10 +171,12 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
       const tab = index === 0 ? a : b;
       tab.act((page) => {
         const seen = page.useOwnScenes.getState().scenes.find((scene) => scene.id === id);
-        if (seen !== undefined && (does === 'keep' || does === 'remove')) wanted.delete(seen.title);
-        if (does === 'keep') wanted.add(page.keepScene(lesson(id, `Lesson ${turn}`)).title);
+        if (seen !== undefined && (does === 'keep' || does === 'remove'))
+          wanted.delete(mainText(seen.title));
+        if (does === 'keep')
+          wanted.add(mainText(page.keepScene(lesson(id, `Lesson ${turn}`)).title));
         if (does === 'remove' && seen !== undefined)
-          undos.set(tab, { title: seen.title, undo: page.removeScene(id) });
+          undos.set(tab, { title: mainText(seen.title), undo: page.removeScene(id) });
         const removed = undos.get(tab);
         if (does === 'undo' && removed !== undefined) {
           removed.undo();
@@ -235,14 +239,16 @@ test('the limit and the quota refuse the new lesson, and push out none', () => {
   reset({ 'loom.scenes': JSON.stringify({ scenes }) });
   a.act((page) => page.keepScene(lesson('more')));
   settle();
-  expect(titles(a).toSorted()).toEqual([...scenes.map(({ title }) => title), 'more'].toSorted());
-  expect(titles(b)).toEqual(scenes.map(({ title }) => title));
+  expect(titles(a).toSorted()).toEqual(
+    [...scenes.map(({ title }) => mainText(title)), 'more'].toSorted(),
+  );
+  expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
   expect(notes(a)[0]?.text).toMatch(/“more” is not stored. Loom stores at most 60/);
   quota = 0;
   a.act((page) => page.keepScene(lesson('l0', 'Changed')));
   a.act((page) => page.noteDone('elect'));
   settle();
-  expect(titles(b)).toEqual(scenes.map(({ title }) => title));
+  expect(titles(b)).toEqual(scenes.map(({ title }) => mainText(title)));
   expect(notes(a).map(({ text }) => text.includes('storage is full'))).toEqual([true, true]);
   quota = Infinity;
   a.act((page) => page.removeScene('l1'));

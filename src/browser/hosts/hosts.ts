@@ -1,6 +1,7 @@
 // Runs a cluster's nodes in a browser: each in its own worker, or all in this thread (at high speed, on small machines,
 // and in browsers without nested workers). Each node has its own database either way. A crashed worker is noticed
 // because its lock is released. (determinism.md#disk-commits, #power-cuts, #crashed-workers, #one-owner)
+// Untranslated file: why a node’s thread ended is a detail for a bug report.
 
 import type { Plain } from '../../base/plain.ts';
 import {

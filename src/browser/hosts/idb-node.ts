@@ -1,5 +1,6 @@
 // One node with its disk in IndexedDB, in its own worker or in the conductor's. It holds the lock on the disk's
 // database while it lives, so there is never a second writer. (determinism.md#crashed-workers, #one-owner)
+// Untranslated file: damage is described for a bug report, and the description is stored.
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest, RunResult } from '../../sim/host.ts';

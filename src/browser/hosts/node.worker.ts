@@ -1,4 +1,5 @@
 // The entry point of a node's worker, which answers the conductor's thread.
+// Untranslated file: why a node’s thread ended is a detail for a bug report.
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest } from '../../sim/host.ts';

@@ -3,7 +3,7 @@
 import type { Assignment, Library } from '../../grading/assignment.ts';
 import type { Entry } from '../../grading/entry.ts';
 import type { Submission } from '../../grading/files/collect.ts';
-import { Marker, type Question } from '../../grading/marks.ts';
+import { Marker, type PlayedQuestion } from '../../grading/marks.ts';
 import { startJudges } from './judge-pool.ts';
 
 export interface Checked {
@@ -12,7 +12,7 @@ export interface Checked {
   /** Null if nothing is being checked. */
   readonly progress: { readonly done: number; readonly of: number } | null;
   /** By the id of their lesson. */
-  readonly questions: ReadonlyMap<string, readonly Question[]>;
+  readonly questions: ReadonlyMap<string, readonly PlayedQuestion[]>;
 }
 
 /** The gradebook is built again for each batch of entries, so batches are rare. */
@@ -78,7 +78,7 @@ export class ClassCheck {
   }
 
   async #finish(): Promise<void> {
-    const questions = new Map<string, readonly Question[]>();
+    const questions = new Map<string, readonly PlayedQuestion[]>();
     for (const task of this.assignment.tasks)
       if (task.kind === 'lesson')
         questions.set(task.id, await this.#marker.questions(task.scene).catch(() => []));

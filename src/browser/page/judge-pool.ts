@@ -1,5 +1,6 @@
 // Threads that judge the tasks of an assignment. They start when they are needed, and one that crashes is replaced.
 
+import { t } from '../../language/translate.ts';
 import type { Judges } from '../../grading/marks.ts';
 import { startReplays } from './replays.ts';
 
@@ -22,7 +23,7 @@ export function startJudges(): JudgePool {
   const idle: Thread[] = [];
   let isEnded = false;
   async function inThread<T>(work: (call: Thread['call']) => Promise<T>): Promise<T> {
-    if (isEnded) throw new Error('Grading was stopped.');
+    if (isEnded) throw new Error(t('Grading was stopped.'));
     const thread = idle.pop() ?? (await startReplays());
     all.add(thread);
     try {

@@ -1,4 +1,5 @@
 // Implements `window.lab` (protocol/browser-lab.ts) over the page's session and its conductor.
+// Untranslated file: only programs call `window.lab`, and a cluster’s name is stored.
 
 import { Client } from '../../lab/client/client.ts';
 import type { BrowserLab } from '../protocol/browser-lab.ts';

@@ -16,7 +16,7 @@ import {
 import type { Caller, Port } from '../protocol/rpc.ts';
 import {
   isCatchingUp,
-  PAUSE_WARNING,
+  pauseWarning,
   type Clusters,
   type Notice,
   type Session,
@@ -258,6 +258,10 @@ export class PageSession implements Session {
   readonly skipRerun: Session['skipRerun'] = () =>
     void this.#caller.call.skipRerun().catch(this.#failed);
 
+  /** If this fails, the call that needs the code reports it. */
+  readonly loadRest: Session['loadRest'] = () =>
+    void this.#caller.call.loadRest().catch(() => undefined);
+
   readonly give: Session['give'] = (command) => this.#caller.call.give(command);
   /** `run`, `stop` and `speed` are the page's to carry out: the conductor's thread has no clock of its own. */
   readonly run = async (line: string): Promise<RunAnswer> => {
@@ -268,7 +272,7 @@ export class PageSession implements Session {
       const paused = await this.playground.pause(pace.type === 'stop');
       this.play();
       if (!paused.ok) return paused;
-      return pace.type === 'run' ? answer : { ...paused, kind: 'text', text: PAUSE_WARNING };
+      return pace.type === 'run' ? answer : { ...paused, kind: 'text', text: pauseWarning() };
     }
     if (pace.type === 'speed') this.setSpeed(pace.speed);
     else if (pace.type === 'run') this.play();

@@ -2,7 +2,8 @@
 // The scene's commands bypass the session that views use, so the visitor's own commands can be told apart.
 
 import type { Scene } from '../../scenes/scene-format.ts';
-import { clusterOf, type SceneLab } from '../../scenes/scene-run.ts';
+import { clusterOf } from '../../scenes/scene-run.ts';
+import type { SceneLab } from '../../scenes/step-parts.ts';
 import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { PageSession } from './page-session.ts';

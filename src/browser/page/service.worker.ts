@@ -1,5 +1,8 @@
 // Keeps the whole page in the browser, so that lessons work without a network and an open tab outlives a deployment. The page
 // itself comes from the server while there is one, so an update is seen at once. Other files of the site are left alone.
+// Untranslated file: nobody reads the names of caches, or this thread’s errors.
+
+import type { LanguageMessage } from '../protocol/languages.ts';
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
@@ -11,6 +14,8 @@ const PATIENCE_MS = 4000;
 
 /** These names have a fingerprint, so what is kept under them never changes. */
 const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|woff2)$/;
+/** Only a reader of that language gets such a file. (scripts/languages.mjs) */
+const LANGUAGE = /^assets\/([\w-]+)\.language-/;
 const LESSON = /\.(?:ya?ml|json)$/;
 /** Servers say that an answer depends on who asks. These files do not. */
 const ANY = { ignoreVary: true };
@@ -22,7 +27,10 @@ const isPage = (url: string): boolean => pathOf(url) === '' || pathOf(url) === '
 
 worker.addEventListener('install', (event) => event.waitUntil(keepAll()));
 worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
-worker.addEventListener('message', (event) => event.waitUntil(welcome(event.data)));
+worker.addEventListener('message', (event) => {
+  const data = event.data as string | LanguageMessage;
+  event.waitUntil(typeof data === 'string' ? welcome(data) : keepLanguage(data));
+});
 worker.addEventListener('fetch', (event) => {
   const { request } = event;
   const path = pathOf(request.url);
@@ -35,16 +43,30 @@ worker.addEventListener('fetch', (event) => {
   else if (LESSON.test(path) && request.mode !== 'navigate') event.respondWith(lesson(event));
 });
 
-async function keepAll(): Promise<void> {
+/** The addresses of one language's files, or with null, of those that every reader needs. */
+async function filesOf(language: string | null): Promise<string[]> {
   const listed = await fetch(`${scope}files.json`, { cache: 'no-cache' });
   const files = (await listed.json()) as string[];
+  return files
+    .filter((file) => (LANGUAGE.exec(file)?.[1] ?? null) === language)
+    .map((file) => `${scope}${file}`);
+}
+
+async function keepLanguage({ language }: LanguageMessage): Promise<void> {
+  const cache = await caches.open(CACHE);
+  for (const file of await filesOf(language))
+    if ((await cache.match(file, ANY)) === undefined) await cache.add(file);
+}
+
+async function keepAll(): Promise<void> {
+  const files = await filesOf(null);
   // Some hosts refuse the bare folder, and others redirect `index.html` to it.
   let page = await fetch(scope, { cache: 'no-cache' });
   if (!page.ok) page = await fetch(`${scope}index.html`, { cache: 'no-cache' });
   if (!page.ok) throw new Error(`The page cannot be fetched (status ${page.status}).`);
   const cache = await caches.open(CACHE);
   await cache.put(scope, page);
-  await cache.addAll(files.map((file) => `${scope}${file}`));
+  await cache.addAll(files);
   await worker.skipWaiting();
 }
 

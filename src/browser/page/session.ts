@@ -1,6 +1,7 @@
 // Opens the page's session. It starts the conductor's thread, asks it for the page's cluster, and replaces the thread
 // if it crashes.
 
+import { t } from '../../language/translate.ts';
 import { PAGE_SETTINGS } from '../../tikv/config.ts';
 import { withPds } from '../../sim/cluster-config.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
@@ -15,24 +16,32 @@ import type { SceneSession } from './scene-session.ts';
 import type { Session } from '../protocol/session-types.ts';
 import { LOOM_VERSION } from '../protocol/version.ts';
 
+export interface OpenedSession {
+  readonly session: Session;
+  /** Sets `window.lab`. Programs take that as the sign that the page is there. */
+  readonly showLab: () => void;
+  /** Ends the conductor for good, which frees its cluster. */
+  readonly end: () => void;
+}
+
 /**
- * Starts the conductor, asks it for the cluster that the page is about, and puts `window.lab` in its place. `search` is the
- * page's query string, `fragment` what follows `#`. `filled`: a first cluster has a leader and some data. `signal` ends the
- * conductor for good, which frees its cluster.
+ * Starts the conductor, and asks it for the cluster that the page is about. `search` is the page's query string, and `fragment`
+ * is what follows `#`. With `filled`, a first cluster has a leader and some data.
  */
 export async function openSession(
   search: string,
   fragment: string,
-  { filled, signal }: { readonly filled: boolean; readonly signal: AbortSignal },
-): Promise<Session> {
+  { filled }: { readonly filled: boolean },
+): Promise<OpenedSession> {
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
   const query = new URLSearchParams(search);
   const request = { ...requestOf(query, filled), ...playgroundOf(query) };
   session.open({ ...request, link: isLink(fragment) ? fragment : null });
-  putLab(newPageLab(session, caller, VERSION));
-  void replaceEnded(conductor, { session, caller, request }, signal);
-  return session;
+  const lab = newPageLab(session, caller, VERSION);
+  const left = new AbortController();
+  void replaceEnded(conductor, { session, caller, request }, left.signal);
+  return { session, showLab: () => void putLab(lab), end: () => left.abort() };
 }
 
 /** Two ends of a thread so shortly after one another are no accident. */
@@ -54,7 +63,7 @@ async function replaceEnded(
     const soon =
       replacedMs !== null &&
       (phase.name !== 'running' || performance.now() - replacedMs < AGAIN_MS);
-    caller.disconnect(answersOfEnded(ENDED), new Error(ENDED));
+    caller.disconnect(answersOfEnded(endedWords()), new Error(endedWords()));
     // Its first call: all others wait behind it.
     session.reopen({
       ...request,
@@ -69,8 +78,10 @@ async function replaceEnded(
   }
 }
 
-const ENDED =
-  'The cluster’s thread crashed before it answered, and is starting again. This command may or may not have run.';
+const endedWords = (): string =>
+  t(
+    'The cluster’s thread crashed before it answered, and is starting again. This command may or may not have run.',
+  );
 
 const VERSION = { loom: LOOM_VERSION, build: __BUILD_ID__, recording: RECORDING_FORMAT };
 
@@ -123,7 +134,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
   const memory = query.get('storage') === 'memory';
   const host = query.get('host');
   return {
-    memory: memory ? 'The page’s address says storage=memory.' : null,
+    memory: memory ? t('The page’s address says storage=memory.') : null,
     host: host === 'one' || host === 'workers' ? host : null,
     first: {
       stores: Math.min(Math.max(whole('stores', 3), 1), 7),
@@ -146,6 +157,7 @@ function playgroundOf(query: URLSearchParams): Partial<Pick<OpenRequest, 'feed' 
   const secret = query.get('playground');
   if (secret === null) return {};
   const feed = new URL(`feed?playground=${encodeURIComponent(secret)}`, location.href);
+  // Untranslated: the page does not show this reason.
   return { feed: feed.href.replace(/^http/, 'ws'), memory: 'This tab follows a playground.' };
 }
 

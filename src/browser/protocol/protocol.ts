@@ -109,6 +109,7 @@ export interface ConductorCalls
   heard(count: number): void;
   dismiss(notice: number): void;
   skipRerun(): void;
+  loadRest(): void;
   give(command: Command): Given;
   /** For `lab.client`: time is moved until the request has its outcome. */
   ask(request: ClientRequest, client: NodeId | null): Asked;

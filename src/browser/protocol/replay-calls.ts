@@ -1,7 +1,9 @@
 // Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson, or
 // they search for a reproduction.
 
+import { t } from '../../language/translate.ts';
 import { must } from '../../base/assert.ts';
+import { doJob } from '../../base/thread-pool.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { checkTask } from '../../grading/judges.ts';
 import type { StepPicture } from '../../exercises/reproduction-pictures.ts';
@@ -37,6 +39,8 @@ export interface ReplayCalls {
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
   runTrial: typeof runTrial;
+  /** `Threads` gives this call its types. */
+  experimentJob(kind: string, job: unknown): unknown;
   /** Later calls of `playTry` belong to this try. */
   startTry(...args: Parameters<typeof startTry>): TryPlayer['before'];
   playTry(moves: readonly Move[]): Tried;
@@ -97,7 +101,7 @@ export function replayTable(): Answering<ReplayCalls> {
       const judged = await judgeRule(exercise, text, async (now) => {
         testing = now;
         await breathe();
-        if (isStopped) throw new Error('The test was stopped.');
+        if (isStopped) throw new Error(t('The test was stopped.'));
       });
       if (!judged.ok) throw new Error(mistakeWords(judged.problem.mistake));
       const { verdict } = judged;
@@ -117,6 +121,8 @@ export function replayTable(): Answering<ReplayCalls> {
     recordingOfScript,
     handoutOf,
     runTrial,
+    experimentJob: async (kind, job) =>
+      doJob((await import('../../experiments/jobs.ts')).JOBS, kind, job),
     startTry: async (...args) => (await (trying = startTry(...args))).before,
     playTry: async (moves) => (await (await must(trying, 'a try')).play(moves)).tried,
     whatIf: (recording, change, voice) => {
@@ -127,7 +133,7 @@ export function replayTable(): Answering<ReplayCalls> {
         if (performance.now() - breathed < BUSY_MS) return;
         await breathe();
         breathed = performance.now();
-        if (comparing !== mine) throw new Error('A newer comparison replaced this one.');
+        if (comparing !== mine) throw new Error(t('A newer comparison replaced this one.'));
       };
       return playableWhatIf(recording, change, { voice, onProgress });
     },

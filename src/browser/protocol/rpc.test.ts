@@ -73,3 +73,25 @@ test('where the other end is replaced, calls under way get their answers, and la
   expect(await waiting).toBe(12);
   expect(await caller.call.add(3, 4)).toBe(34);
 });
+
+test('calls wait behind one that is being prepared, and only that one fails with its preparation', async () => {
+  const { port1, port2 } = new MessageChannel();
+  ports.push(port1, port2);
+  const ran: string[] = [];
+  const table = {
+    slow: (): number => ran.push('slow'),
+    broken: (): number => ran.push('broken'),
+    quick: (): number => ran.push('quick'),
+  };
+  let finishLoading = (): void => undefined;
+  serve<typeof table>(port1, table, undefined, (name) => {
+    if (name === 'slow') return new Promise((resolve) => (finishLoading = resolve));
+    if (name === 'broken') return Promise.reject(new Error('not loaded'));
+    finishLoading();
+    return null;
+  });
+  const { call } = connect<typeof table>(port2);
+  const answers = await Promise.allSettled([call.slow(), call.broken(), call.quick()]);
+  expect(answers.map(({ status }) => status)).toEqual(['fulfilled', 'rejected', 'fulfilled']);
+  expect(ran).toEqual(['slow', 'quick']);
+});

@@ -44,10 +44,28 @@ export function serve<Table>(
   port: Port,
   table: Answering<Table>,
   finish: (call: string, value: unknown) => unknown = (_call, value) => value,
+  /** What a call has to wait for, if anything. Later calls wait behind it, so that the order holds. */
+  prepare: (call: string) => Promise<void> | null = () => null,
 ): void {
   const functions = table as unknown as Record<string, (...args: readonly unknown[]) => unknown>;
+  /** The start of the newest call that is waiting. */
+  let queue: Promise<unknown> | null = null;
+  const waitInLine = (needed: Promise<void> | null): Promise<unknown> => {
+    // Each call starts in a task of its own, as if its message had only just come.
+    const turn = Promise.allSettled([queue, needed])
+      .then(nextTask)
+      .then(() => needed);
+    const leave = (): void => {
+      if (queue === turn) queue = null;
+    };
+    turn.then(leave, leave);
+    queue = turn;
+    return turn;
+  };
   const answer = async ({ call, id, args }: Request) => {
     try {
+      const needed = prepare(call);
+      if (needed !== null || queue !== null) await waitInLine(needed);
       const value = await finish(call, await functions[call]?.(...args));
       port.postMessage({ answer: id, value } satisfies Answer);
     } catch (error) {
@@ -60,6 +78,8 @@ export function serve<Table>(
   });
   port.start?.();
 }
+
+const nextTask = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, 0));
 
 /** The calling end. */
 export interface Caller<Table> {

@@ -1,6 +1,7 @@
 // The whole interface between `ui` and the threads below it: what the page can read from its cluster and ask it to do.
 // session.ts implements it.
 
+import { t } from '../../language/translate.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { GivenAt, Switched } from '../../lab/histories/histories.ts';
@@ -122,7 +123,7 @@ const BEHIND_SECONDS = 2;
 export const isCatchingUp = (following: Following | null): boolean =>
   (following?.behind ?? 0) >= BEHIND_SECONDS;
 
-export const PAUSE_WARNING = 'Your program may time out while time is paused.';
+export const pauseWarning = (): string => t('Your program may time out while time is paused.');
 
 export interface PlaygroundCalls {
   /** Follows the playground again, in place of what is open. */
@@ -324,6 +325,8 @@ export interface Session {
    * history; a recording that is being opened is let go of.
    */
   skipRerun(): void;
+  /** Lets the conductor's thread fetch the console's code now, so that the first line need not wait for it. */
+  loadRest(): void;
 
   readonly clusters: Clusters;
   readonly histories: ClusterHistoryCalls;

@@ -1,5 +1,6 @@
 // What all of Loom's databases share: their format numbers, and the possible results of opening one. A missing
 // database, a damaged one and one that a newer Loom wrote are three different cases.
+// Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { openDB, unwrap, type IDBPDatabase } from 'idb';
 

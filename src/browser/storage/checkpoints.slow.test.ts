@@ -1,5 +1,6 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
+import { runLine } from '../../lab/run-line.ts';
 import { must } from '../../base/assert.ts';
 import { Lab } from '../../lab/lab.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -8,6 +9,7 @@ import { replay } from '../../sim/replay.ts';
 import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
 import { checkpointBefore } from './checkpoints.ts';
 import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { Judging } from '../worker/judging.ts';
 import { startNew } from '../worker/live-cluster.ts';
 import { SessionDb } from './session-db.ts';
@@ -44,14 +46,14 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
     'kill s2',
     'wait 3s',
   ])
-    expect(await lab.run(line)).toMatchObject({ ok: true });
+    expect(await runLine(lab, line)).toMatchObject({ ok: true });
   const { at, records } = lab.world;
   // In the middle of a long wait, checkpoints are rarer.
   const behind = records - ((await checkpointBefore(entry, at, 'same'))?.records ?? 0);
   expect(behind).toBeGreaterThan(EVERY);
   expect(behind).toBeLessThan(4 * EVERY);
   await first.afterCall();
-  await lab.run('wait 200ms');
+  await runLine(lab, 'wait 200ms');
   await first.end();
   const checkpoint = must(await checkpointBefore(entry, at, 'same'), 'a checkpoint');
   // What is run again is bounded, whatever the history.
@@ -68,7 +70,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   // The same recording from its first record on: the same journal, world and judges.
   const recording = here.lab.conductor.recording();
   const lab2 = new Lab({ loom: '0', build: 'same' });
-  const judging = new Judging();
+  const judging = new Judging(() => new InvariantMonitor());
   const onRecords = (batch: readonly JournalRecord[]): void => {
     lab2.take(batch);
     judging.take(batch, () => []);
@@ -79,7 +81,7 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   expect(here.lab.journal.save()).toEqual(lab2.journal.save());
   expect(here.judging.save()).toEqual(judging.save());
   // The stores start their peers once PD has answered: judges go on with peers that they knew before.
-  expect(await here.lab.run('wait 3s')).toMatchObject({ ok: true });
+  expect(await runLine(here.lab, 'wait 3s')).toMatchObject({ ok: true });
   expect(here.judging.violations).toEqual([]);
   await quick.room.end();
 
@@ -105,7 +107,7 @@ test('a person who skips the replay goes on from the disks at once', async () =>
   const first = roomOf().room;
   await first.run((around) => startNew(home, freshPlan(long), around));
   for (const line of ['wait until {leader("r1")}', 'put a 1', 'wait 20s'])
-    expect(await must(first.running, 'a cluster').lab.run(line)).toMatchObject({ ok: true });
+    expect(await runLine(must(first.running, 'a cluster').lab, line)).toMatchObject({ ok: true });
   await first.end();
 
   const { room } = skippingRoom();
@@ -115,6 +117,6 @@ test('a person who skips the replay goes on from the disks at once', async () =>
   expect(room.state.notices).toMatchObject([{ kind: 'history-begins-anew', why: 'skipped' }]);
   const { lab } = must(room.running, 'a cluster');
   expect(lab.conductor.recording().commands).toEqual([]);
-  for (const line of ['wait until {leader("r1")}', 'get a', 'wait 1s']) await lab.run(line);
+  for (const line of ['wait until {leader("r1")}', 'get a', 'wait 1s']) await runLine(lab, line);
   expect(lab.evaluate("client('c1').last.value")).toMatchObject({ ok: true, value: '1' });
 });

@@ -4,12 +4,16 @@
 
 import { deleteDB, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
+import { t } from '../../language/translate.ts';
 import type { Plan } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { SessionDb, type Head } from './session-db.ts';
 import type { ClusterInfo } from '../protocol/session-types.ts';
 import { databasesUnder } from './stored-rows.ts';
 import { openWithFormat, unlessDamaged } from '../protocol/stored.ts';
+
+/** A name is its owner's text, so it stays in the language in which it was given. */
+export const numberedName = (number: number): string => t('Cluster {number}', { number });
 
 export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   /** The generation that is the cluster now; the greatest one that there ever was is `last`. */
@@ -99,8 +103,8 @@ export class ClusterList {
     const taken = [...(await this.all()), ...(deleted === null ? [] : [deleted])];
     const names = new Set(taken.map(({ name }) => name));
     let number = 1;
-    while (names.has(`Cluster ${number}`)) number += 1;
-    return `Cluster ${number}`;
+    while (names.has(numberedName(number))) number += 1;
+    return numberedName(number);
   }
 
   /** Adds or replaces a cluster's row, all at once. */

@@ -4,6 +4,7 @@
 //
 // Keys of the column families are stored as binary, which IndexedDB orders bytewise. Other keys and all values are
 // stored as readable plain data.
+// Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
 import { assert, must } from '../../base/assert.ts';

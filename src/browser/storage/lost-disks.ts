@@ -1,5 +1,6 @@
 // Handles disks that are missing, unreadable or changed after a reload. As in TiKV, a store without its disk counts as
 // destroyed, provided that the others hold all its data. Everything else is rewritten from the history.
+// Untranslated file: damage is described for a bug report, and the description is stored.
 
 import type { DiskImage } from '../../tikv/disk.ts';
 import { isPdNode, parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';

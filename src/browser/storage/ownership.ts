@@ -8,7 +8,9 @@
 import { deleteDB, openDB, type IDBPDatabase } from 'idb';
 
 /** These names are outside `loom/`, where every database belongs to a cluster. */
+// Untranslated: it names a database.
 const OWNERS = 'loom owners';
+// Untranslated: it names a lock.
 const tokenName = ({ owner, turn }: Row): string => `loom owner ${owner} ${turn}`;
 
 interface Row {

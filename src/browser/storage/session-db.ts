@@ -1,5 +1,6 @@
 // The session database holds, for each generation, the start of its recording, its commands and its clock. A command is
 // stored here before it is carried out. (determinism.md#write-ahead, #reloads, #one-owner)
+// Untranslated file: damage is described for a bug report, and the description is stored.
 
 import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';

@@ -3,6 +3,7 @@ import { Lab } from '../../lab/lab.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { Judging } from './judging.ts';
 import { pumpMax, pumpStretch, type Pumped } from './advance-frame.ts';
 import { Activity } from './activity.ts';
@@ -19,7 +20,13 @@ async function setUp(seed: number): Promise<Pumped> {
       for (const record of records) underWay.add(record);
     },
   });
-  return { conductor, playback: null, underWay, judging: new Judging(), goal: null };
+  return {
+    conductor,
+    playback: null,
+    underWay,
+    judging: new Judging(() => new InvariantMonitor()),
+    goal: null,
+  };
 }
 
 test('a frame moves time exactly as far as it shows', async () => {
@@ -78,7 +85,13 @@ test('what time is moved towards stops it directly after the input that meets it
     lab.attach(conductor);
     const goal = lab.goal("leader('r1') != null", '10s');
     if (typeof goal === 'string') throw new Error(goal);
-    const pumped = { conductor, playback: null, underWay, judging: new Judging(), goal };
+    const pumped = {
+      conductor,
+      playback: null,
+      underWay,
+      judging: new Judging(() => new InvariantMonitor()),
+      goal,
+    };
     while (!(await pump(pumped)));
     const answer = goal.answer(0);
     return [answer.met ? null : answer.why, conductor.now, conductor.hash()];

@@ -2,12 +2,11 @@
 // memory. Time then stands still until it has disks of its own. (architecture.md#changing-history)
 
 import { must } from '../../base/assert.ts';
-import { readLine } from '../../lab/console/console.ts';
 import { partingOf, type Destination } from '../../lab/histories/destination.ts';
 import { Histories, shortLine, type Draft, type Switched } from '../../lab/histories/histories.ts';
 import type { WithShelf } from '../../lab/histories/shelf.ts';
-import type { Lab } from '../../lab/lab.ts';
-import { writeLink, type LinkMade } from '../../lab/recording/moment-link.ts';
+import type { LabCore } from '../../lab/lab-core.ts';
+import type { LinkMade } from '../../lab/recording/moment-link.ts';
 import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { lineRefused, type Refused } from '../../lab/verbs/refusals.ts';
@@ -36,7 +35,7 @@ interface Keeping {
   keep(entry: ClusterEntry): Promise<void>;
 }
 
-type Rehearsed = Draft & { readonly lab: Lab };
+type Rehearsed = Draft & { readonly lab: LabCore };
 
 /** These lines run after the new history is shown, so that the page can follow them and you can cancel them. */
 const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'step']);
@@ -112,15 +111,17 @@ export class ClusterHistories extends Histories<Rehearsed> {
     if (!read.ok) return { ...read, recording: null };
     const { recording } = read;
     const hash = read.hash ?? (await rebase(recording)).hash;
+    const { writeLink } = await this.#cluster.loadSoon();
     return writeLink({ recording, hash, build: this.#cluster.running?.lab.version.build ?? '' });
   }
 }
 
-async function answerOf(lab: Lab, act: Act): Promise<RunAnswer | null> {
+async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   if ('command' in act) return lab.give(act.command);
+  const { readLine, runLine } = await import('./later-code.ts');
   const read = readLine(act.line, lab.names());
   if (read.ok && MOVES_TIME.has(read.action.type)) return null;
-  return lab.run(act.line);
+  return runLine(lab, act.line);
 }
 
 /** The replay of a rehearsal shows its progress only once it has taken this long. */

@@ -2,6 +2,8 @@ import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { runLine } from '../../lab/run-line.ts';
 import { roomOf } from '../../testing/harness/room-of.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { ClusterList, LIST_NAME } from '../storage/cluster-list.ts';
@@ -126,7 +128,7 @@ test('the list counts the stores that a cluster has now', async () => {
   await open();
   const id = room.state.cluster?.id;
   for (const line of ['join s4', 'join s5', 'join s6', 'wait 1s', 'destroy s6', 'wait 1s'])
-    expect(await room.running?.lab.run(line)).toMatchObject({ ok: true });
+    expect(await runLine(must(room.running, 'a cluster').lab, line)).toMatchObject({ ok: true });
   await desk.create({ stores: 1, clients: 1, seed: 2, settings: {} });
   const row = (await desk.list()).clusters.find((each) => each.id === id);
   expect(row).toMatchObject({ stores: 1, storesNow: 3 });

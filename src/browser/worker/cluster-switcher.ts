@@ -16,6 +16,7 @@ import {
   newId,
   nextOf,
   openWholeList,
+  numberedName,
   type ClusterEntry,
   type ClusterList,
   type Home,
@@ -27,7 +28,7 @@ import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
 import { memoryShelves, removeKept, storedShelf, textOf } from './kept-histories.ts';
 import { RerunEnded, type RunningCluster } from './running-cluster.ts';
-import { startFromRecording, startNew, whole } from './live-cluster.ts';
+import { startFromRecording, startNew, whole, type Surroundings } from './live-cluster.ts';
 import { claim, type Locks, type Release } from '../storage/locks.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
 import type { SessionDb } from '../storage/session-db.ts';
@@ -38,8 +39,10 @@ import { DamagedData, reasonOf } from '../protocol/stored.ts';
 
 const lockName = (id: string): string => `loom/${id}`;
 const DONE: Done = { ok: true };
-const NEWER =
-  'A newer version of Loom wrote the clusters in this browser, so this version does not touch them.';
+const newerWords = (): string =>
+  t(
+    'A newer version of Loom wrote the clusters in this browser, so this version does not touch them.',
+  );
 
 /** A stored cluster that is open here, running or damaged. */
 interface Held {
@@ -73,7 +76,7 @@ export class ClusterSwitcher {
     this.#first = first;
     const reason = memory ?? (await this.#openList());
     if (reason !== null) this.#inMemory(reason);
-    if (this.#cluster.state.phase.name === 'newer') return refuse(NEWER, 'newer-data');
+    if (this.#cluster.state.phase.name === 'newer') return refuse(newerWords(), 'newer-data');
     await this.#showDeleted();
     if (stopped !== null) {
       this.#cluster.set({ phase: { name: 'failed', why: 'bug', reason: stopped } });
@@ -102,7 +105,7 @@ export class ClusterSwitcher {
     } catch (error) {
       if (!(error instanceof DamagedData)) return reasonOf(error);
       this.#newer(error);
-      return NEWER;
+      return newerWords();
     }
   }
 
@@ -205,7 +208,7 @@ export class ClusterSwitcher {
     const name = plan.name?.trim() ?? '';
     return {
       id: newId(),
-      name: name === '' ? ((await this.#list?.freeName()) ?? 'Cluster 1') : name,
+      name: name === '' ? ((await this.#list?.freeName()) ?? numberedName(1)) : name,
       created: Date.now(),
       seed,
       stores,
@@ -232,9 +235,10 @@ export class ClusterSwitcher {
   }
 
   #beginNew(entry: ClusterEntry, filled?: true): Promise<void> {
-    return this.#begin(entry, (home) =>
-      this.#cluster.run((around) => startNew(home, freshPlan(entry), around, filled)),
-    );
+    return this.#begin(entry, (home) => {
+      const start = (around: Surroundings) => startNew(home, freshPlan(entry), around, filled);
+      return filled ? this.#cluster.runAtOnce(start) : this.#cluster.run(start);
+    });
   }
 
   /** From here on nothing is stored. */
@@ -430,7 +434,7 @@ export class ClusterSwitcher {
   async openRecording(
     opened: Opened,
     from: 'end' | 'beginning',
-    name = opened.build === undefined ? 'Opened recording' : 'From a link',
+    name = opened.build === undefined ? t('Opened recording') : t('From a link'),
   ): Promise<ImportAnswer> {
     const { seed, cluster } = opened.recording;
     const entry = await this.#newEntry({ ...cluster, seed, name });

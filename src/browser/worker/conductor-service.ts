@@ -1,21 +1,21 @@
 // The conductor's side of the page's calls: it advances time for frames, runs the lab, and switches clusters. It runs
 // in the conductor's worker, or in the page if workers are not available.
 
+import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
 import { ask } from '../../lab/client/ask.ts';
 import { readRecording, refuse } from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
-import { assert } from '../../base/assert.ts';
+import { assert, must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
-import { readLink } from '../../lab/recording/moment-link.ts';
 import { CHECKPOINT_EVERY } from '../storage/checkpoints.ts';
 import { packRecords } from '../../sim/packed-records.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 import { historyCalls } from './history-calls.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
-import { Follower, type FeedSocket } from './follower.ts';
+import type { Follower, FeedSocket } from './follower.ts';
 import { LogRefused } from '../storage/disk-log.ts';
 import { goLive, RunningCluster, type Running } from './running-cluster.ts';
 import type { NodeThread } from '../hosts/hosts.ts';
@@ -31,7 +31,8 @@ import {
 } from '../protocol/protocol.ts';
 import { pumpMax, pumpStretch } from './advance-frame.ts';
 import { WatchedCondition } from './watched-condition.ts';
-import { replayTable, type ReplayCalls } from '../protocol/replay-calls.ts';
+import type * as laterCode from './later-code.ts';
+import { laterPart } from './later-part.ts';
 import { serve, type Answering, type Port } from '../protocol/rpc.ts';
 import type { Done, Given } from '../protocol/session-types.ts';
 import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
@@ -47,21 +48,32 @@ export interface ServiceOptions {
   readonly checkpointEvery?: number;
   /** Opens a playground's WebSocket. */
   readonly connect?: (address: string) => FeedSocket;
+  /** Null unless the thread is loading the language in which it must answer. */
+  readonly languageArriving?: () => Promise<void> | null;
 }
 
-const NOT_RUNNING = 'No cluster is running on this page.';
+const notRunning = (): string => t('No cluster is running on this page.');
 const GOES_ON: PumpAnswer = { ended: false };
-const NO_CLUSTER = answersOfEnded(NOT_RUNNING);
+const noCluster = perLanguage(() => answersOfEnded(notRunning()));
 
 /** Answers the page's calls that come in on `port`. */
 export function serveConductor(port: Port, options: ServiceOptions): void {
   const service = new ConductorService(port, options);
-  const table = { ...service.table(), ...replayTable() };
-  serve<ConductorCalls & ReplayCalls>(port, table, (call, value) => service.finish(call, value));
+  serve<ConductorCalls>(
+    port,
+    service.calls,
+    (call, value) => service.finish(call, value),
+    (call) =>
+      options.languageArriving?.()?.then(async () => void (await service.prepare(call))) ??
+      service.prepare(call),
+  );
   service.greet();
 }
 
 class ConductorService {
+  /** The replay calls join these once their code is loaded. */
+  readonly calls: Answering<ConductorCalls>;
+  #later: typeof laterCode | null = null;
   readonly #cluster: RunningCluster;
   readonly #switcher: ClusterSwitcher;
   readonly #spawn: (() => NodeThread) | null;
@@ -94,8 +106,32 @@ class ConductorService {
     this.#switcher = new ClusterSwitcher(this.#cluster, locks);
     this.#cluster.historyLines = {
       run: (request) =>
-        this.#onHistories((of) => of.run(request), refuse(NOT_RUNNING, 'no-cluster')),
+        this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
     };
+    this.calls = this.#table();
+  }
+
+  /** Loads the code that a call needs. Null if it is there. */
+  prepare(call: string): Promise<void> | null {
+    const isLater = call === 'run' || !(call in this.calls);
+    if (isLater && this.#later === null) return this.#loadRest();
+    const { running, soon } = this.#cluster;
+    const isSoon = call === 'link' || call === 'openLink' || running?.judging.needsJudges === true;
+    return isSoon && soon === null ? this.#cluster.loadSoon().then(() => undefined) : null;
+  }
+
+  /** For the calls that `prepare` has held back. */
+  get #soon() {
+    return must(this.#cluster.soon, 'the code for links');
+  }
+
+  async #loadRest(): Promise<void> {
+    const [code] = await Promise.all([
+      laterPart(import('./later-code.ts')),
+      this.#cluster.loadSoon(),
+    ]);
+    if (this.#later === null) Object.assign(this.calls, code.replayTable());
+    this.#later = code;
   }
 
   /** No answer tells of what is not stored. That of an ordinary frame tells nothing, so that the next one need not wait. */
@@ -107,7 +143,7 @@ class ConductorService {
       return value;
     } catch (error) {
       if (!(error instanceof LogRefused)) throw error;
-      return (answersOfEnded(NOT_RUNNING) as Record<string, unknown>)[call];
+      return (noCluster() as Record<string, unknown>)[call];
     }
   }
 
@@ -116,7 +152,7 @@ class ConductorService {
     this.#cluster.set({});
   }
 
-  table(): Answering<ConductorCalls> {
+  #table(): Answering<ConductorCalls> {
     const switcher = this.#switcher;
     const cluster = this.#cluster;
     return {
@@ -129,13 +165,14 @@ class ConductorService {
         }),
       'playground.rejoin': () => this.#inPlace(async () => void (await this.#follower?.join())),
       'playground.pause': async (on) =>
-        (await this.#follower?.order({ type: 'pause', on })) ?? NO_CLUSTER['playground.pause'],
+        (await this.#follower?.order({ type: 'pause', on })) ?? noCluster()['playground.pause'],
       'playground.hold': (on) => this.#follower?.hold(on),
       pump: (stretch, onlyToGoal) => this.#pump(stretch, onlyToGoal),
       leave: () => cluster.running?.live.noteClock(true),
       heard: (count) => cluster.outbox.heard(count),
       dismiss: (notice) => cluster.dismiss(notice),
       skipRerun: () => cluster.endRerun('disks'),
+      loadRest: () => this.#loadRest(),
       ...this.#lab,
       // A long history does not keep anybody from their other clusters.
       list: () =>
@@ -153,7 +190,7 @@ class ConductorService {
       history: (id, key) => this.#inTurn(() => switcher.history(id, key)),
       removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
       dump: () => this.#inTurn(() => switcher.dump()),
-      ...historyCalls(NO_CLUSTER, (work, otherwise) => this.#onHistories(work, otherwise)),
+      ...historyCalls(noCluster, (work, otherwise) => this.#onHistories(work, otherwise)),
       fence: () => switcher.histories?.fence(),
       nodes: () => this.#nodes(),
       terminate: (node) => this.#terminate(node),
@@ -163,14 +200,19 @@ class ConductorService {
   #labCalls() {
     return {
       give: (command) =>
-        this.#onLab(async ({ lab }) => givenOf(await lab.give(command)), NO_CLUSTER.give),
-      ask: (request, client) => this.#onLab(({ lab }) => ask(lab, request, client), NO_CLUSTER.ask),
-      run: (line) => this.#onLab(({ lab }) => lab.run(line), NO_CLUSTER.run),
+        this.#onLab(async ({ lab }) => givenOf(await lab.give(command)), noCluster().give),
+      ask: (request, client) =>
+        this.#onLab(({ lab }) => ask(lab, request, client), noCluster().ask),
+      run: (line) =>
+        this.#onLab(
+          ({ lab }) => must(this.#later, 'the console').runLine(lab, line),
+          noCluster().run,
+        ),
       until: (expression, options) =>
-        this.#onLab(({ lab }) => lab.until(expression, options), NO_CLUSTER.until),
+        this.#onLab(({ lab }) => lab.until(expression, options), noCluster().until),
       reach: (expression, options) => this.#reach(expression, options),
       hurry: () => this.#hurry(),
-      evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? NO_CLUSTER.evaluate,
+      evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? noCluster().evaluate,
       bind: (name, value) => this.#cluster.running?.lab.bind(name, value),
       cancel: () => this.#cluster.running?.lab.cancel(),
       step: () => this.#step(),
@@ -179,10 +221,10 @@ class ConductorService {
       state: async () => keepWorld((await this.#opened()).lab.state()),
       events: async (since) => (await this.#opened()).lab.events(since),
       hash: async () => (await this.#opened()).lab.hash(),
-      idle: () => this.#cluster.running?.lab.idle() ?? { idle: false, why: NOT_RUNNING },
+      idle: () => this.#cluster.running?.lab.idle() ?? { idle: false, why: notRunning() },
       link: async (past) => {
         const { lab } = await this.#opened();
-        return past === null ? lab.link() : lab.linkTo(past);
+        return past === null ? this.#soon.linkToNow(lab) : this.#soon.linkToPast(lab, past);
       },
       openLink: (link) => this.#openLink(link),
       export: async () => (await this.#opened()).lab.export(),
@@ -194,7 +236,7 @@ class ConductorService {
   async #opened(): Promise<Running> {
     await this.#turn;
     const { running } = this.#cluster;
-    assert(running !== null, NOT_RUNNING);
+    assert(running !== null, 'No cluster is running on this page.');
     return running;
   }
 
@@ -286,7 +328,7 @@ class ConductorService {
   ): Promise<UntilAnswer> {
     await this.#turn;
     const { running } = this.#cluster;
-    if (running === null) return NO_CLUSTER.reach;
+    if (running === null) return noCluster().reach;
     const { lab } = running;
     const goal = lab.goal(expression, within);
     if (typeof goal === 'string')
@@ -383,7 +425,8 @@ class ConductorService {
 
   /** Opens the URL's link, or the last cluster if that fails. */
   async #open(request: OpenRequest): Promise<{ linked: boolean }> {
-    const read = request.link === null ? null : readLink(request.link);
+    const read =
+      request.link === null ? null : (await this.#cluster.loadSoon()).readLink(request.link);
     const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
     if (request.feed !== undefined) await this.#meet(request.feed, request);
     if (read === null) return { linked: false };
@@ -395,6 +438,7 @@ class ConductorService {
   /** Follows the playground, unless the address has led to something else. Without one, starts a cluster in memory. */
   async #meet(feed: string, { first }: OpenRequest): Promise<void> {
     const switcher = this.#switcher;
+    const { Follower } = await laterPart(import('./follower.ts'));
     const follower = new Follower({
       cluster: this.#cluster,
       connect: () => this.#connect(feed),
@@ -408,7 +452,7 @@ class ConductorService {
   }
 
   async #openLink(link: string): Promise<Done> {
-    const read = readLink(link);
+    const read = this.#soon.readLink(link);
     const done = read.ok ? await this.#inPlace(() => this.#switcher.openMoment(read.moment)) : read;
     if (!done.ok) this.#cluster.notice({ kind: 'link-refused', reason: done.reason });
     return done.ok ? { ok: true } : done;

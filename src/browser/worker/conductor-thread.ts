@@ -2,7 +2,10 @@
 // while it lives. The lock is released only when the worker is gone, never because it is slow or hidden.
 
 import { browserLocks } from '../storage/locks.ts';
+import { tellLanguage } from '../protocol/languages.ts';
 import { LOOM_VERSION } from '../protocol/version.ts';
+import { serveConductor } from './conductor-service.ts';
+import { startConductorWorker } from './start-worker.ts';
 
 export interface ConductorThread {
   readonly port: Worker | MessagePort;
@@ -21,16 +24,20 @@ export interface Up {
 /** The conductor's worker; if the browser starts none (a sandboxed frame), the same code in this thread. */
 export async function startConductor(): Promise<ConductorThread> {
   try {
-    const worker = new Worker(new URL('./conductor.worker.ts', import.meta.url), {
-      type: 'module',
-    });
+    const worker = startConductorWorker();
     const { data } = await new Promise<MessageEvent<Up>>((up, down) => {
       worker.addEventListener('message', up, { once: true });
       worker.addEventListener('error', down, { once: true });
     });
-    return { port: worker, ended: endOf(worker, data.alive), end: () => worker.terminate() };
+    const ended = endOf(worker, data.alive);
+    const stopTelling = tellLanguage(worker);
+    void ended.then(stopTelling);
+    const end = (): void => {
+      stopTelling();
+      worker.terminate();
+    };
+    return { port: worker, ended, end };
   } catch {
-    const { serveConductor } = await import('./conductor-service.ts');
     const { port1, port2 } = new MessageChannel();
     serveConductor(port1, {
       loom: LOOM_VERSION,
@@ -54,6 +61,7 @@ function endOf(worker: Worker, lock: string): Promise<string> {
       if (!(await locks.held()).has(lock)) return;
       const release = await locks.hold(lock);
       release();
+      // Untranslated: it is a detail for a bug report.
       ended('The cluster’s thread ended without an error message.');
     };
     // If the browser has no locks, only an error event reveals a crash.

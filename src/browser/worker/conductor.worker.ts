@@ -2,14 +2,13 @@
 
 import { serveConductor } from './conductor-service.ts';
 import type { Up } from './conductor-thread.ts';
-import type { NodeThread } from '../hosts/hosts.ts';
+import { startNodeWorker } from './start-worker.ts';
 import { browserLocks } from '../storage/locks.ts';
+import { hearLanguage } from '../protocol/languages.ts';
 import { LOOM_VERSION } from '../protocol/version.ts';
 
-const spawnNode = (): NodeThread =>
-  new Worker(new URL('../hosts/node.worker.ts', import.meta.url), { type: 'module' });
-
 // The page knows by this lock that the thread lives.
+// Untranslated: it names a lock.
 const up: Up = { alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}` };
 await browserLocks()
   .hold(up.alive)
@@ -20,5 +19,6 @@ serveConductor(self, {
   loom: LOOM_VERSION,
   build: __BUILD_ID__,
   engine: __ENGINE_ID__,
-  spawn: typeof Worker === 'function' ? spawnNode : null,
+  spawn: typeof Worker === 'function' ? startNodeWorker : null,
+  languageArriving: hearLanguage(self),
 });

@@ -3,6 +3,8 @@
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { runLine } from '../../lab/run-line.ts';
 import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
 import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
 import type { RunningCluster } from './running-cluster.ts';
@@ -83,9 +85,9 @@ async function tamper(
 async function run(room: RunningCluster, ...lines: string[]): Promise<string> {
   let text = '';
   for (const line of lines) {
-    const answer = await room.running?.lab.run(line);
+    const answer = await runLine(must(room.running, 'a cluster').lab, line);
     expect(answer, line).toMatchObject({ ok: true });
-    text = answer?.ok === true && 'text' in answer ? answer.text : '';
+    text = answer.ok && 'text' in answer ? answer.text : '';
   }
   return text;
 }

@@ -1,5 +1,6 @@
 // A cluster's generations. Each is one history with its disks. Only the current one and the one that the last start over
 // put aside have databases. Any other moves to the cluster's kept histories before its databases are deleted.
+// Untranslated file: damage is described for a bug report, and the description is stored.
 
 import {
   newerEditionProblem,

@@ -7,6 +7,7 @@ import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { Judging } from './judging.ts';
 import { pumpMax, pumpStretch, type Pumped } from './advance-frame.ts';
 import { Activity } from './activity.ts';
@@ -23,7 +24,7 @@ const mutate = (rule: string, on = true): Command => ({ type: 'mutate', rule, on
 
 async function setUp(): Promise<Pumped & { readonly world: World }> {
   const world = newWorld();
-  const judging = new Judging();
+  const judging = new Judging(() => new InvariantMonitor());
   const kept: JournalRecord[] = [];
   const conductor = await Conductor.start({
     seed: 1,
@@ -71,7 +72,7 @@ describe('a rule that is broken on purpose', () => {
 
       // The next frame runs on, and the same recording says the same again.
       await pumpStretch(pumped, { by: 4000, idleBy: 4000 });
-      const again = new Judging();
+      const again = new Judging(() => new InvariantMonitor());
       await replay(conductor.recording(), {
         hosts: memoryHosts(),
         onRecords: (records) => void again.take(records, () => []),
@@ -138,4 +139,25 @@ test('sound nodes draw no objection', async () => {
   await pumped.conductor.give(put);
   await frames(pumped, 500);
   expect(pumped.judging.violations).toEqual([]);
+});
+
+test('judges that arrive late find what they would have found, also after a checkpoint', async () => {
+  const pumped = await setUp();
+  for (const command of [mutate('mut:M10'), put]) await pumped.conductor.give(command);
+  await frames(pumped, 500);
+  expect(pumped.judging.violations).not.toEqual([]);
+
+  const early = new Judging(() => null);
+  const kept: JournalRecord[] = [];
+  const onRecords = (records: readonly JournalRecord[]): void => {
+    kept.push(...records);
+    early.take(records, () => kept);
+  };
+  await replay(pumped.conductor.recording(), { hosts: memoryHosts(), onRecords });
+  expect(early).toMatchObject({ violations: [], needsJudges: true });
+
+  const late = new Judging(() => new InvariantMonitor());
+  late.load(structuredClone(early.save()));
+  expect(late.take([], () => kept)).toBe(true);
+  expect(late.violations).toEqual(pumped.judging.violations);
 });

@@ -1,7 +1,10 @@
 // Runs the judges over every record of the page's cluster, and reports violations. While a rule is switched off, time
 // moves one input at a time, so that it can stop directly after a violation. (determinism.md#single-steps)
+//
+// The first screen's cluster starts before the judges' code has arrived. Its records wait here, and are judged then.
 
-import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import { must } from '../../base/assert.ts';
+import type { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import { sameId } from '../../sim/record-id.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -12,20 +15,36 @@ function witnessesOf({ witnesses }: Violation, known: readonly JournalRecord[]):
   return found.filter((record) => record !== undefined);
 }
 
+/** A cluster must not run on without its judges beyond this many records. */
+const UNJUDGED_MAX = 50_000;
+
 export class Judging {
-  readonly #bench = new InvariantMonitor();
+  readonly #newMonitor: () => InvariantMonitor | null;
+  #monitor: InvariantMonitor | null = null;
+  #unjudged: JournalRecord[] = [];
   readonly #broken = new Set<string>();
   #violations: readonly Objection[] = [];
+
+  /** `newMonitor` returns null until the judges' code has arrived. */
+  constructor(newMonitor: () => InvariantMonitor | null) {
+    this.#newMonitor = newMonitor;
+  }
+
+  get #bench(): InvariantMonitor | null {
+    return (this.#monitor ??= this.#newMonitor());
+  }
 
   /** For a structured clone. */
   save() {
     const { violations } = this;
-    return { bench: this.#bench.save(), broken: [...this.#broken], violations };
+    const bench = this.#bench?.save() ?? null;
+    return { bench, unjudged: this.#unjudged, broken: [...this.#broken], violations };
   }
 
   /** For judges that have seen nothing yet. */
-  load({ bench, broken, violations }: ReturnType<Judging['save']>): void {
-    this.#bench.load(bench);
+  load({ bench, unjudged, broken, violations }: ReturnType<Judging['save']>): void {
+    if (bench !== null) must(this.#bench, 'the judges').load(bench);
+    this.#unjudged = [...unjudged];
     for (const rule of broken) this.#broken.add(rule);
     this.#violations = violations;
   }
@@ -40,6 +59,11 @@ export class Judging {
     return this.#broken.size > 0;
   }
 
+  /** Time must not move until the judges are there. */
+  get needsJudges(): boolean {
+    return this.#bench === null && (this.onGuard || this.#unjudged.length > UNJUDGED_MAX);
+  }
+
   /**
    * The next records of the journal, in order and without a gap; `kept` gives the newest ones, these among them. True: a
    * promise was broken in them.
@@ -51,6 +75,7 @@ export class Judging {
       if (event.type !== 'command/given') continue;
       const { command } = event;
       if (command.type !== 'mutate' && command.type !== 'write-rule') continue;
+      // Untranslated: it is a key of a set.
       const [name, isOn] =
         command.type === 'mutate'
           ? [command.rule, command.on]
@@ -58,7 +83,7 @@ export class Judging {
       if (isOn) this.#broken.add(name);
       else this.#broken.delete(name);
     }
-    const found = this.#bench.observe(records);
+    const found = this.#observe(records);
     if (found.length === 0) return false;
     const known = kept();
     const objections = found.map((violation) => {
@@ -66,5 +91,12 @@ export class Judging {
     });
     this.#violations = [...this.#violations, ...objections];
     return true;
+  }
+
+  #observe(records: readonly JournalRecord[]): Violation[] {
+    const bench = this.#bench;
+    if (bench !== null && this.#unjudged.length === 0) return bench.observe(records);
+    for (const record of records) this.#unjudged.push(record);
+    return bench?.observe(this.#unjudged.splice(0)) ?? [];
   }
 }

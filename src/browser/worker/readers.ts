@@ -1,29 +1,30 @@
 // Everything that reads the journal in the conductor's thread. Each history that runs has its own.
 
-import type { Lab } from '../../lab/lab.ts';
+import type { LabCore } from '../../lab/lab-core.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { JournalReaders } from '../storage/checkpoints.ts';
 import { Activity } from './activity.ts';
-import { Judging } from './judging.ts';
+import type { Judging } from './judging.ts';
 import type { Savepoints } from './savepoints.ts';
 
 /** What the readers know, in a checkpoint. */
 export interface Known {
-  readonly lab: ReturnType<Lab['save']>;
+  readonly lab: ReturnType<LabCore['save']>;
   readonly underWay: Micros;
   readonly judging: ReturnType<Judging['save']>;
 }
 
 export class Readers implements JournalReaders<Known> {
-  readonly lab: Lab;
+  readonly lab: LabCore;
   readonly underWay = new Activity();
-  readonly judging = new Judging();
+  readonly judging: Judging;
   readonly savepoints: Savepoints;
 
-  constructor(lab: Lab, savepoints: Savepoints) {
+  constructor(lab: LabCore, savepoints: Savepoints, judging: Judging) {
     this.lab = lab;
     this.savepoints = savepoints;
+    this.judging = judging;
   }
 
   /** True if these records violate an invariant. */

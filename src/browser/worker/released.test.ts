@@ -6,6 +6,8 @@ import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { runLine } from '../../lab/run-line.ts';
+import { linkToPast } from '../../lab/links.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { readRecording, type Read } from '../../lab/recording/recording-format.ts';
 import { rebase } from '../../sim/rebase.ts';
@@ -82,7 +84,7 @@ async function expectAsItWas({ lab }: Tab): Promise<void> {
   expect(JSON.stringify(lab().conductor.commands)).toContain(
     '{"type":"cut","from":"s3","to":"c1"}',
   );
-  for (const line of ['heal', 'get ann', 'wait 8s']) await lab().run(line);
+  for (const line of ['heal', 'get ann', 'wait 8s']) await runLine(lab(), line);
   expect(lab().evaluate("client('c1').last.value")).toMatchObject({ value: '43' });
 }
 
@@ -94,11 +96,11 @@ test('recordings and a link replay to their hashes, and are upgraded only when t
       ? read(readLink(file(name))).moment
       : read(readRecording(file(name)));
     expect(await desk.openRecording(opened, 'end'), name).toEqual({ ok: true });
-    expect(await lab().run('kill s99')).toMatchObject({ ok: false });
+    expect(await runLine(lab(), 'kill s99')).toMatchObject({ ok: false });
     expect(lab().hash(), name).toBe(hash);
     expect(JSON.parse(lab().export())).toMatchObject({ edition: 1, hash });
-    await lab().run('wait 1ms');
-    await lab().run('heal');
+    await runLine(lab(), 'wait 1ms');
+    await runLine(lab(), 'heal');
     expect(lab().conductor.commands.slice(opened.recording.commands.length)).toMatchObject([
       { at: opened.recording.end?.at, command: { type: 'upgrade', edition: NEWEST_EDITION } },
       { command: { type: 'heal' } },
@@ -137,9 +139,10 @@ test('a stored cluster comes back with its faults, its history and its link', as
   await restore();
   const tab = await openTab();
   expect(tab.room.state.notices).toEqual([]);
-  const made = await tab
-    .lab()
-    .linkTo({ at: must(tab.lab().conductor.commands.at(-1)).at - 1, records: null });
+  const made = await linkToPast(tab.lab(), {
+    at: must(tab.lab().conductor.commands.at(-1)).at - 1,
+    records: null,
+  });
   const { recording } = read(readLink(read(made as Read<{ fragment: string }>).fragment)).moment;
   expect(recording).toMatchObject({ edition: 1, commands: { length: 4 } });
   expect(tab.lab().journal.since(0)[0]?.event.type).toBe('world/started');

@@ -1,7 +1,7 @@
 // The cluster that runs in this thread, and the state that the page shows for it. Each opening gets a new lab and
 // journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
-import { Lab, type Linking } from '../../lab/lab.ts';
+import { LabCore, type Linking } from '../../lab/lab-core.ts';
 import { divergenceOf } from '../../lab/recording/divergence.ts';
 import { t } from '../../language/translate.ts';
 import { misfitWords } from '../../projections/commands/refusal-words.ts';
@@ -24,7 +24,9 @@ import {
   type LiveCluster,
   type Surroundings,
 } from './live-cluster.ts';
-import type { Judging } from './judging.ts';
+import type * as soonCode from './soon-code.ts';
+import { laterPart } from './later-part.ts';
+import { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
 import { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
 import { Outbox } from './outbox.ts';
@@ -40,7 +42,7 @@ import type { Rehearsal } from './rehearsal.ts';
 import { Savepoints } from './savepoints.ts';
 
 export interface Running {
-  readonly lab: Lab;
+  readonly lab: LabCore;
   /** It is replaced when a history that began in memory gets its disks. */
   live: LiveCluster;
   readonly underWay: Activity;
@@ -104,7 +106,9 @@ export class RunningCluster {
   mayGather = true;
   running: Running | null = null;
   /** Carries out console lines about histories, for every lab of this thread. */
-  historyLines: Lab['histories'] = null;
+  historyLines: LabCore['histories'] = null;
+  /** Null until it has arrived. */
+  soon: typeof soonCode | null = null;
   #state = STARTING;
   #notices = 0;
   #rerunEnds: RerunEnded | null = null;
@@ -161,11 +165,24 @@ export class RunningCluster {
     this.set({ notices: this.#state.notices.filter((notice) => notice.id !== id) });
   }
 
+  async loadSoon(): Promise<typeof soonCode> {
+    return (this.soon ??= await laterPart(import('./soon-code.ts')));
+  }
+
   /**
    * Starts a cluster by calling `start`, with a new lab and journal, and leaves it open at the instant that it reached.
    * Throws what `start` throws.
    */
   async run(
+    start: (surroundings: Surroundings) => Promise<LiveCluster>,
+    follow: (live: LiveCluster) => Playback | null = () => null,
+  ): Promise<void> {
+    await this.loadSoon();
+    return this.runAtOnce(start, follow);
+  }
+
+  /** The same for the first screen's cluster, which does not wait for its judges. */
+  async runAtOnce(
     start: (surroundings: Surroundings) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
   ): Promise<void> {
@@ -214,9 +231,10 @@ export class RunningCluster {
       if (linking !== null) return toldSeldom(() => this.set({ linking }));
       return this.set({ linking });
     };
-    const lab = new Lab({ loom, build, onLinking, paced: true });
+    const lab = new LabCore({ loom, build, onLinking, paced: true });
     lab.histories = this.historyLines;
-    return new Readers(lab, savepoints);
+    const judging = new Judging(() => this.soon && new this.soon.InvariantMonitor());
+    return new Readers(lab, savepoints, judging);
   }
 
   /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if you cancel it. */

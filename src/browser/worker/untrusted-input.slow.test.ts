@@ -1,6 +1,6 @@
 // Damaged input from strangers: recordings with and without disks, links and scenes. Opened as the page opens them,
 // each must run or be refused with an explanation, and the previous cluster must survive. `LOOM_STRANGERS=1500` tries
-// many.
+// many, and `LOOM_SEED` is the first seed.
 
 import 'fake-indexeddb/auto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';

@@ -3,17 +3,17 @@
 
 import { must } from '../../base/assert.ts';
 import type { Goal } from '../../lab/conditions/goal.ts';
-import type { Lab } from '../../lab/lab.ts';
+import type { LabCore } from '../../lab/lab-core.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import { t } from '../../language/translate.ts';
 
 export class WatchedCondition {
   readonly goal: Goal;
   readonly answer: Promise<UntilAnswer>;
-  readonly #lab: Lab;
+  readonly #lab: LabCore;
   #resolve: ((answer: UntilAnswer) => void) | null = null;
 
-  constructor(lab: Lab, goal: Goal) {
+  constructor(lab: LabCore, goal: Goal) {
     this.#lab = lab;
     this.goal = goal;
     this.answer = new Promise((resolve) => {

@@ -25,6 +25,7 @@ export async function chooseRecording(live: Live): Promise<void> {
 export async function startOver(session: Session): Promise<void> {
   const done = await session.clusters.startOver();
   const text = t('The cluster started over with the same seed.');
+  // Untranslated: it stands in for a console line.
   say('start over', done, text);
   if (!done.ok || session.state().cluster?.canUndo !== true) return;
   const undo = { label: t('Undo start over'), run: () => void undoStartOver(session) };

@@ -59,15 +59,10 @@ export function logLine(
 }
 
 /** Lists a command that a control has just given, as if its line had been typed. */
-export async function logGiven(
-  session: Session,
-  printed: Promise<string>,
-  given: Given,
-): Promise<void> {
+export function logGiven(session: Session, line: string, given: Given): void {
   // A command's records reach the page before its answer does, and the next command's come later.
   const record = session.kept().findLast(({ event }) => event.type === 'command/given');
   const at = session.shownAt() / 1000;
-  const line = await printed;
   const answered = logLine(session, line);
   if (!given.ok) return answered(lineRefused(given, at), given.reason);
   if (record?.event.type !== 'command/given')

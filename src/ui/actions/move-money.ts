@@ -1,5 +1,6 @@
 // The one way to start a client's transfer, whichever button or key asks for it.
 
+import { t } from '../../language/translate.ts';
 import { by } from '../../lab/commands/clients.ts';
 import { bankOf } from '../../projections/bank/bank.ts';
 import { wordOf } from '../../projections/wording/line-word.ts';
@@ -11,7 +12,7 @@ import { AMOUNT, bankModel, wayOf } from '../world/bank-model.ts';
 
 /** The label of a button that starts it. */
 export const moveWords = ({ back }: { readonly back: boolean }): string =>
-  `Move ${AMOUNT}${back ? ' back' : ''}`;
+  back ? t('Move {amount} back', { amount: AMOUNT }) : t('Move {amount}', { amount: AMOUNT });
 
 /** The money goes from the first account to the second, or back once the first is empty. Time keeps its pace. */
 export async function startTransfer(
@@ -21,6 +22,7 @@ export async function startTransfer(
 ): Promise<void> {
   const way = wayOf(bankOf(source.world, source.shownAt(), keys));
   if (way !== null)
+    // Untranslated: it is a console line.
     await runLine(session, `${by(client)}move ${AMOUNT} ${wordOf(way.from)} ${wordOf(way.to)}`);
 }
 
@@ -30,6 +32,7 @@ export async function readAccounts(
   client: NodeId,
   keys = pinsNow(),
 ): Promise<void> {
+  // Untranslated: it is a console line.
   await runLine(session, `${by(client)}read ${keys.map(wordOf).join(' ')}`);
 }
 

@@ -1,5 +1,6 @@
 // Opening the bank: two clients, and two accounts with 100 each in Regions of their own. If the open cluster is in use, the
 // bank gets a cluster of its own. Every step is a line of the recording, as if somebody had typed it.
+// Untranslated file: it writes console lines, and the name of a cluster, which is stored.
 
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';
@@ -21,7 +22,7 @@ import { t } from '../../language/translate.ts';
 import { say } from './say-done.ts';
 
 const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
-const PLAN = { name: 'The bank', stores: 3, clients: 2, seed: 3, settings: {} };
+const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 
 /** While it opens, there is nothing to press yet. */
 export const useOpening = create(() => ({ isOpening: false }));
@@ -61,7 +62,7 @@ function hasRoom(world: World): boolean {
 async function open({ session, source }: Live): Promise<void> {
   const { phase, cluster } = session.state();
   if (phase.name === 'elsewhere' || !hasRoom(source.live)) {
-    const made = await session.clusters.create(PLAN);
+    const made = await session.clusters.create({ name: t('The bank'), ...PLAN });
     if (!made.ok) return showStatus('', made.reason, true);
     const goBack = async (id: string) => say('open', await session.clusters.open(id), '');
     const back = cluster !== null && phase.name !== 'elsewhere' ? [cluster] : [];

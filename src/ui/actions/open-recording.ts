@@ -1,9 +1,12 @@
 // Opens a recording or a script as a cluster of its own. A damaged file changes nothing, and a notice says where it is wrong.
 
+import { t } from '../../language/translate.ts';
 import type { Done } from '../../browser/protocol/session-types.ts';
+import { isExperimentText } from '../../experiments/experiment-text.ts';
 import { readChosen } from '../platform/file-text.ts';
 import type { Live } from '../world/live.ts';
 import { noticesNow, showNotice, type Notice } from '../platform/notices.ts';
+import { openExperimentFile } from './open-experiment.ts';
 import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
 import { say } from './say-done.ts';
 import { setViewer, showStatus } from '../viewer/viewer-store.ts';
@@ -11,10 +14,12 @@ import { setViewer, showStatus } from '../viewer/viewer-store.ts';
 export async function openRecording(live: Live, file: File): Promise<void> {
   const { name } = file;
   const before = noticesNow();
-  const done = await opened(live, file);
+  const read = await readChosen(file);
+  if (read.ok && isExperimentText(read.text)) return openExperimentFile(file);
+  const done = read.ok ? await opened(live, name, read.text) : read;
   setViewer({ refusedFile: done.ok ? null : { name, reason: done.reason } });
   if (!done.ok) return;
-  say(`open ${name}`, done, 'It runs in its own cluster.');
+  say(openLine(name), done, t('It runs in its own cluster.'));
   // A warning about the file matters more than that it is open.
   const isNew = ({ topic, text }: Notice): boolean =>
     topic !== undefined && !before.some((old) => old.topic === topic && old.text === text);
@@ -22,12 +27,10 @@ export async function openRecording(live: Live, file: File): Promise<void> {
   showCallsIfAny(live.source);
 }
 
-async function opened({ session }: Live, file: File): Promise<Done> {
-  const read = await readChosen(file);
-  if (!read.ok) return read;
-  if (isPlaygroundRun(read.text)) return openedAtItsEnd(session, read.text);
-  if (/^\s*\{/.test(read.text)) return session.importRecording(read.text);
-  const script = await played(file.name, read.text);
+async function opened({ session }: Live, name: string, text: string): Promise<Done> {
+  if (isPlaygroundRun(text)) return openedAtItsEnd(session, text);
+  if (/^\s*\{/.test(text)) return session.importRecording(text);
+  const script = await played(name, text);
   return script.ok ? session.importRecording(script.recording) : script;
 }
 
@@ -40,15 +43,19 @@ async function openedAtItsEnd(session: Live['session'], text: string): Promise<D
   return done;
 }
 
+// Untranslated: it stands in for a console line.
+const openLine = (name: string): string => `open ${name}`;
+
 /** A script is run to its end in a thread of its own. */
 async function played(name: string, text: string) {
-  showStatus(`open ${name}`, 'Running the script.');
+  showStatus(openLine(name), t('Running the script.'));
   const { startReplays } = await import('../../browser/page/replays.ts');
   const { call, end } = await startReplays();
   try {
     const read = await call.recordingOfScript(text);
     const [note] = read.ok ? read.notes : [];
-    if (note !== undefined) showNotice({ topic: 'quotes', text: `${name}: ${note}` });
+    if (note !== undefined)
+      showNotice({ topic: 'quotes', text: t('{name}: {note}', { name, note }) });
     return read;
   } finally {
     end();

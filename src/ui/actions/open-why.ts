@@ -1,7 +1,8 @@
 // Opens and closes Why. While it is open, time is paused and the picture shows one of its steps.
 
-import { t } from '../../language/translate.ts';
+import { onLanguageChange, t } from '../../language/translate.ts';
 import type { Brief } from '../../projections/why/brief.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
 import {
   closeLayer,
@@ -24,6 +25,8 @@ interface Stay {
   readonly live: Live;
   readonly visit: string;
   readonly wasPlaying: boolean;
+  /** The moment that was on the screen when the newest question was asked. */
+  readonly askedAt: Micros;
   readonly focus: Element | null;
   /** Stops watching for whatever closes this question. */
   readonly stop: () => void;
@@ -32,6 +35,12 @@ interface Stay {
 let stay: Stay | null = null;
 /** The step that was last chosen. The playhead may have left it since. */
 let chosen: number | null = null;
+
+/** Opens Why about a thing, by default the selected one, for the moment on the screen. */
+export const askWhy = (
+  live: Live,
+  about: Selection | null = useViewer.getState().selection,
+): void => openWhy(live, about);
 
 /** `step` is the index of the step to begin at. By default that is the first symptom. */
 export function openWhy(live: Live, about: Selection | null, step?: number): void {
@@ -42,6 +51,7 @@ export function openWhy(live: Live, about: Selection | null, step?: number): voi
   before?.stop();
   const wasPlaying = before?.wasPlaying ?? live.session.state().playing;
   live.session.stop();
+  const askedAt = live.source.shownAt();
   const answer = answerAbout(live, about);
   const op = kindOf(routeNow()) === 'cluster' ? operationIn(about) : null;
   useWhy.setState({ open: { about, answer } });
@@ -59,10 +69,21 @@ export function openWhy(live: Live, about: Selection | null, step?: number): voi
     live,
     visit: useNavigation.getState().visit,
     wasPlaying,
+    askedAt,
     focus: before?.focus ?? document.activeElement,
     stop: watch(live, answer.brief, op),
   };
 }
+
+// The answer is already worded, so the question is asked again, at the moment that the picture has since left.
+onLanguageChange(() => {
+  const about = useWhy.getState().open?.about;
+  if (stay === null || about === undefined) return;
+  const { live, askedAt } = stay;
+  live.source.lookBack.to(askedAt);
+  live.source.lookBack.frame(performance.now());
+  openWhy(live, about, chosen ?? undefined);
+});
 
 /** Moves the picture to a step of the open question. */
 export function showWhyStep(index: number): void {

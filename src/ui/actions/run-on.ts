@@ -113,6 +113,7 @@ export async function runUntil(
   const telling = setTimeout(() => showNotice(notice), TELL_AFTER_MS);
   try {
     const answer = await session.until(expression);
+    // Untranslated: it is a console line.
     const line = kind === null ? `wait until {${expression}}` : '';
     if (answer.met)
       return showStatus(line, kind === null ? t('This is true now, so time is stopped.') : '');

@@ -1,16 +1,21 @@
 // Runs a line that the visitor typed, in the palette or at an operator's console.
 
 import { printCommand } from '../../lab/commands/print-command.ts';
+import { namesOf } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
+import { lookAlikeNote } from '../../lab/console/look-alikes.ts';
 import { quotesNote } from '../../lab/syntax/curly-quotes.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { World } from '../../projections/state/world.ts';
 import { storeNode } from '../../tikv/ids.ts';
-import { showNotice } from '../platform/notices.ts';
+import { useNavigation } from '../navigation/navigate.ts';
+import { closeNotice, showNotice } from '../platform/notices.ts';
 import { closePalette } from '../viewer/palette-store.ts';
 import { setViewer, type ViewerState } from '../viewer/viewer-store.ts';
 import type { Live } from '../world/live.ts';
 import { runLine } from './tools.ts';
+
+const WARNING = 'typed';
 
 export async function runTyped({ session, source }: Live, line: string): Promise<RunAnswer> {
   const recovery = recoveryIn(line, source.world);
@@ -22,9 +27,20 @@ export async function runTyped({ session, source }: Live, line: string): Promise
     setViewer({ recovery });
     closePalette();
   }
-  const curly = answer.ok ? quotesNote(line) : null;
-  if (curly !== null) showNotice({ topic: 'quotes', text: curly });
+  closeNotice(WARNING);
+  const text = answer.ok ? (quotesNote(line) ?? lookAlikeNote(line, namesOf(source.world))) : null;
+  if (text !== null) warn(text);
   return answer;
+}
+
+/** The warning has a topic, or the command's own notice would replace it. It goes with the next line or the next screen. */
+function warn(text: string): void {
+  showNotice({ topic: WARNING, text });
+  const stop = useNavigation.subscribe(({ visit }, before) => {
+    if (visit === before.visit) return;
+    closeNotice(WARNING);
+    stop();
+  });
 }
 
 /** A typed recovery does not start at once: the page first shows what it will lose, and asks. */

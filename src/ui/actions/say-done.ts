@@ -1,5 +1,6 @@
 // What the menus and dialogs do when they are done: a notice in the status line, or a file.
 
+import { paragraph, t } from '../../language/translate.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import { copy } from '../platform/copy.ts';
 import { needs, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
@@ -14,14 +15,15 @@ export function say(line: string, done: Done, words: string): void {
 
 export async function undoStartOver(session: Session): Promise<void> {
   const done = await session.clusters.undoStartOver();
-  say('undo', done, 'The cluster is back as it was before you started over.');
+  say('undo', done, t('The cluster is back as it was before you started over.'));
 }
 
 /** Saves one of a cluster's kept histories as a file. */
 export async function saveHistory(session: Session, cluster: string, key: string): Promise<void> {
   const read = await session.clusters.history(cluster, key);
-  if (read.ok) offerFile(read.text, `history-${key}.loom.json`);
-  else showStatus('save the history', read.reason, true);
+  if (read.ok) return offerFile(read.text, `history-${key}.loom.json`);
+  // Untranslated: it stands in for a console line.
+  return showStatus('save the history', read.reason, true);
 }
 
 /** Lets the browser save a text, or bytes, as a file. */
@@ -38,11 +40,14 @@ export function offerFile(
   URL.revokeObjectURL(address);
   const allowed = sandboxAllows('allow-downloads');
   if (allowed === true) return;
-  const blocked = allowed === null ? `If ${name} did not arrive,` : `${name} was not saved:`;
-  noteBlocked(`${blocked} downloads are blocked here. ${needs('allow-downloads')}`, {
+  const blocked =
+    allowed === null
+      ? t('If {name} did not arrive, downloads are blocked here.', { name })
+      : t('{name} was not saved: downloads are blocked here.', { name });
+  noteBlocked(paragraph([blocked, needs('allow-downloads')]), {
     buttons:
       typeof text === 'string'
-        ? [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }]
+        ? [{ label: t('Copy the file’s text'), run: () => void copy({ text, title: name }) }]
         : [],
   });
 }

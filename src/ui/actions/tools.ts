@@ -23,6 +23,8 @@ import {
   showStatus,
   type SaidLine,
 } from '../viewer/viewer-store.ts';
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { lengthInLetters } from '../../language/text-width.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { showSide } from '../viewer/panels.ts';
@@ -30,16 +32,13 @@ import { showSide } from '../viewer/panels.ts';
 /** The visitor's own voice, which must still keep a true story's secret. */
 const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
 
-async function lineOf(command: Command): Promise<string> {
-  if (givesAway(command, ownVoice())) return command.type;
-  const { printCommand } = await import('../../lab/commands/print-command.ts');
-  return printCommand(command);
-}
+const lineOf = (command: Command): string =>
+  givesAway(command, ownVoice()) ? command.type : printCommand(command);
 
 /** Gives a command, and lists it among the visitor's last commands. */
 export async function giveLogged(session: Session, command: Command): Promise<Given> {
   const given = await session.give(command);
-  await logGiven(session, lineOf(command), given);
+  logGiven(session, lineOf(command), given);
   return given;
 }
 
@@ -51,7 +50,7 @@ export const actAll = (session: Session, commands: readonly Command[]): Promise<
   asOneAction(async () => {
     for (const command of commands) {
       const given = await giveLogged(session, command);
-      if (!given.ok) return showStatus(await lineOf(command), given.reason, true);
+      if (!given.ok) return showStatus(lineOf(command), given.reason, true);
     }
     return undefined;
   });
@@ -77,7 +76,9 @@ const LONGEST_ANSWER = 200;
 function isForStatusLine(answer: RunAnswer, said: SaidLine): boolean {
   if (!answer.ok) return true;
   return (
-    answer.kind !== 'command' && said.answer.length <= LONGEST_ANSWER && !said.answer.includes('\n')
+    answer.kind !== 'command' &&
+    lengthInLetters(said.answer) <= LONGEST_ANSWER &&
+    !said.answer.includes('\n')
   );
 }
 

@@ -15,9 +15,9 @@ export function ShareButton() {
     <Button
       look={phone ? 'bare' : 'plain'}
       icon="upload"
-      hint="Copy a link to the moment on the screen"
+      hint={t('Copy a link to the moment on the screen')}
       shortcut="C"
-      aria-label="Copy a link to this moment"
+      aria-label={t('Copy a link to this moment')}
       onClick={() => void share(session)}
     >
       {!phone && t('Share')}
@@ -32,8 +32,8 @@ export function ShareDialog() {
   return (
     <Window
       className="dialog-narrow"
-      title="Too long for a link"
-      closes="Close"
+      title={t('Too long for a link')}
+      closes={t('Close')}
       open={tooLong !== null}
       onClose={close}
     >
@@ -52,7 +52,7 @@ function TooLong({ reason, recording }: TooLongProps) {
       <p className="dialog-text">{reason}</p>
       <div className="dialog-actions">
         <Button look="primary" icon="download" onClick={save}>
-          Save the recording
+          {t('Save the recording')}
         </Button>
       </div>
     </>

@@ -1,5 +1,6 @@
 // Switches between the light and the dark theme.
 
+import { t } from '../../language/translate.ts';
 import { Button } from '../kit/button.tsx';
 import { setTheme, useViewer } from '../viewer/viewer-store.ts';
 
@@ -9,9 +10,10 @@ export function ThemeButton() {
     <Button
       look="bare"
       icon={dark ? 'sun' : 'moon'}
-      hint={dark ? 'Light' : 'Dark'}
+      hint={dark ? t('Light') : t('Dark')}
+      // Untranslated: these are keys.
       shortcut="Shift D"
-      aria-label={dark ? 'Light theme' : 'Dark theme'}
+      aria-label={dark ? t('Light theme') : t('Dark theme')}
       onClick={() => setTheme(dark ? 'light' : 'dark')}
     />
   );

@@ -1,7 +1,7 @@
 // The button that asks why about a thing.
 
 import { t } from '../../language/translate.ts';
-import { askWhy } from '../actions/ask-why.ts';
+import { askWhy } from '../actions/open-why.ts';
 import { Button } from '../kit/button.tsx';
 import type { Selection } from '../viewer/viewer-store.ts';
 import { useLive } from '../world/live.ts';

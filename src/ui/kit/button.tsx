@@ -19,6 +19,7 @@ const ALONE: Readonly<Record<string, string>> = { '': 'button', text: 'text-butt
 
 export function Button(props: ButtonProps) {
   const { look = '', icon, iconSize, hint, shortcut, className = '', children, ...rest } = props;
+  // Untranslated: these are classes.
   const looks = ALONE[look] ?? `button ${look.replace(/\w+/g, 'button-$&')}`;
   const button = (
     <button

@@ -24,6 +24,8 @@ export const PATHS = {
   check: 'M3 8.5 6.3 12 13 4.5',
   moon: 'M13 9.6A5.6 5.6 0 0 1 6.4 3a5.4 5.4 0 1 0 6.6 6.6z',
   sun: 'M5 8a3 3 0 1 0 6 0 3 3 0 1 0-6 0M8 1.2v1.6M8 13.2v1.6M1.2 8h1.6M13.2 8h1.6M3.2 3.2l1.1 1.1M11.7 11.7l1.1 1.1M3.2 12.8l1.1-1.1M11.7 4.3l1.1-1.1',
+  language:
+    'M1.5 3.5h8M5.5 2v1.5M7.8 3.5C7.2 6.5 5 9 2 10.2M3.4 5.5c.8 1.8 2.2 3.2 4 4.1M8.5 14l3-7 3 7M9.5 11.8h4',
   help: 'M2 8a6 6 0 1 0 12 0A6 6 0 1 0 2 8M6.2 6.2a1.9 1.9 0 1 1 2.6 2c-.6.3-.8.6-.8 1.2M8 11.6v.1',
   book: 'M8 3.6C6.6 2.7 4.7 2.5 2.5 2.6v9.8c2.2-.1 4.1.1 5.5 1 1.4-.9 3.3-1.1 5.5-1V2.6C11.3 2.5 9.4 2.7 8 3.6zM8 3.6v9.8',
   panels: 'M2.5 3h11v10h-11zM6.5 3v10M6.5 9.5h7',
@@ -92,8 +94,10 @@ export function Icon({ name, size = 16 }: { name: IconName; size?: number }) {
 
 /** A CSS cursor that carries an icon beside its point: dark with a light halo, to be seen on any ground. */
 export function iconCursor(name: IconName): string {
+  // Untranslated: it is SVG.
   const lines = (colour: string, width: number) =>
     `<g fill="none" stroke="${colour}" stroke-width="${width}" stroke-linecap="round" stroke-linejoin="round"><path d="M1 1l6 2-4 4z"/><path transform="translate(9 9)" d="${PATHS[name]}"/></g>`;
+  // Untranslated: it is SVG.
   const picture = `<svg xmlns="http://www.w3.org/2000/svg" width="28" height="28" viewBox="0 0 28 28">${lines('#fbfaf7', 5)}${lines('#1b1f24', 1.7)}</svg>`;
   return `url("data:image/svg+xml,${encodeURIComponent(picture)}") 1 1`;
 }
@@ -115,3 +119,6 @@ export function Logo({ size = 22 }: { size?: number }) {
     </svg>
   );
 }
+
+/** The six dots on anything that can be dragged, in a box of 8 by 14. They need a stroke with round caps. */
+export const GRIP_PATH = 'M1.5 2v0M6.5 2v0M1.5 7v0M6.5 7v0M1.5 12v0M6.5 12v0';

@@ -5,6 +5,16 @@ import { lazy, type ComponentType } from 'react';
 
 const loads: (() => Promise<unknown>)[] = [];
 
+let held: Promise<unknown> = Promise.resolve();
+
+/** No part is fetched until then, so that the first screen has the network to itself. */
+export function holdLaterParts(until: Promise<unknown>): void {
+  held = until;
+}
+
+export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
+  held.then(load);
+
 /** A module that is no component. The function is returned as it is. */
 export function fetchLater<Module>(load: () => Promise<Module>): () => Promise<Module> {
   loads.push(load);
@@ -17,7 +27,9 @@ export function later<Name extends string, Module extends Record<Name, unknown>>
   name: Name,
 ): Module[Name] {
   loads.push(load);
-  return lazy(async () => ({ default: (await load())[name] as ComponentType })) as Module[Name];
+  return lazy(async () => ({
+    default: (await afterFirstScreen(load))[name] as ComponentType,
+  })) as Module[Name];
 }
 
 export async function fetchTheRest(): Promise<void> {

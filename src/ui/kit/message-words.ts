@@ -1,5 +1,6 @@
 // The words beside a message: what it is, and when it arrives or why it never will.
 
+import { t } from '../../language/translate.ts';
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { doomWords } from '../../projections/network/loss-words.ts';
@@ -14,17 +15,20 @@ export function shortLabel(flight: Flight): string | null {
     const { message } = flight.message;
     const first = message.index + 1;
     if (flight.kind === 'append') {
-      if (message.entries.length === 0) return `commit ${commas(message.commit)}`;
+      if (message.entries.length === 0)
+        return t('commit {index, number}', { index: message.commit });
       const last = message.index + message.entries.length;
       return first === last ? commas(first) : `${commas(first)}–${commas(last)}`;
     }
     if (flight.kind === 'append-answer')
-      return flight.sign === '−' ? 'rejects' : `has ${commas(message.index)}`;
+      return flight.sign === '−'
+        ? t('rejects')
+        : t('has {index, number}', { index: message.index });
   }
-  if (flight.kind === 'pre-vote') return 'pre-vote';
-  if (flight.kind === 'vote') return 'vote?';
+  if (flight.kind === 'pre-vote') return t('pre-vote');
+  if (flight.kind === 'vote') return t('vote?');
   if (flight.kind === 'pre-vote-answer' || flight.kind === 'vote-answer')
-    return flight.sign === '−' ? 'no' : 'yes';
+    return flight.sign === '−' ? t('no (context: a vote)') : t('yes (context: a vote)');
   if (flight.kind === 'client' || flight.kind === 'client-answer')
     return messageLabel(flight.message);
   return null;
@@ -34,22 +38,27 @@ export function shortLabel(flight: Flight): string | null {
 export function plainLabel({ kind, sign, message }: Flight): string | null {
   if (kind === 'client' || kind === 'client-answer') return messageLabel(message);
   const no = sign === '−';
-  if (kind === 'pre-vote') return 'would you vote for me?';
-  if (kind === 'pre-vote-answer') return no ? 'no' : 'I would';
-  if (kind === 'vote') return 'vote for me';
-  if (kind === 'vote-answer') return no ? 'no' : 'my vote';
-  if (kind === 'append') return 'copy this';
-  if (kind === 'append-answer') return no ? 'I lack what comes before' : 'I have it';
-  if (kind === 'snapshot') return 'take all data';
+  if (kind === 'pre-vote') return t('would you vote for me?');
+  if (kind === 'pre-vote-answer') return no ? t('no (context: a vote)') : t('I would');
+  if (kind === 'vote') return t('vote for me');
+  if (kind === 'vote-answer') return no ? t('no (context: a vote)') : t('my vote');
+  if (kind === 'append') return t('copy this');
+  if (kind === 'append-answer') return no ? t('I lack what comes before') : t('I have it');
+  if (kind === 'snapshot') return t('take all data');
   return null;
 }
 
 /** Second line: `arrives in 19 ms`, or the reason of its doom. */
 export function fateLine(flight: Flight, now: Micros): { text: string; doomed: boolean } {
-  if (flight.heldAt !== null) return { text: 'held', doomed: false };
+  if (flight.heldAt !== null) return { text: t('held'), doomed: false };
   const doom = doomWords(flight);
   if (doom !== null) return { text: doom, doomed: true };
-  const arrives = `arrives in ${stopwatch(remainsOf(flight, now))}`;
+  const arrives = t('arrives in {time}', { time: stopwatch(remainsOf(flight, now)) });
   const decided = flight.twinOf === null ? flight.moved : 'duplicate';
-  return { text: decided === null ? arrives : `${decided}: ${arrives}`, doomed: false };
+  if (decided === null) return { text: arrives, doomed: false };
+  const text = t(
+    '{decided, select, delayed {delayed} hurried {hurried} released {released} other {duplicate}}: {arrives}',
+    { decided, arrives },
+  );
+  return { text, doomed: false };
 }

@@ -3,6 +3,7 @@
 import type { CSSProperties } from 'react';
 import type { Box } from './geometry.ts';
 
+// Untranslated: it is CSS.
 export const px = (value: number): string => `calc(${value} * var(--px))`;
 
 export const placeOf = ({ x, y, width, height }: Box): CSSProperties => ({

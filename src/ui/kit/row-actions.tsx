@@ -1,6 +1,7 @@
 // Deleting takes two clicks: the trash button first replaces a row's buttons with Cancel and Delete.
 
 import { useState, type ReactNode } from 'react';
+import { t } from '../../language/translate.ts';
 import { Button } from './button.tsx';
 
 interface Props {
@@ -19,7 +20,7 @@ export function RowActions({ ariaLabel, confirm, disabled, onDelete, children }:
     <>
       {asking ? (
         <Button look="small" onClick={() => setAsking(false)}>
-          Cancel
+          {t('Cancel')}
         </Button>
       ) : (
         children

@@ -1,5 +1,8 @@
 // Turns a part of the page into an SVG file that needs neither the page's style sheets nor a browser. Drawings are copied with
 // their computed styles, HTML becomes rectangles and text, and a canvas becomes an embedded image.
+// Untranslated file: it writes selectors and CSS.
+
+import { unbreakablePieces } from '../../language/line-breaks.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -107,11 +110,22 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
 const figuresOf = (style: CSSStyleDeclaration): string =>
   `font-variant-numeric: ${style.fontVariantNumeric}; font-feature-settings: ${style.fontFeatureSettings}`;
 
+/** The stretches of a text that the browser never breaks, each with its offset. */
+function piecesOf(text: string): { word: string; index: number }[] {
+  return [...text.matchAll(/[^\s-]*-|[^\s-]+/g)].flatMap((found) => {
+    let end = found.index;
+    return unbreakablePieces(found[0]).map((word) => {
+      end += word.length;
+      return { word, index: end - word.length };
+    });
+  });
+}
+
 /** One `text` for each line, where the browser has set it. */
 function copyText(node: Text, parent: Element, style: CSSStyleDeclaration, scale: number): void {
   const range = document.createRange();
   const lines: { text: string; box: DOMRect; right: number }[] = [];
-  for (const { 0: word, index } of node.data.matchAll(/[^\s-]*-|[^\s-]+/g)) {
+  for (const { word, index } of piecesOf(node.data)) {
     range.setStart(node, index);
     range.setEnd(node, index + word.length);
     const box = range.getClientRects()[0];
@@ -232,6 +246,7 @@ export async function svgOf(part: Element, title: string): Promise<string> {
   const svg = add(document.createElement('div'), 'svg', {
     width: box.width,
     height: box.height,
+    lang: document.documentElement.lang,
     viewBox: `${box.x} ${box.y} ${box.width} ${box.height}`,
   });
   add(svg, 'title').append(xmlText(title));

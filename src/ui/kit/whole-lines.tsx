@@ -7,6 +7,7 @@ import { Icon } from './icon.tsx';
 const REST_MS = 150;
 
 /** These have an outline or a drawing, so they are shown whole or not at all. */
+// Untranslated: it is a selector.
 const UNBREAKABLE = '.button, .chip, .why-number,  svg, input, select';
 
 /** A larger thing is cut after all, because covering it would leave a hole. */

@@ -1,7 +1,7 @@
 // A dialog over the page.
 
 import { Dialog } from 'radix-ui';
-import type { ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { Icon } from './icon.tsx';
 
 interface WindowProps {
@@ -21,6 +21,17 @@ interface WindowProps {
 
 export function Window(props: WindowProps) {
   const { open, onClose, title, about, className = '', closes, children, ...rest } = props;
+  // Radix returns the focus only to a trigger of its own, which no window has.
+  const opener = useRef<Element | null>(null);
+  const noteOpener = (event: Event): void => {
+    opener.current = document.activeElement;
+    rest.onOpenAutoFocus?.(event);
+  };
+  const returnFocus = (event: Event): void => {
+    rest.onCloseAutoFocus?.(event);
+    if (document.activeElement === document.body && opener.current instanceof HTMLElement)
+      opener.current.focus();
+  };
   return (
     <Dialog.Root open={open} onOpenChange={(now) => !now && onClose()}>
       <Dialog.Portal>
@@ -29,6 +40,8 @@ export function Window(props: WindowProps) {
           className={`dialog floating ${className}`}
           {...(about === undefined && { 'aria-describedby': undefined })}
           {...rest}
+          onOpenAutoFocus={noteOpener}
+          onCloseAutoFocus={returnFocus}
         >
           <Dialog.Title className="dialog-title">{title}</Dialog.Title>
           {about !== undefined && (

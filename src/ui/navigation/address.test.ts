@@ -30,6 +30,12 @@ const ADDRESSES: readonly [string, Route][] = [
     '?rule=mine&answer=true#x=1.a',
     { screen: 'rule', name: 'mine', answer: 'true', link: '#x=1.a' },
   ],
+  ['?experiment=replicas', { screen: 'experiment', source: 'replicas' }],
+  ['#e=1.a', { screen: 'experiment', source: '#e=1.a' }],
+  [
+    '?watch&what-if=2#e=1.a',
+    { screen: 'watch', from: { screen: 'experiment', source: '#e=1.a' }, whatIf: 2 },
+  ],
   ['?bench', { screen: 'bench' }],
   ...BENCH_VIEWS.map((view): [string, Route] => [`?bench=${view}`, { screen: 'bench', view }]),
   ['?bank', { screen: 'bank' }],
@@ -75,7 +81,7 @@ test('any address gives a route that its own address gives again', () => {
   const name = fc.constantFrom(...pairs.map((pair) => pair.replace(/=.*/, '')));
   const odd = fc.tuple(name, fc.string()).map(([key, text]) => `${key}=${text}`);
   const query = fc.array(fc.oneof(fc.constantFrom(...pairs), odd), { maxLength: 4 });
-  const link = fc.constantFrom('', '', '#m=a', '#s=a', '#x=a', '#a=a', '#w=a', '#top');
+  const link = fc.constantFrom('', '', '#m=a', '#s=a', '#x=a', '#e=a', '#a=a', '#w=a', '#top');
   fc.assert(
     fc.property(query, link, (parts, hash) => {
       const route = parse(`?${parts.join('&')}${hash}`);

@@ -14,10 +14,11 @@ import {
 const HAND_IN_PARAMETERS = new Set(['challenge', 'rev', 'by', 'hints']);
 
 /** The parameters that a route owns. All others, such as `host`, belong to the page and survive navigation. */
+// Untranslated: these are parameters of the address.
 export const ROUTE_PARAMETERS = new Set([
   ...HAND_IN_PARAMETERS,
-  ...'course operators teachers run scene step question say rule answer task'.split(' '),
-  ...'bench bank tools present why what-if help'.split(' '),
+  ...'course operators teachers run scene step question say rule answer experiment task'.split(' '),
+  ...'bench bank odds watch tools present why what-if help'.split(' '),
 ]);
 
 /** The `name=value` pairs of a query, as they were written. */
@@ -29,7 +30,8 @@ const nameOf = (pair: string): string => [...new URLSearchParams(pair).keys()][0
 export function parse(address: string): Route {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(address) ?? [];
   const query = new URLSearchParams(search);
-  const screen = linkedScreen(search, hash) ?? namedScreen(query, hash);
+  const named = linkedScreen(search, hash) ?? namedScreen(query, hash);
+  const screen: Route = query.has('watch') ? { screen: 'watch', from: named } : named;
   return { ...screen, ...layersOf(query, screen) };
 }
 
@@ -41,6 +43,8 @@ function linkedScreen(search: string, link: string): Route | null {
   switch (link.slice(0, 3)) {
     case '#s=':
       return { screen: 'scene', source: link, place: placeOf(query) };
+    case '#e=':
+      return { screen: 'experiment', source: link };
     case '#a=':
       return task === null
         ? { screen: 'assignment', body: link.slice(3) }
@@ -48,6 +52,8 @@ function linkedScreen(search: string, link: string): Route | null {
     case '#w=':
       return { screen: 'work', query: handIn.join('&'), link };
     case '#m=':
+      if (query.has('odds'))
+        return { screen: 'odds', outcome: query.get('odds') || undefined, link };
       if (query.has('challenge')) return { screen: 'hand-in', query: handIn.join('&'), link };
       return query.has('bench') || query.has('bank')
         ? { screen: 'bench', view: viewOf(query), moment: link }
@@ -64,9 +70,12 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   const link = hash.startsWith('#x=') ? hash : undefined;
   if (name !== null)
     return { screen: 'rule', name, answer: query.get('answer') ?? undefined, link };
+  const experiment = query.get('experiment');
+  if (experiment !== null) return { screen: 'experiment', source: experiment };
   if (query.has('teachers')) return teachersScreen(query);
   if (query.has('operators')) return { screen: 'operators' };
   if (query.has('course')) return { screen: 'course', fold: query.get('course') || undefined };
+  if (query.has('odds')) return { screen: 'odds', outcome: query.get('odds') || undefined };
   if (query.has('bank')) return { screen: 'bank' };
   return query.has('bench') ? { screen: 'bench', view: viewOf(query) } : { screen: 'first' };
 }
@@ -141,6 +150,16 @@ function written(route: Route): Written {
         : { parameters: { scene: route.source, ...route.place } };
     case 'rule':
       return { parameters: { rule: route.name, answer: route.answer }, link: route.link };
+    case 'experiment':
+      return route.source.startsWith('#e=')
+        ? { link: route.source }
+        : { parameters: { experiment: route.source } };
+    case 'odds':
+      return { parameters: { odds: route.outcome ?? true }, link: route.link };
+    case 'watch': {
+      const chart = written(route.from);
+      return { ...chart, parameters: { ...chart.parameters, watch: true } };
+    }
     case 'assignment':
       return { link: `#a=${route.body}` };
     case 'task':

@@ -30,9 +30,17 @@ function dispatch(scopes: readonly Scope[], event: KeyboardEvent): boolean {
   return false;
 }
 
+/** Safari ends the composition before it reports the key that ended it, and marks that key only with this code. */
+const INPUT_METHOD_CODE = 229;
+
+const isComposing = (event: KeyboardEvent): boolean =>
+  event.isComposing || event.keyCode === INPUT_METHOD_CODE;
+
+/** Call it before anything else listens to keys: it hides those of an input method from every field, dialog and shortcut. */
 export function startKeys(): void {
   const beforeFocus = (event: KeyboardEvent): void => {
-    if (dispatch(BEFORE_FOCUS, event)) event.stopPropagation();
+    if (isComposing(event)) event.stopImmediatePropagation();
+    else if (dispatch(BEFORE_FOCUS, event)) event.stopPropagation();
   };
   addEventListener('keydown', beforeFocus, { capture: true });
   addEventListener('keydown', (event) => void dispatch(AFTER_FOCUS, event));
@@ -50,8 +58,10 @@ export const isInside = ({ target }: KeyboardEvent, selector: string): boolean =
   target instanceof Element && target.closest(selector) !== null;
 
 /** Where letters are text, or belong to a dialog. */
+// Untranslated: it is a selector.
 export const FIELDS = 'input, textarea, select, [contenteditable="true"], [role="dialog"]';
 
 /** A shortcut with Ctrl, as this keyboard labels it. */
+// Untranslated: it names keys.
 export const withCommandKey = (key: string): string =>
   /Mac|iPhone|iPad/.test(navigator.userAgent) ? `⌘${key}` : `Ctrl ${key}`;

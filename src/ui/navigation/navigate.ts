@@ -44,13 +44,19 @@ let waiting: (() => void)[] | null = null;
 
 const newVisit = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
-/** Reads the first route. `assignment` is the encoded assignment if this page is a SCORM package. */
-export function startNavigation(assignment: string | undefined): void {
+/**
+ * Reads the first route. `assignment` is the encoded assignment if this page is a SCORM package. `opening` is where a file
+ * for a class opens, unless its address names a screen or the visitor has only reloaded it.
+ */
+export function startNavigation(assignment: string | undefined, opening?: string): void {
   if (assignment !== undefined) {
     packaged = { screen: 'assignment', body: assignment };
     return useNavigation.setState({ route: packaged, visit: newVisit() });
   }
   hasAddress = true;
+  const isPlain = print(parse(location.search + location.hash)) === '';
+  if (opening !== undefined && isPlain && history.state === null)
+    store('replaceState', null, location.pathname + print(parse(opening), location.search));
   readAddress();
   // A link that is pasted into the address bar of the open page fires this too.
   addEventListener('popstate', () => {
@@ -74,7 +80,7 @@ function readAddress(): void {
   useNavigation.setState({ route, visit, by: 'address' });
 }
 
-function store(how: 'pushState' | 'replaceState', entry: Entry, address: string): void {
+function store(how: 'pushState' | 'replaceState', entry: Entry | null, address: string): void {
   try {
     history[how](entry, '', address);
   } catch {
@@ -105,6 +111,12 @@ export const navigate = (route: Route): void => open(route, 'pushState');
 
 /** Opens a screen in place of one that cannot be shown. */
 export const redirect = (route: Route): void => open(route, 'replaceState');
+
+/** Returns to an earlier visit as it was left. Unlike Back, this also works in an iframe. */
+export function revisit({ route, visit }: Navigation): void {
+  layers = [];
+  show({ route, visit, by: 'return' }, 'pushState');
+}
 
 /** Changes the route within the current visit, without a new entry. */
 export function replaceRoute(route: Route): void {
@@ -165,5 +177,12 @@ export const isCurrent = (visit: string): boolean => useNavigation.getState().vi
 
 /** The page's query, for the parameters that are not part of the route. */
 export const pageSearch = (): string => location.search;
+
+/** Changes a parameter that is not part of the route, if the address has it. */
+export function updatePageParameter(name: string, value: string): void {
+  const search = location.search.replace(new RegExp(`([?&]${name}=)[^&]*`), `$1${value}`);
+  if (hasAddress && search !== location.search)
+    store('replaceState', history.state as Entry, location.pathname + search + location.hash);
+}
 
 export const reloadPage = (): void => location.reload();

@@ -58,6 +58,16 @@ type Screen =
       readonly answer?: string | undefined;
       readonly link?: string | undefined;
     }
+  /** `source` is an experiment's name, the path of its file, or its `#e=` link. */
+  | { readonly screen: 'experiment'; readonly source: string }
+  /** `link` is the run's `#m=` link. A run that is too long for one is only in this tab's memory. */
+  | {
+      readonly screen: 'odds';
+      readonly outcome?: string | undefined;
+      readonly link?: string | undefined;
+    }
+  /** The workbench shows one run of the chart at `from`. Only this tab's memory has it. */
+  | { readonly screen: 'watch'; readonly from: Route }
   /** `body` is the encoded assignment, which follows `#a=`. */
   | { readonly screen: 'assignment'; readonly body: string }
   /** `task` is the task's key, such as `lesson:elect`. */
@@ -101,20 +111,26 @@ const KINDS: Readonly<Record<Route['screen'], RouteKind>> = {
   task: 'scene',
   'hand-in': 'scene',
   run: 'scene',
+  watch: 'scene',
   editor: 'editor',
   course: 'page',
   operators: 'page',
   teachers: 'page',
   rule: 'page',
+  experiment: 'page',
   assignment: 'page',
   work: 'page',
+  odds: 'page',
 };
 
 export const isExercise = (route: Route): boolean =>
   route.screen === 'rule' || (route.screen === 'task' && route.task.startsWith('rule:'));
 
+export const isExperimentTask = (route: Route): boolean =>
+  route.screen === 'task' && route.task.startsWith('experiment:');
+
 export const kindOf = (route: Route): RouteKind =>
-  isExercise(route) ? 'page' : KINDS[route.screen];
+  isExercise(route) || isExperimentTask(route) ? 'page' : KINDS[route.screen];
 
 export const isOnBench = ({ screen, tools }: Route): boolean =>
-  screen === 'bench' || screen === 'bank' || tools === true;
+  screen === 'bench' || screen === 'bank' || screen === 'watch' || tools === true;

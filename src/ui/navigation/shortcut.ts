@@ -1,4 +1,5 @@
 // A key press as the table of actions writes it: “K”, “Shift H”, “Alt 1”, “Ctrl Z”, “Space”, “←”.
+// Untranslated file: it names keys.
 
 type Press = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'altKey' | 'ctrlKey' | 'metaKey'>;
 

@@ -5,7 +5,7 @@
 import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
 import { t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
-import { clock, nameAmong } from '../../projections/state/format.ts';
+import { clock, nameAmong, series } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/wording/line.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
@@ -40,7 +40,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
       type="button"
       className={phone ? 'chip' : 'log-node-filter'}
       aria-pressed={filter.node === node}
-      aria-label={`Only ${nameAmong(columns, node)}`}
+      aria-label={t('Only {node}', { node: nameAmong(columns, node) })}
       onClick={() => setFilter({ ...filter, node: filter.node === node ? null : node })}
     >
       {nameAmong(columns, node)}
@@ -60,14 +60,14 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
       </JobHead>
       <LogFilters filter={filter} onFilter={setFilter} regions={regions} shown={shown.length} />
       {phone ? (
-        <div className="log-nodes" role="group" aria-label="Which node">
+        <div className="log-nodes" role="group" aria-label={t('Which node')}>
           {names}
         </div>
       ) : (
         <div className="log-columns" style={{ gridTemplateColumns: templateOf(columns) }}>
-          <span>time</span>
+          <span>{t('time')}</span>
           <span className="log-names">{names}</span>
-          <span className="log-words ellipsis">what happens</span>
+          <span className="log-words ellipsis">{t('what happens')}</span>
         </div>
       )}
       <div className="log-window">
@@ -106,7 +106,7 @@ function useRows(lines: readonly Line[], row: number) {
 }
 
 const None = ({ lines }: { lines: readonly Line[] }) =>
-  lines.length === 0 && <p className="panel-empty log-none">No such event yet.</p>;
+  lines.length === 0 && <p className="panel-empty log-none">{t('No such event yet.')}</p>;
 
 function List({ lines }: { lines: readonly Line[] }) {
   const { box, onScroll, rowHeight, light, setActive, rows } = useRows(lines, PHONE_ROW);
@@ -120,7 +120,7 @@ function List({ lines }: { lines: readonly Line[] }) {
   return (
     <div ref={box} className="log-rows" onScroll={onScroll}>
       <ol
-        aria-label="Events, oldest first"
+        aria-label={t('Events, oldest first')}
         style={{ height: lines.length * rowHeight, position: 'relative' }}
       >
         {rows.map(({ key, ...row }) => (
@@ -174,7 +174,9 @@ function Rows({ lines, columns }: RowsProps) {
       className="log-rows"
       role="grid"
       tabIndex={0}
-      aria-label="Events, oldest first. Left arrow: the cause. Right arrow: what it caused. Enter: go there."
+      aria-label={t(
+        'Events, oldest first. Left arrow: the cause. Right arrow: what it caused. Enter: go there.',
+      )}
       aria-rowcount={lines.length}
       aria-activedescendant={rows.some((row) => row.active) ? rowId(active) : undefined}
       onScroll={onScroll}
@@ -198,6 +200,7 @@ function moved(key: string, from: number, page: number, count: number): number |
   return step === undefined ? null : Math.min(count - 1, Math.max(0, from + step));
 }
 
+// Untranslated: this is a CSS value.
 const templateOf = (columns: readonly NodeId[]): string =>
   `calc(64 * var(--px)) calc(${columns.length * COLUMN} * var(--px)) 1fr`;
 
@@ -247,7 +250,7 @@ const Row = memo(function Row(props: GridRowProps) {
       <span
         role="gridcell"
         className="log-cells"
-        aria-label={line.nodes.map((node) => nameAmong(columns, node)).join(', ') || 'all stores'}
+        aria-label={series(line.nodes.map((node) => nameAmong(columns, node))) || t('all stores')}
       >
         <svg viewBox={`0 0 ${width} ${ROW}`} aria-hidden="true">
           {columns.map((node, i) => (
@@ -273,7 +276,7 @@ const Row = memo(function Row(props: GridRowProps) {
             {part.text}
           </span>
         ))}
-        {link !== null && <span className="log-link">{LINK_WORDS[link]}</span>}
+        {link !== null && <span className="log-link">{LINK_WORDS[link]()}</span>}
       </span>
     </div>
   );
@@ -320,16 +323,16 @@ const Item = memo(function Item(props: ItemProps) {
         <GlyphMark glyph={line.glyph} />
         <span className="log-item-words">
           {lineText(line)}
-          {link !== null && <span className="log-link">{LINK_WORDS[link]}</span>}
+          {link !== null && <span className="log-link">{LINK_WORDS[link]()}</span>}
         </span>
       </button>
       {active && (
         <Button
           look="small"
-          aria-label={`Look at ${clock(line.at)} s`}
+          aria-label={t('Look at {time} s', { time: clock(line.at) })}
           onClick={() => goTo(source, line)}
         >
-          Look
+          {t('Look')}
         </Button>
       )}
     </li>

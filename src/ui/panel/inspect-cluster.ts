@@ -29,7 +29,7 @@ import {
   stateWords,
 } from '../../projections/pd/operator-words.ts';
 import type { Operation } from '../../projections/state/clients.ts';
-import type { NodeState } from '../../projections/state/cluster.ts';
+import type { LinkState, NodeState } from '../../projections/state/cluster.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
 import { commitOf, operation as operationOf } from '../../projections/cluster/questions.ts';
 import { momentOf } from '../../projections/status/moment.ts';
@@ -60,12 +60,15 @@ export function inspectClient(world: World, node: NodeState): Inspected {
     title: longName(node.id),
     under:
       cached === undefined
-        ? 'has not cached a Region yet, so it will ask PD first'
-        : `cached leader of Region ${cached.region.id}: ${cached.leader === null ? 'none' : nodeName(cached.leader)}`,
+        ? t('has not cached a Region yet, so it will ask PD first')
+        : t('cached leader of Region {region}: {leader}', {
+            region: cached.region.id,
+            leader: cached.leader === null ? t('none') : nodeName(cached.leader),
+          }),
     tables: [
       {
-        title: 'Operations, newest first',
-        heads: ['Operation', 'Result'],
+        title: t('Operations, newest first'),
+        heads: [t('Operation'), t('Result')],
         numeric: [],
         rows: operations.map((each) => ({
           key: String(each.op),
@@ -74,7 +77,7 @@ export function inspectClient(world: World, node: NodeState): Inspected {
         })),
       },
     ],
-    remark: operations.length === 0 ? 'It has not sent a request yet.' : null,
+    remark: operations.length === 0 ? t('It has not sent a request yet.') : null,
   };
 }
 
@@ -82,73 +85,103 @@ function toldWords(operation: Operation): string {
   const status = operationStatus(operation);
   switch (status.kind) {
     case 'asking-pd':
-      return status.wants === 'timestamp' ? 'waiting for a timestamp' : 'waiting for PD';
+      return status.wants === 'timestamp' ? t('waiting for a timestamp') : t('waiting for PD');
     case 'waiting':
-      return `waiting for ${nodeName(status.store)}`;
+      return t('waiting for {store}', { store: nodeName(status.store) });
     case 'retrying':
-      return 'waiting to retry';
+      return t('waiting to retry');
     case 'abandoned':
-      return 'no answer: the client lost power';
+      return t('no answer: the client lost power');
     case 'ok':
     case 'failed':
     case 'unknown': {
       const served = servedWord(operation);
       const answer = `${answerWords(status.outcome, operation.setback)}${elsewhereWord(operation)}`;
-      return served === null ? answer : `${answer} (${served})`;
+      return served === null ? answer : t('{answer} ({served})', { answer, served });
     }
   }
   return assertNever(status);
 }
 
 /** RPCs that serve a request, by its type; a transaction's own steps are its two phases. */
-const RPC_OF: Readonly<Record<string, string>> = {
+const rpcs = (): Readonly<Record<string, string>> => ({
   put: 'RawPut',
   get: 'RawGet',
   delete: 'RawDelete',
   scan: 'RawScan',
   cas: 'RawCompareAndSwap',
+  // Untranslated: this is the name of an RPC.
   begin: 'Tso',
   'txn-get': 'KvGet',
   'txn-scan': 'KvScan',
-  'txn-put': 'none before the commit',
-  'txn-delete': 'none before the commit',
+  'txn-put': t('none before the commit'),
+  'txn-delete': t('none before the commit'),
+  // Untranslated: these are the names of RPCs.
   commit: 'KvPrewrite, Tso, KvCommit',
   rollback: 'KvBatchRollback',
-};
+});
 
-const OF_OPERATION = {
-  rpc: 'What TiKV’s client calls for this operation.',
-  started: 'When the client started it.',
-  took: 'The time from the client’s request to its answer.',
-  'waits for': 'The time since the client’s request.',
-  attempts: 'How often the client sent it. It tries again after a rejection or a timeout.',
-  region: 'The Region that it was last sent to, from the client’s cache or from PD.',
-  to: 'The store that it was last sent to.',
-};
+function operationFields(operation: Operation, now: Micros): Field[] {
+  const { request, startedAt, endedAt, attempts, to } = operation;
+  const time = duration((endedAt ?? now) - startedAt);
+  return [
+    field(
+      'rpc',
+      rpcs()[request.type] ?? request.type,
+      t('What TiKV’s client calls for this operation.'),
+    ),
+    field(
+      t('started (context: at a time)'),
+      `${clock(startedAt)}\u00a0s`,
+      t('When the client started it.'),
+    ),
+    endedAt === null
+      ? field(t('waits for (context: a duration)'), time, t('The time since the client’s request.'))
+      : field(t('took'), time, t('The time from the client’s request to its answer.')),
+    field(
+      t('attempts'),
+      commas(attempts),
+      t('How often the client sent it. It tries again after a rejection or a timeout.'),
+    ),
+    field(
+      'region',
+      routeWords(operation),
+      t('The Region that it was last sent to, from the client’s cache or from PD.'),
+    ),
+    field(
+      t('to (context: a receiver)'),
+      to === null ? t('not sent yet') : nodeName(to),
+      t('The store that it was last sent to.'),
+    ),
+  ];
+}
+
+function routeWords({ region, cached }: Operation): string {
+  if (region === null) return t('none yet');
+  return cached ? t('{region}, from its cache', { region }) : t('{region}, asked PD', { region });
+}
 
 export function inspectOperation(world: World, op: number, now: Micros): Inspected | null {
   const found = operationOf(world, op);
   if (found === null) return null;
-  const { request, client, startedAt, endedAt, region, to } = found;
-  const known = found.cached ? 'from its cache' : 'asked PD';
-  const fields = fieldsOf(OF_OPERATION, {
-    rpc: RPC_OF[request.type] ?? request.type,
-    started: `${clock(startedAt)}\u00a0s`,
-    [endedAt === null ? 'waits for' : 'took']: duration((endedAt ?? now) - startedAt),
-    attempts: commas(found.attempts),
-    region: region === null ? 'none yet' : `${region}, ${known}`,
-    to: to === null ? 'not sent yet' : nodeName(to),
-  });
+  const { request, client, region, to } = found;
   const ways: Way[] = [{ words: longName(client), to: { type: 'node', node: client } }];
   if (to !== null) ways.push({ words: nodeName(to), to: { type: 'node', node: to } });
-  if (region !== null) ways.push({ words: `Region ${region}`, to: { type: 'region', region } });
+  if (region !== null)
+    ways.push({ words: t('Region {region}', { region }), to: { type: 'region', region } });
   if ('key' in request && request.type.startsWith('txn-'))
-    ways.push({ words: `key ${shown(request.key)}`, to: { type: 'key', key: request.key } });
+    ways.push({
+      words: t('key {key}', { key: shown(request.key) }),
+      to: { type: 'key', key: request.key },
+    });
   return {
     ...NOTHING,
-    title: `Operation ${op}`,
-    under: `${longName(client)} asked to ${requestWords(request)}`,
-    fields: [...fields, ...timestampFields(world, found)],
+    title: t('Operation {op}', { op }),
+    under: t('{client} asked to {operation}', {
+      client: longName(client),
+      operation: requestWords(request),
+    }),
+    fields: [...operationFields(found, now), ...timestampFields(world, found)],
     ways,
     remark: endWords(found, now),
   };
@@ -159,13 +192,17 @@ function endWords(operation: Operation, now: Micros): string {
   switch (status.kind) {
     case 'asking-pd':
     case 'waiting':
-      return 'It has no answer yet.';
+      return t('It has no answer yet.');
     case 'retrying': {
       const { error, until, kind } = status.backoff;
-      return `${capital(callErrorWords(error))}. The client will retry in ${duration(until - now)} (backoff ${kind}).`;
+      return t('{error}. The client will retry in {time} (backoff {kind}).', {
+        error: capital(callErrorWords(error)),
+        time: duration(until - now),
+        kind,
+      });
     }
     case 'abandoned':
-      return 'The client lost power, so no one is waiting for the answer.';
+      return t('The client lost power, so no one is waiting for the answer.');
     case 'ok':
     case 'failed':
     case 'unknown':
@@ -188,25 +225,23 @@ function timestampFields(world: World, { client, startedAt, outcome }: Operation
   );
   if (txn === undefined) return [];
   const fields = [
-    field('start_ts', commas(txn.startTs), 'The transaction reads the data as of this timestamp.'),
+    field(
+      'start_ts',
+      commas(txn.startTs),
+      t('The transaction reads the data as of this timestamp.'),
+    ),
   ];
   if (txn.commitTs !== null)
     fields.push(
-      field('commit_ts', commas(txn.commitTs), 'Reads from this timestamp on see its writes.'),
+      field('commit_ts', commas(txn.commitTs), t('Reads from this timestamp on see its writes.')),
     );
   return fields;
 }
 
-const OF_PD = {
-  tso: 'Timestamps that it has issued.',
-  regions: 'Regions that stores have reported to it.',
-  'store heartbeat': 'How often each store reports to PD.',
-};
-
 /** Each store, as PD knows it. */
 export const pdStores = ({ pd }: World): InspectedTable => ({
-  title: 'Stores, as PD sees them',
-  heads: ['Store', 'state', 'leaders', 'Regions'],
+  title: t('Stores, as PD sees them'),
+  heads: [t('Store'), t('state'), t('leaders'), t('Regions')],
   numeric: [2, 3],
   rows: Object.values(pd.stores).map(({ id, state }) => {
     const { leaders, regions } = storeCounts(pd, id);
@@ -220,20 +255,28 @@ export const pdStores = ({ pd }: World): InspectedTable => ({
 
 /** What PD wants of Regions, why, and what came of it. */
 const pdOrders = ({ pd }: World): InspectedTable => ({
-  title: 'Orders, newest first',
-  heads: ['Region', 'order', 'state'],
+  title: t('Orders, newest first'),
+  heads: [t('Region'), t('order (context: of PD)'), t('state')],
   numeric: [],
   rows: [...pd.ended, ...Object.values(pd.operators)]
     .slice(-ORDERS_SHOWN)
     .toReversed()
     .map((state) => {
       const { id, regionId: region, steps, reason } = state.plan;
-      const what = `${capital(planWords(region, steps))}, because ${reasonWords(reason)}`;
-      const ending = state.why === null ? null : `It ended because ${journalWords(state.why)}`;
-      const order = [what, ending, rejectionWords(state)].filter((part) => part !== null);
+      const what = t('{plan}, because {reason}', {
+        plan: capital(planWords(region, steps)),
+        reason: reasonWords(reason),
+      });
+      const ending =
+        state.why === null
+          ? null
+          : t('It ended because {reason}', { reason: journalWords(state.why) });
+      const order = [ending, rejectionWords(state)]
+        .filter((part) => part !== null)
+        .reduce((before, next) => t('{before}. {next}', { before, next }), what);
       return {
         key: String(id),
-        cells: [`R${region}`, order.join('. '), stateWords(state)],
+        cells: [`R${region}`, order, stateWords(state)],
         to: { type: 'region', region },
       };
     }),
@@ -242,8 +285,8 @@ const pdOrders = ({ pd }: World): InspectedTable => ({
 const ORDERS_SHOWN = 6;
 
 const membersTable = (world: World): Inspected['tables'][number] => ({
-  title: 'Members',
-  heads: ['member', 'role', 'term'],
+  title: t('Members'),
+  heads: [t('member'), t('role'), t('term')],
   numeric: [2],
   rows: pdMembers(world).map((node) => ({
     key: node,
@@ -262,28 +305,35 @@ export function inspectPd(world: World, node: NodeState): Inspected {
   return {
     ...NOTHING,
     node: node.id,
-    title: isPdGroup(world) ? `Placement driver ${nameIn(world, node.id)}` : 'Placement driver',
+    title: isPdGroup(world)
+      ? t('Placement driver {name}', { name: nameIn(world, node.id) })
+      : t('Placement driver'),
     under: isPdGroup(world)
       ? memberSentence(world, node.id)
       : pd.bootstrapped
-        ? 'knows where every Region is, from the latest heartbeats'
-        : 'waiting for the first store',
-    fields: fieldsOf(
-      OF_PD,
-      {
-        tso: commas(pd.given),
-        regions: commas(Object.keys(pd.regions).length),
-        'store heartbeat': duration(microsOf(settings[heartbeat])),
-      },
-      { 'store heartbeat': realOf(heartbeat) },
-    ),
+        ? t('knows where every Region is, from the latest heartbeats')
+        : t('waiting for the first store'),
+    fields: [
+      field('tso', commas(pd.given), t('Timestamps that it has issued.')),
+      field(
+        'regions',
+        commas(Object.keys(pd.regions).length),
+        t('Regions that stores have reported to it.'),
+      ),
+      field(
+        t('store heartbeat'),
+        duration(microsOf(settings[heartbeat])),
+        t('How often each store reports to PD.'),
+        realOf(heartbeat),
+      ),
+    ],
     tables: [
       ...(isPdGroup(world) ? [membersTable(world)] : []),
       pdStores(world),
       ...(pd.ended.length + Object.keys(pd.operators).length === 0 ? [] : [pdOrders(world)]),
       {
-        title: 'Regions, as last reported',
-        heads: ['Region', 'leader', 'term'],
+        title: t('Regions, as last reported'),
+        heads: [t('Region'), t('leader'), t('term')],
         numeric: [2],
         rows: Object.values(pd.regions)
           .slice(0, 12)
@@ -297,16 +347,18 @@ export function inspectPd(world: World, node: NodeState): Inspected {
   };
 }
 
-const OF_REGION = {
-  start_key: 'The first key in this Region.',
-  end_key: 'The first key after this Region. None means that it has all keys to the end.',
-  conf_ver: 'Grows with every membership change, so that stores recognize outdated messages.',
-  version: 'Grows with every split or merge, so that stores reject requests for the old borders.',
-  commit: 'The highest commit index on any store.',
-  applied: 'The data shown here includes all entries up to this one.',
-  keys: 'Raw keys in its applied data.',
-  'region-split-size': 'A Region larger than this many bytes is split.',
-};
+const ofRegion = () => ({
+  start_key: t('The first key in this Region.'),
+  end_key: t('The first key after this Region. None means that it has all keys to the end.'),
+  conf_ver: t('Grows with every membership change, so that stores recognize outdated messages.'),
+  version: t(
+    'Grows with every split or merge, so that stores reject requests for the old borders.',
+  ),
+  commit: t('The highest commit index on any store.'),
+  applied: t('The data shown here includes all entries up to this one.'),
+  keys: t('Raw keys in its applied data.'),
+  'region-split-size': t('A Region larger than this many bytes is split.'),
+});
 
 export function inspectRegion(world: World, id: RegionId): Inspected | null {
   const state = world.regions[id];
@@ -325,13 +377,13 @@ export function inspectRegion(world: World, id: RegionId): Inspected | null {
   const real = { 'region-split-size': realOf('coprocessor.region-split-size') };
   return {
     ...NOTHING,
-    title: `Region ${id}`,
+    title: t('Region {region}', { region: id }),
     under: momentOf(world, id, world.at).chip,
-    fields: fieldsOf(OF_REGION, values, real),
+    fields: fieldsOf(ofRegion(), values, real),
     tables: [
       {
-        title: 'Peers',
-        heads: ['Store', 'peer', 'role'],
+        title: t('Peers'),
+        heads: [t('Store'), t('peer'), t('role')],
         numeric: [1],
         rows: region.peers.map((peer) => ({
           key: String(peer.id),
@@ -343,17 +395,42 @@ export function inspectRegion(world: World, id: RegionId): Inspected | null {
   };
 }
 
-const OF_LINK = {
-  latency: 'How long a message takes in this direction.',
-  jitter: 'How much the latency of a message can vary, up or down.',
-  loss: 'How many messages never arrive.',
-  duplicate: 'How many Raft messages arrive twice.',
-  reorder: 'How many Raft messages a later one overtakes.',
-  sent: 'Messages sent since the start.',
-  delivered: 'Messages that arrived.',
-  lost: 'Messages that never arrived.',
-  rate: 'In the last full second of virtual time.',
-};
+const linkFields = (link: LinkState): Field[] => [
+  field(
+    t('latency'),
+    duration(link.latency),
+    t('How long a message takes in this direction.'),
+    t('under 1\u00a0ms in one data center'),
+  ),
+  field(
+    t('jitter'),
+    `± ${duration(link.jitter)}`,
+    t('How much the latency of a message can vary, up or down.'),
+  ),
+  field(
+    t('loss (context: a rate)'),
+    percent(link.lossPerMillion),
+    t('How many messages never arrive.'),
+  ),
+  field(
+    t('duplicate (context: a rate)'),
+    percent(link.duplicatePerMillion),
+    t('How many Raft messages arrive twice.'),
+  ),
+  field(
+    t('reorder (context: a rate)'),
+    percent(link.reorderPerMillion),
+    t('How many Raft messages a later one overtakes.'),
+  ),
+  field(t('sent'), commas(link.sent), t('Messages sent since the start.')),
+  field(t('delivered'), commas(link.delivered), t('Messages that arrived.')),
+  field(t('lost'), commas(link.lost), t('Messages that never arrived.')),
+  field(
+    t('rate'),
+    t('{count, number} a second', { count: link.rateBefore }),
+    t('In the last full second of virtual time.'),
+  ),
+];
 
 export function inspectLink(world: World, from: NodeId, to: NodeId): Inspected | null {
   const link = world.links[linkKey(from, to)];
@@ -361,31 +438,17 @@ export function inspectLink(world: World, from: NodeId, to: NodeId): Inspected |
   const under = world.flights.filter((each) => each.from === from && each.to === to);
   return {
     ...NOTHING,
-    title: `Link ${nodeName(from)} to ${nodeName(to)}`,
+    title: t('Link {from} to {to}', { from: nodeName(from), to: nodeName(to) }),
     under: link.cut
-      ? `cut since ${clock(link.cutSince ?? 0)}`
+      ? t('cut since {time}', { time: clock(link.cutSince ?? 0) })
       : link.changed
-        ? 'changed by you'
-        : 'with the cluster’s default values',
-    fields: fieldsOf(
-      OF_LINK,
-      {
-        latency: duration(link.latency),
-        jitter: `± ${duration(link.jitter)}`,
-        loss: percent(link.lossPerMillion),
-        duplicate: percent(link.duplicatePerMillion),
-        reorder: percent(link.reorderPerMillion),
-        sent: commas(link.sent),
-        delivered: commas(link.delivered),
-        lost: commas(link.lost),
-        rate: `${commas(link.rateBefore)} a second`,
-      },
-      { latency: 'under 1\u00a0ms in one data center' },
-    ),
+        ? t('changed by you')
+        : t('with the cluster’s default values'),
+    fields: linkFields(link),
     tables: [
       {
-        title: 'Messages in flight',
-        heads: ['Message', 'sent'],
+        title: t('Messages in flight'),
+        heads: [t('Message'), t('sent (context: at a time)')],
         numeric: [1],
         rows: under.slice(0, 8).map((each) => ({
           key: each.id,
@@ -397,7 +460,10 @@ export function inspectLink(world: World, from: NodeId, to: NodeId): Inspected |
     ways: [
       { words: nodeName(from), to: { type: 'node', node: from } },
       { words: nodeName(to), to: { type: 'node', node: to } },
-      { words: `back: ${nodeNames([to, from])}`, to: { type: 'link', from: to, to: from } },
+      {
+        words: t('back: {nodes}', { nodes: nodeNames([to, from]) }),
+        to: { type: 'link', from: to, to: from },
+      },
     ],
   };
 }

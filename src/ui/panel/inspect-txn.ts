@@ -1,6 +1,7 @@
 // A transaction under the inspector: its two timestamps, what it read, and what became of the keys that it wrote.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { txnOf } from '../../projections/transactions/transaction.ts';
 import type { Transaction } from '../../projections/state/mvcc.ts';
 import { longName, shown } from '../../projections/state/format.ts';
@@ -9,12 +10,16 @@ import { tsWord, txnStateWords } from '../../projections/transactions/txn-words.
 import type { World } from '../../projections/state/world.ts';
 import { fieldsOf, NOTHING, type Inspected, type InspectedTable } from './inspected.ts';
 
-const OF_TXN = {
-  start_ts: 'It reads every key as it was at this timestamp.',
-  commit_ts: 'Reads from this timestamp on see what it wrote, in all its keys at once.',
-  primary: 'The key that decides: when its commit is stored, the whole transaction is committed.',
-  path: 'How it commits: in two phases (2pc), without waiting for the second one (async), or in one step (1pc).',
-};
+const ofTxn = () => ({
+  start_ts: t('It reads every key as it was at this timestamp.'),
+  commit_ts: t('Reads from this timestamp on see what it wrote, in all its keys at once.'),
+  primary: t(
+    'The key that decides: when its commit is stored, the whole transaction is committed.',
+  ),
+  path: t(
+    'How it commits: in two phases (2pc), without waiting for the second one (async), or in one step (1pc).',
+  ),
+});
 
 export function inspectTxn(world: World, startTs: number): Inspected | null {
   const txn = txnOf(world, startTs);
@@ -22,9 +27,9 @@ export function inspectTxn(world: World, startTs: number): Inspected | null {
   const { client, commitTs, primary, path } = txn;
   return {
     ...NOTHING,
-    title: `Transaction ${txn.name}`,
-    under: `${longName(client)}, ${txnStateWords(world, txn)}`,
-    fields: fieldsOf(OF_TXN, {
+    title: t('Transaction {name}', { name: txn.name }),
+    under: t('{client}, {state}', { client: longName(client), state: txnStateWords(world, txn) }),
+    fields: fieldsOf(ofTxn(), {
       start_ts: tsWord(world, startTs),
       ...(commitTs !== null && { commit_ts: tsWord(world, commitTs) }),
       ...(primary !== null && { primary: shown(primary) }),
@@ -42,16 +47,22 @@ const rowOf = (key: Bytes, cells: readonly string[]) => ({
   to: { type: 'key', key } as const,
 });
 
+const KEY_STATES = {
+  locked: () => t('locked'),
+  committed: () => t('committed'),
+  'rolled-back': () => t('rolled back'),
+  unlocked: () => t('unlocked'),
+};
+
 function wroteTable({ buffer, keys }: Transaction): InspectedTable {
   return {
-    title: 'What it writes',
-    heads: ['Key', 'value', 'state'],
+    title: t('What it writes'),
+    heads: [t('Key'), t('value'), t('state')],
     numeric: [],
     rows: buffer.map(([key, value]) => {
       const held = keys.find((each) => each.key === key);
-      const state =
-        held === undefined ? 'in the client' : (held.end?.replace('-', ' ') ?? 'locked');
-      return rowOf(key, [value === null ? 'deleted' : shown(value), state]);
+      const state = held === undefined ? t('in the client') : KEY_STATES[held.end ?? 'locked']();
+      return rowOf(key, [value === null ? t('deleted') : shown(value), state]);
     }),
   };
 }
@@ -59,11 +70,15 @@ function wroteTable({ buffer, keys }: Transaction): InspectedTable {
 function readTable(world: World, { reads }: Transaction): InspectedTable {
   const last = new Map(reads.map((read) => [read.key, read]));
   return {
-    title: 'What it read',
-    heads: ['Key', 'version'],
+    title: t('What it read'),
+    heads: [t('Key'), t('version')],
     numeric: [],
     rows: [...last.values()].map(({ key, commitTs }) =>
-      rowOf(key, [commitTs === null ? 'not found' : `committed at ${tsWord(world, commitTs)}`]),
+      rowOf(key, [
+        commitTs === null
+          ? t('not found')
+          : t('committed at {ts}', { ts: tsWord(world, commitTs) }),
+      ]),
     ),
   };
 }

@@ -1,6 +1,7 @@
 // What the inspector shows about the selected thing: a title, fields with TiKV's names, a table, a sentence. Plain data,
 // made from a world; inspector.tsx draws it.
 
+import { t } from '../../language/translate.ts';
 import { flightById } from '../../projections/state/flights.ts';
 import { assertNever } from '../../base/assert.ts';
 import { contentWords, entryStateWords } from '../../projections/raft/entry-words.ts';
@@ -11,8 +12,8 @@ import {
   longName,
   nodeName,
   nodeNames,
-  plural,
 } from '../../projections/state/format.ts';
+import { standingWord } from '../../projections/raft/replica-words.ts';
 import { newestEntry } from '../../projections/raft/entry.ts';
 import { votersFor } from '../../projections/raft/vote.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
@@ -94,7 +95,7 @@ function inspectNode(world: World, region: RegionId, id: NodeId, now: Micros): I
     return { ...base, title: longName(id), under: statusWords(world, node, now) };
   return {
     ...base,
-    title: `${longName(id)}, Region ${region}`,
+    title: t('{store}, Region {region}', { store: longName(id), region }),
     under: node.status === 'up' ? roleWords(world, replica) : statusWords(world, node, now),
     fields: isAlive(world, id)
       ? [...replicaFields(replica), ...timingFields(world, replica, now)]
@@ -107,116 +108,145 @@ function inspectNode(world: World, region: RegionId, id: NodeId, now: Micros): I
 
 function statusWords(world: World, node: NodeState, now: Micros): string {
   const status = storeStatus(world, node.id);
-  if (!('since' in status)) return `running since ${clock(node.bootedAt)}`;
-  const word = status.kind === 'destroyed' ? 'destroyed with its disk' : status.kind;
-  return `${word} since ${clock(status.since)}, for ${duration(now - status.since)}`;
+  if (!('since' in status)) return t('running since {since}', { since: clock(node.bootedAt) });
+  return t(
+    '{kind, select, destroyed {destroyed with its disk} paused {paused} other {down}} since {since}, for {time}',
+    { kind: status.kind, since: clock(status.since), time: duration(now - status.since) },
+  );
 }
 
 function roleWords(world: World, replica: Replica): string {
   const since = clock(replica.since);
-  if (replica.role === 'leader') return `leader since ${since}`;
+  if (replica.role === 'leader') return t('leader since {since}', { since });
   if (replica.campaign !== null)
-    return `${replica.role} since ${since}, votes from ${nodeNames(votersFor(replica.campaign))}`;
+    return t('{role} since {since}, votes from {voters}', {
+      role: standingWord(replica.role),
+      since,
+      voters: nodeNames(votersFor(replica.campaign)),
+    });
   if (replica.leader !== null && isAlive(world, replica.leader)) {
     const elected = termSpans(world, replica.region).findLast(({ term }) => term === replica.term);
     const from = Math.max(replica.since, elected?.leaderFrom ?? 0);
-    return `follower of ${nodeName(replica.leader)} since ${clock(from)}`;
+    return t('follower of {leader} since {since}', {
+      leader: nodeName(replica.leader),
+      since: clock(from),
+    });
   }
-  return `follower since ${since}, without a leader`;
+  return t('follower since {since}, without a leader', { since });
 }
 
-const OF_REPLICA = {
-  term: 'Terms count elections. A store ignores messages from an older term, so an old leader cannot interfere.',
-  vote: 'The store it voted for. It has one vote per term, so only one candidate can win.',
-  log: 'first_index to last_index: the entries that are still in its log.',
-  commit:
+const ofReplica = () => ({
+  term: t(
+    'Terms count elections. A store ignores messages from an older term, so an old leader cannot interfere.',
+  ),
+  vote: t('The store it voted for. It has one vote per term, so only one candidate can win.'),
+  log: t('first_index to last_index: the entries that are still in its log.'),
+  commit: t(
     'Entries up to here are committed: a majority has them on disk, so no election can lose them.',
-  applied: 'applied_index: entries up to here have changed its data.',
-  persisted: 'Entries up to here are on its disk, so they survive a power loss.',
-};
+  ),
+  applied: t('applied_index: entries up to here have changed its data.'),
+  persisted: t('Entries up to here are on its disk, so they survive a power loss.'),
+});
 
 function replicaFields({ term, votedFor, log, commit, applied, persistedIndex }: Replica): Field[] {
-  const entries = `${commas(log.firstIndex)} to ${commas(log.lastIndex)}`;
-  return fieldsOf(OF_REPLICA, {
+  const entries = t('{first, number} to {last, number}', {
+    first: log.firstIndex,
+    last: log.lastIndex,
+  });
+  return fieldsOf(ofReplica(), {
     term: commas(term),
-    vote: votedFor === null ? 'nobody' : nodeName(votedFor),
-    log: log.lastIndex < log.firstIndex ? 'empty' : entries,
+    vote: votedFor === null ? t('nobody') : nodeName(votedFor),
+    log: log.lastIndex < log.firstIndex ? t('empty') : entries,
     commit: commas(commit),
     applied: commas(applied),
     persisted: commas(persistedIndex),
   });
 }
 
-const OF_TIMING = {
-  heartbeat: 'How often it sends heartbeats. They keep its followers from starting an election.',
-  lease:
-    'How long it may still answer reads alone. Each heartbeat that a majority answers renews it.',
-  tick: 'raft-base-tick-interval: the unit of all Raft timers.',
-};
-
 /** Timers and leases, with the values of a real TiKV. */
 function timingFields({ settings }: World, replica: Replica, now: Micros): Field[] {
   const { timer, lease, role } = replica;
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
-  const real = {
-    heartbeat: '2\u00a0s',
-    lease: realOf('raftstore.raft-store-max-leader-lease'),
-    tick: realOf('raftstore.raft-base-tick-interval'),
-  };
+  const tickField = field(
+    'tick',
+    duration(tick),
+    t('raft-base-tick-interval: the unit of all Raft timers.'),
+    realOf('raftstore.raft-base-tick-interval'),
+  );
   if (role === 'leader') {
-    const holds = lease?.state === 'valid' && lease.until > now;
-    const times = {
-      heartbeat: duration(tick * settings['raftstore.raft-heartbeat-ticks']),
-      ...(lease && { lease: holds ? duration(lease.until - now) : lease.state }),
-      tick: duration(tick),
-    };
-    return fieldsOf(OF_TIMING, times, real);
+    const heartbeat = field(
+      t('heartbeat'),
+      duration(tick * settings['raftstore.raft-heartbeat-ticks']),
+      t('How often it sends heartbeats. They keep its followers from starting an election.'),
+      '2\u00a0s',
+    );
+    return [heartbeat, ...(lease ? [leaseField(lease, now)] : []), tickField];
   }
-  const ticks = fieldsOf(OF_TIMING, { tick: duration(tick) }, real);
-  if (timer === null) return ticks;
+  if (timer === null) return [tickField];
   const waits = duration(timer.ticks * timer.tickMicros);
-  const means = `Random each time (now ${timer.ticks} ticks), so that stores rarely ask for votes together. It ends in ${duration(timer.endsAt - now)} unless a leader sends something.`;
-  return [field('election timeout', waits, means, '10 to 20\u00a0s'), ...ticks];
+  const means = t(
+    'Random each time (now {ticks} ticks), so that stores rarely ask for votes together. It ends in {time} unless a leader sends something.',
+    { ticks: timer.ticks, time: duration(timer.endsAt - now) },
+  );
+  return [field(t('election timeout'), waits, means, t('10 to 20\u00a0s')), tickField];
+}
+
+function leaseField({ state, until }: NonNullable<Replica['lease']>, now: Micros): Field {
+  const holds = state === 'valid' && until > now;
+  return field(
+    t('lease'),
+    holds ? duration(until - now) : t('{state, select, valid {valid} other {suspect}}', { state }),
+    t(
+      'How long it may still answer reads alone. Each heartbeat that a majority answers renews it.',
+    ),
+    realOf('raftstore.raft-store-max-leader-lease'),
+  );
 }
 
 function waysOf(world: World, replica: Replica): Way[] {
   const ways: Way[] = [
-    { words: `Region ${replica.region}`, to: { type: 'region', region: replica.region } },
+    {
+      words: t('Region {region}', { region: replica.region }),
+      to: { type: 'region', region: replica.region },
+    },
   ];
   const { leader } = replica;
   if (leader !== null && leader !== replica.store)
-    ways.push({ words: `${nodeName(leader)}, its leader`, to: { type: 'node', node: leader } });
+    ways.push({
+      words: t('{store}, its leader', { store: nodeName(leader) }),
+      to: { type: 'node', node: leader },
+    });
   if (replica.log.lastIndex >= replica.log.firstIndex)
     ways.push({
-      words: `entry ${replica.log.lastIndex}, its last`,
+      words: t('entry {index}, its last', { index: replica.log.lastIndex }),
       to: { type: 'entry', index: replica.log.lastIndex },
     });
   const cut = Object.keys(world.nodes).find((other) => isCut(world, replica.store, other));
   if (cut !== undefined)
     ways.push({
-      words: `cut link to ${nodeName(cut)}`,
+      words: t('cut link to {node}', { node: nodeName(cut) }),
       to: { type: 'link', from: replica.store, to: cut },
     });
   return ways;
 }
 
-const ON_DISK = {
-  term: 'The term on its disk: hard_state.term.',
-  vote: 'The vote on its disk: hard_state.vote.',
-  last_index: 'The newest entry on its disk.',
-};
+const onDisk = () => ({
+  term: t('The term on its disk: hard_state.term.'),
+  vote: t('The vote on its disk: hard_state.vote.'),
+  last_index: t('The newest entry on its disk.'),
+});
 
 const diskFields = ({ disk: { term, vote, lastIndex } }: Replica): Field[] =>
-  fieldsOf(ON_DISK, {
+  fieldsOf(onDisk(), {
     term: commas(term),
-    vote: vote === 0 ? 'nobody' : `peer ${vote}`,
+    vote: vote === 0 ? t('nobody') : t('peer {id}', { id: vote }),
     last_index: commas(lastIndex),
   });
 
 function progressTable(world: World, leader: Replica): InspectedTable {
   return {
-    title: `Progress: what ${nodeName(leader.store)} knows about its followers`,
-    heads: ['Store', 'state', 'matched', 'next_idx', 'inflight', 'active'],
+    title: t('Progress: what {store} knows about its followers', { store: nodeName(leader.store) }),
+    heads: [t('Store'), t('state'), 'matched', 'next_idx', 'inflight', 'active'],
     numeric: [2, 3, 4],
     rows: leader.progress
       .filter((line) => line.store !== leader.store)
@@ -234,16 +264,25 @@ function storeRemark(world: World, node: NodeState, replica: Replica): string | 
       return null;
     case 'down':
       return status.panic === null
-        ? `It lost power, and what was only in its memory is gone. ${nodeName(node.id)} will restart from its disk.`
-        : `Stopped because of ${culpritOf(world)}: ${status.panic}`;
+        ? t(
+            'It lost power, and what was only in its memory is gone. {store} will restart from its disk.',
+            { store: nodeName(node.id) },
+          )
+        : t('Stopped because of {culprit}: {panic}', {
+            culprit: culpritOf(world),
+            panic: status.panic,
+          });
     case 'paused':
-      return 'It processes nothing. Its clock runs on, and messages wait for it.';
+      return t('It processes nothing. Its clock runs on, and messages wait for it.');
     case 'disk-trouble':
-      return `Its disk is ${status.fault}, so it stores no new entries.`;
+      return t(
+        'Its disk is {fault, select, full {full} other {stuck}}, so it stores no new entries.',
+        { fault: status.fault },
+      );
     case 'retiring':
-      return 'It is retiring: PD moves its replicas to other stores.';
+      return t('It is retiring: PD moves its replicas to other stores.');
     case 'retired':
-      return 'It has retired: PD no longer counts it as part of the cluster.';
+      return t('It has retired: PD no longer counts it as part of the cluster.');
     case 'cut-off':
     case 'running':
       return runningRemark(world, node, replica);
@@ -253,21 +292,24 @@ function storeRemark(world: World, node: NodeState, replica: Replica): string | 
 
 function runningRemark(world: World, node: NodeState, replica: Replica): string | null {
   if (node.writes.length > 0)
-    return `${plural(node.writes.length, 'synced write')} on the way to its disk.`;
+    return t(
+      '{count, plural, one {# synced write} other {# synced writes}} on the way to its disk.',
+      { count: node.writes.length },
+    );
   const cut = Object.keys(world.nodes).filter(
     (other) => other !== node.id && isCut(world, node.id, other),
   );
-  if (cut.length > 0) return `Cannot reach ${nodeNames(cut)}: the link is cut.`;
+  if (cut.length > 0) return t('Cannot reach {nodes}: the link is cut.', { nodes: nodeNames(cut) });
   return replica.role === 'leader'
-    ? 'It commits an entry of its own term as soon as a majority has it on disk.'
+    ? t('It commits an entry of its own term as soon as a majority has it on disk.')
     : null;
 }
 
-const OF_ENTRY = {
-  index: 'Its position in the log.',
-  term: 'The term of the leader that appended it.',
-  data: 'What stores do when they apply it.',
-};
+const ofEntry = () => ({
+  index: t('Its position in the log.'),
+  term: t('The term of the leader that appended it.'),
+  data: t('What stores do when they apply it.'),
+});
 
 function inspectEntry(world: World, region: RegionId, index: number): Inspected | null {
   const replicas = replicasOf(world, region);
@@ -275,17 +317,20 @@ function inspectEntry(world: World, region: RegionId, index: number): Inspected 
   if (entry === null) return null;
   return {
     ...NOTHING,
-    title: `Entry ${commas(index)}`,
-    under: `term ${entry.term}: ${contentWords(world, entry.content)}`,
-    fields: fieldsOf(OF_ENTRY, {
+    title: t('Entry {index, number}', { index }),
+    under: t('term {term}: {content}', {
+      term: entry.term,
+      content: contentWords(world, entry.content),
+    }),
+    fields: fieldsOf(ofEntry(), {
       index: commas(index),
       term: commas(entry.term),
       data: entryWord(entry.content, 40),
     }),
     tables: [
       {
-        title: 'Where it is',
-        heads: ['Store', 'term', 'state'],
+        title: t('Where it is'),
+        heads: [t('Store'), t('term'), t('state')],
         numeric: [1],
         rows: replicas.map((replica) => ({
           key: replica.store,

@@ -1,7 +1,7 @@
 // The selected thing: how it is doing, and then its fields under TiKV's names.
 
 import { useState, type ReactNode } from 'react';
-import { t } from '../../language/translate.ts';
+import { paragraph, perLanguage, t } from '../../language/translate.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { usePinned } from '../world/pins.ts';
@@ -23,7 +23,7 @@ import { OperationWay } from './operation-way.tsx';
 import { RegionFacts, SplitPart } from './region-parts.tsx';
 
 /** How a chosen thing last was: a message that has arrived is still looked at. */
-const lastSeen = new WeakMap<Selection, Inspected>();
+const lastSeen = perLanguage(() => new WeakMap<Selection, Inspected>());
 
 function lookAt(
   world: World,
@@ -32,8 +32,8 @@ function lookAt(
   selection: Selection,
 ): Inspected | null {
   const found = inspect(world, region, selection, now);
-  const last = lastSeen.get(selection);
-  if (found !== null) lastSeen.set(selection, found);
+  const last = lastSeen().get(selection);
+  if (found !== null) lastSeen().set(selection, found);
   if (found !== null || last === undefined) return found;
   const isMessage = selection.type === 'message';
   const remark = isMessage
@@ -138,7 +138,9 @@ function Fields({ fields }: { fields: readonly Field[] }) {
             <dt>{breakable(field.name)}</dt>
             <dd>
               {field.value}
-              {field.real !== null && <span className="field-real">TiKV: {field.real}</span>}
+              {field.real !== null && (
+                <span className="field-real">{t('TiKV: {real}', { real: field.real })}</span>
+              )}
               {explained && <span className="field-means">{field.means}</span>}
             </dd>
           </div>
@@ -156,7 +158,7 @@ const breakable = (name: string): ReactNode[] =>
   name.split(/(?<=[._])/).flatMap((part, i) => (i === 0 ? [part] : [<wbr key={i} />, part]));
 
 const hintOf = ({ means, real }: Field): string =>
-  real === null ? means : `${means} A default TiKV: ${real}.`;
+  real === null ? means : paragraph([means, t('A default TiKV: {real}.', { real })]);
 
 const Ways = ({ ways }: { ways: readonly Way[] }) => (
   <ul className="ways" aria-label={t('Related things')}>

@@ -72,8 +72,10 @@ const dial = (track: string, arc: string) =>
 const stores = (): Mark[] => [
   mark('leader', t('Leader'), box('var(--inv)', 'var(--inv)')),
   mark('follower', t('Follower'), box('var(--raised)', 'var(--ink2)')),
+  // Untranslated: these are the names of marks.
   mark('candidate pre-candidate', t('Candidate'), box('var(--raised)', 'var(--el)', '4 2.4')),
   mark('learner', t('Learner, which has no vote'), box('var(--raised)', 'var(--ink2)', '1.5 3')),
+  // Untranslated: these are the names of marks.
   mark('down destroyed', t('Down'), box(HATCH, 'var(--muted)', '2 2')),
   mark(
     'paused',
@@ -135,6 +137,7 @@ const ringed = (className: string) =>
 
 const messages = (): Mark[] => [
   mark(
+    // Untranslated: these are the names of marks.
     'link heartbeat',
     t('A link, with a heartbeat'),
     both(line(LANES, 'var(--line2)'), line('M16 2v10', 'var(--muted)', 2)),

@@ -1,6 +1,7 @@
 // What led to a row of the event log, what follows from it, and how to go to its moment.
 
 import { useCallback, useState } from 'react';
+import { t } from '../../language/translate.ts';
 import { triggerOf, triggeredBy } from '../../projections/triggers/triggers.ts';
 import { lineKey, type Line } from '../../projections/wording/line.ts';
 import { select } from '../viewer/viewer-store.ts';
@@ -21,7 +22,10 @@ export function linkOf(lit: Lit, key: string): Link {
   return lit.effects.has(key) ? 'effect' : null;
 }
 
-export const LINK_WORDS = { cause: 'led to it', effect: 'follows' } as const;
+export const LINK_WORDS = {
+  cause: () => t('led to it'),
+  effect: () => t('follows (context: as an effect)'),
+};
 
 /** What led to a line and what follows from it. */
 export function useLinks(source: WorldSource) {

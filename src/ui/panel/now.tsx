@@ -3,8 +3,10 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { t } from '../../language/translate.ts';
 import { WholeLines } from '../kit/whole-lines.tsx';
+import { Phrased } from '../kit/phrased.tsx';
 import { unbroken } from '../kit/words.ts';
 import { useViewer } from '../viewer/viewer-store.ts';
+import { useScene } from '../world/scene-store.ts';
 import { useView } from '../world/use-view.ts';
 import { ActivityLines } from './activity-list.tsx';
 import { MergePart } from './merge-part.tsx';
@@ -12,17 +14,20 @@ import { Attention, SplitPart } from './region-parts.tsx';
 import { Suggestions } from './suggestions.tsx';
 import { useNarration } from './use-narration.ts';
 import { useViewBody } from './view-now.tsx';
+import { WatchedNote } from './watched-note.tsx';
 
 export function Now() {
   const { what, then, aside } = useNarration();
   const [isHeld, setHeld] = useState(false);
   const { body, isWhole } = useViewBody(then);
+  const note = useScene(({ watched }) => watched?.note ?? null);
   return (
     <section className="job now" aria-label={t('Now')} data-whole={isWhole || undefined}>
       <WholeLines className="job-body">
+        {note !== null && <WatchedNote note={note} />}
         <p className="job-label">{t('Now')}</p>
         <Words what={what} then={then} isHeld={isHeld} />
-        {!isWhole && (
+        {!isWhole && note === null && (
           <div
             className="now-suggestions"
             onPointerEnter={({ pointerType }) => setHeld(pointerType === 'mouse')}
@@ -73,7 +78,9 @@ function Words({ what, then, isHeld }: WordsProps) {
   });
   return (
     <div className="now-words" ref={ref}>
-      <h2 className="job-headline">{unbroken(what)}</h2>
+      <h2 className="job-headline">
+        <Phrased text={unbroken(what)} />
+      </h2>
       {then !== null && <p className="job-text">{unbroken(then)}</p>}
     </div>
   );

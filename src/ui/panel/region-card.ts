@@ -22,14 +22,7 @@ import { mapped, reaches, type MappedRegion } from '../../projections/cluster/re
 import { impairmentOf, regionStatus } from '../../projections/status/region-status.ts';
 import { wordedAlarm, type WordedAlarm } from '../../projections/status/alarm-words.ts';
 import { progressWords, reasonWords, rejectionWords } from '../../projections/pd/operator-words.ts';
-import {
-  capital,
-  commas,
-  duration,
-  nodeName,
-  nodeNames,
-  plural,
-} from '../../projections/state/format.ts';
+import { capital, duration, nodeName, nodeNames, series } from '../../projections/state/format.ts';
 import { neededCount } from '../../projections/raft/quorum-words.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
@@ -59,17 +52,35 @@ export function regionRows(world: World, id: RegionId): Row[] {
   const last = Math.max(0, ...replicasOf(world, id).map((replica) => replica.log.lastIndex));
   const flow = world.pd.flow[id];
   const operator = operatorOn(world.pd, id);
-  const log = `last ${commas(last)}, commit ${commas(commitOf(world, id))}, term ${newestTerm(world, id)}`;
+  const log = t('last {last, number}, commit {commit, number}, term {term}', {
+    last,
+    commit: commitOf(world, id),
+    term: newestTerm(world, id),
+  });
   return [
-    ['Keys', rangeWords(region)],
-    ['Epoch', `version ${region.epoch.version}, members ${region.epoch.confVer}`],
+    [t('Keys'), rangeWords(region)],
+    [
+      t('Epoch'),
+      t('version {version}, members {confVer}', {
+        version: region.epoch.version,
+        confVer: region.epoch.confVer,
+      }),
+    ],
     ...leaderRows(world, mapped(region)),
     ...candidatesOf(world, id).map((candidate) => voteRow(world, candidate)),
-    ['Log', log],
+    [t('Log'), log],
     ...(flow === undefined ? [] : flowRows(flow)),
     ...(operator === null
       ? []
-      : [['Operator', `${operator.plan.desc}: ${progressWords(operator)}`] as const]),
+      : [
+          [
+            t('Operator'),
+            t('{name}: {progress}', {
+              name: operator.plan.desc,
+              progress: progressWords(operator),
+            }),
+          ] as const,
+        ]),
   ];
 }
 
@@ -86,15 +97,32 @@ function leaderRows(world: World, { id, voters, stores }: MappedRegion): Row[] {
     return leaders.map((replica) => {
       const { store, term, log, commit } = replica;
       const reached = voters.filter((voter) => reaches(world, store, voter)).length;
-      const serves = canWrite(replica) ? 'can write' : 'cannot write';
-      const reach = `reaches ${reached} of ${voters.length} voters, ${serves}`;
-      const ends = `log to ${commas(log.lastIndex)}, commit ${commas(commit)}`;
-      return [`Leader ${nodeName(store)}`, `term ${term}: ${reach}; ${ends}`];
+      const facts = t(
+        'term {term}: reaches {reached} of {voters} voters, {canWrite, select, true {can write} other {cannot write}}; log to {last, number}, commit {commit, number}',
+        {
+          term,
+          reached,
+          voters: voters.length,
+          canWrite: canWrite(replica),
+          last: log.lastIndex,
+          commit,
+        },
+      );
+      return [t('Leader {store}', { store: nodeName(store) }), facts];
     });
   const others = nodeNames(stores.filter((store) => store !== leader?.store));
   return leader === undefined
-    ? [['Replicas', `${others}; no leader`]]
-    : [['Replicas', `${nodeName(leader.store)} (leader, term ${leader.term}), ${others}`]];
+    ? [[t('Replicas'), t('{stores}; no leader', { stores: others })]]
+    : [
+        [
+          t('Replicas'),
+          t('{leader} (leader, term {term}), {others}', {
+            leader: nodeName(leader.store),
+            term: leader.term,
+            others,
+          }),
+        ],
+      ];
 }
 
 /** The votes of a candidate, and what is still on its way. */
@@ -104,20 +132,37 @@ function voteRow(world: World, candidate: Replica): Row {
   const coming = votersWho(votes, 'coming');
   const refused = votersWho(votes, 'refused');
   const parts = [
-    `${nodeName(candidate.store)} has ${votersWho(votes, 'has').length} of ${votes.length}, needs ${neededCount(majorities)}`,
-    ...(coming.length === 0 ? [] : [`${nodeNames(coming)}’s yes is on its way`]),
-    ...(refused.length === 0 ? [] : [`${nodeNames(refused)} refused`]),
+    t('{store} has {has} of {voters}, needs {needed}', {
+      store: nodeName(candidate.store),
+      has: votersWho(votes, 'has').length,
+      voters: votes.length,
+      needed: neededCount(majorities),
+    }),
+    ...(coming.length === 0
+      ? []
+      : [t('{stores}’s yes is on its way', { stores: nodeNames(coming) })]),
+    ...(refused.length === 0 ? [] : [t('{stores} refused', { stores: nodeNames(refused) })]),
   ];
-  return [kind === 'vote' ? 'Votes' : 'Pre-votes', `${parts.join('; ')} (term ${term})`];
+  const tally = parts.reduce((before, next) => t('{before}; {next}', { before, next }));
+  return [
+    kind === 'vote' ? t('Votes') : t('Pre-votes'),
+    t('{tally} (term {term})', { tally, term }),
+  ];
 }
 
 /** What the heartbeats of its leader told PD. */
 function flowRows(flow: RegionFlow): Row[] {
-  const size = `about ${plural(flow.approximateKeys, 'key')}, ${commas(flow.approximateSize)} bytes`;
-  const heat = `${commas(flow.writtenBytesRate)} bytes written a second, ${commas(flow.readBytesRate)} read`;
+  const size = t('about {keys, plural, one {# key} other {# keys}}, {bytes, number} bytes', {
+    keys: flow.approximateKeys,
+    bytes: flow.approximateSize,
+  });
+  const heat = t(
+    '{written, number} bytes written a second, {read, number} read{isHot, select, true {: hot} other {}}',
+    { written: flow.writtenBytesRate, read: flow.readBytesRate, isHot: flow.hot },
+  );
   return [
-    ['Size', size],
-    ['Heat', `${heat}${flow.hot ? ': hot' : ''}`],
+    [t('Size'), size],
+    [t('Heat'), heat],
   ];
 }
 
@@ -143,17 +188,25 @@ export function pdCard(world: World, now: Micros) {
       id: operator.plan.id,
       region: operator.plan.regionId,
       desc: operator.plan.desc,
-      why: `${capital(reasonWords(operator.plan.reason))}.`,
+      why: t('{text}.', { text: capital(reasonWords(operator.plan.reason)) }),
       progress: progressWords(operator),
       rejected: rejectionWords(operator),
     })),
     moreOperators: Math.max(0, operators.length - LISTED),
     schedulers: pd.schedulers.map(({ name, pausedUntil, stores }) => {
       const what =
-        stores.length === 0 ? name : `${name} for ${stores.map((id) => `S${id}`).join(', ')}`;
+        stores.length === 0
+          ? name
+          : t('{scheduler} for {stores}', {
+              scheduler: name,
+              stores: series(stores.map((id) => `S${id}`)),
+            });
       return pausedUntil === null || pausedUntil <= now
         ? what
-        : `${what}, paused for ${duration(pausedUntil - now)}`;
+        : t('{scheduler}, paused for {time}', {
+            scheduler: what,
+            time: duration(pausedUntil - now),
+          });
     }),
     timestamps: t(
       'PD has issued {count, plural, =0 {no timestamps yet} one {# timestamp} other {# timestamps}}.',
@@ -162,6 +215,6 @@ export function pdCard(world: World, now: Micros) {
     refused:
       pd.refused === null || now - pd.refused.at > REFUSAL_SHOWN
         ? null
-        : `PD refused: ${journalWords(pd.refused.reason)}`,
+        : t('PD refused: {reason}', { reason: journalWords(pd.refused.reason) }),
   };
 }

@@ -2,11 +2,12 @@
 
 import type { Objection } from '../../browser/protocol/session-types.ts';
 import { builtInExercises } from '../../exercises/catalog.ts';
-import { t } from '../../language/translate.ts';
+import { t, worded } from '../../language/translate.ts';
 import { brokenWords } from '../../projections/rules/broken-words.ts';
+import { invariantTitle } from '../../projections/rules/invariant-titles.ts';
 import { invariantWords } from '../../projections/rules/invariant-words.ts';
 import { brokenWords as switchedOffWords } from '../../projections/rules/mutation-words.ts';
-import { capital, shortClock } from '../../projections/state/format.ts';
+import { shortClock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { asSentence } from '../../projections/wording/line.ts';
 import { secretRuleWords } from '../../projections/wording/voice.ts';
@@ -23,9 +24,6 @@ import { isCaseOpen, useScene } from '../world/scene-store.ts';
 import { JobFrame } from './job-frame.tsx';
 
 const JUDGES = allJudges().map(({ id, name }) => ({ id, name }));
-
-/** `quorum-durability` becomes `Quorum durability`. */
-const titleOf = (name: string): string => capital(name).replaceAll('-', ' ');
 
 export function RulesJob() {
   const { violations } = useSessionState();
@@ -68,7 +66,7 @@ export function RulesJob() {
           {holding.map(({ id, name }) => (
             <li key={id} className="invariant">
               <Icon name="check" />
-              <strong>{titleOf(name)}</strong>
+              <strong>{invariantTitle(name)}</strong>
               <code>{id}</code>
               <p>{invariantWords(name)}</p>
             </li>
@@ -80,14 +78,14 @@ export function RulesJob() {
 }
 
 function Violation({ objection }: { readonly objection: Objection }) {
-  const { name, judge, at, text, record } = objection.violation;
+  const { name, judge, at, says, record } = objection.violation;
   return (
     <section className="violation" aria-label={t('A rule was broken')}>
       <h3 className="job-answer">{asSentence(brokenWords(name))}</h3>
-      <p className="job-note">{text}</p>
+      <p className="job-note">{worded(says)}</p>
       <p className="violation-rule">
         {t('{rule} ({judge}) broke at {time}\u00a0s, in record {record, number}. {says}', {
-          rule: titleOf(name),
+          rule: invariantTitle(name),
           judge,
           time: shortClock(at),
           record,

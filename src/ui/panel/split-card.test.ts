@@ -91,6 +91,6 @@ test('keys stand in the part that holds them, whoever has still to apply the spl
     Array.from({ length: 16 }, (_, i) => (i < 8 ? 1013 : 1001)),
   );
   expect(keys.filter(({ key }) => key === 'ann')).toEqual([
-    { region: 1013, key: 'ann', space: 'txn' },
+    { region: 1013, key: 'ann', bytes: 'ann', space: 'txn' },
   ]);
 });

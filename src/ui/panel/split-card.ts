@@ -2,6 +2,7 @@
 // a world.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { newestEntry } from '../../projections/raft/entry.ts';
@@ -10,7 +11,7 @@ import { heldKeys } from '../../projections/transactions/key-home.ts';
 import { KEYS_KEPT } from '../../projections/state/mvcc.ts';
 import { isAlive, leaderOf } from '../../projections/cluster/questions.ts';
 import type { SplitMark } from '../../projections/state/timeline.ts';
-import { commas, nodeName, plural } from '../../projections/state/format.ts';
+import { commas, nodeName } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 
 export interface SplitCard {
@@ -41,9 +42,17 @@ export function splitCard(world: World, now: Micros, focus: RegionId | null): Sp
   const isOver = states.every((state) => state === 'applied' || state === 'gone');
   if (isOver && now - split.at > NEWS) return null;
   return {
-    title: `Split of Region ${split.region}`,
-    line: `log entry ${commas(split.index)}${termWords(world, split)}, applied on ${applied} of ${stores.length} stores`,
-    heads: [`R${split.region} before`, `R${split.made}, new`, `R${split.region} now`],
+    title: t('Split of Region {region}', { region: split.region }),
+    line: t('{entry}, applied on {applied} of {stores} stores', {
+      entry: entryWords(world, split),
+      applied,
+      stores: stores.length,
+    }),
+    heads: [
+      t('R{region} before', { region: split.region }),
+      t('R{region}, new', { region: split.made }),
+      t('R{region} now', { region: split.region }),
+    ],
     rows: rowsOf(world, split),
     stores: stores.map((store) => [nodeName(store), storeWords(world, store, split)]),
   };
@@ -62,25 +71,24 @@ function stateOf(world: World, store: NodeId, { region, index }: SplitMark): Sto
 function storeWords(world: World, store: NodeId, split: SplitMark): string {
   const entry = commas(split.index);
   return {
-    gone: 'no longer has this Region',
-    down: `is down, and will apply entry ${entry} when it restarts`,
-    waits: `does not have entry ${entry} yet`,
-    has: `has entry ${entry}, but has not applied it yet`,
-    applied: `applied${partWords(world, store, split.made)}`,
+    gone: t('no longer has this Region'),
+    down: t('is down, and will apply entry {entry} when it restarts', { entry }),
+    waits: t('does not have entry {entry} yet', { entry }),
+    has: t('has entry {entry}, but has not applied it yet', { entry }),
+    applied: appliedWords(world, store, split.made),
   }[stateOf(world, store, split)];
 }
 
 /** What the new Region does on a store that has applied the split. */
-function partWords(world: World, store: NodeId, made: RegionId): string {
+function appliedWords(world: World, store: NodeId, made: RegionId): string {
   const part = world.replicas[store]?.[made];
-  if (part === undefined) return '';
-  if (!isAlive(world, store)) return ', now down';
-  const name = `, R${made}`;
-  if (part.role === 'leader') return `${name} is the leader`;
-  if (part.role !== 'follower') return `${name} is asking for votes`;
+  if (part === undefined) return t('applied');
+  if (!isAlive(world, store)) return t('applied, now down');
+  if (part.role === 'leader') return t('applied, R{made} is the leader', { made });
+  if (part.role !== 'follower') return t('applied, R{made} is asking for votes', { made });
   return part.leader === null
-    ? `${name} has no leader yet`
-    : `${name} follows ${nodeName(part.leader)}`;
+    ? t('applied, R{made} has no leader yet', { made })
+    : t('applied, R{made} follows {leader}', { made, leader: nodeName(part.leader) });
 }
 
 function rowsOf(world: World, split: SplitMark): SplitCard['rows'] {
@@ -90,14 +98,16 @@ function rowsOf(world: World, split: SplitMark): SplitCard['rows'] {
     [name, of(all[0]), of(all[1]), of(all[2])] as const;
   const leader = (region: Region) => {
     const found = leaderOf(world, region.id);
-    return found === null ? 'none yet' : nodeName(found.store);
+    return found === null ? t('none yet') : nodeName(found.store);
   };
-  const rows = [row('Keys', rangeWords), row('Epoch', ({ epoch }) => commas(epoch.version))];
+  const rows = [row(t('Keys'), rangeWords), row(t('Epoch'), ({ epoch }) => commas(epoch.version))];
   const keys = keysOf(world);
   const count = (region: Region) =>
-    plural(keys?.filter((key) => regionHolds(region, key)).length ?? 0, 'key');
-  if (keys !== null) rows.push(['Holds', '', count(left), count(right)]);
-  rows.push(['Leader', leader(right), leader(left), leader(right)]);
+    t('{count, plural, one {# key} other {# keys}}', {
+      count: keys?.filter((key) => regionHolds(region, key)).length ?? 0,
+    });
+  if (keys !== null) rows.push([t('Holds'), '', count(left), count(right)]);
+  rows.push([t('Leader'), leader(right), leader(left), leader(right)]);
   return rows;
 }
 
@@ -108,7 +118,9 @@ function keysOf(world: World): Bytes[] | null {
   return full ? null : [...heldKeys(world).keys()];
 }
 
-function termWords(world: World, { region, index }: SplitMark): string {
+function entryWords(world: World, { region, index }: SplitMark): string {
   const entry = newestEntry(world, region, index);
-  return entry === null ? '' : ` of term ${entry.term}`;
+  return entry === null
+    ? t('log entry {index, number}', { index })
+    : t('log entry {index, number} of term {term}', { index, term: entry.term });
 }

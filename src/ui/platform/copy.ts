@@ -2,9 +2,9 @@
 // selected.
 
 import { create } from 'zustand';
-import { commas } from '../../projections/state/format.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
-import { isLocalHost } from './public-address.ts';
+import { isLocalHost, linksLeadNowhere } from './public-address.ts';
 
 export interface Copy {
   readonly text: string;
@@ -33,13 +33,16 @@ const MAIL_SAFE = 1000;
 export function localWarning(link: string): string | null {
   const { hostname } = new URL(link);
   return isLocalHost(hostname)
-    ? `This link leads to ${hostname}, so it opens only on this computer.`
+    ? t('This link leads to {hostname}, so it opens only on this computer.', { hostname })
     : null;
 }
 
 export const lengthWarning = (link: string): string | null =>
   link.length > MAIL_SAFE
-    ? `This link has ${commas(link.length)} characters, and some mail programs cut off links longer than ${commas(MAIL_SAFE)}. A file is safer.`
+    ? t(
+        'This link has {length, number} characters, and some mail programs cut off links longer than {most, number}. A file is safer.',
+        { length: link.length, most: MAIL_SAFE },
+      )
     : null;
 
 export async function writeClipboard(text: string): Promise<boolean> {
@@ -55,7 +58,8 @@ export async function writeClipboard(text: string): Promise<boolean> {
 export async function copy(what: Copy): Promise<boolean> {
   const { text, link, feedback = 'note' } = what;
   closeNotice('copy');
-  const copied = await writeClipboard(text);
+  const isUseless = link !== undefined && linksLeadNowhere();
+  const copied = !isUseless && (await writeClipboard(text));
   const openDialog = () => useCopyDialog.setState({ shown: { ...what, copied } });
   if (!copied || feedback === 'dialog') {
     openDialog();
@@ -63,12 +67,12 @@ export async function copy(what: Copy): Promise<boolean> {
   }
   const warns = link !== undefined && feedback !== 'caller-warns';
   const [local, long] = warns ? [localWarning(text), lengthWarning(text)] : [null, null];
-  const frail = [link?.warning, long].filter(Boolean).join(' ');
+  const frail = paragraph([link?.warning ?? null, long]);
   const buttons: NoticeButton[] = [
-    ...(local === null ? [] : [{ label: 'Change the address', run: openDialog }]),
-    ...(frail === '' || !link?.save ? [] : [{ label: 'Save as a file', run: link.save }]),
+    ...(local === null ? [] : [{ label: t('Change the address'), run: openDialog }]),
+    ...(frail === '' || !link?.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
   ];
-  const words = [feedback === 'note' ? 'Copied.' : null, local, frail].filter(Boolean).join(' ');
+  const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, frail]);
   const brief = local === null && frail === '';
   if (words !== '')
     showNotice({ icon: 'link', text: words, buttons, ...(!brief && { topic: 'copy' }) });

@@ -1,12 +1,14 @@
 // What a page that embeds Loom in an iframe may forbid. Browsers fail such calls silently, so Loom says which permission
 // is missing.
 
+import { paragraph, t } from '../../language/translate.ts';
+import { listed } from '../../projections/state/format.ts';
 import { isEmbedded } from '../navigation/navigate.ts';
 import { showNotice, type Notice } from './notices.ts';
 
 /** The sentence for a permission that the iframe lacks. */
 export const needs = (permission: string): string =>
-  `The page that embeds Loom must add ${permission} to its iframe.`;
+  t('The page that embeds Loom must add {permission} to its iframe.', { permission });
 
 /** Null: unknown, because only a page of the same origin reveals its iframe's sandbox. */
 export function sandboxAllows(token: string): boolean | null {
@@ -18,7 +20,7 @@ export function sandboxAllows(token: string): boolean | null {
 
 /** Shows a note that offers a way out of the iframe, where Loom is allowed to open a tab. */
 export function noteBlocked(text: string, more: Partial<Notice> = {}): void {
-  const ownTab = { label: 'Open in a new tab', run: () => void open(location.href) };
+  const ownTab = { label: t('Open in a new tab'), run: () => void open(location.href) };
   const buttons = sandboxAllows('allow-popups') === true ? [ownTab] : [];
   showNotice({ topic: 'frame', text, buttons, ...more });
 }
@@ -39,13 +41,15 @@ function formsWork(): boolean {
 /** Reports what is missing from the start. Other permissions are reported when they are needed. */
 export function checkEmbedding(): void {
   if (!isEmbedded()) return;
-  const missing = [
-    ...(window.origin === 'null' ? [['allow-same-origin', 'Nothing is stored here.']] : []),
-    ...(formsWork() ? [] : [['allow-forms', 'Buttons such as Send and Create do not work here.']]),
+  const missing: string[][] = [
+    ...(window.origin === 'null' ? [['allow-same-origin', t('Nothing is stored here.')]] : []),
+    ...(formsWork()
+      ? []
+      : [['allow-forms', t('Buttons such as Send and Create do not work here.')]]),
   ];
   if (missing.length === 0) return;
-  const effects = missing.map(([, effect]) => effect).join(' ');
-  noteBlocked(`${effects} ${needs(missing.map(([token]) => token).join(' and '))}`);
+  const effects = missing.map(([, effect = '']) => effect);
+  noteBlocked(paragraph([...effects, needs(listed(missing.map(([token = '']) => token)))]));
 }
 
 export function printPage(): void {
@@ -55,6 +59,6 @@ export function printPage(): void {
   // Some browsers open the print dialog only after the call has returned.
   setTimeout(() => {
     if (!began && sandboxAllows('allow-modals') !== true)
-      noteBlocked(`Printing seems to be blocked here. ${needs('allow-modals')}`);
+      noteBlocked(paragraph([t('Printing seems to be blocked here.'), needs('allow-modals')]));
   }, 1000);
 }

@@ -1,5 +1,6 @@
 // Turns a file's bytes into text for the page.
 
+import { t } from '../../language/translate.ts';
 import { guessNote, readFileText } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
@@ -10,7 +11,7 @@ import { showNotice } from './notices.ts';
 export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly text: string }> {
   const read = readFileText(bytes);
   if (read.ok && read.guess !== null)
-    showNotice({ topic: 'file', text: `${name}: ${guessNote(read.guess)}` });
+    showNotice({ topic: 'file', text: t('{name}: {note}', { name, note: guessNote(read.guess) }) });
   return read;
 }
 
@@ -19,7 +20,7 @@ export async function readChosen(file: File): Promise<Read<{ readonly text: stri
   if (problem !== null) return refuse(problem);
   const buffer = await file.arrayBuffer().catch(() => null);
   return buffer === null
-    ? refuse('The browser cannot read this file. Choose it again.')
+    ? refuse(t('The browser cannot read this file. Choose it again.'))
     : textOfFile(file.name, new Uint8Array(buffer));
 }
 

@@ -3,6 +3,8 @@
 // Tabs share localStorage without a lock, and a tab may read a value that another has already replaced. So a key that
 // several tabs rewrite may hold only a preference, where the last choice wins. People's work gets a new key for each item.
 
+import { t } from '../../language/translate.ts';
+
 type Where = 'localStorage' | 'sessionStorage';
 
 const PREFIX = 'loom.';
@@ -104,4 +106,4 @@ export interface Unreadable extends Item {
   readonly reason: string;
 }
 
-export const NO_ROOM = 'The browser’s storage is full or blocked.';
+export const noRoomWords = (): string => t('The browser’s storage is full or blocked.');

@@ -2,6 +2,13 @@
 // it for later visits. Browsers have one over https and on localhost only; elsewhere it holds until the page is loaded again.
 
 import { create } from 'zustand';
+import {
+  ENGLISH_CODE,
+  spokenCode,
+  type LanguageMessage,
+} from '../../browser/protocol/languages.ts';
+import { singleFile } from '../../browser/protocol/single-file.ts';
+import { onLanguageChange } from '../../language/translate.ts';
 import { fetchTheRest } from '../kit/later.ts';
 import { ownFiles } from './updates.ts';
 
@@ -21,14 +28,31 @@ const KEEP_MS = 12_000;
 export function keepPage(): void {
   for (const type of ['online', 'offline'])
     addEventListener(type, () => useOffline.setState({ gone: !navigator.onLine }));
-  setTimeout(() => void fetchTheRest(), LATER_MS);
-  if (import.meta.env.PROD) void keep();
+  const isServed = import.meta.env.PROD && singleFile() === undefined;
+  const isKept = isServed && isSecureContext ? hasServiceWorker() : Promise.resolve(false);
+  // Chromium can lose a request while one service worker replaces another, and a failed import stays failed until a reload.
+  const handover = isControlled() ? isKept : Promise.resolve();
+  setTimeout(() => void handover.then(fetchTheRest), LATER_MS);
+  if (singleFile() !== undefined) useOffline.setState({ works: 'always' });
+  else if (isServed) void keep(isKept);
 }
 
-async function keep(): Promise<void> {
+/** Without https or in a sandboxed frame, the question itself throws. */
+function isControlled(): boolean {
+  try {
+    return navigator.serviceWorker.controller !== null;
+  } catch {
+    return false;
+  }
+}
+
+async function keep(isKept: Promise<boolean>): Promise<void> {
   const later = new Promise((resolve) => setTimeout(resolve, KEEP_MS));
-  if (isSecureContext && (await hasServiceWorker()))
+  if (await isKept) {
+    onLanguageChange(() => void keepLanguage());
+    await keepLanguage();
     return useOffline.setState({ works: 'always' });
+  }
   try {
     // Importing the files of another build would start a second Loom in this page.
     const parts = await ownFiles();
@@ -42,8 +66,16 @@ async function keep(): Promise<void> {
   }
 }
 
-/** A worker's script is for workers alone. */
-const isProgram = (part: string): boolean => /(?<!\.worker-[\w-]+)\.js$/.test(part);
+/** The service worker keeps a language only when it is asked to. */
+async function keepLanguage(): Promise<void> {
+  const language = spokenCode();
+  if (language === ENGLISH_CODE) return;
+  const { active } = await navigator.serviceWorker.ready;
+  active?.postMessage({ language } satisfies LanguageMessage);
+}
+
+/** A worker's script is for workers alone, and a language for its readers. */
+const isProgram = (part: string): boolean => /(?<!\.(?:worker|language)-[\w-]+)\.js$/.test(part);
 
 function preload(href: string): void {
   const link = document.createElement('link');

@@ -34,6 +34,7 @@ test('only loopback names are local', () => {
 });
 
 test('copying a link of more than 1,000 characters warns and offers a file', async () => {
+  vi.stubGlobal('location', new URL('https://example.org/'));
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
   onTestFinished(() => void vi.unstubAllGlobals());
   const save = vi.fn();

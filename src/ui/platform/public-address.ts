@@ -2,6 +2,7 @@
 // entered the address that other people use.
 
 import { create } from 'zustand';
+import { paragraph, t } from '../../language/translate.ts';
 import type { Read } from '../../lab/recording/recording-format.ts';
 import { recall, remember, watchOtherTabs } from './memory.ts';
 
@@ -13,7 +14,7 @@ const KEY = 'address';
 export const isLocalHost = (hostname: string): boolean =>
   /^(?:(?:.+\.)?localhost\.?|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])$/.test(hostname);
 
-const EXAMPLE = 'Try 192.168.1.20 or https://example.org/loom/.';
+const example = (): string => t('Try 192.168.1.20 or https://example.org/loom/.');
 
 /** Reads what the user typed. A bare IP address or computer name means this server, so it gets the page's port and path. */
 export function readPublicAddress(typed: string, page: Location): Read<{ readonly base: string }> {
@@ -22,12 +23,19 @@ export function readPublicAddress(typed: string, page: Location): Read<{ readonl
   const whole = hasScheme ? text : `http://${text}`;
   const url = /\s/.test(text) ? null : parseUrl(whole);
   if (url === null || !/^https?:$/.test(url.protocol))
-    return { ok: false, kind: 'bad-input', reason: `This is not a web address. ${EXAMPLE}` };
+    return {
+      ok: false,
+      kind: 'bad-input',
+      reason: paragraph([t('This is not a web address.'), example()]),
+    };
   if (isLocalHost(url.hostname))
     return {
       ok: false,
       kind: 'bad-input',
-      reason: `${url.hostname} works only on this computer. ${EXAMPLE}`,
+      reason: paragraph([
+        t('{hostname} works only on this computer.', { hostname: url.hostname }),
+        example(),
+      ]),
     };
   if (!hasScheme && /^(?:[\d.]+|\[.*\]|[\w-]+(?:\.local)?)(?::\d+)?$/.test(text)) {
     if (!/:\d+$/.test(text)) url.port = page.port;
@@ -62,9 +70,24 @@ export function setPublicAddress(typed: string): void {
   usePublicAddress.setState({ typed });
 }
 
+const isFile = (): boolean => location.protocol === 'file:';
+
+/** Whether the page's own address works only on this computer. */
+export const isPageLocal = (): boolean => isFile() || isLocalHost(location.hostname);
+
+/** The address that the user has entered. A file has no port or path to lend to a bare host name. */
+export const enteredAddress = (): Read<{ readonly base: string }> =>
+  readPublicAddress(
+    usePublicAddress.getState().typed,
+    isFile() ? { port: '', pathname: '/' } : location,
+  );
+
 export function linkBase(): string {
-  const own = `${location.origin}${location.pathname}`;
-  if (!isLocalHost(location.hostname)) return own;
-  const read = readPublicAddress(usePublicAddress.getState().typed, location);
+  const own = `${isFile() ? 'file://' : location.origin}${location.pathname}`;
+  if (!isPageLocal()) return own;
+  const read = enteredAddress();
   return read.ok ? read.base : own;
 }
+
+/** A link to a file on this computer is of no use to anybody, so Loom offers a file in its place. */
+export const linksLeadNowhere = (): boolean => isFile() && !enteredAddress().ok;

@@ -9,7 +9,7 @@ import {
   forget,
   itemsOf,
   newKey,
-  NO_ROOM,
+  noRoomWords,
   watchOtherTabs,
   writeText,
   type Item,
@@ -131,7 +131,7 @@ export function storedCollection<T>(
           showNotice({
             topic: 'lesson',
             text: t('It is back, but not stored. {reason} It lasts until you close this tab.', {
-              reason: NO_ROOM,
+              reason: noRoomWords(),
             }),
           });
       };

@@ -16,6 +16,7 @@ import { sceneCardsModel } from '../views/cards/card-model.ts';
 import { regionModel } from '../views/cards/region-model.ts';
 import { ringModel } from '../views/ring/ring-model.ts';
 import { sidesOf } from '../views/weave/sides.ts';
+import { mainText } from '../../language/authored.ts';
 
 /** The nodes in the picture that a scene gets. The bank and All Regions have a row for every store. */
 function drawnIn(world: World, { id, picture, cluster }: Scene): string[] {
@@ -57,7 +58,7 @@ test.each(
     },
   });
   for (const { id, ask } of scene.script) {
-    if (/\bis cut\b/.test(ask?.question ?? '')) expect(hasCuts(lab.world), id).toBe(true);
+    if (/\bis cut\b/.test(mainText(ask?.question ?? ''))) expect(hasCuts(lab.world), id).toBe(true);
     acting.clear();
     expect((await run.next()).ok).toBe(true);
     expect(drawnIn(lab.world, scene), id).toEqual(expect.arrayContaining([...acting]));

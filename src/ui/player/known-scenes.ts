@@ -6,6 +6,8 @@ import { readScene } from '../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { problemWords } from '../../lab/syntax/field-path.ts';
 import { BUILT_IN, SCENE_GROUPS, SCENES } from '../../lessons/catalogue.ts';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import { useOwnScenes } from './own-scenes.ts';
 
 /** A scene by its id, read; or which ones there are. */
@@ -14,8 +16,10 @@ export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
   if (own !== undefined) return { ok: true, scene: own };
   const source = BUILT_IN.find((each) => each.id === id);
   if (source !== undefined) return sceneOf(source);
-  const known = SCENES.map((each) => each.id).join(', ');
-  return refuse(`There is no scene \`${id.slice(0, 40)}\`. Use one of: ${known}.`);
+  const known = series(SCENES.map((each) => each.id));
+  return refuse(
+    t('There is no scene `{id}`. Use one of: {known}.', { id: id.slice(0, 40), known }),
+  );
 }
 
 function sceneOf(source: SceneSource): Read<{ readonly scene: Scene }> {
@@ -42,7 +46,7 @@ export function useKnownGroups(): readonly Known[] {
   const [builtIn] = useState(builtInGroups);
   const scenes = useOwnScenes((own) => own.scenes);
   return useMemo(
-    () => (scenes.length === 0 ? builtIn : [...builtIn, { title: 'Your own', scenes }]),
+    () => (scenes.length === 0 ? builtIn : [...builtIn, { title: t('Your own'), scenes }]),
     [builtIn, scenes],
   );
 }

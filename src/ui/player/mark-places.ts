@@ -1,5 +1,6 @@
 // Where each highlight is in the pictures other than figures, as CSS selectors. The mark, the light under the pointer and the
 // page test all read this one table. Only names of a known form become part of a selector.
+// Untranslated file: these are selectors.
 
 export interface MarkPlaces {
   /** Elements that get an outline. */

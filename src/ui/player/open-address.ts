@@ -7,6 +7,7 @@ import type { Scene } from '../../scenes/scene-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../scenes/scene-link.ts';
 import { isCurrent, type Navigation } from '../navigation/navigate.ts';
 import { refuseAddress } from '../actions/cluster-screen.ts';
+import { t } from '../../language/translate.ts';
 import { sceneNamed } from './known-scenes.ts';
 import { keepScene, wouldReplace } from './own-scenes.ts';
 import { fetchBeside } from './read-body.ts';
@@ -22,12 +23,12 @@ export async function openAddress({ route, visit, by }: Navigation): Promise<voi
   if (route.screen === 'hand-in') {
     const run = readRun(`?${route.query}${route.link}`);
     if (run.ok) await showHandIn(run.scene, run.handIn);
-    else refuseAddress('this address', run.reason);
+    else refuseAddress(t('this address'), run.reason);
   } else if (route.screen === 'scene') {
     const found = await sceneAt(route.source, by === 'return');
     if (!isWanted()) return;
     if (found.ok) await playScene(found.scene, route.place ?? {});
-    else refuseAddress('this address', found.reason);
+    else refuseAddress(t('this address'), found.reason);
   }
 }
 
@@ -42,7 +43,10 @@ export function readRun(text: string): Read<{ readonly scene: Scene; readonly ha
   if (read.ok && read.scene.id === id && read.scene.challenge !== null)
     return { ok: true, scene: read.scene, handIn: found.handIn };
   return refuse(
-    `This is a run of the challenge ${id.slice(0, 40)}, which this browser does not know. Open the challenge’s own link or file first.`,
+    t(
+      'This is a run of the challenge {id}, which this browser does not know. Open the challenge’s own link or file first.',
+      { id: id.slice(0, 40) },
+    ),
   );
 }
 
@@ -59,7 +63,7 @@ async function sceneAt(source: string, isReturn: boolean): Promise<Found> {
   const file = await fetchBeside(source, 'lesson');
   if (!file.ok) return file;
   const kept = await keepSceneText(file.text);
-  return kept.ok ? kept : refuse(`${file.shown}: ${kept.reason}`);
+  return kept.ok ? kept : refuse(t('{name}: {reason}', { name: file.shown, reason: kept.reason }));
 }
 
 function linkedScene(link: string, isReturn: boolean): Found {

@@ -1,7 +1,7 @@
 // Teachers' rule exercises: from a file, a link or the server. Each is kept in this browser as the text that it came in.
 
 import { findExercise, builtInExercises } from '../../exercises/catalog.ts';
-import type { ExerciseFile } from '../../exercises/exercise-file.ts';
+import { exerciseIn, type ExerciseFile } from '../../exercises/exercise-file.ts';
 import { readExerciseText } from '../../exercises/exercise-text.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
 import { ownFile } from '../../grading/own-rule.ts';
@@ -9,9 +9,11 @@ import { readBody, writeBody } from '../../lab/recording/link-body.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../grading/assignment.ts';
 import { storedCollection, type Entry } from '../platform/stored-collection.ts';
-import { NO_ROOM } from '../platform/memory.ts';
+import { noRoomWords } from '../platform/memory.ts';
 import { addressOf } from '../actions/page-link.ts';
 import { showNotice } from '../platform/notices.ts';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import { fetchBeside } from './read-body.ts';
 
 export interface OwnExercise extends ExerciseFile {
@@ -27,8 +29,11 @@ export const storedExercises = storedCollection<OwnExercise>('exercise', (text, 
   return read.ok ? { ok: true, value: { ...read, text } } : { ...read, name };
 });
 
+/** The language may have changed since the exercise was read. */
+const reworded = (own: OwnExercise): OwnExercise => ({ ...own, exercise: exerciseIn(own.file) });
+
 export const useOwnExercises = (): OwnExercise[] =>
-  storedExercises.use(({ entries }) => entries).map(({ value }) => value);
+  storedExercises.use(({ entries }) => entries).map(({ value }) => reworded(value));
 
 const entryNamed = (name: string): Entry<OwnExercise> | undefined =>
   storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
@@ -40,14 +45,15 @@ const lent = new Map<string, OwnExercise>();
 export function lendExercise({ id, own }: RuleTask): string {
   if (own === null) return id;
   const { forStudents, workName: name } = own;
-  const read = ownFile(forStudents);
-  const exercise = { ...read.exercise, name };
-  lent.set(name, { ...read, exercise, text: JSON.stringify(forStudents) });
+  lent.set(name, { ...ownFile(forStudents), text: JSON.stringify(forStudents) });
   return name;
 }
 
-const ownNamed = (name: string): OwnExercise | undefined =>
-  lent.get(name) ?? entryNamed(name)?.value;
+function ownNamed(name: string): OwnExercise | undefined {
+  const own = lent.get(name) ?? entryNamed(name)?.value;
+  // A lent exercise opens under the name of its work.
+  return own && { ...own, exercise: { ...exerciseIn(own.file), name } };
+}
 
 /** Null if this browser has no exercise with this name or number. */
 export const exerciseTitle = (name: string): string | null =>
@@ -60,23 +66,29 @@ export function keepExercise(text: string): Found {
   const { exercise } = read;
   const old = ownNamed(exercise.name);
   if (storedExercises.put(text, { name: exercise.name }).refusal !== null)
-    showNotice({ topic: 'lesson', text: `This exercise is not stored. ${NO_ROOM}` });
+    showNotice({
+      topic: 'lesson',
+      text: t('This exercise is not stored. {reason}', { reason: noRoomWords() }),
+    });
   else if (old !== undefined && old.text !== text)
-    offerUndo(`This replaced your earlier version of “${old.exercise.title}”`, old);
+    offerUndo(
+      t('This replaced your earlier version of “{title}”', { title: old.exercise.title }),
+      old,
+    );
   return read;
 }
 
 export function removeExercise(own: OwnExercise): void {
   const entry = entryNamed(own.exercise.name);
   if (entry !== undefined) storedExercises.remove([entry]);
-  offerUndo(`Removed the exercise “${own.exercise.title}”`, own);
+  offerUndo(t('Removed the exercise “{title}”', { title: own.exercise.title }), own);
 }
 
 const offerUndo = (text: string, old: OwnExercise): void =>
   showNotice({
     topic: 'lesson',
     text,
-    buttons: [{ label: 'Undo', run: () => void keepExercise(old.text) }],
+    buttons: [{ label: t('Undo'), run: () => void keepExercise(old.text) }],
   });
 
 /** By name or number, or the path of a file beside Loom. `fragment` may carry a teacher's exercise. */
@@ -94,10 +106,10 @@ export async function exerciseAt(which: string, fragment: string): Promise<Found
   }
   const own = ownNamed(which);
   if (own !== undefined) return { ok: true, exercise: own.exercise };
-  const names = builtInExercises()
-    .map(({ name }) => name)
-    .join(', ');
-  return refuse(`There is no exercise \`${which.slice(0, 40)}\`. Use one of: ${names}.`);
+  const names = series(builtInExercises().map(({ name }) => name));
+  return refuse(
+    t('There is no exercise `{name}`. Use one of: {names}.', { name: which.slice(0, 40), names }),
+  );
 }
 
 /** A link to the exercise, with a rule for it unless that is empty. A teacher's exercise is in the link itself. */

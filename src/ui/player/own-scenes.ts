@@ -5,10 +5,12 @@ import { OWN_LESSONS_MAX } from '../../lab/recording/limits.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { forClass, lacksSolution } from '../../scenes/for-students.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
+import { sceneTitle } from '../../scenes/scene-words.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';
-import { NO_ROOM } from '../platform/memory.ts';
+import { noRoomWords } from '../platform/memory.ts';
 import { showNotice } from '../platform/notices.ts';
 import { askToPersist } from '../platform/persistence.ts';
+import { t } from '../../language/translate.ts';
 import { listScenes, storedScenes } from './stored-scenes.ts';
 
 interface OwnScenes {
@@ -46,7 +48,10 @@ export function keepScene(given: Scene): Scene {
   if (problem !== null)
     showNotice({
       topic: 'lesson',
-      text: `“${scene.title}” is not stored. ${problem} It works until you close this tab. To keep it, save it as a file under For teachers, or remove another lesson and open it again.`,
+      text: t(
+        '“{title}” is not stored. {problem} It works until you close this tab. To keep it, save it as a file under For teachers, or remove another lesson and open it again.',
+        { title: sceneTitle(scene), problem },
+      ),
     });
   return scene;
 }
@@ -69,16 +74,20 @@ function store(scene: Scene): string | null {
   }
   const replaces = versions.flatMap(({ items }) => items);
   const { key, refusal } = storedScenes.put(JSON.stringify(scene), { replaces });
-  if (refusal === 'limit') return `Loom stores at most ${OWN_LESSONS_MAX} of your own lessons.`;
-  if (refusal === 'no-room') return NO_ROOM;
+  if (refusal === 'limit')
+    return t('Loom stores at most {most} of your own lessons.', { most: OWN_LESSONS_MAX });
+  if (refusal === 'no-room') return noRoomWords();
   storedHere.add(key);
   askToPersist();
   if (old === undefined) return null;
   if (!old.items.some((item) => storedHere.has(item.key)))
     showNotice({
       topic: 'lesson',
-      text: `This lesson replaced your stored “${old.scene.title}”, because both have the id ${scene.id}.`,
-      buttons: [{ label: 'Keep both', run: () => keepBeside(old.scene) }],
+      text: t('This lesson replaced your stored “{title}”, because both have the id {id}.', {
+        title: sceneTitle(old.scene),
+        id: scene.id,
+      }),
+      buttons: [{ label: t('Keep both'), run: () => keepBeside(old.scene) }],
     });
   return null;
 }

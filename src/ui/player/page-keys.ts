@@ -1,12 +1,19 @@
 // The keys of a presenter's remote: forward and back. They are heard before all others while a scene is open.
 
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../navigation/keys.ts';
+import { routeNow } from '../navigation/navigate.ts';
 import { nextStep, previousStep } from './scene-player.ts';
 import { useScene } from '../world/scene-store.ts';
 
+/** Going on from a question gives it up, and in an assignment one key press too many must not cost its points. */
+function forward(): void {
+  const { asking, touched } = useScene.getState();
+  if (!asking || touched || routeNow().screen !== 'task') nextStep();
+}
+
 const TURNS: Readonly<Record<string, () => void>> = {
-  PageDown: nextStep,
-  ArrowRight: nextStep,
+  PageDown: forward,
+  ArrowRight: forward,
   PageUp: previousStep,
   ArrowLeft: previousStep,
 };

@@ -1,11 +1,12 @@
 // A talk can be read from the last row: everything that lessons say fits on the wall in type of at least 26 of 720.
 
 import { expect, test } from 'vitest';
-import { inLanguage, isKeyPicture, type Text } from '../../scenes/scene-format.ts';
+import { isKeyPicture } from '../../scenes/scene-format.ts';
 import { isFigure } from '../../projections/figures/names.ts';
 import { sayText } from '../../scenes/scene-words.ts';
 import { SCENES } from '../../lessons/catalogue.ts';
 import { overlaps, within } from '../kit/geometry.ts';
+import { inLanguage, type Text } from '../../language/authored.ts';
 import {
   arrangeFigure,
   arrangeKeys,
@@ -64,7 +65,10 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (
   };
   const found = scene.script.flatMap(({ title, say, ask }, i) => {
     const head = title === undefined ? null : text(title);
-    const replies = [say, ...(ask?.options.flatMap(({ why }) => why ?? []) ?? [])];
+    const replies = [
+      say,
+      ...(ask?.options.flatMap(({ why }) => (why === undefined ? [] : [why])) ?? []),
+    ];
     const said = replies.flatMap((reply) => tooLong({ head, lines: [text(reply)] }, i));
     if (ask === undefined) return said;
     const options = ask.options.map((option) => ({ ...option, text: text(option.text) }));

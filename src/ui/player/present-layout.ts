@@ -1,9 +1,10 @@
 // Where everything stands for people in the last row. The drawing is 720 units high and at least 1280 wide, and is scaled as
 // a whole to what the screen leaves free: nothing is cut on a low screen, and nothing shrinks on a large one. Pure.
 
+import { unbreakablePieces } from '../../language/line-breaks.ts';
 import type { Stretch } from '../../scenes/scene-words.ts';
 import type { Box } from '../kit/geometry.ts';
-import { textWidth, wrapped } from '../kit/text-width.ts';
+import { textWidth, wrapped } from '../../language/text-width.ts';
 import type { Size } from '../kit/use-size.ts';
 import { routeLanes, type Place } from '../kit/lane-route.ts';
 
@@ -172,7 +173,7 @@ export function fitted(
     const needed =
       heads * headSize * LINE_HEIGHT +
       rows.reduce((sum, count) => sum + (count * LINE_HEIGHT + LINE_GAP) * lineSize, 0);
-    const words = `${head ?? ''} ${lines.join(' ')}`.split(' ');
+    const words = `${head ?? ''} ${lines.join(' ')}`.split(' ').flatMap(unbreakablePieces);
     const broad = words.every((word) => textWidth(word, headSize, true) <= width);
     if (needed <= height && broad) return { head: headSize, line: lineSize, fits: true };
   }

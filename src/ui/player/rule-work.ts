@@ -2,9 +2,10 @@
 
 import { create } from 'zustand';
 import { storedCollection, type Contents, type ItemRead } from '../platform/stored-collection.ts';
-import { isRecord, NO_ROOM, parseJson } from '../platform/memory.ts';
+import { isRecord, noRoomWords, parseJson } from '../platform/memory.ts';
 import { showNotice } from '../platform/notices.ts';
 import { askToPersist } from '../platform/persistence.ts';
+import { t } from '../../language/translate.ts';
 
 export interface RuleWork {
   /** What is in the editor, right or wrong. */
@@ -27,7 +28,11 @@ const countOf = (data: unknown): number => (typeof data === 'number' ? data : 0)
 function readWork(stored: string, name: string): ItemRead<RuleWork> {
   const data = parseJson(stored);
   if (!isRecord(data))
-    return { ok: false, name: `Your rule for ${name}`, reason: 'It is not a JSON object.' };
+    return {
+      ok: false,
+      name: t('Your rule for {name}', { name }),
+      reason: t('It is not a JSON object.'),
+    };
   const last = isRecord(data['tested']) ? data['tested'] : {};
   const text = textOf(last['text']);
   const verdict = textOf(last['verdict']);
@@ -64,6 +69,8 @@ export function noteWork(id: string, change: Partial<RuleWork>): void {
   } else if (!wasRefused)
     showNotice({
       topic: 'progress',
-      text: `Your rule is not stored. ${NO_ROOM} It lasts until you close this tab.`,
+      text: t('Your rule is not stored. {reason} It lasts until you close this tab.', {
+        reason: noRoomWords(),
+      }),
     });
 }

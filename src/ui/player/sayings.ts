@@ -2,8 +2,12 @@
 
 import type { Ask, Step } from '../../scenes/scene-format.ts';
 import type { StepDone } from '../../scenes/scene-run.ts';
-import { markedText, sayText } from '../../scenes/scene-words.ts';
+import { markedText, sayerOf, sceneText, sceneTitle, stepWords } from '../../scenes/scene-words.ts';
 import type { SceneState } from '../world/scene-store.ts';
+import { t } from '../../language/translate.ts';
+import { inLanguage, type Text } from '../../language/authored.ts';
+import { lengthInLetters } from '../../language/text-width.ts';
+import { series } from '../../projections/state/format.ts';
 import type { Saying } from './present-layout.ts';
 
 const SHORT = 30;
@@ -20,18 +24,18 @@ export function optionKeys({ options }: Pick<Ask, 'options'>): string[] {
 /** `S2, S3 or neither?` where that is short and the cards show the choice, else each answer on a line with its key. */
 export function optionLines(
   { options }: Pick<Ask, 'options'>,
-  say = (text: string) => text,
+  say: (text: Text) => string = inLanguage,
   chosen: string | null = null,
 ): string[] {
   const texts = options.map(({ text }) => say(text));
   const [first = '', ...others] = texts.map((text, i) =>
     i === 0 || /^\w\d/.test(text) ? text : text.charAt(0).toLowerCase() + text.slice(1),
   );
-  const last = others.pop();
-  const joined = `${[first, ...others].join(', ')} or ${last}?`;
+  const last = others.pop() ?? '';
+  const joined = t('{others} or {last}?', { others: series([first, ...others]), last });
   const keys = optionKeys({ options });
   const onCards = storeNumber(chosen ?? options[0]?.id ?? '') !== undefined;
-  return onCards && joined.length <= SHORT
+  return onCards && lengthInLetters(joined) <= SHORT
     ? [joined]
     : texts.map((text, i) => `[${keys[i]}] ${text}`);
 }
@@ -51,14 +55,19 @@ export function sayingOf(state: SceneState, chosen: string | null, live: Saying)
   const step = steps.at(-1);
   if (scene === null) return live;
   if (failure !== null)
-    return { head: 'This lesson cannot go on.', lines: ['Page Up goes back to the last step.'] };
-  if (touched) return { head: 'You are exploring.', lines: ['Page Down goes back to the lesson.'] };
-  if (world !== null)
-    return world.step === null
-      ? { head: 'What if?', lines: [] }
-      : { head: world.step.title, lines: [world.step.say] };
-  if (step === undefined) return { head: scene.title, lines: [] };
-  const say = (text: string) => sayText(text, step.bound);
+    return {
+      head: t('This lesson cannot go on.'),
+      lines: [t('Page Up goes back to the last step.')],
+    };
+  if (touched)
+    return { head: t('You are exploring.'), lines: [t('Page Down goes back to the lesson.')] };
+  if (world !== null) {
+    if (world.step === null) return { head: t('What if?'), lines: [] };
+    const { title, say } = stepWords(scene, world.step);
+    return { head: title, lines: [say] };
+  }
+  if (step === undefined) return { head: sceneTitle(scene), lines: [] };
+  const say = sayerOf(scene, step.bound);
   const next = scene.script[steps.length];
   // The teacher's own sentence, of a class link.
   const noted = state.note !== null && steps.length <= state.note.until ? [state.note.text] : [];
@@ -68,9 +77,10 @@ export function sayingOf(state: SceneState, chosen: string | null, live: Saying)
   }
   const own = answerTo(scene.script[steps.length - 1], answers[step.id] ?? null);
   const isWrong = own !== null && own.id !== step.answer && own.why !== null;
-  if (phase === 'coming' && steps.length === 0) return { head: scene.title, lines: [] };
+  if (phase === 'coming' && steps.length === 0) return { head: sceneTitle(scene), lines: [] };
   const text = (isWrong ? own.why : scene.script[steps.length - 1]?.say) ?? '';
-  return { head: step.title, lines: [say(text)], stretches: markedText(text, step.bound) };
+  const stretches = markedText(sceneText(scene, text), step.bound);
+  return { head: stepWords(scene, step).title, lines: [say(text)], stretches };
 }
 
 /** What the class chose stays marked while the answer plays. */
@@ -79,7 +89,7 @@ export const markedOf = (
   chosen: string | null,
 ): string | null => (asking ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null));
 
-function questionOf(ask: Ask, say: (text: string) => string, chosen: string | null): Saying {
+function questionOf(ask: Ask, say: (text: Text) => string, chosen: string | null): Saying {
   const lines = optionLines(ask, say, chosen);
   const marked = lines.length > 1 ? ask.options.findIndex(({ id }) => id === chosen) : -1;
   return { head: say(ask.question), lines, marked };

@@ -1,5 +1,6 @@
 // What a scene points at in the picture, as CSS: the drawing is the same, and some of it stands out. A thing and the words
 // that name it light up together.
+// Untranslated file: its strings are CSS.
 
 import { useEffect } from 'react';
 import { NONE } from '../../base/lists.ts';

@@ -18,6 +18,8 @@ import {
   remember,
   type Item,
 } from '../platform/memory.ts';
+import { inLanguage, isText } from '../../language/authored.ts';
+import { t } from '../../language/translate.ts';
 
 const LIST = 'scenes';
 /** Stands in for the key of an entry in the list, which has none. */
@@ -64,11 +66,12 @@ function distinct(scene: Scene, taken: ReadonlySet<string>): Scene {
 
 function parse(text: string): ItemRead<Parsed> {
   const data = parseJson(text);
-  if (data === undefined) return { ok: false, name: 'Lesson data', reason: 'It is not JSON.' };
+  if (data === undefined)
+    return { ok: false, name: t('Lesson data'), reason: t('It is not JSON.') };
   const read = readScene(data);
   if (read.ok) return { ok: true, value: { scene: read.scene, canonical: writeScene(read.scene) } };
   const title = isRecord(data) ? data['title'] : null;
-  const name = typeof title === 'string' ? title.slice(0, 80) : 'Lesson data';
+  const name = isText(title) ? inLanguage(title).slice(0, 80) : t('Lesson data');
   return { ok: false, name, reason: problemWords(read.problem, data) };
 }
 

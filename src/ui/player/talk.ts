@@ -1,15 +1,12 @@
-// A talk: what stands on the wall beside the lesson's own state, and how it goes on and back.
+// A talk: what stands on the wall beside the lesson's own state, and how it begins and ends.
 
 import { create } from 'zustand';
 import { isEmbedded, routeNow, setMode, useNavigation } from '../navigation/navigate.ts';
 import { listenToKeys } from '../navigation/keys.ts';
 import { kindOf } from '../navigation/route.ts';
-import { answer, nextStep, previousStep } from './scene-player.ts';
-import { setScene, useScene } from '../world/scene-store.ts';
+import { useScene } from '../world/scene-store.ts';
 import { needs, noteBlocked } from '../platform/embedding.ts';
-import type { Live } from '../world/live.ts';
-import { lookAtPrevious, runToNext } from '../actions/run-on.ts';
-import { isQuestionShown } from './sayings.ts';
+import { paragraph, t } from '../../language/translate.ts';
 
 interface Talk {
   readonly black: boolean;
@@ -51,7 +48,7 @@ useNavigation.subscribe(({ route }, before) => {
 
 export function fullScreen(): void {
   if (isEmbedded() && !document.fullscreenEnabled)
-    noteBlocked(`Full screen is blocked here. ${needs('allow="fullscreen"')}`);
+    noteBlocked(paragraph([t('Full screen is blocked here.'), needs('allow="fullscreen"')]));
   else if (document.fullscreenElement === null)
     document.documentElement.requestFullscreen?.().catch(() => undefined);
 }
@@ -63,27 +60,4 @@ export const toggleSpot = (): void => setTalk({ spot: !useTalk.getState().spot }
 export function choose(option: string): void {
   const { asking } = useScene.getState();
   if (asking) setTalk({ chosen: useTalk.getState().chosen === option ? null : option });
-}
-
-/** One idea further: what happened, the question, its answer. The plain cluster runs to the next notable event. */
-export function onward(live: Live): void {
-  const scene = useScene.getState();
-  if (scene.scene === null) return void runToNext(live);
-  const { chosen } = useTalk.getState();
-  if (!scene.asking || scene.touched) return nextStep();
-  setTalk({ chosen: null });
-  if (!isQuestionShown(scene)) return setScene({ heard: scene.steps.length });
-  answer(chosen);
-}
-
-export function back(live: Live): void {
-  const scene = useScene.getState();
-  if (scene.scene === null) return lookAtPrevious(live);
-  setTalk({ chosen: null });
-  const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
-  if (scene.asking && scene.heard === scene.steps.length && !wasRead)
-    return setScene({ heard: null });
-  // Behind an answer is its question.
-  if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });
-  previousStep();
 }

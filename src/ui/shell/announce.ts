@@ -1,7 +1,8 @@
 // What those who listen are told of the newest lines: elections, commits, faults and answers always, the rest where there
 // is time; the same thing done by several is one sentence. Pure.
 
-import { clock, nodeName, plural } from '../../projections/state/format.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { clock, nodeName } from '../../projections/state/format.ts';
 import { lineText, type Glyph, type Line } from '../../projections/wording/line.ts';
 
 /** Sentences in one announcement. */
@@ -38,6 +39,8 @@ interface Sentence {
   readonly also: string[];
 }
 
+const andAlso = (nodes: string, node: string): string => t('{nodes}, and {node}', { nodes, node });
+
 /** Empty: there is nothing to say. */
 export function announcement(lines: readonly Line[]): string {
   const all = folded(lines.filter(isTold));
@@ -47,13 +50,19 @@ export function announcement(lines: readonly Line[]): string {
     .slice(0, MOST)
     .toSorted((a, b) => a.place - b.place);
   const left = all.length - kept.length;
-  const said = kept.map(({ line, also }, i) => {
-    const when = i === 0 ? `${clock(line.at)} seconds: ` : '';
-    const others = also.length === 0 ? '' : `, and so did ${also.join(', and ')}`;
-    return `${when}${lineText(line)}${others}.`;
+  const sentences = kept.map(({ line, also }, i) => {
+    const event = lineText(line);
+    const said =
+      also.length === 0
+        ? t('{event}.', { event })
+        : t('{event}, and so did {others}.', { event, others: also.reduce(andAlso) });
+    return i === 0 ? t('{time} seconds: {said}', { time: clock(line.at), said }) : said;
   });
-  if (left > 0) said.push(`${plural(left, 'more event')} in the event log.`);
-  return said.join(' ');
+  if (left > 0)
+    sentences.push(
+      t('{left, plural, one {# more event} other {# more events}} in the event log.', { left }),
+    );
+  return paragraph(sentences);
 }
 
 function folded(lines: readonly Line[]): Sentence[] {

@@ -1,41 +1,48 @@
 // Shows a text that could not be copied, selected, or a link with its advice.
 
 import { useEffect, useRef, useState } from 'react';
+import { paragraph, t } from '../../language/translate.ts';
 import { Button } from '../kit/button.tsx';
 import { Window } from '../kit/window.tsx';
 import { isEmbedded } from '../navigation/navigate.ts';
 import { useCopyDialog, writeClipboard, type Copy } from '../platform/copy.ts';
 import { needs } from '../platform/embedding.ts';
 import { addressOf } from '../actions/page-link.ts';
-import { usePublicAddress } from '../platform/public-address.ts';
+import { linksLeadNowhere, usePublicAddress } from '../platform/public-address.ts';
 import { LinkAdvice } from '../controls/link-advice.tsx';
 
 const close = () => useCopyDialog.setState({ shown: null });
 
 export function CopyDialog() {
   const { shown } = useCopyDialog();
+  usePublicAddress();
+  const isFileOnly = shown?.link !== undefined && linksLeadNowhere();
   return (
     <Window
       className="dialog-narrow"
-      title={shown?.title ?? ''}
-      closes="Close"
+      title={isFileOnly ? t('Share it as a file') : (shown?.title ?? '')}
+      closes={t('Close')}
       open={shown !== null}
       onClose={close}
     >
-      {shown !== null && <Content {...shown} />}
+      {shown !== null && <Content {...shown} isFileOnly={isFileOnly} />}
     </Window>
   );
 }
 
 function whyBlocked(): string {
-  if (!isSecureContext) return 'Browsers allow the clipboard only over https.';
+  if (!isSecureContext) return t('Browsers allow the clipboard only over https.');
   return isEmbedded()
     ? needs('allow="clipboard-write"')
-    : 'The browser does not let Loom use the clipboard.';
+    : t('The browser does not let Loom use the clipboard.');
 }
 
-function Content({ text: given, about, link, copied }: Copy & { readonly copied: boolean }) {
-  usePublicAddress();
+interface ContentProps extends Copy {
+  readonly copied: boolean;
+  readonly isFileOnly: boolean;
+}
+
+function Content({ text: given, about, link, copied, isFileOnly }: ContentProps) {
   const text = link === undefined ? given : addressOf(given.replace(/^[^?#]*/, ''));
   const field = useRef<HTMLTextAreaElement>(null);
   const [onClipboard, setOnClipboard] = useState(copied ? given : null);
@@ -47,28 +54,35 @@ function Content({ text: given, about, link, copied }: Copy & { readonly copied:
     if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(text);
   };
   const notCopied =
-    onClipboard === null
-      ? `Nothing was copied yet. Copy this by hand. ${whyBlocked()}`
-      : 'The address has changed, so copy the link again.';
+    onClipboard === null && text === given
+      ? paragraph([t('Nothing was copied yet. Copy this by hand.'), whyBlocked()])
+      : t('The address has changed, so copy the link again.');
+  // The advice keeps its place while an address is typed into it, so that its field keeps the focus.
   return (
     <>
-      <p className="dialog-text" role="status">
-        {about} {onClipboard === text ? 'It is copied.' : notCopied}
-      </p>
-      <textarea
-        className="input share-address"
-        aria-label={link === undefined ? 'The text' : 'The link'}
-        readOnly
-        rows={5}
-        value={text}
-        ref={field}
-      />
+      {!isFileOnly && (
+        <>
+          <p className="dialog-text" role="status">
+            {paragraph([about ?? null, onClipboard === text ? t('It is copied.') : notCopied])}
+          </p>
+          <textarea
+            className="input share-address"
+            aria-label={link === undefined ? t('The text') : t('The link')}
+            readOnly
+            rows={5}
+            value={text}
+            ref={field}
+          />
+        </>
+      )}
       {link !== undefined && <LinkAdvice link={text} save={link.save} />}
-      <div className="dialog-actions">
-        <Button look="primary" onClick={() => void copySelection()}>
-          Copy
-        </Button>
-      </div>
+      {!isFileOnly && (
+        <div className="dialog-actions">
+          <Button look="primary" onClick={() => void copySelection()}>
+            {t('Copy')}
+          </Button>
+        </div>
+      )}
     </>
   );
 }

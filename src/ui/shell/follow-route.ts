@@ -29,6 +29,9 @@ async function open(navigation: Navigation): Promise<void> {
       if (by !== 'control' && !hasThread(visit))
         redirect({ screen: 'teachers', page: route.table });
       return undefined;
+    case 'watch':
+      if (by !== 'control' && !hasThread(visit)) redirect(route.from);
+      return undefined;
     default:
       return undefined;
   }

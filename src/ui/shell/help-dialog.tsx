@@ -1,6 +1,7 @@
 // Help: the manual in a dialog. Its pages and the Markdown library load later than this frame.
 
 import { Suspense } from 'react';
+import { t } from '../../language/translate.ts';
 import { later } from '../kit/later.ts';
 import { Window } from '../kit/window.tsx';
 import { closeLayer, useRoute } from '../navigation/navigate.ts';
@@ -24,14 +25,14 @@ export function HelpDialog() {
   const open = useRoute(({ help }) => help !== undefined);
   return (
     <Window
-      title="Help"
+      title={t('Help')}
       className="help"
-      closes="Close help"
+      closes={t('Close help')}
       open={open}
       onClose={close}
       onEscapeKeyDown={endSearch}
     >
-      <Suspense fallback={<p className="dialog-text">Loading the manual …</p>}>
+      <Suspense fallback={<p className="dialog-text">{t('Loading the manual …')}</p>}>
         <Manual />
       </Suspense>
     </Window>

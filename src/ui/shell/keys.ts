@@ -1,6 +1,7 @@
 // The keyboard: a key runs the action that has it as its shortcut, while no field has the focus and no dialog is open.
 
 import { perform } from '../actions/table/action.ts';
+import { afterFirstScreen } from '../kit/later.ts';
 import { listenToKeys } from '../navigation/keys.ts';
 import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../viewer/viewer-store.ts';
@@ -66,7 +67,7 @@ function listenToSpace(live: Live): () => void {
 /** Listens until the returned function is called. */
 export function listenToClusterKeys(live: Live): () => void {
   // If this fails, the first key tries again and reports it.
-  fetchTable().catch(() => undefined);
+  afterFirstScreen(fetchTable).catch(() => undefined);
   const stopSpace = listenToSpace(live);
   const stop = listenToKeys('cluster', (event) => {
     const shortcut = shortcutOf(event);

@@ -1,7 +1,9 @@
 // What every screen has, even one without a cluster: a row for notices, and the copy dialog.
 
 import { PageStatus } from '../controls/status/status-row.tsx';
-import { CopyDialog } from './copy-dialog.tsx';
+import { soon } from '../kit/soon.ts';
+
+const CopyDialog = soon(() => import('./copy-dialog.tsx'), 'CopyDialog');
 
 export const PageOverlays = () => (
   <>

@@ -1,4 +1,5 @@
 // The screen's end of the demo kit: chooses the view and steps through a scene, with no clicks for the camera to see.
+// Untranslated file: only programs get these answers.
 
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import type { Remote, ScenePlace, View } from '../../browser/protocol/remote.ts';
@@ -10,7 +11,7 @@ import { isRaw } from '../../tikv/client/request.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replaceRoute, routeNow, setMode } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
-import { onward } from '../player/talk.ts';
+import { onward } from '../player/talk-steps.ts';
 import type { Live } from '../world/live.ts';
 import { PINS_MAX } from '../world/pins.ts';
 import { useScene } from '../world/scene-store.ts';

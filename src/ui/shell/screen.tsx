@@ -1,15 +1,15 @@
 // The whole screen, as a function of the route.
 
-import { Tooltip } from 'radix-ui';
-import { lazy, Suspense, useEffect, type ReactNode } from 'react';
+import { lazy, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { later } from '../kit/later.ts';
+import { soon } from '../kit/soon.ts';
 import { useScreenKind } from '../kit/use-size.ts';
 import { listenToMenus } from '../controls/faults/open-menu.ts';
 import { LearnScreen } from '../lessons/learn-screen.tsx';
-import { StageTerms } from '../lessons/learn/terms.tsx';
 import {
   isOnBench,
   isExercise,
+  isExperimentTask,
   kindOf,
   type Route,
   type TeachersPage,
@@ -22,14 +22,13 @@ import { hasProgram } from '../world/program.ts';
 import { useDialog } from '../viewer/dialogs.ts';
 import { useViewer } from '../viewer/viewer-store.ts';
 import { useScene } from '../world/scene-store.ts';
-import { followCommands } from '../actions/follow-commands.ts';
 import { useRunOn } from '../actions/run-on.ts';
-import { ClusterNotices } from '../controls/status/cluster-notices.tsx';
-import { useDroppedRecording } from '../controls/open-file.tsx';
-import { ShareDialog } from '../controls/share.tsx';
+import { useDroppedFile } from '../controls/open-file.tsx';
 import { PaletteHost } from './palette/palette-host.tsx';
-import { Spoken } from './spoken.tsx';
 
+const AroundCluster = soon(() => import('./around-cluster.tsx'), 'AroundCluster');
+
+const StageTerms = later(() => import('../lessons/learn/terms.tsx'), 'StageTerms');
 const Road = later(() => import('../lessons/road/road.tsx'), 'Road');
 const OperatorsDoor = later(() => import('../lessons/road/operators-door.tsx'), 'OperatorsDoor');
 const TeachersDoor = later(() => import('../lessons/teach/teachers-door.tsx'), 'TeachersDoor');
@@ -46,6 +45,10 @@ const Homework = later(() => import('../lessons/homework/homework-screen.tsx'), 
 const HelpDialog = later(() => import('./help-dialog.tsx'), 'HelpDialog');
 const Present = later(() => import('../lessons/present/present.tsx'), 'Present');
 const RulePage = later(() => import('../lessons/rules/rule-page.tsx'), 'RulePage');
+const ExperimentPage = later(
+  () => import('../lessons/experiments/experiment-page.tsx'),
+  'ExperimentPage',
+);
 const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
 const ClusterDialogs = later(() => import('./clusters/cluster-dialogs.tsx'), 'ClusterDialogs');
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
@@ -57,13 +60,18 @@ const RecoveryStages = later(
 );
 const RunUntil = later(() => import('../views/timeline/run-until.tsx'), 'RunUntil');
 const RuleTask = later(() => import('../lessons/homework/rule-task.tsx'), 'RuleTask');
+const OddsScreen = later(() => import('../lessons/experiments/odds/odds-screen.tsx'), 'OddsScreen');
+const ExperimentTask = later(
+  () => import('../lessons/homework/experiment-task.tsx'),
+  'ExperimentTask',
+);
 const WhyLayer = later(() => import('../panel/why/why-layer.tsx'), 'WhyLayer');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
 /** Tells the style sheets whether this is a phone. */
 function useLayoutMark(): void {
   const { phone } = useScreenKind();
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.documentElement.dataset['layout'] = phone ? 'phone' : 'desk';
   }, [phone]);
 }
@@ -77,24 +85,22 @@ export function Screen() {
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);
-  const isPage = useRoute(kindOf) === 'page';
   const asksUntil = useRunOn(({ isAsking }) => isAsking);
-  useEffect(() => followCommands(live), [live]);
   useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
   useLayoutMark();
   return (
-    <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
-      <StageTerms />
+    <>
+      <Suspense>
+        <StageTerms />
+      </Suspense>
       <Suspense>
         <Frame />
       </Suspense>
       <Suspense>{hasDialog && <ClusterDialogs />}</Suspense>
       <PaletteHost hasCluster />
-      <ShareDialog />
-      {!isPage && <ClusterNotices />}
       <Suspense>{asksUntil && <RunUntil />}</Suspense>
-      <Spoken />
+      <AroundCluster />
       <Suspense>
         <HelpDialog />
         <TargetMenu />
@@ -107,7 +113,7 @@ export function Screen() {
         {whatIf !== undefined && isSettled && <WhatIfView key={whatIf} number={whatIf} />}
       </Suspense>
       <Suspense>{why !== undefined && <WhyLayer op={why} />}</Suspense>
-    </Tooltip.Provider>
+    </>
   );
 }
 
@@ -128,13 +134,18 @@ function pageOf(route: Route): ReactNode {
       return <OperatorsDoor />;
     case 'teachers':
       return route.page === undefined ? <TeachersDoor /> : TEACHERS[route.page];
+    case 'odds':
+      return <OddsScreen route={route} />;
     case 'work':
       return <Gradebook />;
     case 'rule':
       return <RulePage name={route.name} answer={route.answer} link={route.link} />;
+    case 'experiment':
+      return <ExperimentPage source={route.source} />;
     case 'assignment':
       return <Homework body={route.body} />;
     case 'task':
+      if (isExperimentTask(route)) return <ExperimentTask body={route.body} task={route.task} />;
       return isExercise(route) ? <RuleTask body={route.body} task={route.task} /> : null;
     case 'first':
     case 'bench':
@@ -143,6 +154,7 @@ function pageOf(route: Route): ReactNode {
     case 'scene':
     case 'hand-in':
     case 'run':
+    case 'watch':
       return null;
   }
 }
@@ -176,20 +188,20 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   const isPage = useRoute(kindOf) === 'page';
   useLayoutMark();
   return (
-    <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
+    <>
       <Suspense>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</Suspense>
       <PaletteHost hasCluster={false} />
       <Suspense>
         <HelpDialog />
       </Suspense>
-    </Tooltip.Provider>
+    </>
   );
 }
 
 function Frame() {
   const route = useRoute((now) => now);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
-  useDroppedRecording(kindOf(route) === 'cluster');
+  useDroppedFile(route);
   if (kindOf(route) === 'page') return <Page />;
   if (route.present === true && !challenge) return <Present />;
   if (isOnBench(route)) return <Bench />;

@@ -25,7 +25,7 @@ function tell(world: World, _now: Micros, region: RegionId) {
   // Only the words that stay: a running clock would be read for ever.
   const { title, lines } = momentOf(world, region, world.at);
   return {
-    moment: [withStop(title), ...lines].join(' '),
+    moment: paragraph([withStop(title), ...lines]),
     stores: ring.stores.map(({ node, ariaLabel }) => ({ node, ariaLabel })),
     others: [
       ...ring.clients.map((card) => card.ariaLabel),
@@ -34,12 +34,18 @@ function tell(world: World, _now: Micros, region: RegionId) {
     ],
     transactions: transactionsInSight(world, world.at)
       .slice(0, 6)
-      .map(
-        (txn) => `Transaction ${txn.name} of ${nodeName(txn.client)}: ${txnStateWords(world, txn)}`,
+      .map((txn) =>
+        t('Transaction {name} of {client}: {state}', {
+          name: txn.name,
+          client: nodeName(txn.client),
+          state: txnStateWords(world, txn),
+        }),
       ),
     links: ring.links
       .filter((link) => link.cutThere || link.cutBack)
-      .map((link) => `The link between ${nodeName(link.a)} and ${nodeName(link.b)} is cut`),
+      .map((link) =>
+        t('The link between {a} and {b} is cut', { a: nodeName(link.a), b: nodeName(link.b) }),
+      ),
   };
 }
 
@@ -52,11 +58,13 @@ function inFlight(world: World, now: Micros): string[] {
     if (listed.length === MOST_MESSAGES) break;
     if (isHeartbeat(flight.kind) || flight.sentAt > now) continue;
     const doom = doomWords(flight);
-    const held = flight.heldAt === null ? '' : ', held';
-    const way = `${nodeName(flight.from)} to ${nodeName(flight.to)}`;
-    listed.push(
-      `${messageLabel(flight.message)}, ${way}${held}${doom === null ? '' : `, ${doom}`}`,
-    );
+    const message = t('{label}, {from} to {to}{isHeld, select, true {, held} other {}}', {
+      label: messageLabel(flight.message),
+      from: nodeName(flight.from),
+      to: nodeName(flight.to),
+      isHeld: flight.heldAt !== null,
+    });
+    listed.push(doom === null ? message : t('{message}, {doom}', { message, doom }));
   }
   return listed;
 }
@@ -64,28 +72,28 @@ function inFlight(world: World, now: Micros): string[] {
 export const Spoken = memo(function Spoken() {
   const told = useModel(tell);
   return (
-    <section className="unseen" aria-label="The cluster in words">
-      <h2>The cluster in words</h2>
+    <section className="unseen" aria-label={t('The cluster in words')}>
+      <h2>{t('The cluster in words')}</h2>
       <p>{told.moment}</p>
-      <ul aria-label="Stores">
+      <ul aria-label={t('Stores')}>
         {told.stores.map((store) => (
           <li key={store.node}>{store.ariaLabel}</li>
         ))}
       </ul>
-      <ul aria-label="Clients and placement driver">
+      <ul aria-label={t('Clients and placement driver')}>
         {told.others.map((words) => (
           <li key={words}>{words}</li>
         ))}
       </ul>
       {told.transactions.length > 0 && (
-        <ul aria-label="Transactions">
+        <ul aria-label={t('Transactions')}>
           {told.transactions.map((words) => (
             <li key={words}>{words}</li>
           ))}
         </ul>
       )}
       {told.links.length > 0 && (
-        <ul aria-label="Cut links">
+        <ul aria-label={t('Cut links')}>
           {told.links.map((words) => (
             <li key={words}>{words}</li>
           ))}
@@ -100,7 +108,7 @@ export const Spoken = memo(function Spoken() {
 /** They change all the time, so they render apart from the rest. */
 function Messages() {
   const { playing } = useSessionState();
-  return <ul aria-label="Messages in flight">{playing ? <Sampled /> : <Exact />}</ul>;
+  return <ul aria-label={t('Messages in flight')}>{playing ? <Sampled /> : <Exact />}</ul>;
 }
 
 const items = (messages: readonly string[]) => messages.map((words, i) => <li key={i}>{words}</li>);
@@ -151,7 +159,7 @@ function LatestWords() {
     return () => clearInterval(timer);
   }, [live, source]);
   return (
-    <div role="status" aria-live="polite" aria-label="Latest events">
+    <div role="status" aria-live="polite" aria-label={t('Latest events')}>
       {words}
     </div>
   );

@@ -1,6 +1,6 @@
 // Gives the browser's tab the name of the screen, so that tabs, bookmarks and the history can be told apart.
 
-import { t } from '../../language/translate.ts';
+import { onLanguageChange, t } from '../../language/translate.ts';
 import { routeNow, useNavigation } from '../navigation/navigate.ts';
 import { teachersPageName } from '../navigation/page-names.ts';
 import type { Route } from '../navigation/route.ts';
@@ -12,6 +12,7 @@ async function nameOf(route: Route): Promise<string | null> {
     case 'first':
       return null;
     case 'bench':
+    case 'watch':
       return t('Workbench');
     case 'bank':
       return t('The bank');
@@ -21,16 +22,25 @@ async function nameOf(route: Route): Promise<string | null> {
       return t('For operators');
     case 'teachers':
       return route.page === undefined ? t('For teachers') : teachersPageName(route.page);
+    case 'odds':
+      return t('When was it decided?');
     case 'work':
       return teachersPageName('gradebook');
     case 'editor':
       return t('Write a lesson');
     case 'scene':
     case 'hand-in':
-    case 'run':
-      return useScene.getState().scene?.title ?? null;
+    case 'run': {
+      const { scene } = useScene.getState();
+      return scene && (await import('../../scenes/scene-words.ts')).sceneTitle(scene);
+    }
     case 'rule':
       return (await import('../player/own-exercises.ts')).exerciseTitle(route.name);
+    case 'experiment': {
+      const { experimentAt } = await import('../player/experiment-address.ts');
+      const found = await experimentAt(route.source);
+      return found.ok ? found.experiment.title : null;
+    }
     case 'assignment':
     case 'task':
       return (await import('../lessons/homework/homework-store.ts')).homeworkTitle(route);
@@ -41,10 +51,12 @@ async function showTitle(): Promise<void> {
   const route = routeNow();
   // A screen whose code cannot be loaded says so itself.
   const name = await nameOf(route).catch(() => null);
+  // Untranslated: Loom is a name.
   if (route === routeNow()) document.title = name === null ? 'Loom' : t('{name} · Loom', { name });
 }
 
 export function followTitle(): void {
+  onLanguageChange(() => void showTitle());
   useNavigation.subscribe(() => void showTitle());
   useScene.subscribe(({ scene }, before) => scene !== before.scene && void showTitle());
   void showTitle();

@@ -1,6 +1,7 @@
 // `?still`: a session that stands still, over records that a test hands over through `window.loomStill`, at one instant. Or
 // one that runs over them at its speed, from that instant on: for measuring what a frame costs. It is the page's own session,
 // with nobody at the other end.
+// Untranslated file: only tests open this page.
 
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { PageSession } from '../../browser/page/page-session.ts';

@@ -62,5 +62,11 @@ export function noteBar(thing: Target): () => void {
 /** Shortcuts act only on this thing, so that they never hit a selection that was forgotten. */
 export const thingWithBar = (): Target | null => [...bars].at(-1)?.thing ?? null;
 
-/** Whether the client’s form should take the focus as soon as it is on the screen. */
-export const useFormWanted = create<{ readonly isWanted: boolean }>()(() => ({ isWanted: false }));
+export interface FormWanted {
+  /** The client’s form should take the focus as soon as it is on the screen. */
+  readonly isWanted: boolean;
+  /** The operation that it should then show. */
+  readonly verb?: 'begin' | 'begin pessimistic' | 'lock' | undefined;
+}
+
+export const useFormWanted = create<FormWanted>()(() => ({ isWanted: false }));

@@ -1,6 +1,7 @@
 // What the bank shows of a world: accounts, clients, and the threads between them. Plain data; its sentences come from
 // projections/bank.
 
+import { t } from '../../language/translate.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Account, Bank, Teller } from '../../projections/bank/bank.ts';
 import { bankOf } from '../../projections/bank/bank.ts';
@@ -117,7 +118,9 @@ function tellerModel(world: World, bank: Bank, teller: Teller) {
     ...tellerWords(bank, teller),
     dead: deadSince !== null,
     /** What keeps a living client from working. */
-    fault: isPaused(world, client) ? 'frozen' : cutWords(world, client),
+    fault: isPaused(world, client)
+      ? t('frozen (context: a paused client)')
+      : cutWords(world, client),
     busy: op !== null,
     txn: txn?.startTs ?? null,
     move: wayOf(bank),
@@ -136,8 +139,8 @@ function sumsOf({ accounts, stored, read, isWrong, outage }: Bank) {
     read:
       read === null
         ? outage?.type === 'race'
-          ? 'uncertain'
-          : 'no answer'
+          ? t('uncertain')
+          : t('no answer')
         : sum(
             accounts.map((account) => account.read),
             read,
@@ -163,7 +166,7 @@ function threadModel(bank: Bank, teller: Teller, account: Account): ThreadModel 
   const holder = bank.transfers.find(({ startTs }) => startTs === made.txn);
   const name = holder === undefined ? '' : letterOf(holder);
   const key = shown(account.key);
-  return { ...made, name, key, ariaLabel: `Transaction ${name} at ${key}` };
+  return { ...made, name, key, ariaLabel: t('Transaction {name} at {key}', { name, key }) };
 }
 
 function threadOf(bank: Bank, teller: Teller, account: Account): Thread {
@@ -177,11 +180,11 @@ function threadOf(bank: Bank, teller: Teller, account: Account): Thread {
   if (txn === null || txn.phase === 'abandoned')
     return thread(bank.accounts.length > 1 ? 'could' : 'none');
   if (txn.waits !== null && account.txn?.startTs === txn.waits.lockTs && isLocked)
-    return thread('waits', `held by ${letterOf(account.txn)}`, txn.startTs);
+    return thread('waits', t('held by {txn}', { txn: letterOf(account.txn) }), txn.startTs);
   const row = txn.keys.find(({ key }) => key === account.key);
   const decides = txn.primary === account.key && txn.path === '2pc';
   if (row?.end === 'committed')
-    return thread('committed', decides ? 'commit point' : null, txn.startTs);
+    return thread('committed', decides ? t('commit point') : null, txn.startTs);
   if (row?.lockedAt !== undefined && row.lockedAt !== null && row.endedAt === null)
     return thread('locked', null, txn.startTs);
   const isOver = txn.endedAt !== null && txn.phase !== 'committed';

@@ -37,9 +37,10 @@ function stageKeepsUp(session: Session): boolean {
   return speed !== 'max' && speed <= STAGE_UP_TO;
 }
 
-/** In a rush, pictures are too far apart for one to glide into the next. */
+/** In a rush, pictures are too far apart for one to glide into the next. An endless animation cannot be finished. */
 function finishAnimations(): void {
-  for (const animation of document.getAnimations()) animation.finish();
+  for (const animation of document.getAnimations())
+    if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
 }
 
 /** Runs until the answer is called, or until something throws: then the page says what. */

@@ -89,6 +89,13 @@ export class LookBack {
     return this.#past.begins(this.#session.kept())?.at ?? this.#session.shownAt();
   }
 
+  /** The earliest world from which the kept records lead on. It is the caller's own. */
+  earliestWorld(): World | null {
+    const kept = this.#session.kept();
+    const begins = this.#past.begins(kept);
+    return begins && this.#past.worldAfter(kept, begins.records);
+  }
+
   /** To an instant, as it was once everything at it had happened. At or after now is now. */
   to(at: Micros): void {
     if (at >= this.#session.shownAt()) return this.backToNow();

@@ -28,7 +28,7 @@ export function keepView(session: Session): void {
     const { cluster } = session.state();
     if (cluster !== null) setViewer(read(cluster.id));
     useViewer.subscribe(({ view, region }, before) => {
-      if (useScene.getState().scene !== null) return;
+      if (useScene.getState().live !== null) return;
       if (view !== before.view || region !== before.region)
         remember('sessionStorage', 'view', { cluster: session.state().cluster?.id, view, region });
     });

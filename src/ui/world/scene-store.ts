@@ -9,6 +9,7 @@ import { pictureOf } from '../../scenes/scene-picture.ts';
 import type { StepDone, StepFailed } from '../../scenes/scene-run.ts';
 import type { Move, Tried } from '../../scenes/scene-try.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import type { Selection } from '../viewer/viewer-store.ts';
 import type { Live } from './live.ts';
 
 /** `coming`: its cluster starts, or is brought back; `running`: a step; `standing`: between two; `failed`: it did not come about. */
@@ -20,12 +21,32 @@ export interface Staged {
   readonly at: readonly Micros[] | 'all';
 }
 
+/** What the side panel says about a watched run. */
+export interface RunNote {
+  readonly title: string;
+  readonly text: string;
+  /** Why can be asked about this, and the odds about the outcome with this name. */
+  readonly subject: Selection | null;
+  readonly outcome: string | null;
+  readonly close: () => void;
+}
+
+export interface Watched {
+  readonly name: string;
+  /** The timeline shows no more time than this, so that a short run fills it. */
+  readonly span: Micros;
+  readonly note: RunNote | null;
+  readonly leave: () => void;
+}
+
 export interface SceneState {
   /** Null: none is open, and the visitor's cluster is drawn. */
   readonly scene: Scene | null;
   readonly live: Live | null;
   /** A run of the scene's challenge that was handed in is shown in place of the scene. */
   readonly handIn: HandIn | null;
+  /** One run of a chart is shown, without a scene. `leave` returns to the chart. */
+  readonly watched: Watched | null;
   /** A sentence that came with the link, until so many steps have come about. */
   readonly note: { readonly text: string; readonly until: number } | null;
   readonly phase: ScenePhase;
@@ -63,6 +84,7 @@ export const NO_SCENE: SceneState = {
   scene: null,
   live: null,
   handIn: null,
+  watched: null,
   note: null,
   phase: 'coming',
   hastens: false,
@@ -111,6 +133,13 @@ export const isQuestionOpen = ({
   !touched &&
   (asking ||
     (phase === 'running' && world === null && (scene?.script[steps.length]?.ask ?? null) !== null));
+
+/** The step just before a question is playing, so a figure's verdict would give the answer away. */
+export const isPremisePlaying = ({ scene, steps, phase, touched, world }: SceneState): boolean =>
+  !touched &&
+  phase === 'running' &&
+  world === null &&
+  (scene?.script[steps.length + 1]?.ask ?? null) !== null;
 
 /** Whether a later step is the first to highlight this. A picture leaves out what would give that step away. */
 export const useIsAhead = (ref: string): boolean =>

@@ -27,7 +27,7 @@ function show(session: Session): void {
   if (known === null || known.cluster !== cluster) known = { cluster, staged: storedFor(cluster) };
   const staged = underWay ?? known.staged;
   const now = useScene.getState();
-  if (now.scene === null && now.staged !== staged) setScene({ staged });
+  if (now.live === null && now.staged !== staged) setScene({ staged });
 }
 
 /** Keeps the scene store up to date while the visitor's own cluster is shown. */

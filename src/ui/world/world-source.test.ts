@@ -3,6 +3,8 @@
 import { expect, test, vi } from 'vitest';
 import type { RecordListener, Session } from '../../browser/protocol/session-types.ts';
 import { recorded } from '../../testing/harness/lab-of.ts';
+import { inScrambled } from '../../testing/scrambled-language.ts';
+import { loadSoonParts } from '../kit/soon.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 vi.spyOn(performance, 'now').mockReturnValue(0);
@@ -66,4 +68,26 @@ test('what the page knows of a record goes when the record does', async () => {
   expect(records.map(({ id }) => numbers.of(id))).toEqual(
     records.map(({ n }) => (n < 500 ? null : n)),
   );
+});
+
+test('the event list is worded again in another language', async () => {
+  await loadSoonParts();
+  const records = await recorded(3, {}, [5, 'put a 1', 1, 'kill leader', 5]);
+  const fedSource = () => {
+    const listeners: RecordListener[] = [];
+    const session = {
+      kept: () => records,
+      onRecords: (listener: RecordListener) => void listeners.push(listener),
+    };
+    const source = new WorldSource(session as unknown as Session);
+    for (const listener of listeners) listener.records(records, 11_000_000);
+    return source;
+  };
+  const source = fedSource();
+  const english = [...source.lines];
+  await inScrambled(() => {
+    expect(source.lines).not.toEqual(english);
+    expect(source.lines).toEqual(fedSource().lines);
+  });
+  expect(source.lines).toEqual(english);
 });

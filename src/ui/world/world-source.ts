@@ -4,14 +4,15 @@
 // world, folded to a past instant (look-back.ts), while this one goes on.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
+import { languageNow, type Language } from '../../language/translate.ts';
 import { RecordNumbers, type EventIndex } from '../../projections/triggers/triggers.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
-import { listRecord, newEventList, rewoundList } from '../../projections/events/event-list.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import type { Line } from '../../projections/wording/line.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { resetChronicle } from '../viewer/chronicle-store.ts';
+import { EventLines } from './event-lines.ts';
 import { LookBack, type Looking } from './look-back.ts';
 import { reportFailure, setViewer, useViewer } from '../viewer/viewer-store.ts';
 
@@ -36,7 +37,9 @@ export class WorldSource {
   /** The present, even while you view the past. */
   live = newWorld();
   readonly lookBack: LookBack;
-  #list = newEventList();
+  #list = new EventLines(this.live);
+  /** The language of the list's lines, or null if they are in several. */
+  #listedIn: Language | null = languageNow();
   /** Where in the journal a record stands. */
   #numbers = new RecordNumbers();
   #announced = -1;
@@ -60,7 +63,7 @@ export class WorldSource {
     session.onRecords({
       reset: (begin) => {
         this.live = begin ?? newWorld();
-        this.#list = newEventList();
+        this.#list = new EventLines(this.live);
         this.#numbers = new RecordNumbers();
         this.history = ++histories;
         this.lookBack.reset(begin);
@@ -78,7 +81,7 @@ export class WorldSource {
   #rewind(begin: World, shared: number): void {
     const kept = this.#session.kept();
     this.live = begin;
-    this.#list = rewoundList(this.#list, begin, { shared, kept });
+    this.#list.rewind(begin, shared, kept);
     this.#numbers.forgetFrom(kept.length === 0 ? 0 : shared);
     this.history = ++histories;
     this.lookBack.rewind(begin);
@@ -93,10 +96,11 @@ export class WorldSource {
   }
 
   #take(batch: readonly JournalRecord[], reached: Micros): void {
+    if (this.#listedIn !== languageNow()) this.#listedIn = null;
     try {
       for (const record of batch) {
         this.#numbers.take(record);
-        listRecord(this.#list, this.live, record);
+        this.#list.take(this.live, record);
         foldRecord(this.live, record);
         this.lookBack.note(this.live);
       }
@@ -125,7 +129,23 @@ export class WorldSource {
 
   /** The newest lines, oldest first. */
   get lines(): readonly Line[] {
+    if (this.#listedIn !== languageNow()) this.#listAgain();
     return this.#list.lines;
+  }
+
+  /** A line is worded from the world before its record. Those whose records are gone keep their language. */
+  #listAgain(): void {
+    this.#listedIn = languageNow();
+    const world = this.lookBack.earliestWorld();
+    if (world === null) return;
+    const from = world.records;
+    const kept = this.#session.kept();
+    const before = kept.filter(({ n }) => n < from);
+    this.#list.rewind(world, from, before);
+    for (const record of kept.filter(({ n }) => n >= from && n < this.live.records)) {
+      this.#list.take(world, record);
+      foldRecord(world, record);
+    }
   }
 
   /** The lines with the journal that they tell of: for what led to what. */

@@ -28,6 +28,7 @@ export function clientEntries(world: World, client: NodeId): Entries {
     icon: 'kill',
   } as const;
   if (teller === undefined || teller.move === null) {
+    // Untranslated: it is a console line.
     const line = `kill ${client} at`;
     return { 'kill-at': { ...killAt, line, run: () => openPalette(`${line} `) } };
   }

@@ -15,7 +15,7 @@ const SHOW = { place: 'cluster', section: 'show' } as const;
 const MANAGE = { place: 'cluster', section: 'manage' } as const;
 
 export function clusterActions({ session, source }: Live): Action[] {
-  const { scene } = useScene.getState();
+  const { scene, watched } = useScene.getState();
   const settings: Action = {
     ...MANAGE,
     id: 'settings',
@@ -28,8 +28,10 @@ export function clusterActions({ session, source }: Live): Action[] {
     ...showActions((scene?.challenge ?? null) !== null),
     ...clusterChanges(source.world, scene !== null),
     settings,
-    // A lesson's cluster is not one of the visitor's own.
-    ...(scene === null ? ownClusterActions(session.state().cluster?.canUndo === true) : []),
+    // The cluster of a lesson or a chart is not one of the visitor's own.
+    ...(scene === null && watched === null
+      ? ownClusterActions(session.state().cluster?.canUndo === true)
+      : []),
   ];
 }
 
@@ -59,6 +61,7 @@ function showActions(isChallenge: boolean): Action[] {
       id: 'export',
       label: t('Export…'),
       icon: 'download',
+      // Untranslated: these are names of formats.
       keywords: ['SVG', 'Mermaid', 'Perfetto'],
       run: () => openDialog('export'),
     },

@@ -13,6 +13,7 @@ import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { storeNode, type NodeId } from '../../../tikv/ids.ts';
 import { statusOf } from '../../world/readings.ts';
+import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
 import { give } from '../touch.ts';
 import type { Action } from './action.ts';
@@ -60,6 +61,14 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
       place: 'own',
       shortcut: 'H',
       commands: [{ type: 'heal', node: null }],
+    }),
+    change('reseed', {
+      label: t('Continue with a new seed'),
+      hint: t('The past stays, and all further random draws change.'),
+      icon: 'branch',
+      place: 'own',
+      keywords: ['reseed', 'random', 'chance'],
+      run: (live) => give(live, [{ type: 'reseed', seed: freshSeed() }]),
     }),
   ];
 }

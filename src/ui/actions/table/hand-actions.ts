@@ -9,11 +9,11 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { showSide } from '../../viewer/panels.ts';
-import { thingWithBar, useFormWanted } from '../../viewer/things.ts';
+import { thingWithBar, useFormWanted, type FormWanted } from '../../viewer/things.ts';
 import { select, setViewer, showStatus, useViewer } from '../../viewer/viewer-store.ts';
 import type { Live } from '../../world/live.ts';
 import { pinsNow, regionNow } from '../../world/use-view.ts';
-import { askWhy } from '../ask-why.ts';
+import { askWhy } from '../open-why.ts';
 import { moveMoney, moveTogether } from '../move-money.ts';
 import { stopOrStart } from '../stop-start.ts';
 import { toolKind, TOOLS } from '../tool-work.ts';
@@ -151,10 +151,28 @@ function turnRegion({ source }: Live, by: 1 | -1): void {
   if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
 }
 
-function openForm(node: NodeId): void {
+function openForm(node: NodeId, verb?: FormWanted['verb']): void {
   setViewer(EMPTY_HAND);
   select({ type: 'node', node });
-  useFormWanted.setState({ isWanted: true });
+  useFormWanted.setState({ isWanted: true, verb });
+}
+
+/** Each opens the form at a step of a transaction. The palette also finds them by their heading. */
+function transactionForms(client: NodeId): Action[] {
+  const form = (verb: NonNullable<FormWanted['verb']>, label: string): Action => ({
+    ...OWN,
+    id: `form-${client}-${verb}`,
+    label,
+    heading: t('Transactions, locks and deadlocks'),
+    icon: 'send',
+    run: () => openForm(client, verb),
+  });
+  return [
+    form('begin', t('Begin a transaction with {client}…', { client })),
+    // Untranslated: a verb is a word of the console.
+    form('begin pessimistic', t('Begin a pessimistic transaction with {client}…', { client })),
+    form('lock', t('Lock keys with {client}…', { client })),
+  ];
 }
 
 function requestActions({ source }: Live): Action[] {
@@ -164,7 +182,8 @@ function requestActions({ source }: Live): Action[] {
     clients.find((each) => thing?.type === 'node' && thing.node === each) ?? clients[0];
   const next = nextClient(clients);
   const ifNoBank = pinsNow().length < 2 ? t('Open the bank first.') : undefined;
-  const forms = (isOnBench(routeNow()) ? clients : []).map((client): Action => ({
+  const withForm = isOnBench(routeNow()) ? clients : [];
+  const forms = withForm.map((client): Action => ({
     ...CLIENTS,
     id: `form-${client}`,
     label: t('Write or read with {client}', { client }),
@@ -175,6 +194,7 @@ function requestActions({ source }: Live): Action[] {
   const join = next === null ? [] : ([{ type: 'join', node: next, labels: [] }] as const);
   return [
     ...forms,
+    ...withForm.flatMap(transactionForms),
     {
       ...CLIENTS,
       id: 'add-client',

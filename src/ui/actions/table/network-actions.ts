@@ -70,7 +70,7 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
         thing,
         link.latency >= SLOW_LINK
           ? { ...REPAIR, label: t('Normal speed'), title: t('End the delay on {name}', { name }) }
-          : { label: t('Slow'), title: t('Slow {name}', { name }) },
+          : { label: t('Slow (context: verb)'), title: t('Slow {name}', { name }) },
       ),
       lossy: byTool(
         world,

@@ -198,7 +198,7 @@ function diskEntries({ world, thing, state, name, ifGone }: Subject): Entries {
       ...(state.diskFault.type === fault && repairDisk(name)),
     });
   return {
-    'disk-slow': disk('slow', t('Slow'), t('Give {name} a slow disk', { name })),
+    'disk-slow': disk('slow', t('Slow (context: verb)'), t('Give {name} a slow disk', { name })),
     'disk-full':
       state.kind === 'store'
         ? disk('full', t('Full'), t('Give {name} a full disk', { name }))

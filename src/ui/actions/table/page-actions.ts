@@ -1,6 +1,7 @@
 // The actions that lead to another screen, or change how the page looks.
 
 import { t } from '../../../language/translate.ts';
+import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
 import {
   isPackaged,
   navigate,
@@ -10,6 +11,7 @@ import {
   setMode,
 } from '../../navigation/navigate.ts';
 import { isOnBench, kindOf, type Route } from '../../navigation/route.ts';
+import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
 import { setTheme, useViewer } from '../../viewer/viewer-store.ts';
 import { chooseScreen, openWorkbench } from '../cluster-screen.ts';
 import type { Action } from './action.ts';
@@ -22,7 +24,7 @@ export const courseAction = (): Action => ({
   id: 'course',
   label: t('Course'),
   icon: 'book',
-  keywords: ['Lessons'],
+  keywords: [t('Lessons')],
   run: openList,
 });
 
@@ -30,14 +32,14 @@ export const courseAction = (): Action => ({
 export function pageActions(): Action[] {
   const isDark = useViewer.getState().theme === 'dark';
   const route = routeNow();
-  const isInScene = kindOf(route) === 'scene';
+  const isInScene = kindOf(route) === 'scene' && route.screen !== 'watch';
   const other: Action = isOnBench(route)
     ? {
         ...OWN,
         id: 'first-screen',
         label: isInScene ? t('Show the lesson without tools') : t('Show the first screen'),
         icon: 'stage',
-        keywords: ['Fewer tools'],
+        keywords: [t('Fewer tools')],
         run: () => (isInScene ? setMode({ tools: false }) : chooseScreen('first')),
       }
     : {
@@ -45,10 +47,11 @@ export function pageActions(): Action[] {
         id: 'workbench',
         label: t('Workbench'),
         icon: 'panels',
-        keywords: ['All tools'],
+        keywords: [t('All tools')],
         run: () => (isInScene ? setMode({ tools: true }) : openWorkbench()),
       };
   return [
+    ...languageActions(),
     {
       ...PAGE,
       id: 'theme',
@@ -71,7 +74,19 @@ export function pageActions(): Action[] {
   ];
 }
 
-/** The two doors of the course, and the teachers' pages behind one of them. */
+const languageActions = (): Action[] =>
+  otherLanguages().map(({ code, name }) => ({
+    ...PAGE,
+    id: `language-${code}`,
+    label: name,
+    title: t('Language: {name}', { name }),
+    icon: 'language',
+    // Untranslated: somebody who cannot read the page's language looks for this word.
+    keywords: ['Language'],
+    run: () => void chooseLanguage(code),
+  }));
+
+/** The two doors of the course, the teachers' pages behind one of them, and the ways to make something. */
 function doorActions(): Action[] {
   const door = (id: string, label: string, route: Route): Action => ({
     ...OWN,
@@ -81,14 +96,17 @@ function doorActions(): Action[] {
     run: () => navigate(route),
   });
   return [
-    { ...door('operators', t('For operators'), { screen: 'operators' }), keywords: ['Operations'] },
+    {
+      ...door('operators', t('For operators'), { screen: 'operators' }),
+      keywords: [t('Operations (context: running a cluster)')],
+    },
     {
       ...door('teachers', t('For teachers'), { screen: 'teachers' }),
       keywords: [
-        'Open a lesson from a file',
-        'Open a rule exercise',
-        'Save what I did',
-        'Your own lessons',
+        t('Open a lesson from a file'),
+        t('Open a rule exercise'),
+        t('Save what I did'),
+        t('Your own lessons'),
       ],
     },
     door('handouts', t('Handouts'), { screen: 'teachers', page: 'handouts' }),
@@ -96,6 +114,17 @@ function doorActions(): Action[] {
     door('hand-ins', t('Hand-ins'), { screen: 'teachers', page: 'hand-ins' }),
     door('assignments', t('Assignments'), { screen: 'teachers', page: 'assignments' }),
     door('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
-    door('write-lesson', t('Write a lesson'), { screen: 'editor' }),
+    {
+      ...door('write-lesson', t('Write a lesson'), { screen: 'editor' }),
+      keywords: [t('Edit or change a lesson'), t('Copy a built-in lesson')],
+    },
+    {
+      ...door('new-experiment', t('Make your own experiment'), {
+        screen: 'experiment',
+        source: newExperiment.id,
+      }),
+      icon: 'flask',
+      keywords: [t('New experiment')],
+    },
   ];
 }

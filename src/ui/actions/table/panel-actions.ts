@@ -60,7 +60,7 @@ export function panelActions(panels: Panels): Action[] {
       place: 'own',
       section: 'side',
       shortcut: 'L',
-      keywords: ['Event log'],
+      keywords: [t('Event log')],
       run: toggleEventColumns,
     },
     side('messages', t('Messages in flight'), 'messages', {

@@ -183,6 +183,7 @@ export function comparisonActions(
   transfer: TransferToCompare,
 ): Record<'kill' | 'again' | 'close', Action> {
   const { amount, from, to, kill } = transfer;
+  // Untranslated: it is a console line.
   const line = `compare move ${amount} ${wordOf(from)} ${wordOf(to)}${kill ? '' : ' --kill'}`;
   return {
     kill: own({

@@ -1,9 +1,11 @@
 // Walks the table of actions on several clusters: every action can be reached, says the truth, and has its key in the manual.
 
 import { readFileSync } from 'node:fs';
-import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { readLine } from '../../../lab/console/console.ts';
+import { catalogOf, languageOf, type Translations } from '../../../language/catalog.ts';
+import { ENGLISH, setLanguage } from '../../../language/translate.ts';
 import { nextTransaction, storesOf } from '../../../projections/cluster/questions.ts';
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -13,6 +15,7 @@ import { recorded } from '../../../testing/harness/lab-of.ts';
 import { useNavigation } from '../../navigation/navigate.ts';
 import type { Route } from '../../navigation/route.ts';
 import { staticSession } from '../../static-page/static-page.ts';
+import { searchActions } from '../../shell/palette/action-search.ts';
 import { noteBar } from '../../viewer/things.ts';
 import { setViewer, useViewer, type Target } from '../../viewer/viewer-store.ts';
 import type { Live } from '../../world/live.ts';
@@ -214,6 +217,22 @@ test('a shortcut acts on the selection only while its bar is visible, and never 
   show({ screen: 'bench' });
   hide();
   expect(idOf('K')).toBe('tool-kill');
+});
+
+test('the palette finds the way to a deadlock, in English and in Chinese', () => {
+  const misses = (queries: readonly string[]): string[] =>
+    queries.filter((query) =>
+      searchActions(allActions(open('the bank')), query).every(
+        ({ action }) => !action.id.startsWith('form-c2-'),
+      ),
+    );
+  expect(misses(['deadlock', 'lock', 'pessimistic transaction', 'begin a transaction'])).toEqual(
+    [],
+  );
+  const file = readFileSync(`${import.meta.dirname}/../../../translations/zh.json`, 'utf8');
+  setLanguage(languageOf(catalogOf(JSON.parse(file) as Translations)));
+  onTestFinished(() => setLanguage(ENGLISH));
+  expect(misses(['死锁', '加锁', '悲观事务', '开始事务'])).toEqual([]);
 });
 
 test('a link’s tool asks for the other end', () => {

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { thingId } from '../../viewer/things.ts';
 import type { Target, Tool } from '../../viewer/viewer-store.ts';
-import { askWhy } from '../ask-why.ts';
+import { askWhy } from '../open-why.ts';
 import { commandsOf, costOf, toolKind } from '../tool-work.ts';
 import { give, selectThing, showDetails } from '../touch.ts';
 import type { Action } from './action.ts';
@@ -81,7 +81,7 @@ export const whyAndDetails = (thing: Target, name: string): Action[] => [
       label: t('Details'),
       title: t('Details of {name}', { name }),
       icon: 'list',
-      keywords: ['Inspector'],
+      keywords: [t('Inspector')],
       run: (live) => showDetails(live, thing),
     },
   }),

@@ -8,7 +8,9 @@ import type { IconName } from '../../kit/icon.tsx';
 import { stepped } from '../../viewer/speed.ts';
 import { zoomBy } from '../../viewer/timeline-stretch.ts';
 import type { Live } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { moveByKey } from '../move-by-key.ts';
+import { canAskOdds, openOdds } from '../open-odds.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { isTimeRunning, toggleTime } from '../playground.ts';
 import { lookAtPrevious, runToNext, toggleKind, useRunOn } from '../run-on.ts';
@@ -20,6 +22,15 @@ type Entry = Omit<Action, 'place' | 'section'>;
 
 const placed = (place: Action['place'], section: string, entries: readonly Entry[]): Action[] =>
   entries.map((entry) => ({ ...entry, place, section }));
+
+const oddsEntry = (): Entry => ({
+  id: 'odds',
+  label: t('When was it decided?'),
+  title: t('When was it decided? Plot the odds of an outcome'),
+  icon: 'target',
+  keywords: ['decided', 'odds'],
+  run: ({ session }) => openOdds(session),
+});
 
 /** The three buttons of the deck. */
 export function transportActions({ session, source }: Live): Action[] {
@@ -67,7 +78,7 @@ function speedActions({ session, source }: Live): Action[] {
     label: t('Hurry when idle'),
     icon: 'next',
     shortcut: 'Shift S',
-    keywords: ['auto pace'],
+    keywords: [t('auto pace')],
     isOn: state.autoPace,
     staysOpen: true,
     run: () => session.setAutoPace(!state.autoPace),
@@ -186,7 +197,9 @@ function keyActions({ session, source }: Live): Action[] {
     speed(-1, t('Let time run slower'), '−'),
     move('←', 'ArrowLeft', t('Look back 0.1 s'), 'left'),
     move('→', 'ArrowRight', t('Look forward 0.1 s'), 'right'),
+    // Untranslated: the first argument names keys.
     move('Shift ←', 'ArrowLeft', t('Look back 1 s'), 'left'),
+    // Untranslated: the first argument names keys.
     move('Shift →', 'ArrowRight', t('Look forward 1 s'), 'right'),
     move('Home', 'Home', t('Look at the beginning'), 'previous'),
     move('End', 'End', t('Back to now'), 'clock'),
@@ -207,6 +220,7 @@ function keyActions({ session, source }: Live): Action[] {
       shortcut: 'I',
       run: () => openWhatIf(session, { at: source.shownAt() }),
     },
+    ...(canAskOdds(useScene.getState()) ? [oddsEntry()] : []),
   ]);
 }
 

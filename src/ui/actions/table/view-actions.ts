@@ -25,6 +25,7 @@ const entries = (): ViewEntry[] => [
     title: t('One Region: its replicas and their leader'),
     icon: 'stage',
     digit: 1,
+    // Untranslated: only the English page had this name.
     formerName: 'Ring',
   },
   {
@@ -33,6 +34,7 @@ const entries = (): ViewEntry[] => [
     title: t('All Regions: which store holds which'),
     icon: 'panels',
     digit: 2,
+    // Untranslated: only the English page had this name.
     formerName: 'Weave',
   },
   {
@@ -41,6 +43,7 @@ const entries = (): ViewEntry[] => [
     title: t('Keys: all of them in order, with their Regions'),
     icon: 'map',
     digit: 4,
+    // Untranslated: only the English page had this name.
     formerName: 'Map',
   },
   {
@@ -49,6 +52,7 @@ const entries = (): ViewEntry[] => [
     title: t('Versions: what each key held, and when'),
     icon: 'versions',
     digit: 3,
+    // Untranslated: only the English page had this name.
     formerName: 'Chronicle',
   },
   {
@@ -57,6 +61,7 @@ const entries = (): ViewEntry[] => [
     title: t('Messages: who sent what, and what came first'),
     icon: 'zigzag',
     digit: 5,
+    // Untranslated: only the English page had this name.
     formerName: 'Space-time',
   },
 ];
@@ -92,6 +97,7 @@ function figureAction(name: FigureName, shown: StageView): Action {
     place: 'panels',
     section: 'figures',
     heading: t('A figure from the lessons'),
+    // Untranslated: it is a console line.
     line: `figure ${name}`,
     isOn: name === shown,
     run: () => setViewer({ view: name === shown ? null : name }),

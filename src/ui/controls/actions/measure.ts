@@ -22,8 +22,10 @@ export function thingBox(frame: Element, element: Element | null): Box | null {
 }
 
 /** Lines may pass under the bar, and messages move on. */
+// Untranslated: this is a selector.
 const PASSING =
   '[data-link], [data-message], [data-passing], .thing-bar, .thing-note, .aim-mark, style, title';
+// Untranslated: this is a selector.
 const SOLID = `${THINGS}, button, input, select, canvas, table, [role="slider"], [role="button"], .st-picture, .drawer`;
 
 /** The boxes of everything that the bar must not cover: things, controls and text. */

@@ -3,6 +3,7 @@
 import { useEffect, type RefObject } from 'react';
 import { watchKeys } from '../../navigation/keys.ts';
 
+// Untranslated: this is a selector.
 const STOPS = 'input, button:not([tabindex="-1"]), [role="toolbar"]';
 
 function focus(element: Element | null | undefined): boolean {

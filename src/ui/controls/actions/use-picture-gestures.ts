@@ -10,6 +10,7 @@ import { select, useViewer, type Selection } from '../../viewer/viewer-store.ts'
 import { useLive } from '../../world/live.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 
+// Untranslated: this is a selector.
 const CONTROLS =
   'button, a, input, select, label, [role="button"], [role="slider"], [role="gridcell"]';
 /** A pointer that moves further than this is dragging. */

@@ -53,11 +53,17 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   const fill = (change: Partial<Filled>): void =>
     useFilled.setState({ cluster, draft, filled: { ...filled, ...change } });
   const { verb, words, path } = filled;
-  const isWanted = useFormWanted((state) => state.isWanted);
+  const { isWanted, verb: wantedVerb } = useFormWanted();
+  useEffect(() => {
+    if (wantedVerb === undefined) return;
+    useFormWanted.setState({ verb: undefined });
+    fill({ verb: wantedVerb });
+  });
   useEffect(() => {
     if (!isWanted) return undefined;
     // The menu or the palette that opened the form gives the focus back first.
     const timer = setTimeout(() => {
+      // Untranslated: this is a selector.
       const first = form.current?.querySelector<HTMLElement>(
         '.client-field input, [type="submit"]',
       );

@@ -45,9 +45,14 @@ export const operations = perLanguage((): readonly Operation[] => {
       fields: [{ name: 'amount', label: t('amount') }, ...transfer],
     },
     { verb: 'begin', means: t('start a transaction for the next requests'), fields: [] },
+    // Untranslated: a verb is a word of the console.
+    { verb: 'begin pessimistic', means: t('start one that locks keys at once'), fields: [] },
+    { verb: 'lock', means: t('lock keys for the open transaction'), fields: [keys] },
     { verb: 'commit', means: t('commit the open transaction'), fields: [] },
     { verb: 'rollback', means: t('discard the open transaction'), fields: [] },
+    // Untranslated: a verb is a word of the console.
     { verb: 'scan back', means: t('read a range from its end'), fields: range },
+    // Untranslated: a verb is a word of the console.
     { verb: 'scan keys', means: t('list the keys of a range'), fields: range },
     { verb: 'batch-put', means: t('write several values'), fields: [pairs] },
     { verb: 'batch-get', means: t('read several values'), fields: [keys] },

@@ -1,5 +1,6 @@
 // How a read is answered: as the cluster is set, from the lease, by a read index, or at a replica of one's choice.
 
+import { t } from '../../../language/translate.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Choice } from '../../kit/choice.tsx';
@@ -7,12 +8,16 @@ import { useModel } from '../../world/live.ts';
 
 export const USUAL = ' ';
 
+// Untranslated: this is part of a console line.
+const pathOption = (path: string): string => ` --path ${path}`;
+
 /** What stands at the end of a line that reads, in words and with its meaning. */
-const WAYS = [
-  [USUAL, 'default', 'as set by client.lease-reads'],
-  [' --path lease', 'lease', 'the leader’s lease: no message'],
-  [' --path read-index', 'read index', 'the leader asks a majority first'],
-] as const;
+const ways = () =>
+  [
+    [USUAL, t('default'), t('as set by client.lease-reads')],
+    [pathOption('lease'), t('lease'), t('the leader’s lease: no message')],
+    [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
+  ] as const;
 
 interface PathSelectProps {
   readonly path: string;
@@ -21,15 +26,20 @@ interface PathSelectProps {
 
 export function PathSelect({ path, onChoose }: PathSelectProps) {
   const stores = useModel(storesOf).map((store) => {
-    const option = ` --path replica --store ${store}`;
-    return [option, `at ${nodeName(store)}`, 'it asks the leader for the commit index'] as const;
+    // Untranslated: this is part of a console line.
+    const option = pathOption(`replica --store ${store}`);
+    return [
+      option,
+      t('at {store}', { store: nodeName(store) }),
+      t('it asks the leader for the commit index'),
+    ] as const;
   });
   return (
     <Choice
-      label="Read path"
+      label={t('Read path')}
       className="path-select"
       value={path}
-      options={[...WAYS, ...stores]}
+      options={[...ways(), ...stores]}
       onChoose={onChoose}
     />
   );

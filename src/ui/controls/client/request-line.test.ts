@@ -41,6 +41,9 @@ test.each<[Verb, Record<string, string>, string, unknown]>([
     { type: 'move', amount: 30, from: 'to', to: 'bob b' },
   ],
   ['move', { amount: '30', payer: 'ann' }, '', null],
+  ['begin pessimistic', {}, '', { type: 'begin', name: null, pessimistic: true }],
+  ['lock', { keys: 'ann bob' }, '', { type: 'lock', keys: ['ann', 'bob'], wait: null }],
+  ['lock', {}, '', null],
 ])('%s %o%s', (verb, words, path, request) => {
   expect(requestOf(verb, words, path)).toEqual(request);
 });

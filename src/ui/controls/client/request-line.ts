@@ -1,4 +1,5 @@
 // The console line that the words of the client's form make.
+// Untranslated file: it writes only console lines.
 
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
@@ -22,6 +23,8 @@ export type Verb =
   | 'cas'
   | 'move'
   | 'begin'
+  | 'begin pessimistic'
+  | 'lock'
   | 'commit'
   | 'rollback';
 
@@ -40,6 +43,8 @@ const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
   cas: ['key'],
   move: ['amount', 'payer', 'payee'],
   begin: [],
+  'begin pessimistic': [],
+  lock: ['keys'],
   commit: [],
   rollback: [],
 };
@@ -58,6 +63,7 @@ export function requestLine(
   if (NEEDED[verb].some((name) => given(name) === '')) return null;
   switch (verb) {
     case 'begin':
+    case 'begin pessimistic':
     case 'commit':
     case 'rollback':
       return verb;
@@ -73,6 +79,7 @@ export function requestLine(
       return `scan ${word('key')} ${word('to')} limit 20${SCAN_FLAGS[verb]}${path}`;
     case 'batch-put':
       return `${verb} ${list('pairs')}`;
+    case 'lock':
     case 'batch-get':
     case 'batch-delete':
       return `${verb} ${list('keys')}`;

@@ -1,6 +1,7 @@
 // What has become of an operation so far, in a sentence.
 
 import { assertNever } from '../../../base/assert.ts';
+import { t } from '../../../language/translate.ts';
 import { operationStatus } from '../../../projections/clients/operation-status.ts';
 import { operation } from '../../../projections/cluster/questions.ts';
 import { callErrorWords } from '../../../projections/clients/failure-words.ts';
@@ -17,14 +18,17 @@ export function outcomeOf(world: World, op: number | null): string | null {
   switch (status.kind) {
     case 'asking-pd':
       return status.wants === 'region'
-        ? `${client} is asking PD where to send it.`
-        : `${client} is asking PD for a timestamp.`;
+        ? t('{client} is asking PD where to send it.', { client })
+        : t('{client} is asking PD for a timestamp.', { client });
     case 'waiting':
-      return `${client} is waiting for ${nodeName(status.store)}.`;
+      return t('{client} is waiting for {store}.', { client, store: nodeName(status.store) });
     case 'retrying':
-      return `${client} will try again soon, because ${callErrorWords(status.backoff.error)}.`;
+      return t('{client} will try again soon, because {reason}.', {
+        client,
+        reason: callErrorWords(status.backoff.error),
+      });
     case 'abandoned':
-      return `${client} lost power, so no one is waiting for the answer.`;
+      return t('{client} lost power, so no one is waiting for the answer.', { client });
     case 'ok':
     case 'failed':
     case 'unknown':

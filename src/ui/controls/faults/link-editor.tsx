@@ -2,6 +2,7 @@
 // is set becomes one command for each direction, and its line stands above the button.
 
 import { Popover } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
 import { Slider } from '../../kit/slider.tsx';
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
@@ -14,7 +15,7 @@ import { linkWords } from '../../../projections/network/link-words.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import { useLive } from '../../world/live.ts';
 import { setViewer, useViewer, type Opened, type Target } from '../../viewer/viewer-store.ts';
-import { LINK_PRESETS } from './link-presets.ts';
+import { linkPresets } from './link-presets.ts';
 import { giveFocusBack, pointOf } from './open-menu.ts';
 import { wholeLink } from '../../actions/tool-work.ts';
 import { give } from '../../actions/touch.ts';
@@ -29,7 +30,7 @@ export function LinkEditor() {
 
 function OpenEditor({ opened, target }: { opened: Opened; target: LinkTarget }) {
   const close = () => setViewer({ opened: null });
-  const title = `Link ${nodeName(target.from)} to ${nodeName(target.to)}`;
+  const title = t('Link {from} to {to}', { from: nodeName(target.from), to: nodeName(target.to) });
   return (
     <Popover.Root open onOpenChange={(open) => !open && close()}>
       <Popover.Anchor asChild>
@@ -70,18 +71,18 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
   return (
     <>
       <div className="link-editor-head">
-        <h2 className="panel-heading">Link</h2>
-        <div className="link-ways" role="group" aria-label="Direction">
+        <h2 className="panel-heading">{t('Link (context: network)')}</h2>
+        <div className="link-ways" role="group" aria-label={t('Direction')}>
           <Button look="chip" aria-pressed={!both} onClick={() => setBoth(false)}>
-            {nodeName(from)} to {nodeName(to)}
+            {t('{from} to {to}', { from: nodeName(from), to: nodeName(to) })}
           </Button>
           <Button look="chip" aria-pressed={both} onClick={() => setBoth(true)}>
-            both ways
+            {t('both ways')}
           </Button>
         </div>
       </div>
-      <div className="link-presets" role="group" aria-label="Presets">
-        {[{ name: 'Normal', link: usual }, ...LINK_PRESETS].map((preset) => (
+      <div className="link-presets" role="group" aria-label={t('Presets')}>
+        {[{ name: t('Normal'), link: usual }, ...linkPresets()].map((preset) => (
           <button
             key={preset.name}
             type="button"
@@ -95,7 +96,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
         ))}
       </div>
       <Quality
-        name="Latency"
+        name={t('Latency')}
         unit="ms"
         most={1000}
         least={1}
@@ -105,14 +106,14 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
         }
       />
       <Quality
-        name="Jitter, up or down"
+        name={t('Jitter, up or down')}
         unit="ms"
         value={link.jitter / 1000}
         least={0}
         most={link.latency / 1000 - 1}
         onChange={(ms) => set({ jitter: ms * 1000 })}
       />
-      {SHARES.map(({ name, of }) => (
+      {shares().map(({ name, of }) => (
         <Quality
           key={of}
           name={name}
@@ -124,11 +125,11 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
           onChange={(share) => set({ [of]: Math.round(share * 10_000) })}
         />
       ))}
-      <p className="link-note">Only Raft messages can be duplicated or reordered.</p>
+      <p className="link-note">{t('Only Raft messages can be duplicated or reordered.')}</p>
       <code className="link-line">{commands.map(printCommand).join('\n')}</code>
       <div className="dialog-actions link-done">
         <Button look="small" onClick={onDone}>
-          Cancel
+          {t('Cancel')}
         </Button>
         <Button
           look="small primary"
@@ -138,18 +139,19 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
             onDone();
           }}
         >
-          Set
+          {t('Set')}
         </Button>
       </div>
     </>
   );
 }
 
-const SHARES = [
-  { name: 'Lost', of: 'lossPerMillion' },
-  { name: 'Duplicated', of: 'duplicatePerMillion' },
-  { name: 'Reordered', of: 'reorderPerMillion' },
-] as const;
+const shares = () =>
+  [
+    { name: t('Lost'), of: 'lossPerMillion' },
+    { name: t('Duplicated'), of: 'duplicatePerMillion' },
+    { name: t('Reordered'), of: 'reorderPerMillion' },
+  ] as const;
 
 interface QualityProps {
   readonly name: string;
@@ -189,7 +191,7 @@ function Quality({ name, unit, value, least, most, parts = 1, onChange }: Qualit
         type="number"
         min={least}
         max={most}
-        aria-label={`${name}, ${unit}`}
+        aria-label={t('{name}, {unit}', { name, unit })}
         step={1 / parts}
         value={shown}
         onChange={({ target }) => type(target.value)}

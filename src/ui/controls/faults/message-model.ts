@@ -1,6 +1,7 @@
 // The messages under way as a list: those that are held, those that fly, those that were lost a moment ago. Plain data,
 // made from a world.
 
+import { t } from '../../../language/translate.ts';
 import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
 import { rpcName } from '../../../projections/network/rpc-name.ts';
@@ -55,7 +56,10 @@ function flightRow(flight: Flight, now: Micros): MessageRow {
     ...about(flight),
     id: flight.id,
     state: heldAt !== null ? 'held' : doomed !== null ? 'doomed' : 'flying',
-    fate: heldAt !== null ? `held since ${clock(heldAt)}` : fateLine(flight, now).text,
+    fate:
+      heldAt !== null
+        ? t('held since {time}', { time: clock(heldAt) })
+        : fateLine(flight, now).text,
   };
 }
 
@@ -64,12 +68,12 @@ function lossRow({ flight, at, reason }: Loss): MessageRow {
     ...about(flight),
     id: flight.id,
     state: 'lost',
-    fate: `lost at ${clock(at)}: ${lossWords(flight, reason)}`,
+    fate: t('lost at {time}: {reason}', { time: clock(at), reason: lossWords(flight, reason) }),
   };
 }
 
 const about = (flight: Flight): Pick<MessageRow, 'name' | 'way' | 'label'> => ({
   name: rpcName(flight.message),
-  way: `${nodeName(flight.from)} to ${nodeName(flight.to)}`,
+  way: t('{from} to {to}', { from: nodeName(flight.from), to: nodeName(flight.to) }),
   label: messageLabel(flight.message),
 });

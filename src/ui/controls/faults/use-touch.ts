@@ -15,6 +15,7 @@ export interface AtPoint {
 export const useToolTargets = (): string | undefined =>
   useViewer(({ tool, toolEnd }) => {
     if (tool === null) return undefined;
+    // Untranslated: this is the value of a data attribute.
     return toolEnd === null ? toolTargets(tool).join(' ') : 'store link';
   });
 

@@ -1,5 +1,6 @@
 // The histories of the open cluster, in a dialog.
 
+import { t } from '../../../language/translate.ts';
 import { Window } from '../../kit/window.tsx';
 import { useSessionState } from '../../world/live.ts';
 import { HistoryRows } from './history-rows.tsx';
@@ -10,9 +11,11 @@ export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Window
       open
-      title="Histories"
-      about="Acting in the past starts a new history. Open an earlier one to continue from its end."
-      closes="Close"
+      title={t('Histories')}
+      about={t(
+        'Acting in the past starts a new history. Open an earlier one to continue from its end.',
+      )}
+      closes={t('Close')}
       onClose={onClose}
     >
       <HistoryRows cluster={cluster} histories={histories} onOpened={onClose} />

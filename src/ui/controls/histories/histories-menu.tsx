@@ -1,5 +1,6 @@
 // The menu of a cluster's histories, which appears once there are two. It switches between them, and opens their list.
 
+import { t } from '../../../language/translate.ts';
 import { historyName, originWords } from '../../../lab/histories/history.ts';
 import { Button } from '../../kit/button.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
@@ -24,7 +25,7 @@ export function HistoriesMenu({ short }: { readonly short: boolean }) {
           look={short ? 'bare' : 'plain'}
           icon="branch"
           className="histories-trigger"
-          aria-label={`Histories: you are in ${historyName(live)}`}
+          aria-label={t('Histories: you are in {name}', { name: historyName(live) })}
         >
           {!short && <span className="ellipsis">{historyName(live)}</span>}
         </Button>
@@ -46,10 +47,10 @@ export function HistoriesMenu({ short }: { readonly short: boolean }) {
       <MenuLine />
       <MenuItem
         icon="list"
-        aside={undone === 0 ? null : `${undone} undone`}
+        aside={undone === 0 ? null : t('{count} undone', { count: undone })}
         onSelect={() => openDialog('histories')}
       >
-        Name, share or delete
+        {t('Name, share or delete')}
       </MenuItem>
     </Menu>
   );

@@ -2,6 +2,7 @@
 
 import { useState, type FormEvent } from 'react';
 import type { Done } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
 import {
   historyFacts,
   historyName,
@@ -15,6 +16,7 @@ import { noteDone } from '../../actions/history-note.ts';
 import { useSession, useSessionState } from '../../world/live.ts';
 import { offerFile, saveHistory, say } from '../../actions/say-done.ts';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
+import { clusterName } from '../../viewer/cluster-name.ts';
 import { copyMoment } from '../../player/share.ts';
 
 interface Props {
@@ -30,7 +32,7 @@ export function HistoryRows(props: Props) {
   const undone = histories.filter((history) => history.undone !== undefined);
   const rows = (some: readonly History[], label: string) =>
     some.length > 0 && (
-      <ul className="history-rows" aria-label={`${label} of ${cluster.name}`}>
+      <ul className="history-rows" aria-label={label}>
         {some.map((history) => (
           <HistoryRow key={history.key} {...props} history={history} />
         ))}
@@ -44,19 +46,19 @@ export function HistoryRows(props: Props) {
     <>
       {rows(
         histories.filter((history) => history.undone === undefined),
-        'Histories',
+        t('Histories of {cluster}', { cluster: clusterName(cluster.name) }),
       )}
       {undone.length > 0 && (
         <details className="history-undone">
-          <summary>Undone ({undone.length})</summary>
-          {rows(undone, 'Undone histories')}
+          <summary>{t('Undone ({count})', { count: undone.length })}</summary>
+          {rows(undone, t('Undone histories of {cluster}', { cluster: clusterName(cluster.name) }))}
           <div className="history-actions">
             <RowActions
-              ariaLabel="Delete all undone histories"
-              confirm="Delete them for good"
+              ariaLabel={t('Delete all undone histories')}
+              confirm={t('Delete them for good')}
               onDelete={removeUndone}
             >
-              All of them
+              {t('All of them')}
             </RowActions>
           </div>
         </details>
@@ -92,7 +94,11 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
     const read = await session.clusters.history(cluster.id, key);
     if (read.ok) onOpened();
     const done = read.ok ? await session.importRecording(read.text) : read;
-    say(`replay the original recording of ${cluster.name}`, done, 'It runs in its own cluster.');
+    say(
+      t('replay the original recording of {cluster}', { cluster: clusterName(cluster.name) }),
+      done,
+      t('It runs in its own cluster.'),
+    );
   };
   const link = async () => {
     const made = await session.histories.link(number);
@@ -110,7 +116,11 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
     void session.histories.rename(number, typed).then(report);
   };
   const button = (label: string, run: () => unknown) => (
-    <Button look="small" aria-label={`${label}: ${name}`} onClick={() => void run()}>
+    <Button
+      look="small"
+      aria-label={t('{label}: {name}', { label, name })}
+      onClick={() => void run()}
+    >
       {label}
     </Button>
   );
@@ -123,13 +133,13 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
             <input
               className="input"
               name="name"
-              aria-label={`Name of history ${number}`}
+              aria-label={t('Name of history {number}', { number })}
               defaultValue={name}
               maxLength={HISTORY_NAME_MAX}
               ref={selectAll}
             />
             <Button look="small primary" type="submit">
-              OK
+              {t('OK')}
             </Button>
           </form>
         ) : (
@@ -137,7 +147,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
         )}
         <span className="history-facts">
           {live
-            ? `${originWords(history, hidesLines)}; you are here`
+            ? t('{origin}; you are here', { origin: originWords(history, hidesLines) })
             : historyFacts(history, hidesLines)}
         </span>
         {problem !== null && (
@@ -148,16 +158,16 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
       </div>
       <div className="history-actions">
         <RowActions
-          ariaLabel={`Delete ${name}`}
-          confirm="Delete for good"
+          ariaLabel={t('Delete {name}', { name })}
+          confirm={t('Delete for good')}
           disabled={live}
           onDelete={() => session.clusters.removeHistory(cluster.id, key).then(report)}
         >
-          {isOwn && !live && button('Open', open)}
-          {kind === 'original' && button('Replay', replay)}
-          {isOwn && isHere && button('Rename', () => setNaming(!naming))}
-          {isOwn && isHere && button('Copy link', link)}
-          {button('Save', save)}
+          {isOwn && !live && button(t('Open'), open)}
+          {kind === 'original' && button(t('Replay'), replay)}
+          {isOwn && isHere && button(t('Rename'), () => setNaming(!naming))}
+          {isOwn && isHere && button(t('Copy link'), link)}
+          {button(t('Save'), save)}
         </RowActions>
       </div>
     </li>

@@ -1,5 +1,6 @@
 // What a leader knows of a follower, in words. The states have the names that raft-rs gives them.
 
+import { t } from '../../../language/translate.ts';
 import type { PeerProgress, Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { capital, commas } from '../../../projections/state/format.ts';
@@ -8,24 +9,24 @@ const inWindow = (world: World, { inflight }: PeerProgress): string =>
   `${inflight}/${world.settings['raftstore.raft-max-inflight-msgs']}`;
 
 /** `Replicate, 2 in flight` · `Probe, waiting` · `Snapshot to 40` */
-export const progressWords = ({ state, paused, inflight, pendingSnapshot }: PeerProgress): string =>
-  ({
-    replicate: `Replicate, ${paused ? 'window full' : `${inflight} in flight`}`,
-    probe: `Probe${paused ? ', waiting' : ''}`,
-    snapshot: `Snapshot to ${commas(pendingSnapshot)}`,
-  })[state];
+export function progressWords({ state, paused, inflight, pendingSnapshot }: PeerProgress): string {
+  if (state === 'snapshot') return t('Snapshot to {index, number}', { index: pendingSnapshot });
+  if (state === 'probe') return paused ? t('Probe, waiting') : capital(state);
+  return paused ? t('Replicate, window full') : t('Replicate, {inflight} in flight', { inflight });
+}
+
+function stateCell({ state, paused, pendingSnapshot }: PeerProgress): string {
+  if (state === 'snapshot') return t('Snapshot, to {index, number}', { index: pendingSnapshot });
+  return paused ? t('{state}, paused', { state: capital(state) }) : capital(state);
+}
 
 /** Each part with its name, for the table of a leader. */
 export const progressCells = (world: World, line: PeerProgress): string[] => [
-  [
-    capital(line.state),
-    ...(line.state === 'snapshot' ? [`to ${commas(line.pendingSnapshot)}`] : []),
-    ...(line.paused && line.state !== 'snapshot' ? ['paused'] : []),
-  ].join(', '),
+  stateCell(line),
   commas(line.matched),
   commas(line.next),
   inWindow(world, line),
-  line.recentActive ? 'yes' : 'no',
+  line.recentActive ? t('yes') : t('no'),
 ];
 
 const STAGES = { kv: 1, raft: 2, data: 3 } as const;
@@ -36,8 +37,15 @@ const STAGES = { kv: 1, raft: 2, data: 3 } as const;
  */
 export function installWords({ arriving, installing }: Replica): string | null {
   if (installing !== null)
-    return `snapshot to ${commas(installing.index)}, step ${STAGES[installing.stage]} of 3`;
+    return t('snapshot to {index, number}, step {step} of 3', {
+      index: installing.index,
+      step: STAGES[installing.stage],
+    });
   return arriving === null
     ? null
-    : `snapshot to ${commas(arriving.index)}, ${arriving.chunk} of ${arriving.chunks} chunks`;
+    : t('snapshot to {index, number}, {chunk} of {chunks} chunks', {
+        index: arriving.index,
+        chunk: arriving.chunk,
+        chunks: arriving.chunks,
+      });
 }

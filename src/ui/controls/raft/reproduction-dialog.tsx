@@ -7,10 +7,11 @@ import {
   type ReproductionAnswer,
 } from '../../../browser/page/replays.ts';
 import { t } from '../../../language/translate.ts';
-import { clock, commas, plural } from '../../../projections/state/format.ts';
+import { clock } from '../../../projections/state/format.ts';
 import { brokenWords, mutations } from '../../../projections/rules/mutation-words.ts';
 import { ruleGroups } from '../../../projections/rules/rule-groups.ts';
 import { Button } from '../../kit/button.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { Window } from '../../kit/window.tsx';
 import { copy } from '../../platform/copy.ts';
 import { useSession } from '../../world/live.ts';
@@ -75,16 +76,18 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
   return (
     <Window
       className="harm"
-      title="Find the harm"
-      about="Pick a rule to break. Loom tries random faults until something goes wrong, and then removes every step that the harm does not need. Your cluster is not changed."
-      closes="Close"
+      title={t('Find the harm')}
+      about={t(
+        'Pick a rule to break. Loom tries random faults until something goes wrong, and then removes every step that the harm does not need. Your cluster is not changed.',
+      )}
+      closes={t('Close')}
       open={open}
       onClose={close}
       onCloseAutoFocus={onCloseAutoFocus}
     >
       <div className="harm-form">
         <label className="field">
-          Rule to break
+          {t('Rule to break')}
           <select
             className="input"
             value={rule}
@@ -117,7 +120,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
           look={isSearching || state.type === 'reproduction' ? '' : 'primary'}
           onClick={() => (isSearching ? cancel() : void start(rule))}
         >
-          {BUTTONS[state.type] ?? 'Find a reproduction'}
+          {BUTTONS[state.type]?.() ?? t('Find a reproduction')}
         </Button>
       </div>
       <p id={about} className="harm-aside">
@@ -128,7 +131,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
       </p>
       {isSearching && (
         <p className="harm-aside harm-progress">
-          <progress className="notice-progress" aria-label="Searching" />
+          <progress className="notice-progress" aria-label={t('Searching')} />
           {state.progress && progressWords(state.progress)}
         </p>
       )}
@@ -137,15 +140,19 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
   );
 }
 
-const BUTTONS: Partial<Record<State['type'], string>> = {
-  searching: 'Cancel',
-  reproduction: 'Find another',
-  none: 'Keep looking',
+const BUTTONS: Partial<Record<State['type'], () => string>> = {
+  searching: () => t('Cancel'),
+  reproduction: () => t('Find another'),
+  none: () => t('Keep looking'),
 };
 
 function progressWords({ storms, runs, commands }: SearchProgress): string {
-  if (commands === null) return `${plural(storms, 'storm')} so far`;
-  return `${plural(commands, 'command')} left after ${commas(runs)} tries`;
+  if (commands === null)
+    return t('{storms, plural, one {# storm} other {# storms}} so far', { storms });
+  return t(
+    '{commands, plural, one {# command} other {# commands}} left after {runs, number} tries',
+    { commands, runs },
+  );
 }
 
 /** Screen readers announce this, so it changes with the phase and not with each count. */
@@ -154,24 +161,31 @@ function statusWords(state: State): string {
     case 'idle':
       return '';
     case 'canceled':
-      return 'You canceled the search.';
+      return t('You canceled the search.');
     case 'crashed':
-      return `The search stopped with an error: ${state.reason}`;
+      return t('The search stopped with an error: {reason}', { reason: state.reason });
     case 'searching':
       return (state.progress?.commands ?? null) === null
-        ? 'Running storms…'
-        : 'A storm did harm. Shrinking it…';
+        ? t('Running storms…')
+        : t('A storm did harm. Shrinking it…');
     case 'harmless':
-      return `Breaking only this rule does no harm. ${state.why}`;
+      return t('Breaking only this rule does no harm. {why}', { why: state.why });
     case 'none':
       return state.failure === null
-        ? `${plural(state.storms, 'storm')} found no harm. It may take a rare order of events.`
-        : `A storm failed, but violated no invariant, so there is nothing to shrink: ${state.failure}`;
+        ? t(
+            '{storms, plural, one {# storm} other {# storms}} found no harm. It may take a rare order of events.',
+            { storms: state.storms },
+          )
+        : t('A storm failed, but violated no invariant, so there is nothing to shrink: {failure}', {
+            failure: state.failure,
+          });
     case 'reproduction': {
       const count = state.steps.filter(({ line }) => line !== null).length;
       return count === 0
-        ? 'This does harm without a single command.'
-        : `Found a reproduction with ${plural(count, 'command')}.`;
+        ? t('This does harm without a single command.')
+        : t('Found a reproduction with {count, plural, one {# command} other {# commands}}.', {
+            count,
+          });
     }
   }
 }
@@ -189,13 +203,13 @@ function Steps({
   const copyLink = async (fragment: string): Promise<void> => {
     const text = addressOf(fragment);
     setCopied(
-      await copy({ text, title: 'Link to this reproduction', link: {}, feedback: 'caller' }),
+      await copy({ text, title: t('Link to this reproduction'), link: {}, feedback: 'caller' }),
     );
   };
   return (
     <>
       <p className="harm-aside">{cluster}</p>
-      <ol className="harm-steps" aria-label="The reproduction">
+      <ol className="harm-steps" aria-label={t('The reproduction')}>
         {steps.map(({ at, words, line }, index) => (
           <li key={index} className={line === null ? 'harm-meanwhile' : undefined}>
             <span className="harm-time">{clock(at)} s</span>
@@ -206,14 +220,17 @@ function Steps({
         <li className="harm-done">
           <span className="harm-time">{clock(harm.at)} s</span>
           <span>
-            <strong>{harm.headline}.</strong> {harm.text}
+            {sentence('<strong>{headline}.</strong> {text}', {
+              headline: harm.headline,
+              text: harm.text,
+            })}
           </span>
         </li>
       </ol>
       {link.ok ? (
         <div className="dialog-actions">
           <Button aria-live="polite" onClick={() => void copyLink(link.fragment)}>
-            {isCopied ? 'Copied' : 'Copy link'}
+            {isCopied ? t('Copied') : t('Copy link')}
           </Button>
           <Button
             look="primary"
@@ -222,11 +239,13 @@ function Steps({
               void asActor(session, 'storm', () => session.openLink(link.fragment));
             }}
           >
-            Open
+            {t('Open')}
           </Button>
         </div>
       ) : (
-        <p className="harm-aside">This reproduction is too long for a link. Try to find another.</p>
+        <p className="harm-aside">
+          {t('This reproduction is too long for a link. Try to find another.')}
+        </p>
       )}
     </>
   );

@@ -2,6 +2,7 @@
 // default TiKV. What may change while a cluster runs is changed here; what is wrong with a value is said at its field.
 
 import { useState, type FormEvent } from 'react';
+import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { commas } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -21,9 +22,11 @@ export function SettingsDialog({ open, onClose }: { open: boolean; onClose: () =
   return (
     <Window
       className="settings"
-      title="Settings of this cluster"
-      about="Loom is slower and smaller than TiKV, so that you can watch. A change applies to every node from now on, and is part of the recording."
-      closes="Close settings"
+      title={t('Settings of this cluster')}
+      about={t(
+        'Loom is slower and smaller than TiKV, so that you can watch. A change applies to every node from now on, and is part of the recording.',
+      )}
+      closes={t('Close settings')}
       open={open}
       onClose={onClose}
     >
@@ -45,12 +48,12 @@ function Settings() {
       <input
         className="input settings-filter"
         type="search"
-        aria-label="Find a setting"
-        placeholder="Find a setting"
+        aria-label={t('Find a setting')}
+        placeholder={t('Find a setting')}
         value={filter}
         onChange={({ target }) => setFilter(target.value)}
       />
-      {groups.length === 0 && <p className="panel-empty">No setting matches.</p>}
+      {groups.length === 0 && <p className="panel-empty">{t('No setting matches.')}</p>}
       {groups.map((group) => (
         <section key={group} aria-label={group}>
           <h3 className="settings-group">{group}</h3>
@@ -65,10 +68,13 @@ function Settings() {
   );
 }
 
-const unitOf = ({ unit }: Setting): string => (unit === 'ms' || unit === 'bytes' ? unit : '');
+function unitOf({ unit }: Setting): string {
+  if (unit === 'bytes') return t('bytes');
+  return unit === 'ms' ? unit : '';
+}
 
 function valueWords(setting: Setting, value: number | boolean): string {
-  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  if (typeof value === 'boolean') return value ? t('on') : t('off');
   const unit = unitOf(setting);
   return unit === '' ? commas(value) : `${commas(value)}\u00a0${unit}`;
 }
@@ -83,14 +89,18 @@ function SettingRow({ name }: { name: SettingName }) {
         <p className="setting-name">{name}</p>
         <p className="setting-what">{settingDescription(name)}</p>
         <p className="setting-defaults">
-          {same ? '' : `Loom’s default is ${valueWords(setting, setting.teach)}. `}
-          TiKV: {valueWords(setting, setting.tikv)}.
+          {paragraph([
+            same
+              ? null
+              : t('Loom’s default is {value}.', { value: valueWords(setting, setting.teach) }),
+            t('TiKV: {value}.', { value: valueWords(setting, setting.tikv) }),
+          ])}
         </p>
       </div>
       {changeableSettings.includes(name) ? (
         <SettingForm key={String(value)} name={name} value={value} />
       ) : (
-        <p className="setting-fixed" title="It cannot change while the cluster runs.">
+        <p className="setting-fixed" title={t('It cannot change while the cluster runs.')}>
           {valueWords(setting, value)}
         </p>
       )}
@@ -110,7 +120,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
   const submit = (event: FormEvent) => {
     event.preventDefault();
     const wanted = Number(text.replaceAll(',', ''));
-    if (text.trim() === '' || Number.isNaN(wanted)) return setProblem('Enter a number.');
+    if (text.trim() === '' || Number.isNaN(wanted)) return setProblem(t('Enter a number.'));
     return void set(wanted);
   };
   const told = problem === null ? {} : { 'aria-describedby': `problem-${name}` };
@@ -125,7 +135,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
             onChange={() => void set(!value)}
             {...told}
           />
-          {value ? 'on' : 'off'}
+          {value ? t('on') : t('off')}
         </label>
       ) : (
         <>
@@ -140,7 +150,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
           />
           <span className="setting-unit">{unitOf(setting)}</span>
           <Button type="submit" look="small" disabled={text === String(value)}>
-            Set
+            {t('Set')}
           </Button>
         </>
       )}

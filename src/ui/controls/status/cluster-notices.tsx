@@ -45,6 +45,7 @@ export function ClusterNotices() {
       )}
       {lacks !== null && (
         <Lasting
+          // Untranslated: a topic is an id.
           topic={`edition ${cluster?.id}`}
           head={t(
             'This history began with edition {edition} of the engine, which may be why a rule broke.',
@@ -155,6 +156,7 @@ function PageTrouble() {
       )}
       {refused !== null && (
         <Lasting
+          // Untranslated: a topic is an id.
           topic={`refused ${refused.name} ${refused.reason}`}
           {...REFUSED}
           head={t('Loom could not open {name}.', { name: refused.name })}
@@ -191,6 +193,7 @@ function Recovery() {
   const recover = (): void => setViewer({ recovery });
   return (
     <Lasting
+      // Untranslated: a topic is an id.
       topic={`lost ${cluster?.id} ${recovery.stores.join()}`}
       {...REFUSED}
       head={t('A Region has lost its majority for good.')}
@@ -222,6 +225,7 @@ function SessionNotice({ notice }: { readonly notice: Notice }) {
   }
   return (
     <Lasting
+      // Untranslated: a topic is an id.
       topic={`session ${notice.id}`}
       {...(!HARMLESS.includes(notice.kind) && REFUSED)}
       {...sessionWords(notice)}

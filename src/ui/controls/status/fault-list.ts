@@ -38,6 +38,7 @@ function isInPicture(world: World, fault: Fault, { view, region }: Seen): boolea
 
 const rulesOf = (world: World, isRuleSecret: boolean): ListedFault[] => [
   ...world.broken.map((rule, i) => ({
+    // Untranslated: this is an id.
     key: `rule ${i}`,
     words: isRuleSecret
       ? t('A rule is switched off')
@@ -46,6 +47,7 @@ const rulesOf = (world: World, isRuleSecret: boolean): ListedFault[] => [
     mend: [{ type: 'mutate', rule, on: false } as const],
   })),
   ...Object.keys(world.written).map((rule) => ({
+    // Untranslated: this is an id.
     key: `written ${rule}`,
     words: t('A written rule replaces {rule}', { rule }),
     mending: t('Restore the rule'),

@@ -76,7 +76,13 @@ function HealEverything({ inMenu }: { readonly inMenu: boolean }) {
       </MenuItem>
     </>
   ) : (
-    <Button look="plain small" icon="heal" title="Shift H" onClick={heal}>
+    <Button
+      look="plain small"
+      icon="heal"
+      // Untranslated: these are keys.
+      title="Shift H"
+      onClick={heal}
+    >
       {t('Heal everything')}
     </Button>
   );

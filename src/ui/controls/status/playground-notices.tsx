@@ -2,7 +2,7 @@
 
 import {
   isCatchingUp,
-  PAUSE_WARNING,
+  pauseWarning,
   type Following,
 } from '../../../browser/protocol/session-types.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -88,7 +88,7 @@ function WhileFollowing(following: Following) {
           topic="playground-paused"
           icon="pause"
           head={t('The playground is paused.')}
-          text={PAUSE_WARNING}
+          text={pauseWarning()}
           cannotClose
           buttons={[{ label: t('Run the cluster'), run: () => toggleTime(session) }]}
         />

@@ -75,7 +75,7 @@ function useToolNotice(): Notice | null {
     ...(hand.isHarmful && { tone: 'fault' }),
     cannotClose: true,
     buttons: [
-      { label: t('Cancel'), shortcut: 'Esc', run: doing('cancel') },
+      { label: t('Cancel'), shortcut: t('Esc'), run: doing('cancel') },
       {
         label: isKept ? t('Use it once') : t('Keep the tool'),
         shortcut: 'Q',

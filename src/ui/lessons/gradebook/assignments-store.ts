@@ -1,23 +1,33 @@
 // The assignments that a teacher has set in this browser, with their solutions. All tabs share them.
 
 import { create } from 'zustand';
-import { decodeText } from '../../../lab/files/decode.ts';
+import { isExperimentText } from '../../../experiments/experiment-text.ts';
+import { readFileText } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
-import { refuse } from '../../../lab/recording/recording-format.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../../../grading/assignment-text.ts';
 import {
   assignmentData,
+  assignmentTitle,
   fileNameOf,
-  isStudentsCopy,
+  keyOf,
+  pointsOf,
   readAssignment,
+  TASKS_MAX,
+  withheldProblem,
   type Assignment,
   type AssignmentRead,
+  type Task,
 } from '../../../grading/assignment.ts';
-import { studentsCopyWords } from '../../../scenes/for-students.ts';
+import { readClassAssignment, readOpeningAssignment } from '../../../grading/class-assignment.ts';
+import { isClassFile } from '../../../grading/files/markup.ts';
+import { readOwnExperiment } from '../../../grading/experiment-task.ts';
+import { openingAddress } from '../../navigation/page-meta.ts';
 import { storedCollection, type Contents } from '../../platform/stored-collection.ts';
-import { NO_ROOM, parseJson } from '../../platform/memory.ts';
+import { noRoomWords, parseJson } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
@@ -51,7 +61,10 @@ export function keepAssignment(assignment: Assignment): void {
   if (stored.put(text, { name: assignment.id }).refusal === null) return askToPersist();
   return showNotice({
     topic: 'lesson',
-    text: `“${assignment.title}” is not stored. ${NO_ROOM} Save its file before you close this tab.`,
+    text: t('“{title}” is not stored. {reason} Save its file before you close this tab.', {
+      title: assignmentTitle(assignment),
+      reason: noRoomWords(),
+    }),
   });
 }
 
@@ -59,37 +72,75 @@ export function removeAssignment(assignment: Assignment): void {
   stored.remove(stored.use.getState().entries.filter(({ value }) => value.id === assignment.id));
   showNotice({
     topic: 'lesson',
-    text: `Removed “${assignment.title}”.`,
-    buttons: [{ label: 'Undo', run: () => keepAssignment(assignment) }],
+    text: t('Removed “{title}”.', { title: assignmentTitle(assignment) }),
+    buttons: [{ label: t('Undo'), run: () => keepAssignment(assignment) }],
   });
 }
 
 export const saveAssignment = (assignment: Assignment): void =>
   offerFile(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
 
-/** An assignment's file, chosen together with the files of the scenes and exercises that it names. */
+/** The assignment that this page carries as a file for a class. It is null on any other page. */
+export const carriedAssignment = (): AssignmentRead | null =>
+  readOpeningAssignment(openingAddress() ?? '', LIBRARY);
+
+/** What a file is comes before its size, because the kind is the real cause if a package or a PDF file is refused. */
+async function textOf(file: File): Promise<Read<{ readonly text: string }>> {
+  const start = readFileText(new Uint8Array(await file.slice(0, 4096).arrayBuffer()));
+  if (!start.ok) return start;
+  const problem = sizeProblem(file.size, isClassFile(start.text) ? undefined : SCENE_BYTES_MAX);
+  return problem === null
+    ? readFileText(new Uint8Array(await file.arrayBuffer()))
+    : refuse(problem);
+}
+
+/** Adds a task for each file, or replaces the one with its id. Returns null unless all the files are experiments. */
+export async function withExperimentFiles(
+  tasks: readonly Task[],
+  files: readonly File[],
+): Promise<Read<{ readonly tasks: readonly Task[] }> | null> {
+  const texts = (await Promise.all(files.map(textOf))).map((read) => (read.ok ? read.text : ''));
+  if (texts.some(isClassFile) || !texts.every(isExperimentText)) return null;
+  const byKey = new Map(tasks.map((task) => [keyOf(task), task]));
+  for (const [i, { name }] of files.entries()) {
+    const read = readOwnExperiment(texts[i]);
+    if (!read.ok) return refuse(`${name}: ${read.reason}`);
+    const { task } = read;
+    const withheld = withheldProblem([task]);
+    if (withheld !== null) return refuse(`${name}: ${withheld}`);
+    byKey.set(keyOf(task), { ...task, points: pointsOf(byKey.get(keyOf(task)) ?? task) });
+  }
+  return byKey.size > TASKS_MAX
+    ? refuse(t('An assignment has at most {most} tasks. Remove one first.', { most: TASKS_MAX }))
+    : { ok: true, tasks: [...byKey.values()] };
+}
+
+/** An assignment's file, chosen together with the files that it names, or the file for its class. */
 export async function openAssignmentFiles(files: readonly File[]): Promise<AssignmentRead> {
   const texts = new Map<string, string>();
   for (const file of files) {
-    const problem = sizeProblem(file.size, SCENE_BYTES_MAX);
-    if (problem !== null) return refuse(`${file.name}: ${problem}`);
-    texts.set(file.name, decodeText(new Uint8Array(await file.arrayBuffer())).text);
+    const decoded = await textOf(file);
+    if (!decoded.ok) return refuse(`${file.name}: ${decoded.reason}`);
+    texts.set(file.name, decoded.text);
   }
-  const [name, text] = [...texts].find(([, each]) => isAssignmentText(each)) ?? [...texts][0] ?? [];
-  const read = readAssignmentText(
-    text ?? '',
-    LIBRARY,
-    (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null,
-  );
+  const [name, text = ''] =
+    [...texts].find(([, each]) => isAssignmentText(each)) ?? [...texts][0] ?? [];
+  const read = isClassFile(text)
+    ? readClassAssignment(text, LIBRARY)
+    : readAssignmentText(text, LIBRARY, (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null);
   if (!read.ok) return refuse(`${name}: ${read.reason}`);
-  if (isStudentsCopy(read.assignment)) return refuse(`${name}: ${studentsCopyWords()}`);
+  const withheld = withheldProblem(read.assignment.tasks);
+  if (withheld !== null) return refuse(`${name}: ${withheld}`);
   const old = assignmentNamed(read.assignment.id);
   keepAssignment(read.assignment);
   if (old !== undefined && writeAssignmentText(old) !== writeAssignmentText(read.assignment))
     showNotice({
       topic: 'lesson',
-      text: `This file replaced your stored “${old.title}”, because both have the id ${old.id}.`,
-      buttons: [{ label: 'Undo', run: () => keepAssignment(old) }],
+      text: t('This file replaced your stored “{title}”, because both have the id {id}.', {
+        title: assignmentTitle(old),
+        id: old.id,
+      }),
+      buttons: [{ label: t('Undo'), run: () => keepAssignment(old) }],
     });
   return read;
 }

@@ -1,44 +1,42 @@
-// Assignments: a teacher picks tasks, and gets one link for the class, a file to keep, and a SCORM package.
+// Assignments: a teacher picks tasks, and then hands them out.
 
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { shallow } from 'zustand/shallow';
 import { startReplays } from '../../../browser/page/replays.ts';
-import { ruleTask } from '../../../grading/own-rule.ts';
+import { experimentTask } from '../../../grading/experiment-task.ts';
+import { ruleTask, taskTitle } from '../../../grading/own-rule.ts';
+import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { capital, withStop } from '../../../projections/state/format.ts';
-import { writeAssignmentLink } from '../../../grading/assignment-link.ts';
 import {
   builtInTask,
-  fileNameOf,
+  isPoints,
   keyOf,
+  POINTS_MAX,
+  pointsOf,
   questionCount,
   sceneTask,
   TASKS_MAX,
   type Assignment,
   type Task,
 } from '../../../grading/assignment.ts';
-import { scormPackage } from '../../../grading/scorm.ts';
 import { hidesAnswers, lacksSolution } from '../../../scenes/for-students.ts';
 import type { Finding } from '../../../scenes/scene-warnings.ts';
-import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { navigate } from '../../navigation/navigate.ts';
 import { useOwnExercises } from '../../player/own-exercises.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
-import { copy } from '../../platform/copy.ts';
-import { addressOf } from '../../actions/page-link.ts';
-import { usePublicAddress } from '../../platform/public-address.ts';
-import { offerFile } from '../../actions/say-done.ts';
 import { TeachBar } from '../learn/teach-bar.tsx';
 import {
   keepAssignment,
   openAssignmentFiles,
   removeAssignment,
-  saveAssignment,
   useAssignments,
+  withExperimentFiles,
 } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
-import { chooseAssignment } from './gradebook-store.ts';
+import { HandOut } from './hand-out.tsx';
 import { GROUPS } from './marks-table.tsx';
 
 /** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
@@ -52,22 +50,28 @@ const blank = (): Assignment => ({
 
 const titled = (draft: Assignment): Assignment => ({
   ...draft,
-  title: draft.title.trim() || 'Homework',
-  about: draft.about?.trim() || null,
+  title: trimmed(draft.title) ?? t('Homework'),
+  about: trimmed(draft.about ?? ''),
 });
 
 export function Assignments() {
   const { all, unreadable } = useAssignments();
   const [draft, setDraft] = useState(() => all.at(-1) ?? blank());
-  const [problem, setProblem] = useState('');
+  const [said, setSaid] = useState('');
   const change = (changes: Partial<Assignment>) => {
     const next = { ...draft, ...changes };
     setDraft(next);
     if (next.tasks.length > 0) keepAssignment(titled(next));
   };
   const open = async (files: File[]) => {
+    const added = await withExperimentFiles(draft.tasks, files);
+    if (added !== null) {
+      setSaid(added.ok ? t('Added under Experiments, below.') : added.reason);
+      if (added.ok) change({ tasks: added.tasks });
+      return;
+    }
     const read = await openAssignmentFiles(files);
-    setProblem(read.ok ? '' : read.reason);
+    setSaid(read.ok ? '' : read.reason);
     if (read.ok) setDraft(read.assignment);
   };
   const isStored = all.some(({ id }) => id === draft.id);
@@ -76,20 +80,20 @@ export function Assignments() {
     <div className="desk-page">
       <TeachBar page="assignments" />
       <main className="desk-split">
-        <section className="desk-words" aria-label="The assignment">
-          <h1 className="lesson-head">Set homework with one link.</h1>
+        <section className="desk-words" aria-label={t('The assignment')}>
+          <h1 className="lesson-head">{t('Set homework for your class.')}</h1>
           <Fields draft={draft} change={change} />
           {draft.tasks.length === 0 ? (
-            <p className="lesson-say">Pick at least one task.</p>
+            <p className="lesson-say">{t('Pick at least one task.')}</p>
           ) : (
-            <HandOut assignment={titled(draft)} findings={findings} />
+            <CheckedHandOut assignment={titled(draft)} findings={findings} />
           )}
         </section>
-        <section className="desk-sheet" aria-label="Tasks">
+        <section className="desk-sheet" aria-label={t('Tasks')}>
           <div className="teach-line">
             <select
               className="input"
-              aria-label="Assignment"
+              aria-label={t('Assignment')}
               value={isStored ? draft.id : ''}
               onChange={({ target }) =>
                 setDraft(all.find(({ id }) => id === target.value) ?? blank())
@@ -97,14 +101,14 @@ export function Assignments() {
             >
               {all.map(({ id, title }) => (
                 <option key={id} value={id}>
-                  {title}
+                  {inLanguage(title)}
                 </option>
               ))}
-              <option value="">A new assignment</option>
+              <option value="">{t('A new assignment')}</option>
             </select>
             <FileButton className="button" onFiles={(files) => void open(files)}>
               <Icon name="upload" />
-              Open a file
+              {t('Open a file')}
             </FileButton>
             {isStored && (
               <Button
@@ -115,12 +119,12 @@ export function Assignments() {
                   setDraft(blank());
                 }}
               >
-                Remove
+                {t('Remove')}
               </Button>
             )}
           </div>
           <p className="desk-note" role="status">
-            {[problem, ...unreadable].join(' ').trim()}
+            {[said, ...unreadable].join(' ').trim()}
           </p>
           <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
         </section>
@@ -139,35 +143,41 @@ function Fields({
   return (
     <>
       <label className="desk-field">
-        Title
+        {t('Title')}
         <input
           className="input"
-          value={draft.title}
+          value={inLanguage(draft.title)}
           maxLength={80}
-          placeholder="Homework"
-          onChange={({ target }) => change({ title: target.value })}
+          placeholder={t('Homework')}
+          onChange={({ target }) => change({ title: retyped(draft.title, target.value) })}
         />
       </label>
       <label className="desk-field">
-        Your words to the class
+        {t('Your words to the class')}
         <input
           className="input"
-          value={draft.about ?? ''}
+          value={inLanguage(draft.about ?? '')}
           maxLength={600}
-          placeholder="Hand in the file by Friday."
-          onChange={({ target }) => change({ about: target.value })}
+          placeholder={t('Hand in the file by Friday.')}
+          onChange={({ target }) => change({ about: retyped(draft.about ?? '', target.value) })}
         />
       </label>
     </>
   );
 }
 
-type Findings = ReadonlyMap<Task, readonly Finding[]>;
+/** It returns undefined for a task that has not been checked yet. */
+type Findings = (task: Task) => readonly Finding[] | undefined;
 
-/** Checks one task after the other in a worker. A changed task is another object, so it is checked again. */
+/** A check can take a minute, and a task's points do not change its result. */
+const checksAlike = (one: Task, other: Task): boolean =>
+  shallow({ ...one, points: 1 }, { ...other, points: 1 });
+
+/** Checks one task after the other in a worker, and again when it changes. */
 function useFindings(draft: Assignment): Findings {
-  const [findings, setFindings] = useState<Findings>(new Map());
-  const next = draft.tasks.find((task) => needsCheck(task) && !findings.has(task));
+  const [checked, setChecked] = useState<readonly (readonly [Task, readonly Finding[]])[]>([]);
+  const findings: Findings = (task) => checked.find(([known]) => checksAlike(known, task))?.[1];
+  const next = draft.tasks.find((task) => needsCheck(task) && findings(task) === undefined);
   const { id } = draft;
   useEffect(() => {
     if (next === undefined) return undefined;
@@ -175,8 +185,8 @@ function useFindings(draft: Assignment): Findings {
     let isWanted = true;
     void starting
       .then(({ call }) => call.checkTask({ id }, next))
-      .catch(() => [{ ok: false, says: 'checking this crashed' }])
-      .then((found) => isWanted && setFindings((known) => new Map(known).set(next, found)));
+      .catch(() => [{ ok: false, says: t('checking this crashed') }])
+      .then((found) => isWanted && setChecked((known) => [...known, [next, found]]));
     return () => {
       isWanted = false;
       void starting.then(({ end }) => end());
@@ -190,91 +200,17 @@ const needsCheck = (task: Task): boolean =>
     ? task.own !== null
     : task.isOwn || (task.kind === 'challenge' && task.seed === 'name');
 
-async function fetchOwn(path: string): Promise<Uint8Array> {
-  const response = await fetch(
-    new URL(path === 'index.html' ? location.pathname : path, document.baseURI),
-  );
-  if (!response.ok) throw new Error(`${path} is not on this server`);
-  return new Uint8Array(await response.arrayBuffer());
-}
-
-function HandOut({ assignment, findings }: { assignment: Assignment; findings: Findings }) {
-  usePublicAddress();
-  const [said, setSaid] = useState('');
+function CheckedHandOut({ assignment, findings }: { assignment: Assignment; findings: Findings }) {
   const checked = assignment.tasks.filter(needsCheck);
-  const wrong = checked.find((task) => findings.get(task)?.some(({ ok }) => !ok));
-  const open = checked.find((task) => !findings.has(task));
-  if (wrong !== undefined || open !== undefined)
-    return (
-      <p className="lesson-say" role="status">
-        {wrong ? `“${wrong.title}” is not ready for a class.` : `Checking “${open?.title}”.`}
-      </p>
-    );
-  const made = writeAssignmentLink(assignment);
-  const address = made.ok ? addressOf(made.fragment) : '';
-  const copyLink = async () => {
-    const link = { text: address, title: 'Link for the class', link: {} };
-    setSaid((await copy({ ...link, feedback: 'caller-warns' })) ? 'Copied.' : '');
-  };
-  const pack = async () => {
-    setSaid('Packing the page.');
-    try {
-      const zip = await scormPackage(assignment, fetchOwn);
-      offerFile(zip as Uint8Array<ArrayBuffer>, `${fileNameOf(assignment)}.zip`, 'application/zip');
-      setSaid('Saved. Upload it to your course as a SCORM package.');
-    } catch (error) {
-      setSaid(`Loom could not pack the page: ${(error as Error).message}. Check the network.`);
-    }
-  };
-  const grade = () => {
-    chooseAssignment(assignment.id);
-    navigate({ screen: 'teachers', page: 'gradebook' });
-  };
+  const wrong = checked.find((task) => findings(task)?.some(({ ok }) => !ok));
+  const open = checked.find((task) => findings(task) === undefined);
+  if (wrong === undefined && open === undefined) return <HandOut assignment={assignment} />;
   return (
-    <>
-      <label className="desk-field">
-        The link, without solutions
-        <textarea
-          className="input"
-          readOnly
-          rows={3}
-          value={made.ok ? address : made.reason}
-          onFocus={({ target }) => target.select()}
-        />
-      </label>
-      <button
-        type="button"
-        className="big-button big-primary"
-        disabled={!made.ok}
-        onClick={() => void copyLink()}
-      >
-        <Icon name="link" />
-        <strong>Copy the link for the class</strong>
-      </button>
-      {assignment.tasks.some((task) => task.kind === 'rule' && task.own !== null) && (
-        <p className="desk-note">
-          A determined student can work out your own exercise’s rule from the link.
-        </p>
-      )}
-      {made.ok && <LinkAdvice link={address} />}
-      <div className="teach-line">
-        <Button icon="download" onClick={() => saveAssignment(assignment)}>
-          Save your file
-        </Button>
-        <Button icon="download" onClick={() => void pack()}>
-          Save a SCORM package
-        </Button>
-        <Button icon="inbox" onClick={grade}>
-          Open the gradebook
-        </Button>
-      </div>
-      <p className="desk-note" role="status">
-        {said}
-      </p>
-      <p className="desk-note desk-foot">
-        Keep your file to yourself: it has your solutions, and grading in another browser needs it.
-      </p>
-    </>
+    <p className="lesson-say" role="status">
+      {wrong
+        ? t('“{task}” is not ready for a class.', { task: taskTitle(wrong) })
+        : t('Checking “{task}”.', { task: open ? taskTitle(open) : '' })}
+    </p>
   );
 }
 
@@ -291,6 +227,8 @@ function Picker({ tasks, findings, change }: PickerProps) {
     () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
     [exercises],
   );
+  // A task from a file is stored only in its assignment, so it stays in the list to be checked again.
+  const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const offered: Task[] = [
     ...own
       .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
@@ -301,6 +239,11 @@ function Picker({ tasks, findings, change }: PickerProps) {
       .map((task) => ('needsFixedSeed' in task ? { ...task, seed: 'fixed' as const } : task)),
     ...rules,
     ...LIBRARY.rules,
+    ...LIBRARY.experimentIds
+      .flatMap((id) => LIBRARY.experiment(id) ?? [])
+      .map((experiment) => experimentTask(experiment, false))
+      .flatMap((read) => (read.ok ? [read.task] : [])),
+    ...unchecked,
   ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
   const choices = [...new Map([...offered, ...tasks].map((task) => [keyOf(task), task])).values()];
   const put = (task: Task, next: Task | null) =>
@@ -309,11 +252,15 @@ function Picker({ tasks, findings, change }: PickerProps) {
         ? tasks.flatMap((each) => (each === task ? (next ?? []) : each))
         : [...tasks, task],
     );
+  const toggle = (task: Task): void => {
+    if (task.kind === 'experiment' && task.isOwn) setUnchecked([...unchecked, task]);
+    put(task, null);
+  };
   return (
     <div className="picker">
       {Object.entries(GROUPS).map(([kind, title]) => (
         <fieldset key={kind}>
-          <legend>{title}</legend>
+          <legend>{title()}</legend>
           {choices
             .filter((task) => task.kind === kind)
             .map((task) => (
@@ -323,15 +270,20 @@ function Picker({ tasks, findings, change }: PickerProps) {
                     type="checkbox"
                     checked={tasks.includes(task)}
                     disabled={!tasks.includes(task) && tasks.length >= TASKS_MAX}
-                    onChange={() => put(task, null)}
+                    onChange={() => toggle(task)}
                   />
-                  {task.title}
+                  {taskTitle(task)}
                 </label>
                 {tasks.includes(task) && (
-                  <Choices task={task} found={findings.get(task)} put={(next) => put(task, next)} />
+                  <Choices task={task} found={findings(task)} put={(next) => put(task, next)} />
                 )}
               </div>
             ))}
+          {kind === 'experiment' && (
+            <p className="desk-note picker-note">
+              {t('To add an experiment of your own, choose “Open a file” above.')}
+            </p>
+          )}
         </fieldset>
       ))}
     </div>
@@ -348,6 +300,7 @@ function Choices({ task, found, put }: ChoicesProps) {
   const says = found?.map((each) => withStop(capital(each.says)));
   return (
     <div className="picker-choices">
+      <Points task={task} put={put} />
       {task.kind === 'challenge' && (
         <label>
           <input
@@ -355,10 +308,10 @@ function Choices({ task, found, put }: ChoicesProps) {
             checked={task.seed === 'fixed'}
             onChange={({ target }) => put({ ...task, seed: target.checked ? 'fixed' : 'name' })}
           />
-          A fixed seed for everybody
+          {t('A fixed seed for everybody')}
         </label>
       )}
-      {task.kind === 'lesson' && task.isOwn && (
+      {'answers' in task && task.isOwn && (
         <label>
           <input
             type="checkbox"
@@ -367,14 +320,40 @@ function Choices({ task, found, put }: ChoicesProps) {
               put({ ...task, answers: target.checked ? 'shown' : 'hidden' })
             }
           />
-          Show and explain the answers
+          {t('Show and explain the answers')}
         </label>
       )}
       {needsCheck(task) && (
         <p data-wrong={found?.some(({ ok }) => !ok) || undefined}>
-          {says?.join(' ') ?? 'Checking.'}
+          {says ? paragraph(says) : t('Checking.')}
         </p>
       )}
     </div>
+  );
+}
+
+function Points({ task, put }: Omit<ChoicesProps, 'found'>): ReactNode {
+  // The field may be empty while it is being edited, and the task then keeps its points.
+  const [typed, setTyped] = useState<string | null>(null);
+  const edit = (text: string): void => {
+    setTyped(text);
+    if (isPoints(Number(text))) put({ ...task, points: Number(text) });
+  };
+  return (
+    <label>
+      {t('Points')}
+      <input
+        className="input"
+        type="number"
+        min={0}
+        max={POINTS_MAX}
+        step="any"
+        aria-label={t('Points for “{task}”', { task: taskTitle(task) })}
+        aria-invalid={typed !== null && !isPoints(Number(typed))}
+        value={typed ?? pointsOf(task)}
+        onChange={({ target }) => edit(target.value)}
+        onBlur={() => setTyped(null)}
+      />
+    </label>
   );
 }

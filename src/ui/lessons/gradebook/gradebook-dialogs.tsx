@@ -1,45 +1,48 @@
-// The gradebook's dialogs: the roster, one student, one cell, and how the class answered a lesson.
+// The gradebook's dialogs: the roster, one student, one cell, and how the class answered a task.
 
 import { useState } from 'react';
-import { decodeText, guessNote } from '../../../lab/files/decode.ts';
+import { guessNote } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
-import { plural } from '../../../projections/state/format.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { keyOf, type LessonTask } from '../../../grading/assignment.ts';
+import type { ExperimentTask } from '../../../grading/experiment-task.ts';
 import { concernNote, concernWords } from '../../../grading/concern.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
 import { locationWords } from '../../../grading/files/place.ts';
 import { scoreIn, type Cell, type Gradebook, type Row } from '../../../grading/gradebook.ts';
-import { readRoster } from '../../../grading/roster.ts';
+import { questionOf, wordedQuestions } from '../../../grading/marks.ts';
+import { readRosterFile } from '../../../grading/roster-file.ts';
+import { isSummary, readRoster } from '../../../grading/roster.ts';
 import { cellWords, tallyOf } from '../../../grading/tables.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
+import { ExperimentAnswer } from './experiment-answer.tsx';
 import { FileButton } from './file-button.tsx';
 import { decide, setRoster, useGradebook } from './gradebook-store.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
 import { MarkButton, Share } from './marks-table.tsx';
 import { canReplay, replay, show, useOpened, type Opened } from './open-cell.ts';
 
-function titleOf(opened: Opened): string {
-  if (opened.kind === 'roster') return 'Who is in your class?';
-  if (opened.kind === 'class') return `How the class answered “${opened.task.title}”`;
-  return opened.kind === 'row' ? opened.row.name : `${opened.row.name} · ${opened.cell.task.title}`;
+function titleOf(book: Gradebook, opened: Opened): string {
+  if (opened.kind === 'roster') return t('Who is in your class?');
+  if (opened.kind === 'class')
+    return t('How the class answered “{task}”', { task: taskTitle(opened.task) });
+  const { name, unknown } = opened.row;
+  const student = unknown === null ? book.roster.labelOf(name) : name;
+  return opened.kind === 'row' ? student : `${student} · ${taskTitle(opened.cell.task)}`;
 }
-
-/** The element that had the focus gets it back, since no dialog here has a trigger of its own. */
-let opener: Element | null = null;
 
 export function GradebookDialog({ book }: { book: Gradebook }) {
   const { opened } = useOpened();
   return (
     <Window
       className="book-dialog"
-      title={opened === null ? '' : titleOf(opened)}
-      closes="Close"
+      title={opened === null ? '' : titleOf(book, opened)}
+      closes={t('Close')}
       open={opened !== null}
       onClose={() => show(null)}
-      onOpenAutoFocus={() => void (opener = document.activeElement)}
-      onCloseAutoFocus={() => opener instanceof HTMLElement && opener.focus()}
     >
       {opened?.kind === 'roster' && <RosterForm />}
       {opened?.kind === 'class' && <ClassAnswers book={book} task={opened.task} />}
@@ -53,14 +56,18 @@ function RosterForm() {
   const { roster, decisions } = useGradebook();
   const [text, setText] = useState(roster ?? '');
   const [problem, setProblem] = useState<string | null>(null);
-  const people = readRoster(text);
+  const rows = readRoster(text);
+  const people = rows.filter((row) => !isSummary(row));
+  const questions = rows
+    .filter(isSummary)
+    .map(({ name }) => concernNote({ kind: 'summary', name }, String));
   const read = async ([file]: File[]) => {
     const tooLarge = sizeProblem(file?.size ?? 0, 4 * SCENE_BYTES_MAX);
     if (file === undefined || tooLarge !== null) return setProblem(tooLarge);
-    const { text: decoded, guess } = decodeText(new Uint8Array(await file.arrayBuffer()));
-    if (decoded.includes('\0')) return setProblem('This is not text. Save the table as CSV.');
-    setText(decoded);
-    return setProblem(guess === null ? null : guessNote(guess));
+    const decoded = readRosterFile(new Uint8Array(await file.arrayBuffer()));
+    if (!decoded.ok) return setProblem(decoded.reason);
+    setText(decoded.text);
+    return setProblem(decoded.guess === null ? null : guessNote(decoded.guess));
   };
   const keep = () => {
     setRoster(text);
@@ -69,7 +76,7 @@ function RosterForm() {
   return (
     <>
       <label className="desk-field">
-        One name on each line, or a table with a column of names. It stays in this browser.
+        {t('One name on each line, or a table with a column of names. It stays in this browser.')}
         <textarea
           className="input"
           rows={10}
@@ -80,24 +87,28 @@ function RosterForm() {
       <p className="desk-note" role="status">
         {problem}{' '}
         {people.length === 0
-          ? 'Without a roster, the class is everybody who hands in.'
-          : `${plural(people.length, 'student')}, beginning with ${people[0]?.name}.`}
+          ? t('Without a roster, the class is everybody who hands in.')
+          : t('{count, plural, one {# student} other {# students}}, beginning with {name}.', {
+              count: people.length,
+              name: people[0]?.name ?? '',
+            })}{' '}
+        {paragraph(questions)}
       </p>
       {[...decisions].map(([key, student]) => (
         <p key={key} className="teach-line desk-note">
-          You gave “{key.trim()}” to {student}.
+          {t('You gave “{name}” to {student}.', { name: key.trim(), student })}
           <Button look="small" onClick={() => decide(key, null)}>
-            Undo
+            {t('Undo')}
           </Button>
         </p>
       ))}
       <div className="dialog-actions">
         <FileButton className="button" onFiles={(files) => void read(files)}>
           <Icon name="upload" />
-          Open a CSV file
+          {t('Open a table')}
         </FileButton>
         <Button look="primary" onClick={keep}>
-          Keep the roster
+          {t('Keep the roster')}
         </Button>
       </div>
     </>
@@ -105,24 +116,40 @@ function RosterForm() {
 }
 
 function Student({ book, row }: { book: Gradebook; row: Row }) {
-  const notes = [
-    ...row.concerns.map((concern) => concernNote(concern, book.short)),
-    ...row.entries.map((entry) => `From ${locationWords(entry)}`),
-  ];
   return (
     <div className="marks-list">
-      <p>Score: {scoreIn(row)}%</p>
+      <p>{t('Score: {score}%', { score: scoreIn(row) })}</p>
       {row.cells.map((cell, i) => (
         <p key={i}>
-          {cell.task.title} <MarkButton book={book} row={row} cell={cell} />
+          {taskTitle(cell.task)} <MarkButton book={book} row={row} cell={cell} />
         </p>
       ))}
-      {notes.map((note, i) => (
+      {row.concerns.map((concern, i) => (
         <p key={i} className="desk-note">
-          {note}
+          {concernNote(concern, book.short)}
+        </p>
+      ))}
+      {row.entries.map((entry, i) => (
+        <p key={i} className="desk-note">
+          {t('From {location}', { location: locationWords(entry) })}
+          <TakeBack decision={book.decidedBy.get(entry)} />
         </p>
       ))}
     </div>
+  );
+}
+
+function TakeBack({ decision }: { decision: string | undefined }) {
+  if (decision === undefined) return null;
+  const takeBack = () => {
+    decide(decision, null);
+    // The dialog holds the row as it was, and would hide the hand-in that waits again.
+    show(null);
+  };
+  return (
+    <Button look="small" onClick={takeBack}>
+      {t('Undo my pick')}
+    </Button>
   );
 }
 
@@ -133,30 +160,38 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
   return (
     <>
       <p>
-        <strong>{cellWords(cell, short)}.</strong>{' '}
+        <strong>{t('{text}.', { text: cellWords(cell, short) })}</strong>{' '}
         {look?.kind === 'same-run' && concernWords(look.concern, short).text}{' '}
-        {best && noteWords(best.diagnosis)}
+        {best && best.diagnosis.kind !== 'experiment' && noteWords(best.diagnosis)}
       </p>
+      {cell.task.kind === 'experiment' && work?.kind === 'experiment' && (
+        <ExperimentAnswer task={cell.task} work={work} />
+      )}
       {work?.kind === 'rule' && (
         <>
           <pre>{work.text}</pre>
           <p className="desk-note">
-            Loom judged this rule again. The student reports {plural(work.tries, 'try', 'tries')}.
+            {t(
+              'Loom judged this rule again. The student reports {tries, plural, one {# try} other {# tries}}.',
+              { tries: work.tries },
+            )}
           </p>
         </>
       )}
-      {work?.kind === 'lesson' && (
+      {cell.task.kind === 'lesson' && work?.kind === 'lesson' && (
         <LessonAnswers
           answers={work.answers}
-          questions={questions ?? []}
+          questions={wordedQuestions(cell.task.scene, questions ?? [])}
           earlier={best?.diagnosis.kind === 'lesson' ? best.diagnosis.earlier : null}
         />
       )}
-      {best !== null && <p className="desk-note">From {locationWords(best.entry)}</p>}
+      {best !== null && (
+        <p className="desk-note">{t('From {location}', { location: locationWords(best.entry) })}</p>
+      )}
       {canReplay(cell) && (
         <div className="dialog-actions">
           <Button look="primary" icon="play" onClick={() => replay(cell)}>
-            Open the run
+            {t('Open the run')}
           </Button>
         </div>
       )}
@@ -164,9 +199,11 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
   );
 }
 
-function ClassAnswers({ book, task }: { book: Gradebook; task: LessonTask }) {
-  const questions = useGradebook((state) => state.questions.get(task.id));
-  if (questions === undefined) return <p>The answers appear once hand-ins are checked.</p>;
+function ClassAnswers({ book, task }: { book: Gradebook; task: LessonTask | ExperimentTask }) {
+  const played = useGradebook((state) => state.questions.get(task.id));
+  const questions =
+    task.kind === 'experiment' ? [questionOf(task)] : played && wordedQuestions(task.scene, played);
+  if (questions === undefined) return <p>{t('The answers appear once hand-ins are checked.')}</p>;
   return questions.map((question) => (
     <table key={question.id} className="tally">
       <caption>{question.text}</caption>
@@ -175,7 +212,7 @@ function ClassAnswers({ book, task }: { book: Gradebook; task: LessonTask }) {
           <tr key={i} data-right={isRight || undefined}>
             <th scope="row">
               {text}
-              {isRight && <strong> (right)</strong>}
+              {isRight && <strong> {t('(right)')}</strong>}
             </th>
             <td>
               <Share part={count} of={book.rows.length} />

@@ -5,21 +5,27 @@ import { useEffect } from 'react';
 import { create } from 'zustand';
 import { ClassCheck, type Checked } from '../../../browser/page/class-check.ts';
 import type { Assignment } from '../../../grading/assignment.ts';
+import type { Decisions } from '../../../grading/attribution.ts';
 import type { Entry } from '../../../grading/entry.ts';
 import { collect, type Source, type Submission } from '../../../grading/files/collect.ts';
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
+import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { NO_ROOM, recall, remember } from '../../platform/memory.ts';
+import { noRoomWords, recall, remember } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { reportFailure } from '../../viewer/viewer-store.ts';
-import { assignmentNamed, useAssignments } from './assignments-store.ts';
+import {
+  assignmentNamed,
+  carriedAssignment,
+  keepAssignment,
+  useAssignments,
+} from './assignments-store.ts';
 
 interface GradebookState extends Checked {
   readonly assignment: Assignment | null;
   /** As it was pasted; null: not asked yet. Empty: the class is everybody who hands in. */
   readonly roster: string | null;
-  /** For the key of an unknown name, its student. */
-  readonly decisions: ReadonlyMap<string, string>;
+  readonly decisions: Decisions;
   readonly submissions: readonly Submission[];
   /** Checks the submissions for the view that was open last. */
   readonly check: ClassCheck | null;
@@ -62,7 +68,10 @@ function store(change: Partial<GradebookState>): void {
   const { assignment, roster, decisions } = useGradebook.getState();
   const data = { assignment: assignment?.id, roster, decisions: [...decisions] };
   if (!remember('localStorage', KEY, data))
-    showNotice({ topic: 'lesson', text: `The roster is not stored. ${NO_ROOM}` });
+    showNotice({
+      topic: 'lesson',
+      text: t('The roster is not stored. {reason}', { reason: noRoomWords() }),
+    });
 }
 
 export const setRoster = (roster: string): void => store({ roster });
@@ -78,6 +87,14 @@ export function decide(key: string, student: string | null): void {
 export function chooseAssignment(id: string): void {
   const assignment = assignmentNamed(id) ?? null;
   if (assignment !== useGradebook.getState().assignment) store({ assignment });
+}
+
+/** A file for a class grades its own assignment, unless this browser has the teacher's version. */
+export function adoptCarried(): void {
+  const read = carriedAssignment();
+  if (read?.ok !== true || assignmentNamed(read.assignment.id) !== undefined) return;
+  keepAssignment(read.assignment);
+  chooseAssignment(read.assignment.id);
 }
 
 useAssignments.subscribe(({ all }) => {
@@ -138,6 +155,7 @@ export async function addSources(
 export function addPaste(text: string, sift?: Sift): Promise<void> {
   const pastes = useGradebook.getState().pastes + 1;
   useGradebook.setState({ pastes });
+  // Untranslated: This stands for a file name, and goes into the saved table.
   return addSources([{ path: `paste ${pastes}`, text }], sift);
 }
 
@@ -155,7 +173,7 @@ export function clearHandIns(): void {
   checkAgainst(check?.assignment ?? null);
   showNotice({
     topic: 'lesson',
-    text: 'Removed all hand-ins.',
-    buttons: [{ label: 'Undo', run: () => addSubmissions(submissions) }],
+    text: t('Removed all hand-ins.'),
+    buttons: [{ label: t('Undo'), run: () => addSubmissions(submissions) }],
   });
 }

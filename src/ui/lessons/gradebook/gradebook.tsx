@@ -1,10 +1,12 @@
 // The gradebook: who has done what, and what needs the teacher.
 
-import { useMemo, useState } from 'react';
-import { capital, counted, listed, plural } from '../../../projections/state/format.ts';
-import { fileNameOf } from '../../../grading/assignment.ts';
+import { useLayoutEffect, useMemo, useState, type ReactNode } from 'react';
+import { paragraph, t } from '../../../language/translate.ts';
+import { capital, counted, listed } from '../../../projections/state/format.ts';
+import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
 import { concernWords, someOf } from '../../../grading/concern.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
+import { locationWords } from '../../../grading/files/place.ts';
 import {
   gradebookOf,
   solvedIn,
@@ -12,19 +14,26 @@ import {
   type Look,
   type Row,
 } from '../../../grading/gradebook.ts';
-import { readRoster } from '../../../grading/roster.ts';
-import { gradebookCsv, handInCount, withoutHandIn } from '../../../grading/tables.ts';
+import { readRoster, rosterSeparator } from '../../../grading/roster.ts';
+import { gradebookCsv, handInCount, handInsIn, withoutHandIn } from '../../../grading/tables.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { TeachBar } from '../learn/teach-bar.tsx';
-import { openAssignmentFiles, useAssignments } from './assignments-store.ts';
+import { carriedAssignment, openAssignmentFiles, useAssignments } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
-import { chooseAssignment, decide, useEntries, useGradebook } from './gradebook-store.ts';
+import {
+  adoptCarried,
+  chooseAssignment,
+  decide,
+  useEntries,
+  useGradebook,
+} from './gradebook-store.ts';
 import { Inbox, useDrops } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replay, show } from './open-cell.ts';
@@ -36,6 +45,7 @@ export function Gradebook() {
   const decisions = useGradebook((state) => state.decisions);
   const { phone } = useScreenKind();
   const isOver = useDrops();
+  useLayoutEffect(adoptCarried, []);
   const people = useMemo(() => readRoster(roster ?? ''), [roster]);
   const book = useMemo(
     () => assignment && gradebookOf(assignment, entries, people, decisions),
@@ -45,12 +55,16 @@ export function Gradebook() {
     <div className="desk-page">
       <TeachBar page="gradebook" />
       <main className="desk-split">
-        <section className="desk-words" aria-label="What needs a look">
-          {book === null ? <NoAssignment /> : <Words book={book} students={people.length} />}
+        <section className="desk-words" aria-label={t('What needs a look')}>
+          {book === null ? (
+            <NoAssignment />
+          ) : (
+            <Words book={book} students={people.length > 0 ? book.rows.length : 0} />
+          )}
           {book !== null && <Inbox isOver={isOver} />}
         </section>
         {book !== null && (
-          <section className="desk-sheet book" aria-label="Students by tasks">
+          <section className="desk-sheet book" aria-label={t('Students by tasks')}>
             <Legend book={book} />
             <MarksTable book={book} phone={phone} />
             <Waiting book={book} />
@@ -64,6 +78,7 @@ export function Gradebook() {
 
 function NoAssignment() {
   const [problem, setProblem] = useState('');
+  const [carried] = useState(carriedAssignment);
   const waiting = useGradebook(({ submissions }) => submissions.length);
   const open = async (files: File[]) => {
     const read = await openAssignmentFiles(files);
@@ -71,21 +86,31 @@ function NoAssignment() {
   };
   return (
     <>
-      <h1 className="lesson-head">Which assignment is it?</h1>
+      <h1 className="lesson-head">{t('Which assignment is it?')}</h1>
       <p className="lesson-say">
-        This browser knows none yet. Open your file, together with any lessons that it names.
-        {waiting > 0 && ` Loom then checks ${plural(waiting, 'hand-in')}.`}
+        {paragraph([
+          carried?.ok === false
+            ? carried.reason
+            : t(
+                'This browser knows none yet. Open a file that you saved under Assignments, or one that you wrote, together with any lessons that it names.',
+              ),
+          waiting > 0
+            ? t('Loom then checks {count, plural, one {# hand-in} other {# hand-ins}}.', {
+                count: waiting,
+              })
+            : null,
+        ])}
       </p>
       <FileButton className="big-button big-primary" onFiles={(files) => void open(files)}>
         <Icon name="upload" />
-        <strong>Open the assignment’s file</strong>
+        <strong>{t('Open the assignment’s file')}</strong>
       </FileButton>
       <button
         type="button"
         className="big-button"
         onClick={() => navigate({ screen: 'teachers', page: 'assignments' })}
       >
-        <strong>Set an assignment</strong>
+        <strong>{t('Set an assignment')}</strong>
       </button>
       <p className="desk-note" role="status">
         {problem}
@@ -101,56 +126,64 @@ function Words({ book, students }: { book: Book; students: number }) {
   const isReading = useGradebook(({ reading }) => reading > 0);
   const progress = checking ?? (isReading ? { done: 0, of: 0 } : null);
   const count = handInCount(book);
+  const title = assignmentTitle(book.assignment);
   return (
     <>
       <p className="desk-over">
-        {students === 0 ? 'No roster' : `Roster: ${plural(students, 'student')}`}
+        {students === 0
+          ? t('No roster')
+          : t('Roster: {count, plural, one {# student} other {# students}}', { count: students })}
         <button
           type="button"
           className="lesson-link"
-          aria-label="Change the roster"
+          aria-label={t('Change the roster')}
           onClick={() => show({ kind: 'roster' })}
         >
-          Change
+          {t('Change')}
         </button>
       </p>
       {all.length > 1 && (
         <select
           className="input"
-          aria-label="Assignment"
+          aria-label={t('Assignment')}
           value={book.assignment.id}
           onChange={({ target }) => chooseAssignment(target.value)}
         >
-          {all.map(({ id, title }) => (
-            <option key={id} value={id}>
-              {title}
+          {all.map((each) => (
+            <option key={each.id} value={each.id}>
+              {assignmentTitle(each)}
             </option>
           ))}
         </select>
       )}
       {progress !== null && (
         <>
-          <h1 className="lesson-head">Loom is checking the hand-ins.</h1>
+          <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>
           <p className="lesson-say">
             {progress.of === 0
-              ? 'Reading the files.'
-              : `${progress.done} of ${progress.of} are checked.`}
+              ? t('Reading the files.')
+              : t('{done} of {total} are checked.', { done: progress.done, total: progress.of })}
           </p>
-          <progress aria-label="Checked" value={progress.done} max={progress.of || 1} />
+          <progress
+            aria-label={t('Checked (context: hand-ins)')}
+            value={progress.done}
+            max={progress.of || 1}
+          />
         </>
       )}
       {progress === null && count > 0 && <Checked book={book} count={count} />}
       {progress === null && count === 0 && (
-        <h1 className="lesson-head">{isAsked ? 'Add the hand-ins.' : 'Who is in your class?'}</h1>
+        <h1 className="lesson-head">
+          {isAsked ? t('Add the hand-ins.') : t('Who is in your class?')}
+        </h1>
       )}
       {progress === null && count === 0 && (
         <p className="lesson-say">
           {isAsked
-            ? 'Loom checks them against'
-            : 'With a roster, Loom also shows who is missing from'}{' '}
-          “{book.assignment.title}”
+            ? t('Loom checks them against “{title}”', { title })
+            : t('With a roster, Loom also shows who is missing from “{title}”', { title })}
           <br />
-          Nothing leaves this browser.
+          {t('Nothing leaves this browser.')}
         </p>
       )}
       {!isAsked && count === 0 && (
@@ -159,7 +192,7 @@ function Words({ book, students }: { book: Book; students: number }) {
           className="big-button big-primary"
           onClick={() => show({ kind: 'roster' })}
         >
-          <strong>Add the roster</strong>
+          <strong>{t('Add the roster')}</strong>
         </button>
       )}
     </>
@@ -175,20 +208,24 @@ function Checked({ book, count }: { book: Book; count: number }) {
   const missing = withoutHandIn(book);
   const same = looks.find(({ kind }) => kind === 'same-run');
   const [sameCell] = same?.cells ?? [];
-  const save = () =>
-    offerFile(gradebookCsv(book), `${fileNameOf(book.assignment)}.csv`, 'text/csv');
   return (
     <>
       <h1 className="lesson-head">
         {looks.length === 0
-          ? 'Everything is checked.'
-          : `${capital(counted(looks.length))} ${looks.length === 1 ? 'thing needs' : 'things need'} a look.`}
+          ? t('Everything is checked.')
+          : t('{number} {count, plural, one {thing needs} other {things need}} a look.', {
+              number: capital(counted(looks.length)),
+              count: looks.length,
+            })}
       </h1>
       <p className="lesson-say" role="status">
-        Loom checked {plural(count, 'hand-in')}.
+        {t('Loom checked {count, plural, one {# hand-in} other {# hand-ins}}.', { count })}
         <br />
         {missing.length > 0 &&
-          `${someOf(missing.map(short))} ${missing.length === 1 ? 'hasn’t' : 'haven’t'} handed in anything.`}
+          t('{names} {count, plural, one {hasn’t} other {haven’t}} handed in anything.', {
+            names: someOf(missing.map(short)),
+            count: missing.length,
+          })}
       </p>
       {looks.length > 0 && (
         <ol className="looks">
@@ -207,7 +244,7 @@ function Checked({ book, count }: { book: Book; count: number }) {
       )}
       {!isWhole && looks.length > LOOKS_AT_ONCE && (
         <button type="button" className="lesson-link" onClick={() => setWhole(true)}>
-          Show all {looks.length}
+          {t('Show all {count}', { count: looks.length })}
         </button>
       )}
       {same !== undefined && sameCell !== undefined && canReplay(sameCell) && (
@@ -215,21 +252,43 @@ function Checked({ book, count }: { book: Book; count: number }) {
           <Icon name="play" />
           <strong>
             {same.rows.length === 2
-              ? `Open ${listed(same.rows.map(({ name }) => short(name)))}’s run`
-              : 'Open their run'}
+              ? t('Open {names}’s run', { names: listed(same.rows.map(({ name }) => short(name))) })
+              : t('Open their run')}
           </strong>
         </button>
       )}
-      <button type="button" className={`big-button ${same ? '' : 'big-primary'}`} onClick={save}>
+      <button
+        type="button"
+        className={`big-button ${same ? '' : 'big-primary'}`}
+        onClick={() => saveTable(book)}
+      >
         <Icon name="download" />
-        <strong>Save as a table (CSV)</strong>
+        <strong>{t('Save as a table (CSV)')}</strong>
       </button>
+      <p className="desk-note">{t('After a reload, add the hand-ins again.')}</p>
     </>
   );
 }
 
+function saveTable(book: Book): void {
+  const count = handInsIn(book.waiting);
+  if (count > 0)
+    showNotice({
+      tone: 'waiting',
+      text: t(
+        '{count, plural, one {# hand-in still counts for nobody. Pick its student} other {# hand-ins still count for nobody. Pick their students}} below the table, and save again.',
+        { count },
+      ),
+    });
+  const separator = rosterSeparator(useGradebook.getState().roster ?? '');
+  offerFile(gradebookCsv(book, separator), `${fileNameOf(book.assignment)}.csv`, 'text/csv');
+}
+
 function openLook({ kind, number, rows: [row], cells: [cell] }: Look): void {
-  if (kind === 'unknown') document.querySelector<HTMLElement>(`#look-${number} button`)?.focus();
+  if (kind === 'unknown')
+    // Untranslated: This is a selector.
+    document.querySelector<HTMLElement>(`#look-${number} :is(button, select)`)?.focus();
+  else if (kind === 'summary') show({ kind: 'roster' });
   else if (row !== undefined)
     show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
 }
@@ -241,7 +300,7 @@ function Waiting({ book }: { book: Book }) {
   const looks = book.looks.filter(({ kind }) => kind === 'unknown');
   if (looks.length === 0) return null;
   return (
-    <ul className="waiting" aria-label="Not on the roster">
+    <ul className="waiting" aria-label={t('Not on the roster')}>
       {looks
         .slice(0, WAITING_AT_ONCE)
         .map(
@@ -249,48 +308,81 @@ function Waiting({ book }: { book: Book }) {
             row && <Unknown key={row.unknown?.key} book={book} row={row} number={number} />,
         )}
       {looks.length > WAITING_AT_ONCE && (
-        <li>{looks.length - WAITING_AT_ONCE} more appear as you settle these.</li>
+        <li>
+          {t('{count} more appear as you settle these.', { count: looks.length - WAITING_AT_ONCE })}
+        </li>
       )}
     </ul>
   );
 }
 
+function whyWaiting({ name, unknown }: Row, files: string): ReactNode {
+  if (unknown?.isStray === true)
+    return t('{text}.', { text: t('{file} cannot be graded', { file: files }) });
+  return unknown?.namesakes.length === 0
+    ? sentence('“{name}” is not on the roster.', { name: <bdi>{name}</bdi> })
+    : sentence('“{name}” is the name of several students.', { name: <bdi>{name}</bdi> });
+}
+
+/** Further namesakes are in the list of the whole class. */
+const BUTTONS_MAX = 3;
+
 function Unknown({ book, row, number }: { book: Book; row: Row; number: number }) {
-  const { key = '', suggestion = null, isShared = false } = row.unknown ?? {};
+  const { key = '', suggestion = null, namesakes = [], isStray = false } = row.unknown ?? {};
+  const files = someOf(row.entries.map(locationWords));
+  const likely = suggestion === null ? namesakes.slice(0, BUTTONS_MAX) : [suggestion];
   const problem = row.entries.find((entry) => entry.problem !== null)?.problem;
   const give = (student: string) => {
-    decide(key, student);
-    const actions = [{ label: 'Undo', run: () => decide(key, null) }];
-    showNotice({ text: `“${row.name}” is now ${student}.`, buttons: actions });
+    decide(key, book.roster.handleOf(student));
+    const actions = [{ label: t('Undo'), run: () => decide(key, null) }];
+    showNotice({
+      text: isStray
+        ? t('You gave “{name}” to {student}.', {
+            name: files,
+            student: book.roster.labelOf(student),
+          })
+        : t('“{name}” is now {student}.', {
+            name: row.name,
+            student: book.roster.labelOf(student),
+          }),
+      buttons: actions,
+    });
   };
   return (
     <li id={`look-${number}`}>
       <i className="look-number">{number}</i>
       <p>
-        <strong>
-          “<bdi>{row.name}</bdi>”{' '}
-          {isShared ? 'is the name of several students.' : 'is not on the roster.'}
-        </strong>{' '}
+        <strong>{whyWaiting(row, files)}</strong>{' '}
         {problem
           ? noteWords(problem)
-          : `This student solved ${solvedIn(row)} of ${plural(row.cells.length, 'task')}.`}
+          : t('This student solved {solved} of {count, plural, one {# task} other {# tasks}}.', {
+              solved: solvedIn(row),
+              count: row.cells.length,
+            })}{' '}
+        {!isStray && t('It came from {files}.', { files })}
       </p>
-      {suggestion !== null && (
-        <Button onClick={() => give(suggestion)}>This is {suggestion}</Button>
-      )}
+      {likely.map((student) => (
+        <Button key={student} onClick={() => give(student)}>
+          {t('This is {student}', { student: book.roster.labelOf(student) })}
+        </Button>
+      ))}
       <select
         className="input"
-        aria-label={`Who is ${row.name}?`}
+        aria-label={
+          isStray ? t('Who sent {file}?', { file: files }) : t('Who is {name}?', { name: row.name })
+        }
         value=""
         onChange={({ target }) => give(target.value)}
       >
-        <option value="">{suggestion === null ? 'Pick the student' : 'Someone else'}</option>
+        <option value="">{likely.length === 0 ? t('Pick the student') : t('Someone else')}</option>
         {book.rows.map(({ name }) => (
-          <option key={name}>{name}</option>
+          <option key={name} value={name}>
+            {book.roster.labelOf(name)}
+          </option>
         ))}
       </select>
       <Button look="plain" onClick={() => show({ kind: 'row', row })}>
-        Open
+        {t('Open')}
       </Button>
     </li>
   );

@@ -17,10 +17,11 @@ import {
   listedResult,
   listSpreadsheet,
 } from '../../../grading/hand-in-list.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
-import { plural } from '../../../projections/state/format.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { readSceneText } from '../../../scenes/scene-text.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { builtInChallenges } from '../../player/known-scenes.ts';
 import { keepScene, useOwnScenes, wouldReplace } from '../../player/own-scenes.ts';
@@ -56,7 +57,7 @@ function withoutChallenge(
   const read = reading(() => readSceneText(payload.text));
   // The file may be a learner's, with easier goals.
   if (read.ok && !wouldReplace(read.scene)) {
-    onKept(keepScene(read.scene).title);
+    onKept(sceneTitle(keepScene(read.scene)));
     return null;
   }
   const problem = read.ok
@@ -83,18 +84,23 @@ export function HandIns() {
     <div className="teach-page">
       <TeachBar page="hand-ins" />
       <main className="teach">
-        <h1>Check the whole class at once.</h1>
+        <h1>{t('Check single challenges.')}</h1>
         <p>
-          Learners solve a challenge and copy a link, or save a file. Loom replays each run here and
-          judges it again. Nothing leaves this browser.
+          {t(
+            'Learners solve a challenge and copy a link, or save a file. Loom replays each run here and judges it again. Nothing leaves this browser.',
+          )}
         </p>
         <Inbox isOver={isOver} sift={sift} />
-        {kept !== null && <p role="status">Added your challenge “{kept}”</p>}
-        {isReading && <p role="status">Reading what you added.</p>}
+        {kept !== null && (
+          <p role="status">{t('Added your challenge “{title}”', { title: kept })}</p>
+        )}
+        {isReading && <p role="status">{t('Reading what you added.')}</p>}
         {repeated > 0 && (
           <p role="status">
-            {plural(repeated, 'submission was', 'submissions were')} in the table already, from a
-            file of the same name.
+            {t(
+              '{count, plural, one {# submission was} other {# submissions were}} in the table already, from a file of the same name.',
+              { count: repeated },
+            )}
           </p>
         )}
         <Summary book={book} />
@@ -114,25 +120,31 @@ function Summary({ book }: { book: Gradebook }) {
     <div className="teach-line">
       <strong role="status">
         {progress === null
-          ? `${solved} of ${plural(outcomes.length, 'run')} solved`
-          : `${progress.done} of ${plural(progress.of, 'run')} replayed`}
+          ? t('{solved} of {count, plural, one {# run} other {# runs}} solved', {
+              solved,
+              count: outcomes.length,
+            })
+          : t('{done} of {count, plural, one {# run} other {# runs}} replayed', {
+              done: progress.done,
+              count: progress.of,
+            })}
       </strong>
       <Button icon="download" disabled={progress !== null} onClick={save}>
-        Save as a table (CSV)
+        {t('Save as a table (CSV)')}
       </Button>
     </div>
   );
 }
 
-const HEADS = [
-  'Name',
-  'Challenge',
-  'Result',
-  'Goals',
-  'Rule off',
-  'Actions',
-  'Hints',
-  'Same run as',
+const heads = (): string[] => [
+  t('Name (context: of a person)'),
+  t('Challenge'),
+  t('Result'),
+  t('Goals'),
+  t('Rule off'),
+  t('Actions (context: of a learner)'),
+  t('Hints'),
+  t('Same run as'),
 ];
 
 const Table = memo(function Table({ book: { outcomes } }: { book: Gradebook }) {
@@ -142,7 +154,7 @@ const Table = memo(function Table({ book: { outcomes } }: { book: Gradebook }) {
       <table>
         <thead>
           <tr>
-            {HEADS.map((head) => (
+            {heads().map((head) => (
               <th key={head} scope="col">
                 {head}
               </th>
@@ -176,7 +188,7 @@ function Line({ outcome, equal }: { outcome: Outcome; equal: string }) {
         )}
         <small>{locationWords(entry)}</small>
       </th>
-      <td>{task?.title ?? listedChallenge(outcome)}</td>
+      <td>{task ? taskTitle(task) : listedChallenge(outcome)}</td>
       <td>
         <strong>{listedResult(diagnosis)}</strong>
         {note !== '' && <small>{note}</small>}

@@ -1,6 +1,7 @@
 // Where hand-ins come in. Links are pasted or dropped as text, and files and folders are dropped or chosen.
 
 import { useEffect, useRef, useState, type ChangeEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { sourcesOfDrop, sourcesOfFiles } from '../../player/dropped-files.ts';
 import { reportFailure } from '../../viewer/viewer-store.ts';
@@ -80,8 +81,10 @@ export function Inbox({ isOver, sift }: { isOver: boolean; sift?: Sift }) {
       {/* A touch screen's keyboard may paste without a paste event, so typed text has a button. */}
       <textarea
         className="input"
-        aria-label="Links"
-        placeholder="Paste links here, one or many, with any text around them. Or drop files, a folder, a zip or a table."
+        aria-label={t('Links (context: addresses)')}
+        placeholder={t(
+          'Paste links here, with any text around them. Or drop files, a folder, a zip, a table or saved mail.',
+        )}
         rows={3}
         value={text}
         onChange={({ target }) => setText(target.value)}
@@ -89,18 +92,18 @@ export function Inbox({ isOver, sift }: { isOver: boolean; sift?: Sift }) {
       <div className="teach-line">
         {text !== '' && (
           <Button look="primary" onClick={check}>
-            Check
+            {t('Check')}
           </Button>
         )}
         <Button icon="upload" onClick={() => choose(false)}>
-          Choose files
+          {t('Choose files')}
         </Button>
         <Button icon="upload" onClick={() => choose(true)}>
-          Choose a folder
+          {t('Choose a folder')}
         </Button>
         {canClear && (
           <Button look="plain" icon="trash" onClick={clearHandIns}>
-            Clear
+            {t('Clear')}
           </Button>
         )}
         <input ref={input} type="file" hidden multiple onChange={onChosen} />

@@ -1,7 +1,7 @@
 // Students by tasks. The arrow keys move between the cells, so the whole table is one stop for Tab.
 
 import { memo, useState, type KeyboardEvent } from 'react';
-import { keyOf, type Task } from '../../../grading/assignment.ts';
+import { keyOf, pointsWords, type Task } from '../../../grading/assignment.ts';
 import { someOf } from '../../../grading/concern.ts';
 import { briefWords, detailWords } from '../../../grading/diagnosis-words.ts';
 import {
@@ -13,27 +13,38 @@ import {
   type Row,
 } from '../../../grading/gradebook.ts';
 import { cellWords } from '../../../grading/tables.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { openCell, show } from './open-cell.ts';
 
-export const GROUPS = {
-  challenge: 'Challenges',
-  rule: 'Rules',
-  lesson: 'Lesson questions',
-} as const;
+export const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
+  challenge: () => t('Challenges'),
+  rule: () => t('Rules'),
+  experiment: () => t('Experiments'),
+  lesson: () => t('Lesson questions'),
+};
 
 /** More rows would make every change of the table slow. */
 const ROWS_AT_ONCE = 300;
 
-const SELF_REPORTED = {
-  challenge: undefined,
-  rule: 'The rule was judged again. The number of tries is self-reported.',
-  lesson: 'Answers are self-reported.',
+const SELF_REPORTED: Readonly<Record<Task['kind'], () => string | undefined>> = {
+  challenge: () => undefined,
+  rule: () => t('The rule was judged again. The number of tries is self-reported.'),
+  lesson: () => t('Answers are self-reported.'),
+  experiment: () => t('Answers are self-reported.'),
 };
 
 const isFlagged = (cell: Cell): boolean =>
   cell.same.count > 0 || !['solved', 'attempted', 'missing'].includes(stateIn(cell));
+
+const stateWord = (state: string): string =>
+  t(
+    '{state, select, solved {solved} attempted {attempted} missing {missing} copied {copied} edited {edited} other {unreadable}}',
+    { state },
+  );
 
 interface MarkProps {
   readonly book: Gradebook;
@@ -45,12 +56,12 @@ interface MarkProps {
 export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
   const { best, same, look, task } = cell;
   const state = isFlagged(cell) ? 'flagged' : stateIn(cell);
-  const words = best === null ? 'missing' : briefWords(best.diagnosis, book.short);
+  const words = best === null ? stateWord('missing') : briefWords(best.diagnosis, book.short);
   const detail = best && detailWords(best.diagnosis);
   const flag =
     same.count > 0
-      ? ['same run', `as ${someOf(same.names.map(book.short), same.count)}`]
-      : [stateIn(cell), words];
+      ? [t('same run'), t('as {names}', { names: someOf(same.names.map(book.short), same.count) })]
+      : [stateWord(stateIn(cell)), words];
   return (
     <button
       type="button"
@@ -61,7 +72,7 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
         state === 'flagged'
           ? cellWords(cell, book.short)
           : best
-            ? SELF_REPORTED[task.kind]
+            ? SELF_REPORTED[task.kind]()
             : undefined
       }
       onClick={() => openCell(row, cell)}
@@ -76,7 +87,7 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
         </>
       ) : (
         <span>
-          {best !== null && <span className="unseen">{state}, </span>}
+          {best !== null && <span className="unseen">{stateWord(state)}, </span>}
           {words}
           {detail !== null && <small> {detail}</small>}
         </span>
@@ -98,6 +109,7 @@ const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = 
 
 function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
   const [down, right] = MOVES[event.key] ?? [];
+  // Untranslated: This is a selector.
   const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
   if (down === undefined || right === undefined || from === null) return;
   // The page's own keys would move time.
@@ -120,13 +132,13 @@ export const MarksTable = memo(function MarksTable({
   const [most, setMost] = useState(ROWS_AT_ONCE);
   const { tasks } = book.assignment;
   const groups = Object.entries(GROUPS)
-    .map(([kind, title]) => ({ title, own: tasks.filter((task) => task.kind === kind) }))
+    .map(([kind, title]) => ({ title: title(), own: tasks.filter((task) => task.kind === kind) }))
     .filter(({ own }) => own.length > 0);
   const order = groups.flatMap(({ own }) => own.map((task) => tasks.indexOf(task)));
   const cellsOf = (row: Row) => order.flatMap((i) => row.cells[i] ?? []);
   const rows = book.rows.slice(0, most);
   const more = book.rows.length > most && (
-    <Button onClick={() => setMost(most + ROWS_AT_ONCE)}>Show more students</Button>
+    <Button onClick={() => setMost(most + ROWS_AT_ONCE)}>{t('Show more students')}</Button>
   );
   if (phone)
     return (
@@ -137,9 +149,9 @@ export const MarksTable = memo(function MarksTable({
         {more}
         {tasks.map(
           (task) =>
-            task.kind === 'lesson' && (
-              <Button key={task.id} look="plain" onClick={() => show({ kind: 'class', task })}>
-                The class on “{task.title}”
+            'answers' in task && (
+              <Button key={keyOf(task)} look="plain" onClick={() => show({ kind: 'class', task })}>
+                {t('The class on “{task}”', { task: taskTitle(task) })}
               </Button>
             ),
         )}
@@ -162,23 +174,24 @@ export const MarksTable = memo(function MarksTable({
             <td />
           </tr>
           <tr>
-            <th scope="col">Student</th>
+            <th scope="col">{t('Student')}</th>
             {ordered.map((task) => (
               <th key={keyOf(task)} scope="col" data-gap={startsGroup(task)}>
-                {task.kind === 'lesson' ? (
+                {'answers' in task ? (
                   <button
                     type="button"
-                    title="How the class answered"
+                    title={t('How the class answered')}
                     onClick={() => show({ kind: 'class', task })}
                   >
-                    {task.title}
+                    {taskTitle(task)}
                   </button>
                 ) : (
-                  task.title
+                  taskTitle(task)
                 )}
+                <small>{pointsWords(book.assignment, task)}</small>
               </th>
             ))}
-            <th scope="col">Score</th>
+            <th scope="col">{t('Score')}</th>
           </tr>
         </thead>
         <tbody onKeyDown={move}>
@@ -190,7 +203,7 @@ export const MarksTable = memo(function MarksTable({
                   tabIndex={r === 0 ? 0 : -1}
                   onClick={() => show({ kind: 'row', row })}
                 >
-                  <bdi>{row.name}</bdi>
+                  <bdi>{book.roster.labelOf(row.name)}</bdi>
                 </button>
               </th>
               {cellsOf(row).map((cell) => (
@@ -199,7 +212,7 @@ export const MarksTable = memo(function MarksTable({
                 </td>
               ))}
               <td>
-                {scoreIn(row)}%<small> {solvedIn(row)} solved</small>
+                {scoreIn(row)}%<small> {t('{count} solved', { count: solvedIn(row) })}</small>
               </td>
             </tr>
           ))}
@@ -215,15 +228,15 @@ function FoldedRow({ book, row, cells }: { book: Gradebook; row: Row; cells: rea
   return (
     <details>
       <summary>
-        <bdi>{row.name}</bdi>
+        <bdi>{book.roster.labelOf(row.name)}</bdi>
         <span>
-          {cells.some(isFlagged) && <strong>Needs a look · </strong>}
-          {solvedIn(row)} of {cells.length} · {scoreIn(row)}%
+          {cells.some(isFlagged) && <strong>{t('Needs a look')} · </strong>}
+          {t('{count} of {all}', { count: solvedIn(row), all: cells.length })} · {scoreIn(row)}%
         </span>
       </summary>
       {cells.map((cell) => (
         <p key={keyOf(cell.task)}>
-          {cell.task.title} <MarkButton book={book} row={row} cell={cell} />
+          {taskTitle(cell.task)} <MarkButton book={book} row={row} cell={cell} />
         </p>
       ))}
     </details>
@@ -241,7 +254,7 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
   return (
     <tfoot>
       <tr>
-        <th scope="row">Solved</th>
+        <th scope="row">{t('Solved')}</th>
         {ordered.map((task) => {
           const at = tasks.indexOf(task);
           const { length } = book.rows
@@ -249,7 +262,10 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
             .filter((cell) => stateIn(cell) === 'solved');
           return (
             <td key={keyOf(task)} data-gap={startsGroup(task)}>
-              <strong>{length}</strong> of {book.rows.length}
+              {sentence('{count} of {all}', {
+                count: <strong>{length}</strong>,
+                all: book.rows.length,
+              })}
               <Share part={length} of={book.rows.length} />
             </td>
           );
@@ -270,8 +286,8 @@ export function Legend({ book }: { book: Gradebook }) {
   const cells = book.rows.flatMap((row) => row.cells);
   const count = (state: string) => cells.filter((cell) => stateIn(cell) === state).length;
   const flags = [
-    [cells.filter(({ same }) => same.count > 0).length, 'same run as someone else'] as const,
-    ...['copied', 'edited', 'unreadable'].map((state) => [count(state), state] as const),
+    [cells.filter(({ same }) => same.count > 0).length, t('same run as someone else')] as const,
+    ...['copied', 'edited', 'unreadable'].map((state) => [count(state), stateWord(state)] as const),
   ].filter(([number]) => number > 0);
   return (
     <div className="marks-legend">
@@ -280,7 +296,7 @@ export function Legend({ book }: { book: Gradebook }) {
           <i className="mark" data-state={state}>
             {state === 'solved' && <Icon name="check" size={14} />}
           </i>
-          <strong>{count(state)}</strong> {state}
+          <strong>{count(state)}</strong> {stateWord(state)}
         </p>
       ))}
       {flags.length > 0 && (
@@ -294,7 +310,7 @@ export function Legend({ book }: { book: Gradebook }) {
           ))}
         </p>
       )}
-      <p className="marks-hint">Click a cell to open the run.</p>
+      <p className="marks-hint">{t('Click a cell to open the run.')}</p>
     </div>
   );
 }

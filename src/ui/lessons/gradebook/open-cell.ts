@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import { keyOf, type LessonTask, type Task } from '../../../grading/assignment.ts';
+import type { ExperimentTask } from '../../../grading/experiment-task.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import { isRun } from '../../../grading/diagnosis.ts';
 import type { Entry } from '../../../grading/entry.ts';
@@ -12,7 +13,7 @@ import { openHandIn } from '../../player/scene-player.ts';
 export type Opened =
   | { readonly kind: 'cell'; readonly row: Row; readonly cell: Cell }
   | { readonly kind: 'row'; readonly row: Row }
-  | { readonly kind: 'class'; readonly task: LessonTask }
+  | { readonly kind: 'class'; readonly task: LessonTask | ExperimentTask }
   | { readonly kind: 'roster' };
 
 export const useOpened = create<{ readonly opened: Opened | null }>()(() => ({ opened: null }));

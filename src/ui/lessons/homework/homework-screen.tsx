@@ -1,19 +1,29 @@
 // A student's assignment: the name, the tasks with how far each is, and one hand-in for all of them.
 
 import { useState } from 'react';
-import { t } from '../../../language/translate.ts';
-import { plural } from '../../../projections/state/format.ts';
-import { fileNameOf, keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
+import { inLanguage } from '../../../language/authored.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import {
+  assignmentTitle,
+  fileNameOf,
+  keyOf,
+  pointsWords,
+  type Assignment,
+  type Task,
+} from '../../../grading/assignment.ts';
+import { givenIn } from '../../../grading/experiment-work.ts';
 import { isSolved, scoreOf, type Sheet } from '../../../grading/sheet.ts';
 import { writeWork, writeWorkLink } from '../../../grading/work.ts';
-import { NAME_MAX } from '../../../grading/hand-in.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { openList } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
+import { linksLeadNowhere } from '../../platform/public-address.ts';
 import { addressOf } from '../../actions/page-link.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { saveHandIn } from '../../actions/save-hand-in.ts';
 import { LearnBar } from '../learn/learn-bar.tsx';
-import { report, signAs, useHomework } from './homework-store.ts';
+import { report, useHomework } from './homework-store.ts';
+import { AskName, ChangeName } from './name-forms.tsx';
 import { openTask } from './open-task.ts';
 
 /** `body` is the encoded assignment. */
@@ -25,58 +35,29 @@ export function HomeworkScreen({ body }: { readonly body: string }) {
       <LearnBar
         back={platform === null ? { words: t('Course'), go: openList } : null}
         group={t('Assignment')}
-        title={assignment.title}
+        title={assignmentTitle(assignment)}
       />
       <main className="desk-split">
-        <section className="desk-words" aria-label="Your hand-in">
+        <section className="desk-words" aria-label={t('Your hand-in')}>
           {sheet === null ? (
-            <AskName {...assignment} />
+            <AskName assignment={assignment} />
           ) : (
             <Words assignment={assignment} sheet={sheet} />
           )}
         </section>
-        <ol className="desk-sheet tasks" aria-label="Tasks">
+        <ol className="desk-sheet tasks" aria-label={t('Tasks')}>
           {assignment.tasks.map((task) => (
-            <TaskRow key={keyOf(task)} task={task} sheet={sheet} locked={platform === 'finished'} />
+            <TaskRow
+              key={keyOf(task)}
+              task={task}
+              points={pointsWords(assignment, task)}
+              sheet={sheet}
+              locked={platform === 'finished'}
+            />
           ))}
         </ol>
       </main>
     </div>
-  );
-}
-
-function AskName({ title, about }: Assignment) {
-  const [name, setName] = useState('');
-  return (
-    <>
-      <h1 className="lesson-head">{title}</h1>
-      {about !== null && <p className="lesson-say">{about}</p>}
-      <label className="result-name">
-        Your name
-        <input
-          className="input"
-          value={name}
-          maxLength={NAME_MAX}
-          autoComplete="name"
-          onChange={({ target }) => setName(target.value)}
-          onKeyDown={({ key, nativeEvent }) =>
-            key === 'Enter' && !nativeEvent.isComposing && signAs(name)
-          }
-        />
-      </label>
-      <p className="desk-note">
-        Write it as on the class list. Your clusters follow from your name, so work under another
-        name does not count for you.
-      </p>
-      <button
-        type="button"
-        className="big-button big-primary"
-        aria-disabled={name.trim() === ''}
-        onClick={() => signAs(name)}
-      >
-        <strong>Start</strong>
-      </button>
-    </>
   );
 }
 
@@ -90,31 +71,39 @@ function Words({ assignment, sheet }: Props) {
   const { tasks, about, title } = assignment;
   const done = tasks.filter((task) => stateOf(task, sheet) === 'solved' || isAnswered(task, sheet));
   const inPlatform = platform !== null && platform !== 'missing';
+  const [isRenaming, setRenaming] = useState(false);
+  if (isRenaming)
+    return <ChangeName assignment={assignment} sheet={sheet} close={() => setRenaming(false)} />;
   return (
     <>
       <p className="desk-over">
         <bdi>{sheet.work.by}</bdi>
         {!inPlatform && (
-          <button type="button" className="lesson-link" onClick={() => signAs('')}>
-            Change the name
+          <button type="button" className="lesson-link" onClick={() => setRenaming(true)}>
+            {t('Change the name')}
           </button>
         )}
       </p>
-      <h1 className="lesson-head">{title}</h1>
-      {about !== null && <p className="lesson-say">{about}</p>}
+      <h1 className="lesson-head">{inLanguage(title)}</h1>
+      {about !== null && <p className="lesson-say">{inLanguage(about)}</p>}
       <p className="lesson-say">
-        {done.length} of {plural(tasks.length, 'task')} done.
-        {inPlatform && ` Your score is ${scoreOf(assignment, sheet)}%.`}
+        {paragraph([
+          t('{done} of {count, plural, one {# task} other {# tasks}} done.', {
+            done: done.length,
+            count: tasks.length,
+          }),
+          inPlatform ? t('Your score is {score}%.', { score: scoreOf(assignment, sheet) }) : null,
+        ])}
       </p>
       {platform !== null && (
         <p className="desk-note" role="status">
-          {PLATFORM[platform]}
+          {platformWords()[platform]}
         </p>
       )}
       {(platform === 'heard' || platform === 'refused') && (
         <button type="button" className="big-button big-primary" onClick={() => report(true)}>
           <Icon name="check" />
-          <strong>Finish</strong>
+          <strong>{t('Finish')}</strong>
         </button>
       )}
       <HandIn assignment={assignment} sheet={sheet} quiet={inPlatform} />
@@ -122,13 +111,16 @@ function Words({ assignment, sheet }: Props) {
   );
 }
 
-const PLATFORM = {
-  heard: 'Your course has your score. You can leave and continue later.',
-  refused: 'Your course did not accept your score. Try Finish, or save a file and hand that in.',
-  missing:
+const platformWords = (): Readonly<
+  Record<'heard' | 'refused' | 'missing' | 'finished', string>
+> => ({
+  heard: t('Your course has your score. You can leave and continue later.'),
+  refused: t('Your course did not accept your score. Try Finish, or save a file and hand that in.'),
+  missing: t(
     'Loom cannot reach your course, so it reports no score. Open the assignment from the course, or hand in a file.',
-  finished: 'Finished. Your course has your score, and you can close this window.',
-} as const;
+  ),
+  finished: t('Finished. Your course has your score, and you can close this window.'),
+});
 
 function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean }) {
   const isPackaged = useHomework((state) => state.platform !== null);
@@ -138,7 +130,7 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
     const file = `${work.by}-${fileNameOf(assignment)}`
       .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
       .replace(/^-/, '');
-    offerFile(writeWork(work), `${file}.loom.json`);
+    setSaid(saveHandIn(writeWork(work), file));
   };
   const copyLink = async () => {
     const made = writeWorkLink(work);
@@ -146,11 +138,11 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
     const text = addressOf(made.rest);
     const copied = await copy({
       text,
-      title: 'Link to hand in',
+      title: t('Link to hand in'),
       link: { save },
       feedback: 'caller',
     });
-    return setSaid(copied ? 'Copied. Paste it where your teacher collects homework.' : '');
+    return setSaid(copied ? t('Copied. Paste it where your teacher collects homework.') : '');
   };
   return (
     <>
@@ -160,12 +152,12 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
         onClick={save}
       >
         {!quiet && <Icon name="download" />}
-        <strong>Save a file to hand in</strong>
+        <strong>{t('Save a file to hand in')}</strong>
       </button>
-      {!isPackaged && (
+      {!isPackaged && !linksLeadNowhere() && (
         <button type="button" className="big-button" onClick={() => void copyLink()}>
           <Icon name="link" />
-          <strong>Copy the link to hand in</strong>
+          <strong>{t('Copy the link to hand in')}</strong>
         </button>
       )}
       <p className="desk-note" role="status">
@@ -173,8 +165,9 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
       </p>
       {!quiet && (
         <p className="desk-note desk-foot">
-          You can hand in at any time, and again later. One hand-in has all your tasks. Your work is
-          kept in this browser, and Loom sends nothing by itself.
+          {t(
+            'You can hand in at any time, and again later. One hand-in has all your tasks. Your work is kept in this browser, and Loom sends nothing by itself.',
+          )}
         </p>
       )}
     </>
@@ -183,6 +176,7 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
 
 function answeredIn(task: Task, sheet: Sheet): number {
   const work = sheet.work.tasks[keyOf(task)];
+  if (task.kind === 'experiment') return Number(givenIn(task.experiment, work).answer !== null);
   return work?.kind === 'lesson' ? Object.keys(work.answers).length : 0;
 }
 
@@ -197,31 +191,49 @@ function stateOf(task: Task, sheet: Sheet | null): 'missing' | 'attempted' | 'so
 
 function progressWords(task: Task, sheet: Sheet | null): string {
   const standing = sheet?.standings[keyOf(task)];
-  if (sheet === null || standing === undefined) return 'Not started';
+  if (sheet === null || standing === undefined) return t('Not started');
   const [reached, of] = standing;
   if (task.kind === 'lesson')
     return task.answers === 'shown' && isAnswered(task, sheet)
-      ? `${reached} of ${of} right`
-      : `${answeredIn(task, sheet)} of ${of} answered`;
+      ? t('{reached} of {total} right', { reached, total: of })
+      : t('{answered} of {total} answered', { answered: answeredIn(task, sheet), total: of });
+  if (task.kind === 'experiment' && keyOf(task) in sheet.work.tasks) {
+    if (!isAnswered(task, sheet)) return t('Not answered yet');
+    if (task.experiment.ask.answer === null) return t('Answered (context: a question)');
+    return isSolved(standing) ? t('Right answer') : t('Wrong answer');
+  }
   if (isSolved(standing))
-    return keyOf(task) in sheet.work.tasks ? 'Solved' : 'Solved in another browser';
-  return task.kind === 'rule' ? 'Not solved yet' : `${reached} of ${plural(of - 1, 'goal')}`;
+    return keyOf(task) in sheet.work.tasks ? t('Solved') : t('Solved in another browser');
+  return task.kind === 'rule'
+    ? t('Not solved yet')
+    : t('{reached} of {count, plural, one {# goal} other {# goals}}', { reached, count: of - 1 });
 }
 
-const KINDS = {
-  challenge: 'Challenge. Your best run counts.',
-  rule: 'Rule. Test it as often as you like.',
-  lesson: 'Lesson. Your first answers count.',
-} as const;
+const KINDS: Readonly<Record<Task['kind'], () => string>> = {
+  challenge: () => t('Challenge. Your best run counts.'),
+  rule: () => t('Rule. Test it as often as you like.'),
+  lesson: () => t('Lesson. Your first answers count.'),
+  experiment: () => t('Experiment. Any guess is fine, and your first answer counts.'),
+};
 
-function TaskRow({ task, sheet, locked }: { task: Task; sheet: Sheet | null; locked: boolean }) {
+interface RowProps {
+  readonly task: Task;
+  readonly points: string | null;
+  readonly sheet: Sheet | null;
+  readonly locked: boolean;
+}
+
+function TaskRow({ task, points, sheet, locked }: RowProps) {
   const state = stateOf(task, sheet);
   return (
     <li>
       <button type="button" disabled={sheet === null || locked} onClick={() => openTask(task)}>
         <span>
-          <strong>{task.title}</strong>
-          <small>{KINDS[task.kind]}</small>
+          <strong>{taskTitle(task)}</strong>
+          <small>
+            {points !== null && `${points} · `}
+            {KINDS[task.kind]()}
+          </small>
         </span>
         <span className="mark" data-state={state}>
           {state === 'solved' && <Icon name="check" />}

@@ -3,10 +3,12 @@
 
 import { create } from 'zustand';
 import type { Done } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { readAssignmentBody } from '../../../grading/assignment-link.ts';
-import { keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
+import { assignmentTitle, keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
 import { nameKey } from '../../../grading/names.ts';
+import { renaming, type Renaming } from '../../../grading/rename.ts';
 import {
   emptySheet,
   readSheet,
@@ -17,10 +19,19 @@ import {
   type Standing,
 } from '../../../grading/sheet.ts';
 import { tidyName, type TaskWork } from '../../../grading/work.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import { joined } from './joined.ts';
-import { NO_ROOM, recall, watchOtherTabs, writeText } from '../../platform/memory.ts';
+import {
+  forget,
+  itemsOf,
+  noRoomWords,
+  parseJson,
+  recall,
+  watchOtherTabs,
+  writeText,
+} from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
@@ -42,12 +53,35 @@ export const useHomework = create<Homework>()(() => ({
   platform: null,
 }));
 
+/** The task that a route names, once its assignment is open and the student has given a name. */
+export const useTask = (body: string, key: string): Task | undefined =>
+  useHomework((homework) =>
+    homework.body === body && homework.sheet !== null
+      ? homework.assignment?.tasks.find((task) => keyOf(task) === key)
+      : undefined,
+  );
+
 let lms: Lms | null = null;
 
 const sheetKey = ({ id }: Assignment, by: string): string => `sheet.${id}.${nameKey(by)}`;
 
 const storedSheet = (assignment: Assignment, by: string): Sheet | null =>
   readSheet(recall('localStorage', sheetKey(assignment, by)));
+
+function sheetOf(assignment: Assignment, by: string): Sheet {
+  const sheet = storedSheet(assignment, by) ?? emptySheet(assignment, by);
+  return { ...sheet, work: { ...sheet.work, by } };
+}
+
+const storeSheet = (assignment: Assignment, sheet: Sheet): boolean =>
+  writeText('localStorage', sheetKey(assignment, sheet.work.by), writeSheet(sheet));
+
+export const namesWithWork = ({ id, tasks }: Assignment): string[] =>
+  itemsOf(`sheet.${id}`)
+    .flatMap(({ text }) => readSheet(parseJson(text))?.work ?? [])
+    .filter((work) => tasks.some((task) => keyOf(task) in work.tasks))
+    .map(({ by }) => by)
+    .toSorted();
 
 /** Makes the encoded assignment the open one. */
 export function loadHomework(body: string): Done {
@@ -68,24 +102,44 @@ export function homeworkTitle(route: RouteTo<'assignment' | 'task'>): string | n
   const read = body === route.body ? null : readAssignmentBody(route.body, LIBRARY);
   const assignment = read === null ? open : read.ok ? read.assignment : null;
   const task = assignment?.tasks.find((each) => 'task' in route && keyOf(each) === route.task);
-  return (task ?? assignment)?.title ?? null;
+  return task === undefined ? assignment && assignmentTitle(assignment) : taskTitle(task);
 }
 
 /** An empty name asks for one again. */
 export function signAs(name: string): void {
-  const { assignment, body, platform } = useHomework.getState();
-  if (assignment === null) return;
+  const { assignment } = useHomework.getState();
   const by = tidyName(name);
-  const sheet = storedSheet(assignment, by) ?? emptySheet(assignment, by);
-  useHomework.setState({ sheet: by === '' ? null : { ...sheet, work: { ...sheet.work, by } } });
-  const { id, title } = assignment;
+  if (assignment !== null) openSheet(assignment, by === '' ? null : sheetOf(assignment, by));
+}
+
+function openSheet({ id, title }: Assignment, sheet: Sheet | null): void {
+  const { body, platform } = useHomework.getState();
+  useHomework.setState({ sheet });
+  const by = sheet?.work.by ?? '';
   if (platform === null) joined.put(JSON.stringify({ title, body, by }), { name: id });
+}
+
+/** Says what `correctName` would do, and changes nothing. */
+export const renamingTo = (assignment: Assignment, sheet: Sheet, name: string): Renaming =>
+  renaming(assignment, sheet, sheetOf(assignment, tidyName(name)));
+
+export function correctName(name: string): void {
+  const { assignment, sheet } = useHomework.getState();
+  if (assignment === null || sheet === null) return;
+  const { renamed, left } = renamingTo(assignment, sheet, name);
+  const oldKey = sheetKey(assignment, sheet.work.by);
+  openSheet(assignment, renamed);
+  // The old name gives up its work only once the new one has it in storage.
+  if (!storeSheet(assignment, renamed)) sayNotStored();
+  else if (left !== null) storeSheet(assignment, left);
+  else if (oldKey !== sheetKey(assignment, renamed.work.by)) forget(oldKey);
 }
 
 /** The platform's copy counts, because a teacher may have reset the attempt. */
 function joinPlatform(assignment: Assignment): void {
   lms = Lms.open(findApi());
   if (lms === null) return useHomework.setState({ platform: 'missing' });
+  // Untranslated: The seeds follow from the name, so it is the same in every language.
   const by = tidyName(lms.student) || 'Student';
   const sheet =
     unpackSheet(lms.suspended, storedSheet(assignment, by)) ?? emptySheet(assignment, by);
@@ -115,13 +169,17 @@ export function keepWork(task: Task, work: TaskWork, standing: Standing): void {
   if (sheet === before) return;
   useHomework.setState({ sheet });
   report();
-  if (writeText('localStorage', sheetKey(assignment, sheet.work.by), writeSheet(sheet)))
-    askToPersist();
-  else if (lms === null)
-    showNotice({
-      topic: 'progress',
-      text: `Your work is not stored. ${NO_ROOM} Hand it in before you close this tab.`,
-    });
+  if (storeSheet(assignment, sheet)) askToPersist();
+  else if (lms === null) sayNotStored();
+}
+
+function sayNotStored(): void {
+  showNotice({
+    topic: 'progress',
+    text: t('Your work is not stored. {reason} Hand it in before you close this tab.', {
+      reason: noRoomWords(),
+    }),
+  });
 }
 
 // Otherwise this tab's next task would overwrite what another tab has solved.

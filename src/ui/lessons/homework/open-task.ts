@@ -2,6 +2,7 @@
 
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
+import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import {
@@ -15,7 +16,7 @@ import {
   type Task,
 } from '../../../grading/assignment.ts';
 import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
-import type { Question } from '../../../grading/marks.ts';
+import type { PlayedQuestion } from '../../../grading/marks.ts';
 import { seededScene } from '../../../grading/names.ts';
 import { rightAnswers } from '../../../grading/sheet.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
@@ -44,7 +45,7 @@ export async function followHomework(
   visit: string,
 ): Promise<void> {
   const loaded = loadHomework(route.body);
-  if (!loaded.ok) return refuseAddress('this assignment', loaded.reason);
+  if (!loaded.ok) return refuseAddress(t('this assignment'), loaded.reason);
   const { assignment, sheet, platform } = useHomework.getState();
   const tasks = assignment?.tasks ?? [];
   if (route.screen === 'assignment') {
@@ -55,6 +56,8 @@ export async function followHomework(
   const task = tasks.find((each) => keyOf(each) === route.task);
   if (assignment === null || sheet === null || task === undefined || platform === 'finished')
     return redirect({ screen: 'assignment', body: route.body });
+  // An experiment's screen reports the guess and the answer itself.
+  if (task.kind === 'experiment') return;
   if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, lendExercise(task)));
   const { by } = sheet.work;
   const before = opened.get(visit);
@@ -75,9 +78,9 @@ function stopOnLeaving(visit: string, stopWatching: () => void): void {
   });
 }
 
-const played = new WeakMap<Scene, Promise<readonly Question[]>>();
+const played = new WeakMap<Scene, Promise<readonly PlayedQuestion[]>>();
 
-function questionsIn(scene: Scene): Promise<readonly Question[]> {
+function questionsIn(scene: Scene): Promise<readonly PlayedQuestion[]> {
   const known = played.get(scene);
   if (known !== undefined) return known;
   const { judges, end } = startJudges();
@@ -98,7 +101,7 @@ function unsettled(task: LessonTask) {
 /** An answer counts also if the student leaves before its verdict, so a thread plays the lesson as the gradebook does. */
 function settle(task: LessonTask): void {
   if (task.answers === 'hidden' || unsettled(task) === null) return;
-  const count = (questions: readonly Question[]): void => {
+  const count = (questions: readonly PlayedQuestion[]): void => {
     const now = unsettled(task);
     if (now === null) return;
     const key = earlierKeyOf(now.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;

@@ -4,18 +4,20 @@ import { useEffect, useState } from 'react';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import { handInQuery, writeHandIn } from '../../../grading/hand-in.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
-import { inLanguage, type Challenge, type Scene } from '../../../scenes/scene-format.ts';
+import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
 import { t } from '../../../language/translate.ts';
-import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { placeOf } from '../../../lessons/road.ts';
+import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { attemptFailureWords } from '../../../scenes/attempt.ts';
+import { sceneText, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { navigate, openList, useRoute } from '../../navigation/navigate.ts';
-import { offerFile } from '../../actions/say-done.ts';
+import { saveHandIn } from '../../actions/save-hand-in.ts';
 import { copy } from '../../platform/copy.ts';
+import { linksLeadNowhere } from '../../platform/public-address.ts';
 import { addressOf } from '../../actions/page-link.ts';
 import { useSession } from '../../world/live.ts';
 import { act } from '../../actions/tools.ts';
@@ -31,6 +33,7 @@ import { Marked } from './marked.tsx';
 import { isOperated } from './operator-lines.ts';
 import { hintsOf, noteHints, noteSolved, useProgress } from './progress.ts';
 import { useAttempt } from '../../player/referee-store.ts';
+import { useSceneText } from '../../player/use-scene-text.ts';
 
 interface Props {
   readonly scene: Scene;
@@ -59,17 +62,22 @@ export function ChallengeColumn({ scene, challenge }: Props) {
   }, [session, steps]);
   const homework = useRoute(({ screen }) => screen === 'task');
   const foot = solved
-    ? 'The link replays your whole run.'
-    : 'This challenge has a cluster of its own.';
+    ? t('The link replays your whole run.')
+    : t('This challenge has a cluster of its own.');
   const isOver = solved || failed !== null;
   useEffect(() => (isOver ? undefined : session.expectViolations()), [session, isOver]);
   return (
-    <section className="lesson challenge" aria-label={`Challenge: ${scene.title}`}>
+    <section
+      className="lesson challenge"
+      aria-label={t('Challenge: {title}', { title: sceneTitle(scene) })}
+    >
       <LinkNote />
-      <h2 className="lesson-head">{solved ? challenge.solved : challenge.task}</h2>
+      <h2 className="lesson-head">
+        {sceneText(scene, solved ? challenge.solved : challenge.task)}
+      </h2>
       {solved && attempt.because !== null && (
         <p className="challenge-because">
-          <strong>Why it worked.</strong> {attempt.because}
+          <strong>{t('Why it worked.')}</strong> {sceneText(scene, attempt.because)}
         </p>
       )}
       {!isOver && isOperated(challenge) && <Briefing scene={scene} />}
@@ -78,7 +86,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
         met={challenge.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null)}
       />
       {!isOver && attempt !== null && <ChallengeCountdown attempt={attempt} />}
-      {failed !== null && <Over reason={attemptFailureWords(challenge, failed)} />}
+      {failed !== null && <Over reason={attemptFailureWords(scene, failed)} />}
       {solved ? (
         <Result scene={scene} challenge={challenge} />
       ) : (
@@ -87,13 +95,15 @@ export function ChallengeColumn({ scene, challenge }: Props) {
             {tools && <Budget most={challenge.budget.actions} />}
             {!homework && <SolvedBefore id={scene.id} />}
             <Rules challenge={challenge} off={attempt?.rule ?? null} />
-            <Hints id={scene.id} hints={challenge.hints} />
+            <Hints id={scene.id} hints={challenge.hints.map((hint) => sceneText(scene, hint))} />
             <StartAgain />
           </>
         )
       )}
       {!solved && !homework && <HandInEarly scene={scene} challenge={challenge} />}
-      <p className="lesson-foot">{homework ? 'Your best run is kept for your hand-in.' : foot}</p>
+      <p className="lesson-foot">
+        {homework ? t('Your best run is kept for your hand-in.') : foot}
+      </p>
       <CloseTools />
     </section>
   );
@@ -104,7 +114,7 @@ function Briefing({ scene }: { scene: Scene }) {
   const step = useScene(({ steps }) => steps.at(-1));
   return (
     <p className="challenge-because">
-      {step?.title && <strong>{step.title} </strong>}
+      {step?.texts.title && <strong>{stepWords(scene, step).title} </strong>}
       <Marked text={scene.script.at(-1)?.say ?? ''} bound={step?.bound ?? {}} />
     </p>
   );
@@ -116,13 +126,14 @@ interface GoalsProps {
 }
 
 export function Goals({ goals, met }: GoalsProps) {
+  const textOf = useSceneText();
   return (
-    <ul className="goals" aria-label="Goals">
+    <ul className="goals" aria-label={t('Goals')}>
       {goals.map((goal, i) => (
-        <li key={goal.text} data-met={met[i] || undefined}>
+        <li key={i} data-met={met[i] || undefined}>
           <i aria-hidden="true">{met[i] === true && <Icon name="check" />}</i>
-          {goal.text}
-          <span className="unseen">{met[i] === true ? ', done' : ', not yet'}</span>
+          {textOf(goal.text)}
+          <span className="unseen">{met[i] === true ? t(', done') : t(', not yet')}</span>
         </li>
       ))}
     </ul>
@@ -136,7 +147,9 @@ function SolvedBefore({ id }: { id: string }) {
   if (!before || !fresh) return null;
   return (
     <p className="lesson-rule">
-      You solved this before. This is a new attempt: solve it again if you need a link to hand in.
+      {t(
+        'You solved this before. This is a new attempt: solve it again if you need a link to hand in.',
+      )}
     </p>
   );
 }
@@ -144,7 +157,7 @@ function SolvedBefore({ id }: { id: string }) {
 function StartAgain() {
   return (
     <Button icon="restart" className="challenge-again" onClick={() => backTo(Infinity)}>
-      Start again
+      {t('Start again')}
     </Button>
   );
 }
@@ -153,11 +166,11 @@ function Over({ reason }: { reason: string }) {
   return (
     <div className="challenge-over" role="status">
       <p className="lesson-say">
-        <strong>Not solved.</strong> {reason}
+        <strong>{t('Not solved.')}</strong> {reason}
       </p>
       <button type="button" className="big-button big-primary" onClick={() => backTo(Infinity)}>
         <Icon name="restart" />
-        <strong>Try again</strong>
+        <strong>{t('Try again')}</strong>
       </button>
     </div>
   );
@@ -165,6 +178,7 @@ function Over({ reason }: { reason: string }) {
 
 function Rules({ challenge, off }: { challenge: Challenge; off: string | null }) {
   const session = useSession();
+  const textOf = useSceneText();
   if (challenge.rules.length === 0) return null;
   const choose = async (id: string | null) => {
     if (off !== null) await act(session, { type: 'mutate', rule: off, on: false });
@@ -172,15 +186,15 @@ function Rules({ challenge, off }: { challenge: Challenge; off: string | null })
   };
   return (
     <fieldset className="break-rules">
-      <legend>You may break one rule. Which?</legend>
+      <legend>{t('You may break one rule. Which?')}</legend>
       {challenge.rules.map(({ rule, text }) => {
         const id = ruleIdOf(rule);
         const isOff = id !== null && id === off;
         return (
           <label key={rule} data-off={isOff || undefined}>
             <input type="checkbox" checked={isOff} onChange={() => void choose(id)} />
-            <span>{isOff ? <s>{text}</s> : text}</span>
-            {isOff && <b>off</b>}
+            <span>{isOff ? <s>{textOf(text)}</s> : textOf(text)}</span>
+            {isOff && <b>{t('off (context: a rule)')}</b>}
           </label>
         );
       })}
@@ -189,7 +203,7 @@ function Rules({ challenge, off }: { challenge: Challenge; off: string | null })
 }
 
 /** A hint that was read stays read, also in the next attempt and after a reload. */
-const useHintsRead = (id: string, { length }: readonly string[]): number =>
+const useHintsRead = (id: string, { length }: readonly unknown[]): number =>
   useProgress((progress) => Math.min(length, hintsOf(progress, id)));
 
 function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
@@ -199,22 +213,20 @@ function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
   if (read === 0)
     return (
       <button type="button" className="lesson-link" onClick={next}>
-        Show a hint
+        {t('Show a hint')}
       </button>
     );
   return (
     <div className="lesson-rule hint" role="status">
       {hints.slice(0, read).map((hint, i) => (
         <p key={hint}>
-          <strong>
-            Hint {i + 1} of {hints.length}.
-          </strong>{' '}
+          <strong>{t('Hint {number} of {total}.', { number: i + 1, total: hints.length })}</strong>{' '}
           {hint}
         </p>
       ))}
       {read < hints.length && (
         <button type="button" className="lesson-link" onClick={next}>
-          Next hint
+          {t('Next hint')}
         </button>
       )}
     </div>
@@ -233,7 +245,7 @@ function Onward({ id }: { readonly id: string }) {
       onClick={next === null ? go : () => navigate({ screen: 'scene', source: next.id })}
     >
       {next !== null
-        ? t('Next drill: {title}', { title: sceneTitle(next.id) })
+        ? t('Next drill: {title}', { title: builtInTitle(next.id) })
         : place?.kind === 'drill'
           ? t('This is the last drill. Choose another')
           : t('Choose what to do next')}
@@ -241,8 +253,8 @@ function Onward({ id }: { readonly id: string }) {
   );
 }
 
-const sceneTitle = (id: string): string =>
-  inLanguage(BUILT_IN.find((scene) => scene.id === id)?.title ?? id);
+const builtInTitle = (id: string): string =>
+  sceneText({ id }, BUILT_IN.find((scene) => scene.id === id)?.title ?? id);
 
 function Result({ scene, challenge }: Props) {
   const { attempt } = useAttempt();
@@ -258,29 +270,28 @@ function Result({ scene, challenge }: Props) {
       <dl className="result">
         {rule !== undefined && (
           <>
-            <dt>Rule off</dt>
-            <dd>{rule.text}</dd>
+            <dt>{t('Rule off')}</dt>
+            <dd>{sceneText(scene, rule.text)}</dd>
           </>
         )}
-        <dt>Actions</dt>
+        <dt>{t('Actions (context: of a learner)')}</dt>
         <dd>
-          {attempt.actions}
-          {challenge.budget.actions !== null && ` of ${challenge.budget.actions}`}
+          {challenge.budget.actions === null
+            ? attempt.actions
+            : t('{count} of {all}', { count: attempt.actions, all: challenge.budget.actions })}
         </dd>
-        <dt>Hints</dt>
-        <dd>
-          {hints} of {challenge.hints.length}
-        </dd>
+        <dt>{t('Hints')}</dt>
+        <dd>{t('{count} of {all}', { count: hints, all: challenge.hints.length })}</dd>
       </dl>
       {homework ? (
         <button type="button" className="big-button big-primary" onClick={openList}>
-          <strong>All tasks</strong>
+          <strong>{t('All tasks')}</strong>
         </button>
       ) : (
         <HandIn scene={scene} challenge={challenge} />
       )}
       <button type="button" className="big-button" onClick={() => backTo(Infinity)}>
-        <strong>{rule === undefined ? 'Try again' : 'Try it with another rule'}</strong>
+        <strong>{rule === undefined ? t('Try again') : t('Try it with another rule')}</strong>
       </button>
       {!isOperated(challenge) && onward}
     </>
@@ -298,7 +309,7 @@ function HandInEarly(props: Props) {
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
-        Hand in this attempt
+        {t('Hand in this attempt')}
       </button>
       {isOpen && <HandIn {...props} />}
     </>
@@ -317,23 +328,25 @@ function HandIn({ scene, challenge }: Props) {
     const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isOwn(scene.id) ? carryScene(scene) : ''}`;
     const copied = await copy({
       text: address,
-      title: 'Link to hand in',
+      title: t('Link to hand in'),
       link: { save: () => void save() },
       feedback: 'caller',
     });
-    return setSaid(copied ? `Copied. The link has ${address.length} characters.` : null);
+    return setSaid(
+      copied ? t('Copied. The link has {count} characters.', { count: address.length }) : null,
+    );
   };
   const save = async () => {
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return setSaid(read.reason);
     const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
     const file = `${name.trim() || 'run'}-${scene.id}`.replace(/[^\p{L}\p{N}]+/gu, '-');
-    return offerFile(writeHandIn({ ...handedIn, moment }), `${file}.loom.json`);
+    return setSaid(saveHandIn(writeHandIn({ ...handedIn, moment }), file));
   };
   return (
     <>
       <label className="result-name">
-        Your name
+        {t('Your name')}
         <input
           className="input"
           value={name}
@@ -342,13 +355,22 @@ function HandIn({ scene, challenge }: Props) {
           onChange={({ target }) => setName(target.value)}
         />
       </label>
-      <button type="button" className="big-button big-primary" onClick={() => void copyLink()}>
-        <Icon name="link" />
-        <strong>Copy the link to hand in</strong>
-      </button>
-      <button type="button" className="lesson-link" onClick={() => void save()}>
-        Save a file to hand in
-      </button>
+      {linksLeadNowhere() ? (
+        <button type="button" className="big-button big-primary" onClick={() => void save()}>
+          <Icon name="download" />
+          <strong>{t('Save a file to hand in')}</strong>
+        </button>
+      ) : (
+        <>
+          <button type="button" className="big-button big-primary" onClick={() => void copyLink()}>
+            <Icon name="link" />
+            <strong>{t('Copy the link to hand in')}</strong>
+          </button>
+          <button type="button" className="lesson-link" onClick={() => void save()}>
+            {t('Save a file to hand in')}
+          </button>
+        </>
+      )}
       {said !== null && (
         <p className="result-said" role="status">
           {said}

@@ -1,5 +1,6 @@
 // One line above a challenge's tools: what to do with the tool in hand, why an action was refused, or why nothing moves.
 
+import { t } from '../../../language/translate.ts';
 import type { Attempt } from '../../../scenes/attempt.ts';
 import { Ticked } from '../../kit/ticked.tsx';
 import { useAttempt } from '../../player/referee-store.ts';
@@ -7,21 +8,24 @@ import { useSessionState } from '../../world/live.ts';
 import { usePins } from '../../world/use-view.ts';
 import { useViewer, type Tool } from '../../viewer/viewer-store.ts';
 
-const INSTRUCTIONS: Readonly<Partial<Record<Tool, string>>> = {
-  kill: 'Click a store or a client to kill it.',
-  restart: 'Click a dead store or client to restart it.',
-  pause: 'Click a store or a client to freeze it, or a frozen one to wake it up.',
-  cut: 'Click a link to cut it, or a store to cut it off from everyone, including clients.',
-  campaign: 'Click the store that should ask for votes.',
-};
+const instructions = (): Readonly<Partial<Record<Tool, string>>> => ({
+  kill: t('Click a store or a client to kill it.'),
+  restart: t('Click a dead store or client to restart it.'),
+  pause: t('Click a store or a client to freeze it, or a frozen one to wake it up.'),
+  cut: t('Click a link to cut it, or a store to cut it off from everyone, including clients.'),
+  campaign: t('Click the store that should ask for votes.'),
+});
 
 /** The bank has no links to click. */
-const CUT_IN_BANK = 'Click a store or a client to cut it off from everyone, or to reconnect it.';
+const cutInBank = (): string =>
+  t('Click a store or a client to cut it off from everyone, or to reconnect it.');
 
 function waitingWords({ goals, failed, solvedAt }: Attempt, playing: boolean): string | null {
   if (failed !== null || solvedAt !== null) return null;
-  if (!playing) return 'Time is paused. Your actions take effect when you press Run.';
-  return goals.includes(null) ? null : 'All goals hold. They count once the cluster has settled.';
+  if (!playing) return t('Time is paused. Your actions take effect when you press Run.');
+  return goals.includes(null)
+    ? null
+    : t('All goals hold. They count once the cluster has settled.');
 }
 
 export function ChallengeLine() {
@@ -30,7 +34,7 @@ export function ChallengeLine() {
   const { playing } = useSessionState();
   const waiting = useAttempt(({ attempt }) => attempt && waitingWords(attempt, playing));
   const isBank = usePins().length > 0;
-  const instruction = tool === 'cut' && isBank ? CUT_IN_BANK : tool && INSTRUCTIONS[tool];
+  const instruction = tool === 'cut' && isBank ? cutInBank() : tool && instructions()[tool];
   return (
     <p
       className="challenge-line"

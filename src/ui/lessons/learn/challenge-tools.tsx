@@ -11,6 +11,7 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { isOwn } from '../../player/own-scenes.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../world/live.ts';
@@ -63,14 +64,14 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const { allow } = challenge;
   const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
   return (
-    <div className="challenge-tools" role="toolbar" aria-label="What you may do">
+    <div className="challenge-tools" role="toolbar" aria-label={t('What you may do')}>
       <ChallengeLine />
       {isOperated(challenge) && <OperatorConsole allow={allow} />}
       <Button
         icon={playing ? 'pause' : 'play'}
         onClick={() => (playing ? session.stop() : session.play())}
       >
-        {playing ? 'Pause' : 'Run'}
+        {playing ? t('Pause') : t('Run (context: verb)')}
       </Button>
       <span className="top-line" aria-hidden="true" />
       <Tools allow={allow} />
@@ -96,7 +97,7 @@ function Tools({ allow }: { allow: readonly string[] }) {
   return tools.map(({ id, tool, label, icon, isOn, run }) => (
     <Button key={id} icon={icon} data-on={isOn} aria-pressed={isOn} onClick={() => run(live)}>
       {/* The Pause beside it stops time. */}
-      {tool === 'pause' ? t('Freeze') : label}
+      {tool === 'pause' ? t('Freeze (context: a node)') : label}
     </Button>
   ));
 }
@@ -117,12 +118,12 @@ function KeyTools({ allow }: { allow: readonly string[] }) {
   return (
     <>
       <label>
-        Key{' '}
+        {t('Key')}{' '}
         <input className="input" value={name} onChange={({ target }) => setName(target.value)} />
       </label>
       {allow.includes('put') && (
         <label>
-          Value{' '}
+          {t('Value')}{' '}
           <input
             className="input"
             value={value}
@@ -141,7 +142,7 @@ function KeyTools({ allow }: { allow: readonly string[] }) {
               onClick={() => void act(session, { type: 'request', client, request })}
             >
               {alone ? '' : `${client}: `}
-              {request.type === 'put' ? 'Write' : 'Read'}
+              {request.type === 'put' ? t('Write (context: verb)') : t('Read (context: verb)')}
             </Button>
           )),
       )}
@@ -159,13 +160,16 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
       <Fragment key={client}>
         {allow.includes('put') && (
           <Button icon="send" onClick={() => ask(write)}>
-            {who}Write {write.key}
-            {alone ? '' : ` = ${write.value}`}
+            {who}
+            {alone
+              ? t('Write {key}', { key: write.key })
+              : t('Write {key} = {value}', { key: write.key, value: write.value })}
           </Button>
         )}
         {allow.includes('get') && (
           <Button icon="eye" onClick={() => ask({ type: 'get', key: read })}>
-            {who}Read {read}
+            {who}
+            {t('Read {key}', { key: read })}
           </Button>
         )}
       </Fragment>
@@ -198,7 +202,7 @@ function BankTools({ allow }: { allow: readonly string[] }) {
               disabled={dead}
               onClick={() => void readAccounts(live, client, keys)}
             >
-              {client}: Read {keys.length === 2 ? 'both' : 'all'}
+              {client}: {keys.length === 2 ? t('Read both') : t('Read all')}
             </Button>
           )}
         </Fragment>
@@ -212,7 +216,7 @@ function BankTools({ allow }: { allow: readonly string[] }) {
             className="challenge-wide"
             onClick={() => offerKillSteps(first.client)}
           >
-            Kill {first.client} at a step
+            {t('Kill {client} at a step', { client: first.client })}
           </Button>
         )}
     </>
@@ -233,12 +237,14 @@ export function Budget({ most }: { most: number | null }) {
       endsAt === null ? null : Math.max(0, Math.ceil((endsAt - now / 1000) / 1000)),
     [endsAt],
   );
-  const time = left !== null && <span>{left} s left</span>;
+  const time = left !== null && <span>{t('{seconds} s left', { seconds: left })}</span>;
   if (most === null) return time && <div className="budget">{time}</div>;
   return (
     <div className="budget">
       <span>
-        {actions} of {most} actions{time && <>, {time}</>}
+        {time
+          ? sentence('{actions} of {most} actions, {time}', { actions, most, time })
+          : t('{actions} of {most} actions', { actions, most })}
       </span>
       <span className="lesson-dots" aria-hidden="true">
         {Array.from({ length: most }, (_, i) => (
@@ -257,8 +263,8 @@ export function RefereeChip() {
   const isWell = first === undefined && !failed;
   // The judges excuse what an unsafe recovery loses, but the promise to the client is still broken.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
-  const well = hasLost ? 'writes were lost, as the recovery warned' : 'no promise is broken';
-  const verdict = failed ? 'this attempt failed' : well;
+  const well = hasLost ? t('writes were lost, as the recovery warned') : t('no promise is broken');
+  const verdict = failed ? t('this attempt failed') : well;
   const { source } = useLive();
   const found = useSessionState().violations.find(({ violation }) => violation.name === first);
   return (
@@ -269,10 +275,10 @@ export function RefereeChip() {
       role="status"
     >
       {!(isWell && hasLost) && <Icon name={isWell ? 'check' : 'close'} />}
-      Referee: {first === undefined ? verdict : brokenWords(first)}
+      {t('Referee: {verdict}', { verdict: first === undefined ? verdict : brokenWords(first) })}
       {found !== undefined && (
         <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>
-          Show
+          {t('Show')}
         </button>
       )}
     </p>

@@ -1,5 +1,6 @@
 // The way back from the workbench to the picture of a lesson.
 
+import { t } from '../../../language/translate.ts';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { setMode, useRoute } from '../../navigation/navigate.ts';
 
@@ -10,7 +11,7 @@ export function CloseTools({ inBar = false }: { readonly inBar?: boolean }) {
   if (!tools || inBar !== phone) return null;
   return (
     <button type="button" className="lesson-link" onClick={() => setMode({ tools: false })}>
-      Close the tools
+      {t('Close the tools')}
     </button>
   );
 }

@@ -18,12 +18,9 @@ import {
 } from '../../../projections/status/outage-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { IconName } from '../../kit/icon.tsx';
+import { killLeaderLabel, sameDataHeadline, type NextLabel } from './opening-words.ts';
 
-interface Suggestion {
-  readonly icon: IconName;
-  readonly words: string;
-  readonly under: string;
+interface Suggestion extends NextLabel {
   /** Null opens the first lesson. */
   readonly command: Command | null;
 }
@@ -48,10 +45,8 @@ const lesson = (): Suggestion => ({
   command: null,
 });
 
-const kill = (node: NodeId, words: string, under: string): Suggestion => ({
-  icon: 'kill',
-  words,
-  under,
+const kill = (node: NodeId, label: NextLabel): Suggestion => ({
+  ...label,
   command: { type: 'kill', node },
 });
 
@@ -138,7 +133,11 @@ function weakened(
       next: firstRepair(world, missing),
       back,
     };
-  const next = kill(leader, t('Kill the leader too'), t('See what happens then'));
+  const next = kill(leader, {
+    icon: 'kill',
+    words: t('Kill the leader too'),
+    under: t('See what happens then'),
+  });
   return { head: trouble, say, next, back };
 }
 
@@ -214,7 +213,7 @@ function repairOf(world: World, node: NodeId): Suggestion | null {
 function healthy(world: World, { id, stores: holders }: MappedRegion, leader: NodeId): Visit {
   const stores = storesOf(world).length;
   const regions = mapRegions(world);
-  const next = kill(leader, t('Kill the leader'), t('See whether anything is lost'));
+  const next = kill(leader, killLeaderLabel());
   if (regions.length > 1) {
     const count = new Set(regions.flatMap((region) => region.stores)).size;
     const head = t(
@@ -237,10 +236,7 @@ function healthy(world: World, { id, stores: holders }: MappedRegion, leader: No
   const number = opening(count);
   const head =
     count === stores
-      ? t(
-          '{count, plural, one {One computer keeps all the data.} other {{number} computers keep the same data.}}',
-          { count, number },
-        )
+      ? sameDataHeadline(count)
       : t(
           '{count, plural, one {One of {stores} computers keeps all the data.} other {{number} of {stores} computers keep the same data.}}',
           { count, number, stores: counted(stores) },

@@ -1,7 +1,7 @@
 // One's own cluster, plain: one sentence, one button that is worth pressing now, and three stores that hold the same data.
 
 import { useEffect } from 'react';
-import { paragraph } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -14,6 +14,7 @@ import { useLive, useModel } from '../../world/live.ts';
 import { act } from '../../actions/tools.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import { plainVisit } from './first-visit-words.ts';
+import { NextButton, VisitColumn } from './opening-parts.tsx';
 
 export function FirstVisit() {
   const { session } = useLive();
@@ -28,42 +29,30 @@ export function FirstVisit() {
     });
   }, [kills, session]);
   return (
-    <section className="first-visit" aria-label="Now">
-      <div className="first-visit-head" role="status">
-        <h1>{head}</h1>
-      </div>
-      <div className="first-visit-under">
-        {phone && <Moment />}
-        {say !== null && <p>{say}</p>}
-        {next !== null && (
-          <button
-            type="button"
-            className="big-button big-primary big-next"
-            onClick={() =>
-              next.command === null
-                ? navigate({ screen: 'scene', source: 'lose-the-leader' })
-                : void act(session, next.command)
-            }
-          >
-            <Icon name={next.icon} size={24} />
-            <span>
-              <strong>{next.words}</strong>
-              <small>{next.under}</small>
-            </span>
-          </button>
-        )}
-        {back !== null && (
-          <button
-            type="button"
-            className="big-button"
-            onClick={() => void act(session, { type: 'restart', node: back })}
-          >
-            <Icon name="restart" />
-            <strong>Bring {nodeName(back)} back</strong>
-          </button>
-        )}
-      </div>
-    </section>
+    <VisitColumn head={head}>
+      {phone && <Moment />}
+      {say !== null && <p>{say}</p>}
+      {next !== null && (
+        <NextButton
+          label={next}
+          onClick={() =>
+            next.command === null
+              ? navigate({ screen: 'scene', source: 'lose-the-leader' })
+              : void act(session, next.command)
+          }
+        />
+      )}
+      {back !== null && (
+        <button
+          type="button"
+          className="big-button"
+          onClick={() => void act(session, { type: 'restart', node: back })}
+        >
+          <Icon name="restart" />
+          <strong>{t('Bring {store} back', { store: nodeName(back) })}</strong>
+        </button>
+      )}
+    </VisitColumn>
   );
 }
 
@@ -74,7 +63,7 @@ function Moment() {
   const { title, sentences } = useModel(makeMoment);
   return (
     <p>
-      <strong>{title}.</strong> {paragraph(sentences)}
+      <strong>{t('{text}.', { text: title })}</strong> {paragraph(sentences)}
     </p>
   );
 }

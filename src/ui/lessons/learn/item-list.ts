@@ -3,6 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { ITEMS, type ItemPlace } from '../../../lessons/road.ts';
 import { isPackaged, navigate, openList } from '../../navigation/navigate.ts';
+import { carriedLessons } from '../../navigation/page-meta.ts';
 import type { Route } from '../../navigation/route.ts';
 
 export interface Way {
@@ -14,10 +15,15 @@ export const wayTo = (words: string, route: Route): Way => ({ words, go: () => n
 
 export const toTeachers = (): Way => wayTo(t('For teachers'), { screen: 'teachers' });
 
+/** In a file for a class, the course lists the teacher's lessons. */
+export const isFromTeacher = (screen: Route['screen']): boolean =>
+  screen === 'scene' && carriedLessons().length > 0;
+
 /** The list that has this item. One without a place is the visitor's own, so the teachers' page lists it. */
 export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'>): Way {
   if (screen === 'task' || isPackaged()) return { words: t('Assignment'), go: openList };
-  if (place === null) return toTeachers();
+  if (place === null)
+    return isFromTeacher(screen) ? wayTo(t('Course'), { screen: 'course' }) : toTeachers();
   if (place.chapter === null) return wayTo(t('For operators'), { screen: 'operators' });
   const fold = place.stop === null ? place.chapter.id : undefined;
   return wayTo(t('Course'), { screen: 'course', fold });

@@ -1,16 +1,23 @@
 // The bar above the first screen, a lesson, a rule, an assignment and the teachers' pages.
 
-import type { ReactNode } from 'react';
+import { Suspense, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
-import { Icon, Logo } from '../../kit/icon.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { soon } from '../../kit/soon.ts';
+import { later } from '../../kit/later.ts';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { openHelp } from '../../navigation/navigate.ts';
 import { beginTalk } from '../../player/talk.ts';
 import { useScene } from '../../world/scene-store.ts';
-import { ShareButton } from '../../controls/share.tsx';
+import { LanguageButton } from '../../controls/language-button.tsx';
 import { ThemeButton } from '../../controls/theme-button.tsx';
 import type { Way } from './item-list.ts';
+import { Brand } from './opening-parts.tsx';
+
+const ShareButton = soon(() => import('../../controls/share.tsx'), 'ShareButton');
+
+const LookMenu = later(() => import('../../controls/look-menu.tsx'), 'LookMenu');
 
 interface Props {
   /** Null on a page that has no way back. The screens of the visitor's own cluster leave it out. */
@@ -29,13 +36,7 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
     <header className="top-bar learn-bar" data-phone={phone || undefined}>
       <div className="top-left">
         {!(phone && back) && (
-          <>
-            <Logo />
-            <span className="top-name">Loom</span>
-          </>
-        )}
-        {back === undefined && title === undefined && !phone && (
-          <span className="learn-about">{t('a TiKV cluster in your browser')}</span>
+          <Brand hasTagline={back === undefined && title === undefined && !phone} />
         )}
         {back && !phone && <span className="top-line" aria-hidden="true" />}
         {back && (
@@ -57,7 +58,16 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
           </Button>
         )}
         {share && <ShareButton />}
-        <ThemeButton />
+        {phone && title !== undefined ? (
+          <Suspense>
+            <LookMenu />
+          </Suspense>
+        ) : (
+          <>
+            <LanguageButton />
+            <ThemeButton />
+          </>
+        )}
         <Button
           look={phone ? 'bare' : 'plain'}
           icon="help"

@@ -6,6 +6,7 @@ import { useScreenKind } from '../../kit/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { useScene } from '../../world/scene-store.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { listOf, wayTo } from './item-list.ts';
 import { LearnBar } from './learn-bar.tsx';
 
@@ -27,7 +28,7 @@ export function LessonBar() {
     <LearnBar
       back={back}
       group={place === null ? undefined : placeLabel(place)}
-      title={scene?.title ?? ''}
+      title={scene === null ? '' : sceneTitle(scene)}
       share={screen !== 'task'}
     >
       <HistoriesMenu short={phone} />

@@ -2,15 +2,19 @@
 // another answer is right. One black button is always the next thing to do.
 
 import { useEffect } from 'react';
-import { isKeyPicture, type Ask, type Option, type Step } from '../../../scenes/scene-format.ts';
+import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
-import { sayText } from '../../../scenes/scene-words.ts';
+import { isTallPicture } from '../../../scenes/scene-picture.ts';
+import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
+import { mainText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
-import { isFigure } from '../../../projections/figures/names.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { Phrased } from '../../kit/phrased.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { useRoute } from '../../navigation/navigate.ts';
 import { listenToPages } from '../../player/page-keys.ts';
 import { answer, backTo, nextStep, playWorld } from '../../player/scene-player.ts';
 import { pictureShown, useScene, type SceneState } from '../../world/scene-store.ts';
@@ -30,7 +34,7 @@ export function LessonColumn() {
   return (
     <section
       className="lesson"
-      aria-label={`Lesson: ${scene.title}`}
+      aria-label={t('Lesson: {title}', { title: sceneTitle(scene) })}
       data-phase={state.hastens ? 'ending' : state.phase}
       data-step={steps.length}
       data-tried={state.moves.length > 0 || undefined}
@@ -76,7 +80,7 @@ function Words(state: SceneState) {
   if (touched) return <Exploring at={Math.max(1, steps.length)} asking={asking} />;
   if (world !== null) return <World {...state} />;
   if (phase === 'coming' && step === undefined)
-    return <p className="lesson-say">The lesson’s cluster is starting.</p>;
+    return <p className="lesson-say">{t('The lesson’s cluster is starting.')}</p>;
   if (next?.ask && (asking || phase === 'running'))
     return <Question step={next} ask={next.ask} premise={premiseOf(state)} />;
   const source = scene.script[steps.length - 1];
@@ -84,7 +88,11 @@ function Words(state: SceneState) {
     return <Answer state={state} ask={source.ask} chosen={answers[step.id] ?? null} />;
   return (
     <>
-      {step?.title && <h2 className="lesson-head">{step.title}</h2>}
+      {step?.texts.title && (
+        <h2 className="lesson-head">
+          <Phrased text={stepWords(scene, step).title ?? ''} />
+        </h2>
+      )}
       <p className="lesson-say">
         <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} />
       </p>
@@ -101,22 +109,26 @@ function premiseOf({ steps }: SceneState): StepDone | null {
 }
 
 /** Texts with the values that were bound up to there. */
-const sayer = (step: StepDone | undefined) => (text: string) => sayText(text, step?.bound ?? {});
+const sayer = (scene: Scene | null, step: StepDone | null | undefined) =>
+  sayerOf(scene ?? { id: '' }, step?.bound);
 
 function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepDone | null }) {
   const { scene, answers, asking, steps } = useScene();
-  const say = sayer(steps.at(-1));
+  const say = sayer(scene, steps.at(-1));
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];
+  const isGraded = useRoute(({ screen }) => screen === 'task');
   return (
     <>
       {premise !== null && (
         <p className="lesson-premise">
-          {premise.title && <strong>{premise.title} </strong>}
+          {premise.texts.title && <strong>{say(premise.texts.title)} </strong>}
           <Marked text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
         </p>
       )}
-      <h2 className="lesson-head">{say(ask.question)}</h2>
+      <h2 className="lesson-head">
+        <Phrased text={say(ask.question)} />
+      </h2>
       <div className="answers" role="group" aria-label={say(ask.question)}>
         {ask.options.map((option, i) => (
           <button
@@ -138,9 +150,19 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
       {asking && (
         <div className="lesson-stays">
           <StoryTools />
-          <button type="button" className="lesson-link lesson-show" onClick={() => answer(null)}>
+          <button
+            type="button"
+            className="lesson-link lesson-show"
+            aria-describedby={isGraded ? 'lesson-cost' : undefined}
+            onClick={() => answer(null)}
+          >
             {t('Show me the answer')}
           </button>
+          {isGraded && (
+            <span id="lesson-cost" className="lesson-cost">
+              {t('That earns no points.')}
+            </span>
+          )}
         </div>
       )}
     </>
@@ -186,7 +208,8 @@ function Answer({ state, ask, chosen }: AnswerProps) {
   if (step === undefined) return null;
   const own = ask.options.find(({ id }) => id === chosen);
   const right = chosen === step.answer;
-  const say = sayer(step);
+  const say = sayer(state.scene, step);
+  const title = say(step.texts.title ?? '');
   const reply = (right ? null : own?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
   const wanted = worldOfOwnAnswer(state);
   const other = wanted ?? ask.options.find(({ world }) => world !== null);
@@ -194,14 +217,22 @@ function Answer({ state, ask, chosen }: AnswerProps) {
     <>
       <p className="lesson-asked">{say(ask.question)}</p>
       <h2 className="lesson-head">
-        {right && !/^(?:yes|no)\b/i.test(step.title ?? '')
-          ? `Right. ${step.title ?? ''}`
-          : step.title}
+        <Phrased
+          text={
+            right && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''))
+              ? t('Right. {title}', { title })
+              : title
+          }
+        />
       </h2>
       {!right && own !== undefined && (
         <p className="lesson-asked">
-          Not quite. You said: {say(own.text)}
-          {own.note ? `. ${say(own.note)}` : ''}.
+          {own.note
+            ? t('Not quite. You said: {answer}. {note}.', {
+                answer: say(own.text),
+                note: say(own.note),
+              })
+            : t('Not quite. You said: {answer}.', { answer: say(own.text) })}
         </p>
       )}
       <p className="lesson-say">
@@ -214,15 +245,15 @@ function Answer({ state, ask, chosen }: AnswerProps) {
   );
 }
 
-/** It folds on a phone, where a picture of keys leaves little room for words. */
+/** It folds on a phone, where a tall picture leaves little room for words. */
 function Rule({ text }: { text: string }) {
   const { phone } = useScreenKind();
   const picture = useScene(pictureShown);
-  const folds = (isKeyPicture(picture) || isFigure(picture)) && phone;
+  const folds = isTallPicture(picture) && phone;
   const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
   return (
     <Box className="lesson-rule">
-      <Label>The rule</Label>
+      <Label>{t('The rule')}</Label>
       <span>
         <Terms>{text}</Terms>
       </span>
@@ -231,6 +262,8 @@ function Rule({ text }: { text: string }) {
 }
 
 function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
+  const { scene, steps } = useScene();
+  const say = sayer(scene, steps.at(-1));
   const isRule = option.world?.script.some((step) =>
     step.do.some((line) => line.startsWith('mutate')),
   );
@@ -242,9 +275,13 @@ function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
     >
       {primary && <Icon name="play" />}
       <span>
-        <strong>See what happens if {option.world?.name}</strong>
+        <strong>
+          {t('See what happens if {change}', { change: say(option.world?.name ?? '') })}
+        </strong>
         {primary && (
-          <small>The same run{isRule === true ? ', without this rule' : ', changed'}</small>
+          <small>
+            {isRule === true ? t('The same run, without this rule') : t('The same run, changed')}
+          </small>
         )}
       </span>
     </button>
@@ -258,27 +295,36 @@ function World({ scene, steps, world }: SceneState) {
   const isOff = option?.world?.script.some(({ do: lines }) =>
     lines.some((line) => line.startsWith('mutate')),
   );
+  const say = sayer(scene, step ?? steps.at(-1));
   if (step === null)
-    return <p className="lesson-say">The same run again, where {option?.world?.name}.</p>;
+    return (
+      <p className="lesson-say">
+        {t('The same run again, where {change}.', { change: say(option?.world?.name ?? '') })}
+      </p>
+    );
   return (
     <>
-      <h2 className="lesson-head">{step.title}</h2>
+      <h2 className="lesson-head">
+        <Phrased text={say(step.texts.title ?? '')} />
+      </h2>
       <p className="lesson-say">
         <Marked text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
       </p>
       {isOff === true && ask?.rule && (
         <div className="lesson-rule lesson-rule-off">
-          <small>Switched off in this world</small>
-          <s>{ask.rule}</s>
+          <small>{t('Switched off in this world')}</small>
+          <s>{say(ask.rule)}</s>
         </div>
       )}
       <button type="button" className="big-button big-primary" onClick={nextStep}>
-        <strong>{steps.length === scene?.script.length ? 'Continue' : 'Next question'}</strong>
+        <strong>
+          {steps.length === scene?.script.length ? t('Continue') : t('Next question')}
+        </strong>
         <Icon name="right" />
       </button>
       <button type="button" className="big-button" onClick={() => backTo(steps.length)}>
         <Icon name="left" />
-        <strong>Back to the real world</strong>
+        <strong>{t('Back to the real world')}</strong>
       </button>
     </>
   );
@@ -287,13 +333,15 @@ function World({ scene, steps, world }: SceneState) {
 function Exploring({ at, asking }: { at: number; asking: boolean }) {
   return (
     <>
-      <h2 className="lesson-head">You are exploring.</h2>
+      <h2 className="lesson-head">{t('You are exploring.')}</h2>
       <p className="lesson-say">
-        The lesson waits at {asking ? 'its question' : `step ${at}`}. Go back whenever you like.
+        {asking
+          ? t('The lesson waits at its question. Go back whenever you like.')
+          : t('The lesson waits at step {at}. Go back whenever you like.', { at })}
       </p>
       <button type="button" className="big-button big-primary" onClick={() => backTo(at)}>
         <Icon name="undo" />
-        <strong>Back to the {asking ? 'question' : 'lesson'}</strong>
+        <strong>{asking ? t('Back to the question') : t('Back to the lesson')}</strong>
       </button>
     </>
   );
@@ -303,14 +351,16 @@ function Failed({ failure, steps }: { failure: StepFailed; steps: readonly StepD
   const { id, place, text, reason, values } = failure;
   return (
     <>
-      <h2 className="lesson-head">This lesson cannot go on.</h2>
+      <h2 className="lesson-head">{t('This lesson cannot go on.')}</h2>
       <p className="lesson-say">
-        {id === null ? 'It could not start' : `Step ${id} failed`}: {place} is <code>{text}</code>.{' '}
+        {id === null
+          ? sentence('It could not start: {place} is <code>{text}</code>.', { place, text })
+          : sentence('Step {id} failed: {place} is <code>{text}</code>.', { id, place, text })}{' '}
         {capital(reason)}
       </p>
       {values.map((part) => (
         <p key={part.text} className="lesson-foot">
-          <code>{part.text}</code> is {part.value}.
+          {sentence('<code>{text}</code> is {value}.', { text: part.text, value: part.value })}
         </p>
       ))}
       <button
@@ -318,7 +368,7 @@ function Failed({ failure, steps }: { failure: StepFailed; steps: readonly StepD
         className="big-button big-primary"
         onClick={() => backTo(Math.max(1, steps.length))}
       >
-        <strong>{steps.length > 0 ? 'Back' : 'Start again'}</strong>
+        <strong>{steps.length > 0 ? t('Back (context: one step)') : t('Start again')}</strong>
       </button>
     </>
   );

@@ -5,12 +5,13 @@ import { placeOf, type ItemPlace } from '../../../lessons/road.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import type { Route } from '../../navigation/route.ts';
-import { itemAfter, listOf, wayTo, type Way } from './item-list.ts';
+import { isFromTeacher, itemAfter, listOf, wayTo, type Way } from './item-list.ts';
 
 function wayOn(place: ItemPlace | null, screen: Route['screen']): Way {
   const { go } = listOf(place, { screen });
   if (screen === 'task') return { words: t('All tasks'), go };
-  if (place === null) return { words: t('Your lessons'), go };
+  if (place === null)
+    return { words: isFromTeacher(screen) ? t('Pick the next lesson') : t('Your lessons'), go };
   const isDrill = place.kind === 'drill';
   const next = itemAfter(place);
   if (next !== null)

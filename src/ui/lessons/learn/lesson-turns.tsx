@@ -22,6 +22,7 @@ export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: bo
   const isRunning = phase === 'running' || hastens;
   const isHeld = isRunning || phase === 'coming';
   const isQuestionNext = (scene.script[steps.length]?.ask ?? null) !== null;
+  // Untranslated: These are class names.
   const look = isQuiet ? 'big-button' : 'big-button big-primary';
   return (
     <div className="lesson-turns lesson-stays">
@@ -34,12 +35,12 @@ export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: bo
       <button
         type="button"
         className="big-button lesson-back"
-        aria-label={t('Back')}
+        aria-label={t('Back (context: one step)')}
         disabled={steps.length < 2 || phase === 'coming' || (isRunning && isQuestionNext)}
         onClick={previousStep}
       >
         <Icon name="left" />
-        <strong>{t('Back')}</strong>
+        <strong>{t('Back (context: one step)')}</strong>
       </button>
       {steps.length === scene.script.length && !isRunning ? (
         <LessonEnd id={scene.id} look={look} />

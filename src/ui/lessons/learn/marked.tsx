@@ -4,11 +4,14 @@ import type { Value } from '../../../base/expression.ts';
 import { markedText, type Stretch } from '../../../scenes/scene-words.ts';
 import { unbroken } from '../../kit/words.ts';
 import { lighting, useMarks } from '../../viewer/marks-store.ts';
+import type { Text } from '../../../language/authored.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { useSceneText } from '../../player/use-scene-text.ts';
 import { Terms } from './terms.tsx';
 
 interface MarkedProps {
-  /** The text as the scene has it. */
-  readonly text: string;
+  /** The text as the open scene has it. */
+  readonly text: Text;
   readonly bound: Readonly<Record<string, Value>>;
 }
 
@@ -16,7 +19,8 @@ interface MarkedProps {
 const SHORT = 18;
 
 export function Marked({ text, bound }: MarkedProps) {
-  return markedText(text, bound).map((stretch, i) =>
+  const textOf = useSceneText();
+  return markedText(textOf(text), bound).map((stretch, i) =>
     stretch.ref === null ? (
       <Terms key={i}>{stretch.text}</Terms>
     ) : (
@@ -33,7 +37,7 @@ export function Chip({ stretch: { text, ref } }: { readonly stretch: Stretch }) 
     <mark
       className="mark-chip"
       data-ref={ref}
-      data-short={text.length <= SHORT || undefined}
+      data-short={lengthInLetters(text) <= SHORT || undefined}
       data-hue={hues[ref] ?? 'ink'}
       data-lit={lit === ref || undefined}
       {...lighting(ref)}

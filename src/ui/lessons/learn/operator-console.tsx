@@ -1,6 +1,7 @@
 // The command line of an operator's challenge: type a line or pick one, and read the answer.
 
 import { useEffect, useLayoutEffect, useRef, useState, type FormEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { Ticked } from '../../kit/ticked.tsx';
 import { useLive, useModel } from '../../world/live.ts';
@@ -53,11 +54,13 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   };
   return (
     <form className="operator-console" onSubmit={(event) => void send(event)}>
-      <pre ref={box} role="status" aria-label="Answer" tabIndex={0}>
+      <pre ref={box} role="status" aria-label={t('Answer (context: of a command)')} tabIndex={0}>
         {said === null || said.refused
-          ? 'Type a command of pd-ctl, or pick one.'
+          ? t('Type a command of pd-ctl, or pick one.')
           : `» ${said.line}\n${refusal === null ? said.answer : ''}`}
-        {said?.refused === false && refusal !== null && <Ticked>{`PD refused. ${refusal}`}</Ticked>}
+        {said?.refused === false && refusal !== null && (
+          <Ticked>{t('PD refused. {reason}', { reason: refusal })}</Ticked>
+        )}
       </pre>
       {isLong && (
         <Button
@@ -65,23 +68,24 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
           aria-expanded={isOpen}
           onClick={() => setOpened(isOpen ? null : said)}
         >
-          {isOpen ? 'Less' : 'More'}
+          {isOpen ? t('Less') : t('More')}
         </Button>
       )}
       <select
         className="input"
-        aria-label="Pick a command"
+        aria-label={t('Pick a command')}
         value=""
         onChange={({ target }) => setLine(target.value)}
       >
-        <option value="">Pick</option>
+        <option value="">{t('Pick')}</option>
         {lines.map((each) => (
           <option key={each}>{each}</option>
         ))}
       </select>
       <input
         className="input"
-        aria-label="Command"
+        aria-label={t('Command')}
+        // Untranslated: This is a console line.
         placeholder="store"
         autoCapitalize="off"
         autoComplete="off"
@@ -89,7 +93,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         value={line}
         onChange={({ target }) => setLine(target.value)}
       />
-      <Button type="submit">Send</Button>
+      <Button type="submit">{t('Send')}</Button>
     </form>
   );
 }

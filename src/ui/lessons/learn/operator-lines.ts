@@ -1,4 +1,5 @@
 // The console lines that an operator's challenge offers to pick from, so that a phone needs no typing.
+// Untranslated file: These are console lines.
 
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';

@@ -35,6 +35,7 @@ export function ProgramColumn() {
   const { playground } = useSessionState();
   const log = useCallLog();
   const { chosen } = useChosen();
+  // Untranslated: This is the name of a programming language.
   const [language, setLanguage] = useState<Language>('Python');
   const pd = playground?.pd ?? '127.0.0.1:2379';
   const program = FIRST_PROGRAMS[language](pd);

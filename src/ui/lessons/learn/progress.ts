@@ -5,11 +5,12 @@
 // that finds a fact missing there writes it again.
 
 import { create } from 'zustand';
+import { onLanguageChange, t } from '../../../language/translate.ts';
 import { storedCollection } from '../../platform/stored-collection.ts';
 import {
   forget,
   isRecord,
-  NO_ROOM,
+  noRoomWords,
   parseJson,
   readText,
   remember,
@@ -93,14 +94,14 @@ function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
   const text = readText('localStorage', KEY) ?? '{}';
   const data = parseJson(text);
   const fields = isRecord(data) ? data : {};
-  const problems = isRecord(data) ? [] : ['It is not a JSON object.'];
+  const problems = isRecord(data) ? [] : [t('It is not a JSON object.')];
   function entriesOf<T>(field: string, isValid: (value: unknown) => value is T): Record<string, T> {
     const found = fields[field] ?? {};
-    if (!isRecord(found)) problems.push(`Its field “${field}” has an unknown form.`);
+    if (!isRecord(found)) problems.push(t('Its field “{field}” has an unknown form.', { field }));
     const valid: [string, T][] = [];
     for (const [id, value] of Object.entries(isRecord(found) ? found : {}))
       if (isValid(value)) valid.push([id, value]);
-      else problems.push(`Its entry for “${id.slice(0, 40)}” has an unknown form.`);
+      else problems.push(t('Its entry for “{id}” has an unknown form.', { id: id.slice(0, 40) }));
     return Object.fromEntries(valid);
   }
   const summary = {
@@ -112,7 +113,7 @@ function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
     last: typeof fields['last'] === 'string' ? fields['last'] : null,
   };
   const [reason] = problems;
-  const unreadable = reason === undefined ? null : { key: KEY, text, name: 'Progress', reason };
+  const unreadable = reason === undefined ? null : { key: KEY, text, name: t('Progress'), reason };
   return { summary, unreadable };
 }
 
@@ -144,6 +145,7 @@ function refresh(last?: string): void {
 
 refresh();
 facts.use.subscribe(() => refresh());
+onLanguageChange(() => refresh());
 
 function note(fact: Fact, lesson?: string): void {
   const known = useProgress.getState();
@@ -155,7 +157,9 @@ function note(fact: Fact, lesson?: string): void {
     else if (refused.length === 0)
       showNotice({
         topic: 'progress',
-        text: `Your new progress is not stored. ${NO_ROOM} It lasts until you close this tab.`,
+        text: t('Your new progress is not stored. {reason} It lasts until you close this tab.', {
+          reason: noRoomWords(),
+        }),
       });
   }
   refresh(lesson);
@@ -166,6 +170,12 @@ export const noteAnswer = (id: string, step: string): void => note(`answered.${i
 export const noteDone = (id: string): void => note(`done.${id}`, id);
 
 export const noteMissed = (id: string, count: number): void => note(`missed.${id}.${count}`, id);
+
+/** `isRight` is null until the question about the results has an answer. */
+export function noteExperiment(id: string, isRight: boolean | null): void {
+  note(`done.${id}`);
+  if (isRight !== null) note(`missed.${id}.${isRight ? 0 : 1}`);
+}
 
 export const noteSolved = (id: string, actions: number): void => note(`solved.${id}.${actions}`);
 

@@ -1,13 +1,14 @@
 // What a true story adds to a lesson's words: the detective's tools once the harm is done, and at the end the run with the
 // guard and the real report.
 
+import { t } from '../../../language/translate.ts';
 import { STORIES } from '../../../lessons/stories/all.ts';
 import type { TrueStory } from '../../../lessons/stories/true-story.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { parseNodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { askWhy } from '../../actions/ask-why.ts';
+import { askWhy } from '../../actions/open-why.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy } from '../../actions/open-why.ts';
 import { useLive } from '../../world/live.ts';
@@ -37,12 +38,14 @@ function Tools({ about }: { about: string }) {
     );
   };
   return (
-    <div className="story-tools" role="group" aria-label="Detective’s tools">
-      <Button onClick={why}>Ask {parseNodeId(about) === null ? about : nodeName(about)} why</Button>
-      <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
-        What if
+    <div className="story-tools" role="group" aria-label={t('Detective’s tools')}>
+      <Button onClick={why}>
+        {t('Ask {name} why', { name: parseNodeId(about) === null ? about : nodeName(about) })}
       </Button>
-      <Button onClick={showActivity}>What happened</Button>
+      <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
+        {t('What if')}
+      </Button>
+      <Button onClick={showActivity}>{t('What happened')}</Button>
     </div>
   );
 }
@@ -53,18 +56,18 @@ function Ending({ story: { guard, reports } }: { story: TrueStory }) {
     openWhatIf(session, {
       at: source.shownAt(),
       command: { type: 'mutate', rule, on: true },
-      question: 'What if the guard had been in place?',
+      question: t('What if the guard had been in place?'),
     });
   return (
     <>
       {guard !== null && (
         <button type="button" className="big-button" onClick={() => compare(guard)}>
           <Icon name="branch" />
-          <strong>See the same run with the guard</strong>
+          <strong>{t('See the same run with the guard')}</strong>
         </button>
       )}
       <div className="lesson-rule story-reports">
-        <small>This really happened</small>
+        <small>{t('This really happened')}</small>
         {reports.map(({ name, address }) => (
           <a key={name} href={address} target="_blank" rel="noreferrer">
             {name}

@@ -4,6 +4,7 @@
 import { Popover } from 'radix-ui';
 import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
 import { TERMS, termsIn, termsOf } from '../../../projections/wording/terms.ts';
+import { ENGLISH, languageNow } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { unbroken } from '../../kit/words.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
@@ -15,8 +16,8 @@ const REST_MS = 450;
 /** A line must not break at a hyphen of `--dry-run`. */
 const FLAG = /(--[a-z][\w-]*)/;
 /** A browser may break a line after any button, so a term holds on to its number and its punctuation. */
-const CLINGING = /^(?: \d+\b)?[.,:;?!’”)]*/;
-const OPENING = /[“(]*$/;
+const CLINGING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
+const OPENING = /[“(（《]*$/;
 
 const withWholeFlags = (text: string): ReactNode[] =>
   unbroken(text)
@@ -84,7 +85,7 @@ function Asked({ text, term }: { text: string; term: string }) {
       <Popover.Portal>
         <Popover.Content
           className="term-lines"
-          aria-label={capital(term)}
+          aria-label={capital(languageNow() === ENGLISH ? term : text)}
           side="top"
           sideOffset={6}
           collisionPadding={8}
@@ -118,6 +119,7 @@ interface Rested {
 /** The word in a picture on which the mouse rests. Texts there let the pointer through, so their boxes are asked. */
 function restedOn(x: number, y: number): Rested | null {
   const stage = document.elementFromPoint(x, y)?.closest('.stage');
+  // Untranslated: This is a selector.
   for (const text of stage?.querySelectorAll('svg text:not(.log-term)') ?? []) {
     const box = text.getBoundingClientRect();
     if (x < box.left || x > box.right || y < box.top || y > box.bottom) continue;

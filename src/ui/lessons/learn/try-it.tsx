@@ -3,6 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { backTo } from '../../player/scene-player.ts';
+import { useSceneText } from '../../player/use-scene-text.ts';
 import { tryShown, useScene } from '../../world/scene-store.ts';
 import { useView } from '../../world/use-view.ts';
 import { isFigure } from '../../../projections/figures/names.ts';
@@ -10,12 +11,13 @@ import { isFigure } from '../../../projections/figures/names.ts';
 export function TryIt() {
   const tried = useScene(tryShown);
   const { steps, moves } = useScene();
+  const textOf = useSceneText();
   const view = useView();
   if (tried === null || !isFigure(view)) return null;
   return (
     <div className="lesson-rule lesson-try">
       <small>{t('Try it')}</small>
-      {sayText(tried.say, steps.at(-1)?.bound ?? {})}
+      {sayText(textOf(tried.say), steps.at(-1)?.bound ?? {})}
       {moves.length > 0 && (
         <button type="button" className="lesson-link" onClick={() => backTo(steps.length)}>
           {t('Back to the lesson’s run')}

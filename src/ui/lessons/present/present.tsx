@@ -40,15 +40,8 @@ import {
 } from '../../player/present-layout.ts';
 import { isQuestionShown, markedOf, sayingOf } from '../../player/sayings.ts';
 import { listenInTalk } from './talk-keys.ts';
-import {
-  back,
-  choose,
-  endTalk,
-  onward,
-  toggleBlack,
-  toggleSpot,
-  useTalk,
-} from '../../player/talk.ts';
+import { choose, endTalk, toggleBlack, toggleSpot, useTalk } from '../../player/talk.ts';
+import { back, onward } from '../../player/talk-steps.ts';
 import { footOf, wallModelOf } from '../../views/cards/wall-model.ts';
 
 /** How long the buttons stay after the mouse has rested. */
@@ -64,17 +57,19 @@ export function Present() {
   return (
     <main
       className="present stage"
-      aria-label="Cluster"
+      aria-label={t('Cluster')}
       ref={ref}
       style={size === null ? undefined : ({ '--unit': `${unitOf(size)}px` } as CSSProperties)}
       data-phase={scene === null ? undefined : hastens ? 'ending' : phase}
     >
       <SceneMarks />
       {size !== null && size.height > 0 && <Wall size={size} />}
-      {scene !== null && phase === 'running' && <p className="present-runs">Running …</p>}
+      {scene !== null && phase === 'running' && <p className="present-runs">{t('Running …')}</p>}
       <TalkButtons />
       {spot && <Spotlight />}
-      {black && <div className="present-black" aria-label="Black screen" onClick={toggleBlack} />}
+      {black && (
+        <div className="present-black" aria-label={t('Black screen')} onClick={toggleBlack} />
+      )}
     </main>
   );
 }
@@ -178,7 +173,7 @@ function Foot() {
     <p className="present-foot">
       <span>{clients}</span>
       {isStopped && <span>{t('Time is stopped.')}</span>}
-      {dashes && <small>not committed</small>}
+      {dashes && <small>{t('not committed')}</small>}
     </p>
   );
 }
@@ -244,11 +239,11 @@ function TalkButtons() {
     <div
       className="present-buttons"
       role="toolbar"
-      aria-label="Talk"
+      aria-label={t('Talk')}
       data-shown={shown || undefined}
     >
       <Button look="small" icon="left" aria-keyshortcuts="PageUp" onClick={() => back(live)}>
-        Back
+        {t('Back (context: one step)')}
       </Button>
       <Button
         look="small primary"
@@ -256,16 +251,16 @@ function TalkButtons() {
         aria-keyshortcuts="PageDown"
         onClick={() => onward(live)}
       >
-        Next
+        {t('Next')}
       </Button>
       <Button look="small" aria-keyshortcuts="." onClick={toggleBlack}>
-        Black screen
+        {t('Black screen')}
       </Button>
       <Button look="small" aria-keyshortcuts="Z" onClick={toggleSpot}>
-        Spotlight
+        {t('Spotlight')}
       </Button>
       <Button look="small" icon="close" aria-keyshortcuts="Escape" onClick={endTalk}>
-        End the talk
+        {t('End the talk')}
       </Button>
     </div>
   );

@@ -8,15 +8,14 @@ import type { Live } from '../../world/live.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import { optionKeys } from '../../player/sayings.ts';
 import {
-  back,
   choose,
   endTalk,
   fullScreen,
-  onward,
   toggleBlack,
   toggleSpot,
   useTalk,
 } from '../../player/talk.ts';
+import { back, onward } from '../../player/talk-steps.ts';
 
 type Act = (live: Live) => void;
 
@@ -51,6 +50,7 @@ export const listenInTalk = (live: Live): (() => void) =>
   listenToKeys('talk', (event) => {
     const { key } = event;
     if (hasModifier(event) || (key === ' ' && isInside(event, 'button'))) return null;
+    // Untranslated: This begins the name of a key.
     if (key.startsWith('Arrow') && isInside(event, '[role="slider"]')) return null;
     // A dialog or a tool in hand is put away first.
     const hasTool = useViewer.getState().tool !== null;

@@ -1,9 +1,11 @@
 // The sheet that “Go deeper” opens: a chapter's other items, by kind.
 
 import { t } from '../../../language/translate.ts';
+import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
 import { ITEMS, type Chapter, type DeeperKind, type ItemPlace } from '../../../lessons/road.ts';
 import type { IconName } from '../../kit/icon.tsx';
-import { ItemRow, Rows } from './rows.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { ActionRow, ItemRow, Rows } from './rows.tsx';
 
 export const deeperIn = (chapter: Chapter): ItemPlace[] =>
   ITEMS.filter((item) => item.chapter === chapter && item.stop === null);
@@ -18,7 +20,7 @@ const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; 
     experiment: () => ({
       icon: 'flask',
       title: t('Experiments'),
-      about: t('Try it yourself, and see what changes.'),
+      about: t('Change one thing, and measure the effect.'),
     }),
     rule: () => ({
       icon: 'console',
@@ -62,6 +64,13 @@ export function DeeperSheet({ chapter, id }: { readonly chapter: Chapter; readon
               {itemsOf(kind).map((place) => (
                 <ItemRow key={place.id} place={place} />
               ))}
+              {kind === 'experiment' && (
+                <ActionRow
+                  icon="add"
+                  title={t('Make your own experiment')}
+                  onClick={() => navigate({ screen: 'experiment', source: newExperiment.id })}
+                />
+              )}
             </Rows>
           ))}
         </div>

@@ -2,10 +2,13 @@
 
 import { must } from '../../../base/assert.ts';
 import { findExercise } from '../../../exercises/catalog.ts';
+import { ownedText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
+import { EXPERIMENT_SOURCES } from '../../../lessons/experiments/sources.ts';
 import { familyOf, ITEMS, type ItemPlace } from '../../../lessons/road.ts';
-import { inLanguage, type SceneSource } from '../../../scenes/scene-format.ts';
+import type { SceneSource } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
 
 export const STOPS: readonly ItemPlace[] = ITEMS.filter(({ stop }) => stop !== null);
 
@@ -15,14 +18,22 @@ export const DRILLS: readonly ItemPlace[] = ITEMS.filter(({ kind }) => kind === 
 export const sceneOf = (place: ItemPlace): SceneSource | null =>
   familyOf(place) === 'scene' ? (BUILT_IN.find(({ id }) => id === place.id) ?? null) : null;
 
+/** The bank is listed among the experiments, but it is a screen of the visitor's cluster. */
+export const experimentOf = ({ id, kind }: ItemPlace): { readonly title: string } | null =>
+  EXPERIMENT_SOURCES.find((each) => kind === 'experiment' && each.id === id) ?? null;
+
 export function titleOf(place: ItemPlace): string {
   switch (familyOf(place)) {
     case 'scene':
-      return inLanguage(must(sceneOf(place), 'a scene of the road').title);
+      return sceneTitle(must(sceneOf(place), 'a scene of the road'));
     case 'rule':
       return must(findExercise(place.id), 'a rule of the road').title;
-    case 'experiment':
-      return t('Move money between two accounts');
+    case 'experiment': {
+      const experiment = experimentOf(place);
+      return experiment === null
+        ? t('Move money between two accounts')
+        : ownedText('experiment', place.id, experiment.title);
+    }
   }
 }
 

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { answerKeysOf } from '../../../lessons/answer-keys.ts';
-import type { ItemPlace } from '../../../lessons/road.ts';
+import { experimentProgressId, type ItemPlace } from '../../../lessons/road.ts';
 import type { RuleWork } from '../../player/rule-work.ts';
 import type { Progress } from '../learn/progress.ts';
 import { minutesOf, sceneOf, STOPS } from './items.ts';
@@ -21,12 +21,19 @@ export type Mark =
 
 const OPEN: Mark = { kind: 'open', tries: 0 };
 
+function experimentMark(id: string, progress: Progress): Mark {
+  const missed = progress.missed?.[id] ?? null;
+  if (missed === 0) return { kind: 'correct' };
+  return progress.lessons[id]?.done === true ? { kind: 'seen', missed } : OPEN;
+}
+
 export function markOf(place: ItemPlace, { progress, rules }: Earned): Mark {
   const { id, kind } = place;
   if (kind === 'rule') {
     const { solved = null, tries = 0 } = rules[id] ?? {};
     return solved === null ? { kind: 'open', tries } : { kind: 'solved', actions: null };
   }
+  if (kind === 'experiment') return experimentMark(experimentProgressId(id), progress);
   const scene = sceneOf(place);
   if (scene === null) return OPEN;
   if (scene.challenge !== undefined) {

@@ -12,6 +12,8 @@ export function openItem(place: ItemPlace, live: Live): void {
     case 'rule':
       return navigate({ screen: 'rule', name: place.id });
     case 'experiment':
-      return goToBank(live);
+      return place.id === 'bank'
+        ? goToBank(live)
+        : navigate({ screen: 'experiment', source: place.id });
   }
 }

@@ -1,15 +1,15 @@
 // The operators' door: every drill, with its task.
 
+import { sceneText } from '../../../scenes/scene-words.ts';
 import { t } from '../../../language/translate.ts';
 import type { ItemPlace } from '../../../lessons/road.ts';
-import { inLanguage } from '../../../scenes/scene-format.ts';
 import { DRILLS, sceneOf } from './items.ts';
 import { DoorPage } from './road-frame.tsx';
 import { ItemRow, Rows } from './rows.tsx';
 
 function taskOf(place: ItemPlace): string {
   const task = sceneOf(place)?.challenge?.task;
-  return task === undefined ? t('Guess, then watch what happens.') : inLanguage(task);
+  return task === undefined ? t('Guess, then watch what happens.') : sceneText(place, task);
 }
 
 export const OperatorsDoor = () => (

@@ -2,15 +2,16 @@
 
 import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';
+import { LanguageButton } from '../../controls/language-button.tsx';
+import { LookMenu } from '../../controls/look-menu.tsx';
 import { PaletteField } from '../../controls/palette-field.tsx';
 import { ThemeButton } from '../../controls/theme-button.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Logo } from '../../kit/icon.tsx';
-import { Menu, MenuItem } from '../../kit/menu.tsx';
+import { MenuItem } from '../../kit/menu.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { openHelp, openList } from '../../navigation/navigate.ts';
 import { openPalette } from '../../viewer/palette-store.ts';
-import { setTheme, useViewer } from '../../viewer/viewer-store.ts';
 
 export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
   const { phone } = useScreenKind();
@@ -25,6 +26,7 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
             onClick={() => chooseScreen('first')}
           >
             <Logo />
+            {/* Untranslated: This is the product's name. */}
             <span>Loom</span>
           </Button>
         )}
@@ -51,6 +53,7 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
           <PhoneButtons />
         ) : (
           <>
+            <LanguageButton />
             <ThemeButton />
             <Button look="plain" icon="help" onClick={() => openHelp()}>
               {t('Help')}
@@ -63,21 +66,14 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
 }
 
 function PhoneButtons() {
-  const isDark = useViewer((viewer) => viewer.theme === 'dark');
   return (
     <>
       <Button look="bare" icon="search" aria-label={t('Search')} onClick={() => openPalette()} />
-      <Menu align="end" opener={<Button look="bare" icon="more" aria-label={t('Menu')} />}>
-        <MenuItem
-          icon={isDark ? 'sun' : 'moon'}
-          onSelect={() => setTheme(isDark ? 'light' : 'dark')}
-        >
-          {isDark ? t('Light theme') : t('Dark theme')}
-        </MenuItem>
+      <LookMenu>
         <MenuItem icon="help" onSelect={() => openHelp()}>
           {t('Help')}
         </MenuItem>
-      </Menu>
+      </LookMenu>
     </>
   );
 }

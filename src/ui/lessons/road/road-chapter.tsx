@@ -4,10 +4,12 @@ import { useId, type CSSProperties } from 'react';
 import { rich, t } from '../../../language/translate.ts';
 import type { Chapter, ItemPlace } from '../../../lessons/road.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { Phrased } from '../../kit/phrased.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { deeperIn, DeeperSheet } from './deeper-sheet.tsx';
-import { Emphasized } from './emphasized.tsx';
+import { Emphasized } from '../../kit/emphasized.tsx';
 import { minutesOf, STOPS, titleOf } from './items.ts';
 import { markOf, noteOf, onwardOf, type Earned } from './marks.ts';
 import { Sketch } from './sketches.tsx';
@@ -30,7 +32,9 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
         <div className="road-card">
           <div>
             <h2>{chapter.title()}</h2>
-            <p>{chapter.about()}</p>
+            <p>
+              <Phrased text={chapter.about()} />
+            </p>
           </div>
           <Sketch chapter={chapter.id} />
         </div>
@@ -84,7 +88,9 @@ function Stop({ place, earned, reached }: Omit<Props, 'chapter'> & { readonly pl
           {stop}
         </span>
         <span className="road-words">
-          <strong style={{ '--letters': title.length } as CSSProperties}>{title}</strong>{' '}
+          <strong style={{ '--letters': lengthInLetters(title) } as CSSProperties}>
+            <Phrased text={title} />
+          </strong>{' '}
           <span className="unseen">{t('Stop {stop}', { stop })}</span>{' '}
           <small>
             {kind !== 'open' && <Icon name={kind === 'seen' ? 'eye' : 'check'} size={14} />}

@@ -1,11 +1,12 @@
 // The top of the road: its headline, the one obvious action, and how far this browser has come.
 
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { paragraph, rich, t } from '../../../language/translate.ts';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
-import { Emphasized } from './emphasized.tsx';
+import { Emphasized } from '../../kit/emphasized.tsx';
 import { minutesOf, STOPS, titleOf } from './items.ts';
 import { markOf, onwardOf, stopsWith, type Earned, type Onward } from './marks.ts';
 
@@ -78,7 +79,7 @@ function Continue({ onward }: { readonly onward: Onward }) {
     <button
       type="button"
       className="road-continue"
-      data-long={title.length > LONG_TITLE || undefined}
+      data-long={lengthInLetters(title) > LONG_TITLE || undefined}
       onClick={() =>
         place === null ? openWorkbench() : navigate({ screen: 'scene', source: place.id })
       }

@@ -11,6 +11,7 @@ import { stopsWith } from './marks.ts';
 import { RoadChapter } from './road-chapter.tsx';
 import { RoadFrame } from './road-frame.tsx';
 import { RoadHead } from './road-head.tsx';
+import { TeachersLessons } from './teachers-lessons.tsx';
 import { useEarned } from './use-earned.ts';
 import { YourAssignments } from './your-assignments.tsx';
 
@@ -24,6 +25,7 @@ export function Road() {
     <RoadFrame>
       <RoadHead earned={earned} />
       <YourAssignments />
+      <TeachersLessons />
       <div className="road-way">
         {ROWS.map((chapters, i) => (
           <div key={i} className="road-row" data-turned={reached > STOPS.length / 2 || undefined}>

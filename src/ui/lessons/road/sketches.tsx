@@ -118,6 +118,7 @@ const Regions = () => (
 const Growth = () => (
   <>
     <rect x={53} y={9} width={38} height={23} rx={5} data-look="box light" />
+    {/* Untranslated: PD has this name in every language. */}
     <Label x={72} y={20.5}>
       PD
     </Label>

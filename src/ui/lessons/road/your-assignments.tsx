@@ -1,6 +1,7 @@
 // The assignments that this browser has joined, above the road.
 
 import { useState } from 'react';
+import { inLanguage } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
@@ -20,7 +21,7 @@ export function YourAssignments() {
       <h2>{t('Your assignments')}</h2>
       {stored.map(({ key, value: { title, body } }) => (
         <Button key={key} icon="inbox" onClick={() => void open(body)}>
-          <span className="ellipsis">{title}</span>
+          <span className="ellipsis">{inLanguage(title)}</span>
         </Button>
       ))}
       {problem !== '' && <p role="status">{problem}</p>}

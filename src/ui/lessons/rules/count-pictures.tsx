@@ -1,5 +1,6 @@
 // Pictures of facts that are counted or chosen: a vote, two terms, and how many voters have answered.
 
+import { t } from '../../../language/translate.ts';
 import { Card, Controls, numberOf, type PictureProps } from './fact-controls.tsx';
 
 interface PickProps {
@@ -24,7 +25,7 @@ function Pick({ word, values, look, label, onPick }: PickProps) {
           title={label(value)}
           onClick={() => onPick(value)}
         >
-          <span>{value === null ? 'nobody' : word}</span> <strong>{value ?? '–'}</strong>
+          <span>{value === null ? t('nobody') : word}</span> <strong>{value ?? '–'}</strong>
         </button>
       ))}
     </div>
@@ -44,21 +45,21 @@ export function Ballot(props: PictureProps) {
   const ids = valuesFor(props, ['candidate', 'votedFor'], 5);
   const row = (name: string, values: readonly (number | null)[]) => (
     <Pick
-      word="replica"
+      word={t('replica')}
       values={values}
       look={(value) => (value === facts[name] ? 'chosen' : 'none')}
-      label={(value) => `Set ${name} to ${value}`}
+      label={(value) => t('Set {name} to {value}', { name, value: String(value) })}
       onPick={(value) => set({ [name]: value })}
     />
   );
   return (
     <>
-      <Card name="Candidate" note="asks in this term" theirs>
+      <Card name={t('Candidate')} note={t('asks in this term')} theirs>
         {row('candidate', ids)}
         <Controls names={['candidate', 'longerLog']} of={props} />
       </Card>
       {children}
-      <Card name="You" note="have voted for">
+      <Card name={t('You')} note={t('have voted for')}>
         {row('votedFor', [...ids, null])}
         <Controls names={['votedFor']} of={props} />
       </Card>
@@ -72,13 +73,13 @@ export function TwoTerms(props: PictureProps) {
   const row = (name: string) => (
     <>
       <Pick
-        word="term"
+        word={t('term')}
         values={terms}
         look={(term) => {
           if (term === facts[name]) return 'chosen';
           return (term ?? 0) < numberOf(facts, name) ? 'committed' : 'none';
         }}
-        label={(term) => `Set ${name} to ${term}`}
+        label={(term) => t('Set {name} to {value}', { name, value: String(term) })}
         onPick={(term) => set({ [name]: term })}
       />
       <Controls names={[name]} of={props} />
@@ -86,11 +87,11 @@ export function TwoTerms(props: PictureProps) {
   );
   return (
     <>
-      <Card name="Sender" note="thinks it leads" theirs>
+      <Card name={t('Sender')} note={t('thinks it leads')} theirs>
         {row('senderTerm')}
       </Card>
       {children}
-      <Card name="You" note="are a follower">
+      <Card name={t('You')} note={t('are a follower')}>
         {row('myTerm')}
       </Card>
     </>
@@ -98,8 +99,18 @@ export function TwoTerms(props: PictureProps) {
 }
 
 const QUORUMS = {
-  copies: { count: 'copies', term: 'entryTerm', note: 'that have the entry', cell: 'the entry' },
-  acks: { count: 'acks', term: 'committedTerm', note: 'that confirmed you', cell: 'committed' },
+  copies: {
+    count: 'copies',
+    term: 'entryTerm',
+    note: () => t('that have the entry'),
+    cell: () => t('the entry'),
+  },
+  acks: {
+    count: 'acks',
+    term: 'committedTerm',
+    note: () => t('that confirmed you'),
+    cell: () => t('committed'),
+  },
 } as const;
 
 export function Quorum({ picture, ...props }: PictureProps & { picture: keyof typeof QUORUMS }) {
@@ -108,25 +119,26 @@ export function Quorum({ picture, ...props }: PictureProps & { picture: keyof ty
   const have = numberOf(facts, count);
   return (
     <>
-      <Card name="Voters" note={note} theirs>
+      <Card name={t('Voters')} note={note()} theirs>
         <Pick
-          word="voter"
+          word={t('voter')}
           values={Array.from({ length: numberOf(facts, 'voters') }, (_, i) => i + 1)}
           look={(voter) => ((voter ?? 0) <= have ? 'chosen' : 'none')}
-          label={(voter) => `Set ${count} to ${voter}`}
+          label={(voter) => t('Set {name} to {value}', { name: count, value: String(voter) })}
           onPick={(voter) => set({ [count]: voter === have && have > 1 ? have - 1 : voter })}
         />
         <Controls names={[count, 'voters']} of={props} />
       </Card>
       {children}
-      <Card name="You" note={`lead in term ${facts['myTerm']}`}>
+      <Card name={t('You')} note={t('lead in term {term}', { term: numberOf(facts, 'myTerm') })}>
         <div className="rule-pick" data-wide>
           <span className="rule-cell" data-marked>
-            <span>{cell}</span> <strong>term {facts[term]}</strong>
+            <span>{cell()}</span> <strong>{t('term {term}', { term: facts[term] ?? '' })}</strong>
           </span>
           {facts[term] !== facts['myTerm'] && (
             <span className="rule-cell" data-look="open">
-              <span>you were elected in</span> <strong>term {facts['myTerm']}</strong>
+              <span>{t('you were elected in')}</span>{' '}
+              <strong>{t('term {term}', { term: numberOf(facts, 'myTerm') })}</strong>
             </span>
           )}
         </div>

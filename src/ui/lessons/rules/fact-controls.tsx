@@ -3,6 +3,7 @@
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import type { Facts, FactValue } from '../../../base/flat-rule.ts';
 import type { Exercise, Fact } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
 import { Tag } from './rule-parts.tsx';
 
 export interface PictureProps {
@@ -49,9 +50,9 @@ export function Steps({ what, less, more, children }: StepsProps) {
   );
   return (
     <span className="rule-steps">
-      {button(`Decrease ${what}`, '−', less)}
+      {button(t('Decrease {what}', { what }), '−', less)}
       {children}
-      {button(`Increase ${what}`, '+', more)}
+      {button(t('Increase {what}', { what }), '+', more)}
     </span>
   );
 }

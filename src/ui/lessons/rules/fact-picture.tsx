@@ -3,34 +3,40 @@
 import { ruleSays, type Facts } from '../../../base/flat-rule.ts';
 import { canOccur, smallCases } from '../../../exercises/cases.ts';
 import type { Exercise, Picture } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
+import { sentence } from '../../kit/sentence.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Ballot, Quorum, TwoTerms } from './count-pictures.tsx';
 import { Card, FactControl, type PictureProps } from './fact-controls.tsx';
 import { TwoLogs } from './log-picture.tsx';
-import { Exchange, RuleSays } from './rule-parts.tsx';
+import { Exchange, RuleSays, YesOrNo } from './rule-parts.tsx';
 import { onTheLine, Timestamps } from './time-picture.tsx';
 import type { Attempt } from './use-attempt.ts';
 
-const LOGS = [
-  'Try it on two logs.',
-  'Drag the end of a log. Click an entry to change its term.',
-] as const;
-const VOTERS = ['Try it on a few voters.', 'Click a voter, or change a number.'] as const;
-const TIMES = ['Try it on a few timestamps.', 'Drag a marker along the line.'] as const;
+type Kind = 'logs' | 'voters' | 'times' | 'ballot' | 'terms' | 'facts';
 
-const CAPTIONS: Readonly<Record<Picture, readonly [string, string]>> = {
-  'two-logs': LOGS,
-  append: LOGS,
-  tail: LOGS,
-  copies: VOTERS,
-  acks: VOTERS,
-  transactions: TIMES,
-  lock: TIMES,
-  'own-lock': TIMES,
-  ballot: ['Try it on one request.', 'Click who asks, and who has your vote.'],
-  terms: ['Try it on two terms.', 'Click a term in each row.'],
-  facts: ['Try it on a few facts.', 'Change any of them.'],
+const KINDS: Readonly<Record<Picture, Kind>> = {
+  'two-logs': 'logs',
+  append: 'logs',
+  tail: 'logs',
+  copies: 'voters',
+  acks: 'voters',
+  transactions: 'times',
+  lock: 'times',
+  'own-lock': 'times',
+  ballot: 'ballot',
+  terms: 'terms',
+  facts: 'facts',
 };
+
+const captions = (): Readonly<Record<Kind, readonly [head: string, how: string]>> => ({
+  logs: [t('Try it on two logs.'), t('Drag the end of a log. Click an entry to change its term.')],
+  voters: [t('Try it on a few voters.'), t('Click a voter, or change a number.')],
+  times: [t('Try it on a few timestamps.'), t('Drag a marker along the line.')],
+  ballot: [t('Try it on one request.'), t('Click who asks, and who has your vote.')],
+  terms: [t('Try it on two terms.'), t('Click a term in each row.')],
+  facts: [t('Try it on a few facts.'), t('Change any of them.')],
+});
 
 /** The facts with these changes. If they cannot occur together, the others give way as little as they can. */
 function settled(exercise: Exercise, facts: Facts, changed: Facts): Facts {
@@ -52,28 +58,32 @@ export function FactPicture({ attempt }: { attempt: Attempt }) {
   const { exercise, compiled, work } = attempt;
   const { picture } = exercise;
   const { phone } = useScreenKind();
-  const facts = CAPTIONS[picture] === TIMES ? onTheLine(attempt.facts) : attempt.facts;
+  const facts = KINDS[picture] === 'times' ? onTheLine(attempt.facts) : attempt.facts;
   const says = compiled.ok ? ruleSays(compiled.rule, facts) : null;
-  const [head, how] = CAPTIONS[picture];
+  const [head, how] = captions()[KINDS[picture]];
   const set = (changed: Facts): void => attempt.change(settled(exercise, facts, changed));
   return (
-    <section className="rule-picture" aria-label="The facts">
+    <section className="rule-picture" aria-label={t('The facts')}>
       <p className="rule-caption">
         <strong>{head}</strong>{' '}
         <span>
-          {phone && CAPTIONS[picture] === LOGS ? 'Tap an entry to change its term.' : how}
+          {phone && KINDS[picture] === 'logs' ? t('Tap an entry to change its term.') : how}
         </span>
       </p>
       <Drawing exercise={exercise} facts={facts} set={set}>
         <Exchange picture={picture} says={says}>
           <div role="status">
             {compiled.ok && says !== null ? (
-              <RuleSays rule={compiled.rule} facts={facts} says={says} lead="Your rule says" />
+              <RuleSays
+                rule={compiled.rule}
+                facts={facts}
+                verdict={sentence('Your rule says {answer}.', { answer: <YesOrNo says={says} /> })}
+              />
             ) : (
               <p className="rule-silent">
                 {work.text.trim() === ''
-                  ? 'Write a rule, and its answer appears here.'
-                  : 'Your rule has no answer until it is complete.'}
+                  ? t('Write a rule, and its answer appears here.')
+                  : t('Your rule has no answer until it is complete.')}
               </p>
             )}
           </div>
@@ -108,7 +118,7 @@ function Drawing(props: PictureProps) {
 
 const PlainFacts = ({ exercise, facts, set, children }: PictureProps) => (
   <>
-    <Card name="Facts" note="of one decision" theirs>
+    <Card name={t('Facts')} note={t('of one decision')} theirs>
       {exercise.facts.map((fact) => (
         <div key={fact.name} className="rule-controls">
           <FactControl fact={fact} facts={facts} set={set} />
@@ -117,8 +127,10 @@ const PlainFacts = ({ exercise, facts, set, children }: PictureProps) => (
       ))}
     </Card>
     {children}
-    <Card name="You" note="decide">
-      <p className="rule-controls">{exercise.prompt} your rule is true for these facts.</p>
+    <Card name={t('You')} note={t('decide')}>
+      <p className="rule-controls">
+        {t('{prompt} your rule is true for these facts.', { prompt: exercise.prompt })}
+      </p>
     </Card>
   </>
 );

@@ -4,7 +4,8 @@ import type { Done } from '../../../browser/protocol/session-types.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleReproduction } from '../../../exercises/verdict.ts';
 import { writeLink } from '../../../lab/recording/moment-link.ts';
-import { askWhy } from '../../actions/ask-why.ts';
+import { t } from '../../../language/translate.ts';
+import { askWhy } from '../../actions/open-why.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
 import type { Live } from '../../world/live.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -12,7 +13,7 @@ import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
 import { closeSheet, showSide } from '../../viewer/panels.ts';
 import { asActor } from '../../world/staged.ts';
 
-const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
+const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
 
 /** Leaves the exercise for the cluster, or says why that did not work. */
 function enter(done: Done): boolean {
@@ -24,12 +25,12 @@ function enter(done: Done): boolean {
   setViewer({ selection: null, region: null });
   closeSheet();
   // A note would cover the banner that says what went wrong.
-  showStatus('rule', 'This is a new cluster. Yours is under All clusters.');
+  showStatus('rule', t('This is a new cluster. Yours is under All clusters.'));
   return true;
 }
 
 export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
-  const made = await session.clusters.create(PLAN);
+  const made = await session.clusters.create({ name: t('Your rule'), ...PLAN });
   if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made)) return;
   showSide('rules');
   session.play();

@@ -1,6 +1,7 @@
 // Two logs to play with: drag the end of one, or click an entry to change its term.
 
 import { useState } from 'react';
+import { t } from '../../../language/translate.ts';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Card, Handle, Steps, type PictureProps } from './fact-controls.tsx';
 import { Tag } from './rule-parts.tsx';
@@ -10,20 +11,20 @@ import type { LogPicture, Logs, Side } from './two-logs.ts';
 type Names = Readonly<Record<Side, readonly [name: string, note: string, under: string | null]>>;
 
 /** Of each card: who it is, and the fact that is written under an entry. */
-const NAMES: Readonly<Record<LogPicture, Names>> = {
+const names = (): Readonly<Record<LogPicture, Names>> => ({
   'two-logs': {
-    theirs: ['Candidate', 'wants to be leader', 'term'],
-    mine: ['You', 'have one vote', 'myTerm'],
+    theirs: [t('Candidate'), t('wants to be leader'), 'term'],
+    mine: [t('You'), t('have one vote'), 'myTerm'],
   },
   append: {
-    theirs: ['Leader', 'sends what follows', 'prevTerm'],
-    mine: ['You', 'are a follower', 'myTermThere'],
+    theirs: [t('Leader'), t('sends what follows'), 'prevTerm'],
+    mine: [t('You'), t('are a follower'), 'myTermThere'],
   },
   tail: {
-    theirs: ['Message', 'from the leader', null],
-    mine: ['You', 'are a follower', 'conflict'],
+    theirs: [t('Message'), t('from the leader'), null],
+    mine: [t('You'), t('are a follower'), 'conflict'],
   },
-};
+});
 
 const ON_A_PHONE = 4;
 
@@ -61,7 +62,7 @@ function markedColumn(picture: LogPicture, side: Side, { theirs, mine }: Logs): 
 
 function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
   const { phone } = useScreenKind();
-  const [name, note, under] = NAMES[picture][side];
+  const [name, note, under] = names()[picture][side];
   const end = ENDS[picture][side];
   const { last, terms } = logs[side];
   const marked = markedColumn(picture, side, logs);
@@ -85,17 +86,21 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
                   type="button"
                   className="rule-cell"
                   data-marked={column === marked || undefined}
-                  aria-label={`term ${terms[column]}, entry ${index}. Change the term`}
+                  aria-label={t('term {term}, entry {index}. Change the term', {
+                    term: terms[column] ?? '',
+                    index,
+                  })}
                   onClick={() => change(withNextTerm(logs, side, column))}
                 >
-                  <span>term</span> <strong>{terms[column]}</strong>
+                  <span>{t('term')}</span> <strong>{terms[column]}</strong>
                 </button>
               ) : (
                 <span
                   className="rule-cell"
                   data-look={isSent && column === last + 1 ? 'open' : 'none'}
                 >
-                  {column === last + 1 && (isSent ? 'new' : phone ? '' : 'drag')}
+                  {column === last + 1 &&
+                    (isSent ? t('new (context: log entry)') : phone ? '' : t('drag'))}
                 </span>
               )}
               <span>{column === marked && !phone && tags[1]}</span>

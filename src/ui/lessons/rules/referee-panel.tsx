@@ -4,36 +4,39 @@ import { useMemo, useState } from 'react';
 import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/cases.ts';
 import { scenariosOf, STORMS } from '../../../exercises/scenarios.ts';
 import { tally, type Outcome, type RefereeProgress } from '../../../exercises/verdict.ts';
-import { plural } from '../../../projections/state/format.ts';
+import { t } from '../../../language/translate.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import type { Attempt, Test } from './use-attempt.ts';
 
-const OUTCOMES: Readonly<Record<Outcome, string>> = {
-  waiting: 'not run yet',
-  passed: 'passed',
-  failed: 'failed',
-  skipped: 'skipped',
-};
+const outcomeWords = (): Readonly<Record<Outcome, string>> => ({
+  waiting: t('not run yet'),
+  passed: t('passed'),
+  failed: t('failed'),
+  skipped: t('skipped'),
+});
 
-const STAGES: Readonly<Record<RefereeProgress['stage'], string>> = {
-  cases: 'Comparing the cases…',
-  scenarios: 'Playing the scenarios…',
-  storms: 'Running the storms…',
-  shrinking: 'Found harm. Shortening the reproduction…',
-  done: 'Drawing the reproduction…',
-};
+const stageWords = (): Readonly<Record<RefereeProgress['stage'], string>> => ({
+  cases: t('Comparing the cases…'),
+  scenarios: t('Playing the scenarios…'),
+  storms: t('Running the storms…'),
+  shrinking: t('Found harm. Shortening the reproduction…'),
+  done: t('Drawing the reproduction…'),
+});
 
 function statusOf(test: Test): string {
   switch (test.type) {
     case 'none':
-      return 'Not tested yet';
+      return t('Not tested yet');
     case 'canceled':
-      return 'You stopped the test';
+      return t('You stopped the test');
     case 'crashed':
-      return `The test stopped with an error: ${test.reason} Your rule is kept.`;
+      return t('The test stopped with an error: {reason} Your rule is kept.', {
+        reason: test.reason,
+      });
     case 'running':
-      return test.progress === null ? 'Starting…' : STAGES[test.progress.stage];
+      return test.progress === null ? t('Starting…') : stageWords()[test.progress.stage];
     case 'done':
       return test.verdict.label;
   }
@@ -57,11 +60,9 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
   const storms = progress?.storms ?? Array.from({ length: STORMS }, () => 'waiting' as const);
   const passed = storms.filter((outcome) => outcome === 'passed').length;
   return (
-    <section className="rule-below rule-referee" aria-label="The referee">
+    <section className="rule-below rule-referee" aria-label={t('The referee')}>
       <header>
-        <h2>
-          <strong>The referee</strong> tests your rule in three stages.
-        </h2>
+        <h2>{sentence('<strong>The referee</strong> tests your rule in three stages.')}</h2>
         <span role="status">{statusOf(test)}</span>
         {folds && (
           <button
@@ -70,14 +71,14 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
             aria-expanded={isOpen}
             onClick={() => setChosen(!isOpen)}
           >
-            {isOpen ? 'Hide' : 'Show'} the stages
+            {isOpen ? t('Hide the stages') : t('Show the stages')}
           </button>
         )}
       </header>
       {isOpen && (
         <div className="rule-stages">
           <div>
-            <h3 data-number="1">Cases</h3>
+            <h3 data-number="1">{t('Cases')}</h3>
             {hasKinds(exercise) ? (
               <>
                 <p>{exercise.table.caption}</p>
@@ -86,14 +87,24 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
             ) : (
               <p>
                 {progress === null
-                  ? `Your rule is tried on ${plural(smallCases(exercise).length, 'small case')}.`
-                  : `Your rule differs from ${exercise.source} in ${progress.cases.differing} of ${plural(progress.cases.total, 'small case')}.`}
+                  ? t(
+                      'Your rule is tried on {count, plural, one {# small case} other {# small cases}}.',
+                      { count: smallCases(exercise).length },
+                    )
+                  : t(
+                      'Your rule differs from {source} in {differing} of {count, plural, one {# small case} other {# small cases}}.',
+                      {
+                        source: exercise.source,
+                        differing: progress.cases.differing,
+                        count: progress.cases.total,
+                      },
+                    )}
               </p>
             )}
           </div>
           <div>
-            <h3 data-number="2">Scenarios</h3>
-            <p>Scripts built to trip a wrong rule.</p>
+            <h3 data-number="2">{t('Scenarios')}</h3>
+            <p>{t('Scripts built to trip a wrong rule.')}</p>
             <ul className="rule-scenarios">
               {scenarios.map(({ title, outcome }, i) => (
                 <li key={i}>
@@ -102,18 +113,18 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
                     {outcome === 'failed' && <Icon name="close" />}
                   </i>
                   {title}
-                  <span className="unseen">, {OUTCOMES[outcome]}</span>
+                  <span className="unseen">, {outcomeWords()[outcome]}</span>
                 </li>
               ))}
             </ul>
           </div>
           <div>
-            <h3 data-number="3">Storms</h3>
-            <p>Random crashes and cut links.</p>
+            <h3 data-number="3">{t('Storms')}</h3>
+            <p>{t('Random crashes and cut links.')}</p>
             <div
               className="rule-storms"
               role="progressbar"
-              aria-label="Storms passed"
+              aria-label={t('Storms passed')}
               aria-valuenow={passed}
               aria-valuemax={storms.length}
             >
@@ -123,10 +134,10 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
             </div>
             <p>
               {passed > 0 || storms.includes('failed')
-                ? `${tally(storms)}.`
-                : `${storms.length} runs.`}
+                ? t('{text}.', { text: tally(storms) })
+                : t('{count} runs.', { count: storms.length })}
               <br />
-              You can replay any run that fails.
+              {t('You can replay any run that fails.')}
             </p>
           </div>
         </div>
@@ -163,16 +174,18 @@ function Cases({ attempt }: { attempt: Attempt }) {
             {cells[row]?.map((cell, column) => (
               <td key={column}>
                 {cell === null ? (
-                  <span className="unseen">cannot occur</span>
+                  <span className="unseen">{t('cannot occur')}</span>
                 ) : (
                   <button
                     type="button"
                     data-says={compiled.ok ? cell.says : undefined}
                     aria-pressed={row === shown.row && column === shown.column}
-                    title="Show this case in the picture"
+                    title={t('Show this case in the picture')}
                     onClick={() => attempt.load(cell.example)}
                   >
-                    {compiled.ok ? cell.says : '?'}
+                    {compiled.ok
+                      ? t('{says, select, yes {yes} no {no} other {depends}}', { says: cell.says })
+                      : '?'}
                   </button>
                 )}
               </td>

@@ -11,13 +11,16 @@ import {
   type Outcome,
   type RefereeProgress,
 } from '../../../exercises/verdict.ts';
+import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { Phrased } from '../../kit/phrased.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Ticked } from '../../kit/ticked.tsx';
 import { useLive } from '../../world/live.ts';
 import { askAbout } from './in-a-cluster.ts';
-import { Exchange, RuleCount, RuleSays, Tag, Think } from './rule-parts.tsx';
+import { Exchange, RuleCount, RuleSays, Tag, Think, YesOrNo } from './rule-parts.tsx';
 import { ReproductionStrip } from './reproduction-strip.tsx';
 import type { Attempt, Refutation } from './use-attempt.ts';
 
@@ -64,19 +67,25 @@ export function Refuted({
           key={node}
           rule={rule}
           facts={facts}
-          says={said}
-          lead={shown.length > 1 ? `On ${nodeName(node)} it said` : 'Your rule said'}
+          verdict={
+            shown.length > 1
+              ? sentence('On {store} it said {answer}.', {
+                  store: nodeName(node),
+                  answer: <YesOrNo says={said} />,
+                })
+              : sentence('Your rule said {answer}.', { answer: <YesOrNo says={said} /> })
+          }
         />
       ))}
     </Exchange>
   );
   return (
     <main className="rule-main">
-      <section className="rule-words" aria-label="The verdict">
+      <section className="rule-words" aria-label={t('The verdict')}>
         <div className="rule-head">
           <RuleCount exercise={exercise} />
           <h1 className="lesson-head" ref={head} tabIndex={-1} data-verdict={verdict.kind}>
-            {verdict.headline}
+            <Phrased text={verdict.headline} />
           </h1>
         </div>
         <div className="rule-form">
@@ -86,12 +95,12 @@ export function Refuted({
           <Think>{verdict.think}</Think>
           <div className="rule-go">
             <button type="button" className="big-button big-primary" onClick={() => attempt.fix()}>
-              <strong>Fix the rule</strong>
+              <strong>{t('Fix the rule')}</strong>
               <Icon name="right" />
             </button>
             <button type="button" className="big-button" onClick={toggle}>
               <Icon name={playing ? 'pause' : 'play'} />
-              <strong>{playing ? 'Pause' : 'Play the reproduction'}</strong>
+              <strong>{playing ? t('Pause') : t('Play the reproduction')}</strong>
             </button>
           </div>
           {reproduction !== null && (
@@ -100,15 +109,15 @@ export function Refuted({
               className="lesson-link"
               onClick={() => void askAbout(live, reproduction)}
             >
-              Open it in a cluster, and ask why
+              {t('Open it in a cluster, and ask why')}
             </button>
           )}
-          <p className="lesson-foot">You can try your fix on this same case.</p>
+          <p className="lesson-foot">{t('You can try your fix on this same case.')}</p>
         </div>
       </section>
       <section
         className="rule-picture"
-        aria-label={`Step ${at + 1} of the reproduction`}
+        aria-label={t('Step {step} of the reproduction', { step: at + 1 })}
         tabIndex={0}
       >
         <header className="rule-score">
@@ -128,23 +137,30 @@ export function Refuted({
   );
 }
 
-function summary(outcomes: readonly Outcome[]) {
+function summary(outcomes: readonly Outcome[], of: 'scenarios' | 'storms' = 'scenarios') {
   const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
   if (count('failed') > 0) return <em>{tally(outcomes)}</em>;
-  return count('passed') === 0 ? 'skipped' : `${count('passed')} passed`;
+  if (count('passed') === 0) return t('skipped');
+  return of === 'storms'
+    ? t('{count} passed (context: storms)', { count: count('passed') })
+    : t('{count} passed', { count: count('passed') });
 }
 
 const Score = ({ exercise, progress }: { exercise: Exercise; progress: RefereeProgress }) => (
   <p>
     <span>
-      <strong>Cases</strong> {progress.cases.differing} of {progress.cases.total} differ from{' '}
-      {exercise.source}
+      <strong>{t('Cases')}</strong>{' '}
+      {t('{differing} of {total} differ from {source}', {
+        differing: progress.cases.differing,
+        total: progress.cases.total,
+        source: exercise.source,
+      })}
     </span>
     <span>
-      <strong>Scenarios</strong> {summary(progress.scenes.map(({ outcome }) => outcome))}
+      <strong>{t('Scenarios')}</strong> {summary(progress.scenes.map(({ outcome }) => outcome))}
     </span>
     <span>
-      <strong>Storms</strong> {summary(progress.storms)}
+      <strong>{t('Storms')}</strong> {summary(progress.storms, 'storms')}
     </span>
   </p>
 );
@@ -173,7 +189,8 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
       {decision === undefined && <p className="rule-caption rule-step-text">{text}</p>}
       {decision !== undefined && !hasDecider && (
         <p className="rule-controls">
-          {nodeName(decision.node)} asked your rule: {tags(Object.keys(facts), facts)}
+          {t('{store} asked your rule:', { store: nodeName(decision.node) })}{' '}
+          {tags(Object.keys(facts), facts)}
         </p>
       )}
       {asker === undefined && children}
@@ -199,7 +216,16 @@ const tags = (names: readonly string[], facts: Facts) =>
   names.map((name) => <Tag key={name} name={name} value={facts[name]} />);
 
 /** The facts that describe the sender of a message. */
-const THEIRS = 'index term candidate longerLog senderTerm prevIndex prevTerm lastSent'.split(' ');
+const THEIRS = [
+  'index',
+  'term',
+  'candidate',
+  'longerLog',
+  'senderTerm',
+  'prevIndex',
+  'prevTerm',
+  'lastSent',
+];
 
 /** Indexes are written above their entry, and its term below it. */
 const INDEXES = ['index', 'myIndex', 'prevIndex', 'myLastIndex', 'lastSent'];
@@ -262,7 +288,11 @@ function ReproductionRow({
           {cells.map(({ column, index, what, when, look, above, below, isJudged }) => (
             <div key={column} className="rule-column" style={{ gridColumn: column + 1 }}>
               {isJudged && (
-                <span className="rule-judged">{phone ? 'this' : `this entry, ${index}`}</span>
+                <span className="rule-judged">
+                  {phone
+                    ? t('this (context: log entry)')
+                    : t('this entry, {index}', { index: index ?? '' })}
+                </span>
               )}
               {index !== null && !isJudged && (
                 <span>{above.length > 0 ? tags(above, facts) : index}</span>

@@ -17,14 +17,16 @@ interface Props {
 /** The list's own padding, on both sides together. */
 const PADDING = 8;
 
-const LEGEND: readonly (readonly [Cell['look'], string])[] = [
-  ['open', 'not committed'],
-  ['confirmed', 'confirmed write'],
-  ['lock', 'lock'],
+const legend = (): readonly (readonly [Cell['look'], string])[] => [
+  ['open', t('not committed')],
+  ['confirmed', t('confirmed write')],
+  ['lock', t('lock')],
 ];
 
 const captionOf = ({ decision, text }: StepPicture): string =>
-  decision === null ? text : `On ${nodeName(decision.node)}: ${decision.filledIn}`;
+  decision === null
+    ? text
+    : t('On {store}: {rule}', { store: nodeName(decision.node), rule: decision.filledIn });
 
 export function ReproductionStrip({ steps, at, show }: Props) {
   const { phone } = useScreenKind();
@@ -44,10 +46,10 @@ export function ReproductionStrip({ steps, at, show }: Props) {
     />
   );
   return (
-    <section className="rule-below rule-reproduction" aria-label="The reproduction">
+    <section className="rule-below rule-reproduction" aria-label={t('The reproduction')}>
       <header>
         <h2 className="rule-caption">
-          <strong>The shortest run that breaks your rule.</strong>{' '}
+          <strong>{t('The shortest run that breaks your rule.')}</strong>{' '}
           {!phone && (
             <span>
               {to - from + 1 === steps.length
@@ -63,29 +65,30 @@ export function ReproductionStrip({ steps, at, show }: Props) {
         <p className="rule-legend">
           {first !== undefined && (
             <span>
-              <i data-look="first">{first.short}</i> first entry of {first.when}
+              <i data-look="first">{first.short}</i>{' '}
+              {t('first entry of {term}', { term: first.when })}
             </span>
           )}
-          {LEGEND.filter(([look]) => cells.some((cell) => cell.look === look)).map(
-            ([look, text]) => (
+          {legend()
+            .filter(([look]) => cells.some((cell) => cell.look === look))
+            .map(([look, text]) => (
               <span key={look}>
                 <i data-look={look} /> {text}
               </span>
-            ),
-          )}
-          {rows.some(({ role }) => role === 'leader') && (
+            ))}
+          {rows.some(({ state }) => state === 'leader') && (
             <span>
-              <i data-role="leader" /> leader
+              <i data-role="leader" /> {t('leader')}
             </span>
           )}
           {rows.some(({ isCut }) => isCut) && (
             <span>
-              <i data-cut /> network cut
+              <i data-cut /> {t('network cut')}
             </span>
           )}
         </p>
       </header>
-      {turn(-1, 'Previous step')}
+      {turn(-1, t('Previous step'))}
       <ol ref={list}>
         {steps.map((step, i) => (
           <li
@@ -104,7 +107,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
                 {step.decision === null ? (
                   <span>{clock(step.at).slice(0, -1)} s</span>
                 ) : (
-                  <b>Your rule says {step.decision.said ? 'yes' : 'no'}</b>
+                  <b>{step.decision.said ? t('Your rule says yes') : t('Your rule says no')}</b>
                 )}
               </span>
               <Small step={step} />
@@ -113,7 +116,7 @@ export function ReproductionStrip({ steps, at, show }: Props) {
           </li>
         ))}
       </ol>
-      {turn(1, 'Next step')}
+      {turn(1, t('Next step'))}
     </section>
   );
 }
@@ -122,9 +125,9 @@ const Small = ({ step }: { step: StepPicture }) => (
   <span className="rule-small" aria-hidden="true">
     {step.rows
       .filter(({ isClient }) => !isClient)
-      .map(({ id, name, role, isCut, cells }) => (
-        <span key={id} data-cut={isCut || undefined} data-down={role === 'down' || undefined}>
-          <b data-role={role}>{name}</b>
+      .map(({ id, name, state, isCut, cells }) => (
+        <span key={id} data-cut={isCut || undefined} data-down={state === 'down' || undefined}>
+          <b data-role={state}>{name}</b>
           {cells.map(({ column, short, look }) => (
             <i key={column} data-look={look} style={{ gridColumn: column + 2 }}>
               {short}

@@ -11,6 +11,7 @@ import { EditorState, Prec } from '@codemirror/state';
 import { Decoration, EditorView, keymap, placeholder, tooltips } from '@codemirror/view';
 import { LONGEST_RULE } from '../../../base/flat-rule.ts';
 import { checkAnswer, type Exercise } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
 
 export const PROMPT_ID = 'rule-prompt';
 export const MISTAKE_ID = 'rule-mistake';
@@ -67,7 +68,7 @@ export function newRuleEditor(
     history(),
     marks(exercise),
     EditorView.lineWrapping,
-    placeholder('Type a rule, or click a fact'),
+    placeholder(t('Type a rule, or click a fact')),
     tooltips({ parent: document.body }),
     autocompletion({
       override: [completions(exercise)],

@@ -46,7 +46,7 @@ export function RulePage(props: Props) {
     <div className="rules">
       <LearnBar back={{ words: t('Course'), go: openList }} title={t('Write the rule')} />
       <main className="rule-words">
-        <h1 className="lesson-head">Loom could not open this exercise.</h1>
+        <h1 className="lesson-head">{t('Loom could not open this exercise.')}</h1>
         <p className="lesson-say rule-refusal">{found.reason}</p>
         <button type="button" className="big-button big-primary" onClick={openList}>
           <strong>{t('Open the course')}</strong>
@@ -61,8 +61,8 @@ function Open({ exercise, offered }: { exercise: Exercise; offered: string | nul
   const share = (): void =>
     void copy({
       text: exerciseAddress(exercise, workOn(exercise.name).text.trim().slice(0, 1000)),
-      title: 'Link to this rule',
-      about: 'This link opens the exercise with your rule in the editor.',
+      title: t('Link to this rule'),
+      about: t('This link opens the exercise with your rule in the editor.'),
       link: {},
     });
   const { refuted } = attempt;

@@ -7,15 +7,20 @@ import { isTrue } from '../../../base/expression-interpreter.ts';
 import { valueOf, type Facts, type FactValue, type FlatRule } from '../../../base/flat-rule.ts';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise, Picture } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
 import { useRuleWork, workOn } from '../../player/rule-work.ts';
 
 export function RuleCount({ exercise }: { exercise: Exercise }) {
   const works = useRuleWork();
-  if (exercise.number === null) return <div className="lesson-count">Your teacher’s exercise</div>;
+  if (exercise.number === null)
+    return <div className="lesson-count">{t('Your teacher’s exercise')}</div>;
   return (
     <div className="lesson-count">
       <span>
-        Rule {exercise.number} of {builtInExercises().length}
+        {t('Rule {number} of {total}', {
+          number: exercise.number,
+          total: builtInExercises().length,
+        })}
       </span>
       <span className="lesson-dots" aria-hidden="true">
         {builtInExercises().map(({ name }) => (
@@ -33,7 +38,7 @@ export function RuleCount({ exercise }: { exercise: Exercise }) {
 export const Think = ({ children }: { children: string | null }) =>
   children !== null && (
     <div className="lesson-rule">
-      <small>Think about it</small>
+      <small>{t('Think about it')}</small>
       {children}
     </div>
   );
@@ -45,19 +50,19 @@ export const Tag = ({ name, value }: { name: string; value: FactValue | undefine
 );
 
 /** What is asked, and the two answers. */
-const EXCHANGES: Readonly<Record<Picture, readonly [string, string, string]>> = {
-  'two-logs': ['Vote for me?', 'Yes', 'No'],
-  ballot: ['Vote for me?', 'Yes', 'No'],
-  terms: ['Follow me?', 'Accept', 'Refuse'],
-  append: ['Do they fit?', 'Take', 'Refuse'],
-  copies: ['I have it', 'Commit', 'Wait'],
-  tail: ['Entries', 'Delete', 'Keep'],
-  acks: ['You lead', 'Answer', 'Wait'],
-  transactions: ['Conflict?', 'Abort', 'Write'],
-  lock: ['Locked', 'Stop', 'Pass'],
-  'own-lock': ['Commit?', 'Commit', 'Refuse'],
-  facts: ['Asks', 'Yes', 'No'],
-};
+const exchanges = (): Readonly<Record<Picture, readonly [string, string, string]>> => ({
+  'two-logs': [t('Vote for me?'), t('Yes'), t('No')],
+  ballot: [t('Vote for me?'), t('Yes'), t('No')],
+  terms: [t('Follow me?'), t('Accept'), t('Refuse')],
+  append: [t('Do they fit?'), t('Take'), t('Refuse')],
+  copies: [t('I have it'), t('Commit (context: verb)'), t('Wait')],
+  tail: [t('Entries'), 'Delete', t('Keep')],
+  acks: [t('You lead'), t('Answer (context: verb)'), t('Wait')],
+  transactions: [t('Conflict?'), t('Abort'), t('Write (context: verb)')],
+  lock: [t('Locked'), t('Stop (context: at a lock)'), t('Pass (context: a lock)')],
+  'own-lock': [t('Commit?'), t('Commit (context: verb)'), t('Refuse')],
+  facts: [t('Asks'), t('Yes'), t('No')],
+});
 
 interface ExchangeProps {
   readonly picture: Picture;
@@ -68,7 +73,7 @@ interface ExchangeProps {
 
 /** The question goes down and the answer comes back, with the rule between them. */
 export function Exchange({ picture, says, children }: ExchangeProps) {
-  const [asks, yes, no] = EXCHANGES[picture];
+  const [asks, yes, no] = exchanges()[picture];
   return (
     <div className="rule-exchange">
       <span className="rule-arrow">{asks}</span>
@@ -142,15 +147,18 @@ function linesOf(node: Expression, join = '', within = ''): Line[] {
 
 const LONGEST_LARGE = 5;
 
+export const YesOrNo = ({ says }: { says: boolean }): ReactNode => (
+  <em>{says ? t('yes') : t('no')}</em>
+);
+
 interface SaysProps {
   readonly rule: FlatRule;
   readonly facts: Facts;
-  readonly says: boolean;
-  /** Such as "Your rule said". */
-  readonly lead: string;
+  /** The sentence that says how the rule answered. */
+  readonly verdict: ReactNode;
 }
 
-export function RuleSays({ rule, facts, says, lead }: SaysProps) {
+export function RuleSays({ rule, facts, verdict }: SaysProps) {
   const valueText = (word: Word): string =>
     'sign' in word ? word.sign : String(facts[word.fact] ?? null);
   const lines = linesOf(rule.expression);
@@ -173,12 +181,19 @@ export function RuleSays({ rule, facts, says, lead }: SaysProps) {
           ))}
         </div>
       ) : (
-        <div className="rule-lines" role="group" aria-label="Your rule, part by part" tabIndex={0}>
+        <div
+          className="rule-lines"
+          role="group"
+          aria-label={t('Your rule, part by part')}
+          tabIndex={0}
+        >
           {lines.map(({ join, part, opens, closes }, i) => {
             const holds = isTrue(valueOf(part, facts));
             return (
               <div key={i} data-holds={holds}>
-                <code>{{ '&&': 'and', '||': 'or' }[join]}</code>
+                <code>
+                  {{ '&&': t('and (context: logic)'), '||': t('or (context: logic)') }[join]}
+                </code>
                 <code>
                   {opens && `${opens} `}
                   {wordsOf(part).map(named)}
@@ -196,9 +211,7 @@ export function RuleSays({ rule, facts, says, lead }: SaysProps) {
           })}
         </div>
       )}
-      <p>
-        {lead} <em>{says ? 'yes' : 'no'}</em>.
-      </p>
+      <p>{verdict}</p>
     </div>
   );
 }

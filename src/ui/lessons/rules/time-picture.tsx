@@ -3,6 +3,7 @@
 import type { Facts } from '../../../base/flat-rule.ts';
 import { canOccur } from '../../../exercises/cases.ts';
 import type { Picture } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
 import { Card, Controls, Handle, numberOf, type PictureProps } from './fact-controls.tsx';
 
 export type TimePicture = Extract<Picture, 'transactions' | 'lock' | 'own-lock'>;
@@ -15,20 +16,44 @@ interface Party {
   readonly more?: readonly string[];
 }
 
-const PARTIES: Readonly<Record<TimePicture, readonly [Party, Party]>> = {
+const parties = (): Readonly<Record<TimePicture, readonly [Party, Party]>> => ({
   transactions: [
-    { name: 'They', note: 'wrote the key', marks: { theirStart: 'start', theirCommit: 'commit' } },
-    { name: 'You', note: 'want to write it', marks: { myStart: 'start' } },
+    {
+      name: t('They'),
+      note: t('wrote the key'),
+      marks: {
+        theirStart: t('start (context: timestamp)'),
+        theirCommit: t('commit (context: timestamp)'),
+      },
+    },
+    {
+      name: t('You'),
+      note: t('want to write it'),
+      marks: { myStart: t('start (context: timestamp)') },
+    },
   ],
   lock: [
-    { name: 'The lock', note: 'on this key', marks: { lockStart: 'start' }, more: ['expired'] },
-    { name: 'You', note: 'read the key', marks: { readAt: 'read' } },
+    {
+      name: t('The lock'),
+      note: t('on this key'),
+      marks: { lockStart: t('start (context: timestamp)') },
+      more: ['expired'],
+    },
+    { name: t('You'), note: t('read the key'), marks: { readAt: t('read (context: timestamp)') } },
   ],
   'own-lock': [
-    { name: 'The lock', note: 'on this key', marks: { lockStart: 'start' } },
-    { name: 'You', note: 'want to commit', marks: { myStart: 'start' } },
+    {
+      name: t('The lock'),
+      note: t('on this key'),
+      marks: { lockStart: t('start (context: timestamp)') },
+    },
+    {
+      name: t('You'),
+      note: t('want to commit'),
+      marks: { myStart: t('start (context: timestamp)') },
+    },
   ],
-};
+});
 
 const TIMES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 
@@ -56,7 +81,7 @@ export function Timestamps({ picture, ...given }: PictureProps & { picture: Time
     );
     return free === undefined ? undefined : given.set({ [name]: free });
   };
-  const [theirs, mine] = PARTIES[picture].map((party, i) => (
+  const [theirs, mine] = parties()[picture].map((party, i) => (
     <Card key={party.name} name={party.name} note={party.note} theirs={i === 0}>
       <Line party={party} facts={facts} set={set} />
       <Controls
@@ -85,7 +110,7 @@ function Line({ party, facts, set }: { party: Party } & Pick<PictureProps, 'fact
         </span>
       ))}
       {from === undefined ? (
-        <em>The key has no lock.</em>
+        <em>{t('The key has no lock.')}</em>
       ) : (
         to !== undefined && <i style={{ gridColumn: `${from} / ${to + 1}` }} />
       )}

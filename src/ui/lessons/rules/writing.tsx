@@ -8,9 +8,11 @@ import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { mistakeWords } from '../../../projections/wording/expression-mistake-words.ts';
 import { Button } from '../../kit/button.tsx';
+import { Phrased } from '../../kit/phrased.tsx';
 import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Ticked } from '../../kit/ticked.tsx';
 import { listOf } from '../learn/item-list.ts';
@@ -31,7 +33,7 @@ export function Writing({ attempt }: { attempt: Attempt }) {
   const verdict = test.type === 'done' && test.pictures === null ? test.verdict : null;
   return (
     <main className="rule-main">
-      <section className="rule-words" aria-label="Your rule">
+      <section className="rule-words" aria-label={t('Your rule')}>
         <div className="rule-head" role="status">
           <RuleCount exercise={exercise} />
           {verdict === null ? <Task exercise={exercise} /> : <Judged verdict={verdict} />}
@@ -54,7 +56,7 @@ function Task({ exercise: { title, intro, number } }: { exercise: Exercise }) {
   return (
     <>
       <h1 className="lesson-head">
-        Write the rule: <span>{question}</span>
+        {sentence('Write the rule: {question}', { question: <span>{question}</span> })}
       </h1>
       <p className="lesson-say">
         <Terms>{intro}</Terms>
@@ -67,7 +69,7 @@ function Judged({ verdict: { headline, text, think, kind } }: { verdict: RuleVer
   return (
     <>
       <h1 className="lesson-head" data-verdict={kind}>
-        {headline}
+        <Phrased text={headline} />
       </h1>
       <p className="lesson-say">
         <Ticked>{text}</Ticked>
@@ -87,13 +89,15 @@ function Offer({ attempt }: { attempt: Attempt }) {
   return (
     <div className="rule-offer">
       <p>
-        This link brings another rule: <code>{offered.slice(0, 200)}</code>
+        {sentence('This link brings another rule: <code>{rule}</code>', {
+          rule: offered.slice(0, 200),
+        })}
       </p>
       <Button look="small" onClick={take}>
-        Use it instead
+        {t('Use it instead')}
       </Button>
       <Button look="small" onClick={() => attempt.dismissOffer()}>
-        Keep mine
+        {t('Keep mine')}
       </Button>
     </div>
   );
@@ -148,7 +152,7 @@ function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
       key={text}
       type="button"
       className={look}
-      aria-label={`Insert ${text}`}
+      aria-label={t('Insert {text}', { text })}
       // The editor keeps the focus, so a phone's keyboard stays open.
       onMouseDown={(event) => event.preventDefault()}
       onClick={() => view.current && insertWord(view.current, text)}
@@ -173,9 +177,9 @@ function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
         ))}
       </dl>
       <p className="rule-signs">
-        Compare with <code>{COMPARE.join(' ')}</code>
+        {sentence('Compare with <code>{signs}</code>', { signs: COMPARE.join(' ') })}
         <br />
-        Combine with <code>&&</code> (and), <code>||</code> (or), <code>!</code> (not)
+        {sentence('Combine with <code>&&</code> (and), <code>||</code> (or), <code>!</code> (not)')}
       </p>
     </>
   );
@@ -190,9 +194,9 @@ interface MainAction {
 /** The black button is one element in all its roles, so that the focus stays on it. */
 function mainAction(attempt: Attempt, homework: boolean): MainAction {
   const { exercise, test } = attempt;
-  if (test.type === 'running') return { label: 'Stop the test', act: () => attempt.cancel() };
+  if (test.type === 'running') return { label: t('Stop the test'), act: () => attempt.cancel() };
   if (test.type !== 'done' || test.verdict.kind !== 'right')
-    return { label: 'Test my rule', icon: 'play', act: () => attempt.start() };
+    return { label: t('Test my rule'), icon: 'play', act: () => attempt.start() };
   const next = builtInExercises().find(({ number }) => number === (exercise.number ?? -1) + 1);
   return next === undefined || homework
     ? {
@@ -200,7 +204,7 @@ function mainAction(attempt: Attempt, homework: boolean): MainAction {
         act: listOf(placeOf(exercise.name, 'rule'), routeNow()).go,
       }
     : {
-        label: 'Next rule',
+        label: t('Next rule'),
         icon: 'right',
         act: () => navigate({ screen: 'rule', name: next.name }),
       };
@@ -236,25 +240,26 @@ function Actions({ attempt }: { attempt: Attempt }) {
       <div className="rule-hints" aria-live="polite">
         {hints.map((hint, i) => (
           <p key={hint}>
-            <strong>Hint {i + 1}.</strong> {hint}
+            <strong>{t('Hint {number}.', { number: i + 1 })}</strong> {hint}
           </p>
         ))}
       </div>
       <div className="rule-links">
         {hints.length < exercise.hints.length &&
-          link(hints.length === 0 ? 'Show a hint' : 'Show another hint', () =>
+          link(hints.length === 0 ? t('Show a hint') : t('Show another hint'), () =>
             noteWork(exercise.name, { hints: hints.length + 1 }),
           )}
         {test.type === 'done' &&
           test.pictures !== null &&
-          link('See the reproduction again', () => attempt.showReproduction())}
-        {compiled.ok && link('Run it in a cluster', () => void runLive(live, exercise, work.text))}
+          link(t('See the reproduction again'), () => attempt.showReproduction())}
+        {compiled.ok &&
+          link(t('Run it in a cluster'), () => void runLive(live, exercise, work.text))}
         {solved !== null &&
           solved !== work.text &&
-          link('Back to my right rule', () => attempt.write(solved))}
+          link(t('Back to my right rule'), () => attempt.write(solved))}
       </div>
       <p className="lesson-foot">
-        {solved === null ? 'Test as often as you like.' : 'You have solved this exercise.'}
+        {solved === null ? t('Test as often as you like.') : t('You have solved this exercise.')}
       </p>
     </>
   );

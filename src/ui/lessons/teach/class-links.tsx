@@ -1,8 +1,10 @@
 // Class links: a lesson, a question and a sentence of the teacher's own become an address that opens paused there.
 
 import { useMemo, useState } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { forClass } from '../../../scenes/for-students.ts';
+import { sceneText, sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { TeachBar } from '../learn/teach-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';
@@ -11,7 +13,7 @@ import { openScene } from '../../player/scene-player.ts';
 import { sceneAddress } from '../../player/scene-address.ts';
 import { SAY_MAX, type Place } from '../../navigation/route.ts';
 import { copy } from '../../platform/copy.ts';
-import { usePublicAddress } from '../../platform/public-address.ts';
+import { linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { useHandouts } from './use-handouts.ts';
 
@@ -35,12 +37,14 @@ export function ClassLinks() {
     <div className="teach-page">
       <TeachBar page="links" />
       <main className="teach class-links">
-        <h1>Open a lesson at any question.</h1>
+        <h1>{t('Open a lesson at any question.')}</h1>
         <p>
-          Everybody who opens the link sees the same cluster, paused, with your sentence beside it.
+          {t(
+            'Everybody who opens the link sees the same cluster, paused, with your sentence beside it.',
+          )}
         </p>
         <label>
-          Lesson or challenge
+          {t('Lesson or challenge')}
           <select
             className="input"
             value={chosen.id}
@@ -50,7 +54,7 @@ export function ClassLinks() {
               <optgroup key={title} label={title}>
                 {scenes.map((scene) => (
                   <option key={scene.id} value={scene.id}>
-                    {scene.title}
+                    {sceneTitle(scene)}
                   </option>
                 ))}
               </optgroup>
@@ -58,23 +62,23 @@ export function ClassLinks() {
           </select>
         </label>
         <label>
-          Begins
+          {t('Begins')}
           <select
             className="input"
             value={question}
             onChange={({ target }) => setQuestion(Number(target.value))}
           >
-            <option value={0}>at the beginning</option>
+            <option value={0}>{t('at the beginning')}</option>
             <Questions scene={chosen} />
           </select>
         </label>
         <label>
-          Your sentence
+          {t('Your sentence')}
           <input
             className="input"
             value={say}
             maxLength={SAY_MAX}
-            placeholder="Discuss it with your neighbor for two minutes."
+            placeholder={t('Discuss it with your neighbor for two minutes.')}
             onChange={({ target }) => setSay(target.value)}
           />
         </label>
@@ -91,29 +95,33 @@ function TheLink({ scene, place }: { scene: Scene; place: Place }) {
   const address = made.ok ? made.address : '';
   const save = () => saveScene(forClass(scene));
   const copyLink = async () => {
-    const link = { text: address, title: 'Class link', link: { save } };
+    const link = { text: address, title: t('Class link'), link: { save } };
     setCopied((await copy({ ...link, feedback: 'caller-warns' })) ? address : null);
   };
   return (
     <>
-      <label>
-        The link
-        <textarea
-          className="input"
-          readOnly
-          rows={3}
-          value={made.ok ? address : made.reason}
-          onFocus={({ target }) => target.select()}
-        />
-      </label>
+      {!(made.ok && linksLeadNowhere()) && (
+        <label>
+          {t('The link')}
+          <textarea
+            className="input"
+            readOnly
+            rows={3}
+            value={made.ok ? address : made.reason}
+            onFocus={({ target }) => target.select()}
+          />
+        </label>
+      )}
       <div className="teach-line">
-        <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copyLink()}>
-          Copy the link
-        </Button>
+        {!linksLeadNowhere() && (
+          <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copyLink()}>
+            {t('Copy the link')}
+          </Button>
+        )}
         <Button icon="play" onClick={() => openScene(scene, place)}>
-          Try it
+          {t('Try it')}
         </Button>
-        <span role="status">{copied === address && 'Copied.'}</span>
+        <span role="status">{copied === address && t('Copied.')}</span>
       </div>
       {made.ok && <LinkAdvice link={address} save={save} />}
     </>
@@ -124,10 +132,12 @@ function Questions({ scene }: { scene: Scene }) {
   const made = useHandouts(useMemo(() => [scene], [scene]))[scene.id];
   const texts = made?.ok
     ? made.handout.questions.map(({ text }) => text)
-    : scene.script.flatMap(({ ask }) => ask?.question.replaceAll(/\{\{.*?\}\}/g, '…') ?? []);
+    : scene.script.flatMap(({ ask }) =>
+        ask === null ? [] : sceneText(scene, ask.question).replaceAll(/\{\{.*?\}\}/g, '…'),
+      );
   return texts.map((text, i) => (
     <option key={i} value={i + 1}>
-      at question {i + 1}: {text}
+      {t('at question {number}: {text}', { number: i + 1, text })}
     </option>
   ));
 }

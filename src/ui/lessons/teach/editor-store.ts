@@ -2,9 +2,10 @@
 // version that it was made from. So two tabs that edit at once end up with two drafts, and neither overwrites the other.
 
 import { create } from 'zustand';
+import { t } from '../../../language/translate.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { storedCollection } from '../../platform/stored-collection.ts';
-import { NO_ROOM, readText, recall, type Item } from '../../platform/memory.ts';
+import { noRoomWords, readText, recall, type Item } from '../../platform/memory.ts';
 import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 
@@ -39,7 +40,9 @@ export function writeLesson(text: string): void {
     // The author hears it once, not at every key.
     showNotice({
       topic: 'draft',
-      text: `Your changes are not stored. ${NO_ROOM} Press Save to keep them as a file.`,
+      text: t('Your changes are not stored. {reason} Press Save to keep them as a file.', {
+        reason: noRoomWords(),
+      }),
     });
   refused = put.refusal === null ? null : put;
   useEditor.setState({ text });

@@ -9,10 +9,12 @@ import { listedResult } from '../../../grading/hand-in-list.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
 import { Marker } from '../../../grading/marks.ts';
 import { workOfHandIn } from '../../../grading/work.ts';
+import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
-import { clock, plural } from '../../../projections/state/format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { clock } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Goals } from '../learn/challenge-column.tsx';
 import { CloseTools } from '../learn/close-tools.tsx';
@@ -30,48 +32,57 @@ export function HandInColumn({ scene, handIn }: Props) {
   const diagnosis = useDiagnosis(scene, handIn);
   const run = isRun(diagnosis) ? diagnosis : null;
   const rule = run && ruleOffWords(run);
+  const actions = run?.attempt?.actions ?? 0;
   const { challenge } = scene;
   const note = diagnosis === undefined ? '' : noteWords(diagnosis);
   if (challenge === null) return null;
   const own = handIn.moment.recording.commands.slice(commandsOfScript(scene));
   return (
-    <section className="lesson challenge" aria-label={`Handed in: ${scene.title}`}>
-      <p className="lesson-premise">{handIn.by === '' ? 'No name' : handIn.by}</p>
+    <section
+      className="lesson challenge"
+      aria-label={t('Handed in: {title}', { title: sceneTitle(scene) })}
+    >
+      <p className="lesson-premise">{handIn.by === '' ? t('No name') : handIn.by}</p>
       <h2 className="lesson-head">
-        {diagnosis === undefined ? 'Replaying the run.' : `${listedResult(diagnosis)}.`}
+        {diagnosis === undefined
+          ? t('Replaying the run.')
+          : t('{text}.', { text: listedResult(diagnosis) })}
       </h2>
       <Goals goals={challenge.goals} met={run === null ? [] : goalsMet(run)} />
       {note !== '' && <p className="lesson-say">{note}</p>}
       {!sceneNamed(scene.id).ok && (
         <p className="lesson-rule">
-          The challenge came with this link. To grade the run against your own file, add both to
-          Hand-ins.
+          {t(
+            'The challenge came with this link. To grade the run against your own file, add both to Hand-ins.',
+          )}
         </p>
       )}
       {run !== null && (
         <dl className="result">
           {rule !== null && (
             <>
-              <dt>Rule off</dt>
+              <dt>{t('Rule off')}</dt>
               <dd>{rule}</dd>
             </>
           )}
-          <dt>Actions</dt>
+          <dt>{t('Actions (context: of a learner)')}</dt>
           <dd>
-            {run.attempt?.actions ?? 0}
-            {challenge.budget.actions !== null && ` of ${challenge.budget.actions}`}
+            {challenge.budget.actions === null
+              ? actions
+              : t('{count} of {all}', { count: actions, all: challenge.budget.actions })}
           </dd>
           {run.hints !== null && (
             <>
-              <dt>Hints</dt>
-              <dd>
-                {run.hints} of {challenge.hints.length}
-              </dd>
+              <dt>{t('Hints')}</dt>
+              <dd>{t('{count} of {all}', { count: run.hints, all: challenge.hints.length })}</dd>
             </>
           )}
         </dl>
       )}
-      <ol className="handed-lines" aria-label={plural(own.length, 'command')}>
+      <ol
+        className="handed-lines"
+        aria-label={t('{count, plural, one {# command} other {# commands}}', { count: own.length })}
+      >
         {own.map(({ at, command }, i) => (
           <li key={i}>
             <span>{clock(at)}</span> <code>{printCommand(command)}</code>
@@ -80,9 +91,9 @@ export function HandInColumn({ scene, handIn }: Props) {
       </ol>
       <button type="button" className="big-button" onClick={() => openScene(keepScene(scene))}>
         <Icon name="play" />
-        <strong>Try it yourself</strong>
+        <strong>{t('Try it yourself')}</strong>
       </button>
-      <p className="lesson-foot">Loom has replayed this run and judged it again.</p>
+      <p className="lesson-foot">{t('Loom has replayed this run and judged it again.')}</p>
       <CloseTools />
     </section>
   );

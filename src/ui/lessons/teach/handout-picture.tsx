@@ -4,11 +4,13 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { isKeyPicture, type Scene } from '../../../scenes/scene-format.ts';
 import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
-import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
+import { duration, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { sentence } from '../../kit/sentence.tsx';
 import { bankModel } from '../../world/bank-model.ts';
 import { moreKeysWords } from '../../views/cards/card-model.ts';
-import { afterName, footOf, wallModelOf } from '../../views/cards/wall-model.ts';
+import { tellerLine, footOf, wallModelOf } from '../../views/cards/wall-model.ts';
 import { clientMapOf, type Described } from '../../views/map/client-map-model.ts';
 import { locksOf } from '../../views/map/locks-model.ts';
 import { readsOf } from '../../views/map/reads-model.ts';
@@ -39,14 +41,14 @@ export function HandoutPicture({ question, scene }: { question: HandoutQuestion;
         {model.cards.map(({ node, look, name, word, log, dial, writes, otherKeys }) => (
           <li key={node} data-look={look}>
             <strong>{name}</strong> {word}
-            {log && <span>term {log.term}</span>}
+            {log && <span>{t('term {term}', { term: log.term })}</span>}
             {dial !== null && (
               <span>{t('asks in {time}', { time: duration(dial.to - world.at) })}</span>
             )}
             {log?.rows.map(({ index, term, what, has }) => (
               <span key={index} className="paper-boxes">
                 <span data-has={has}>
-                  #{index} term {term}: {what}
+                  {t('#{index} term {term}: {what}', { index, term, what })}
                 </span>
               </span>
             ))}
@@ -61,7 +63,9 @@ export function HandoutPicture({ question, scene }: { question: HandoutQuestion;
           </li>
         ))}
       </ul>
-      {footOf(world, model).dashes && <small>What is in a dashed box is not committed.</small>}
+      {footOf(world, model).dashes && (
+        <small>{t('What is in a dashed box is not committed.')}</small>
+      )}
     </>
   );
 }
@@ -71,7 +75,7 @@ const LINES_MAX = 12;
 
 function Lines({ lines }: { lines: readonly string[] }) {
   const more = lines.length - LINES_MAX;
-  return [...lines.slice(0, LINES_MAX), ...(more > 0 ? [`and ${more} more`] : [])].map(
+  return [...lines.slice(0, LINES_MAX), ...(more > 0 ? [t('and {more} more', { more })] : [])].map(
     (line, i) => <span key={i}>{line}</span>,
   );
 }
@@ -92,41 +96,64 @@ function Boxes({ boxes }: { boxes: readonly Box[] }) {
 }
 
 const regionLine = ({ id, range, version, leader }: Described): string =>
-  `Region ${id} ${range}, epoch ${version}${leader === null ? '' : `, ${nodeName(leader)} leads`}`;
+  leader === null
+    ? t('Region {id} {range}, epoch {version}', { id, range, version })
+    : t('Region {id} {range}, epoch {version}, {leader} leads', {
+        id,
+        range,
+        version,
+        leader: nodeName(leader),
+      });
+
+const entryState = (state: string): string =>
+  t(
+    '{state, select, applied {applied} committed {committed} stored {stored} held {held} missing {missing} other {trimmed}}',
+    { state },
+  );
 
 const BOXES: Readonly<Record<string, (world: World) => Box[]>> = {
   'client-map'(world) {
     const { client, cache, regions } = clientMapOf(world, 'c1');
     return [
-      [`${client}’s map`, '', cache.length === 0 ? ['empty'] : cache.map(regionLine)],
-      ['The true map', '', regions.map(regionLine)],
+      [
+        t('{client}’s map', { client }),
+        '',
+        cache.length === 0 ? [t('empty')] : cache.map(regionLine),
+      ],
+      [t('The true map'), '', regions.map(regionLine)],
     ];
   },
   splits(world) {
     const { regions, holders } = splitsOf(world);
     return [
       ...regions.map(({ id, range, count }): Box => [
-        `Region ${id}`,
+        t('Region {id}', { id }),
         range,
-        [plural(count, 'key')],
+        [t('{count, plural, one {# key} other {# keys}}', { count })],
       ]),
       ...holders.map(({ name, spans }): Box => [
         name,
         '',
-        spans.map(({ id, state }) => `Region ${id}: ${state}`),
+        spans.map(({ id, state }) =>
+          t(
+            'Region {id}: {state, select, leader {leader} follower {follower} down {down} cached {cached} other {out of date}}',
+            { id, state },
+          ),
+        ),
       ]),
     ];
   },
   reads: (world) =>
     readsOf(world).rows.map(({ store, status, term, cells, data }) => [
       nodeName(store),
-      `${status}, term ${term}`,
+      t('{status}, term {term}', { status: standingWord(status), term }),
       [
-        ...cells.map(
-          ({ index, text, state }) =>
-            `Entry ${index}: ${text === '' ? state : `${text}, ${state}`}`,
+        ...cells.map(({ index, text, state }) =>
+          text === ''
+            ? t('Entry {index}: {state}', { index, state: entryState(state) })
+            : t('Entry {index}: {text}, {state}', { index, text, state: entryState(state) }),
         ),
-        `Data: ${data}`,
+        t('Data: {data}', { data }),
       ],
     ]),
   locks: (world) =>
@@ -139,7 +166,7 @@ const BOXES: Readonly<Record<string, (world: World) => Box[]>> = {
 
 function Keys({ world }: { world: World }) {
   const boxes = orderedMap(world).regions.map((region): Box => [
-    `Region ${region.id}`,
+    t('Region {id}', { id: region.id }),
     rangeWords(region),
     region.entries.map(({ key, value }) => `${shown(key)} = ${shown(value)}`),
   ]);
@@ -151,21 +178,22 @@ function Versions({ world }: { world: World }) {
   const linesOf = (key: string) =>
     rows
       .filter((row) => row.key === key)
-      .map(
-        ({ suffix, value, removed }) =>
-          `${shown(key)}${suffix}: ${value}${removed ? ' (removed)' : ''}`,
+      .map(({ suffix, value, removed }) =>
+        removed
+          ? t('{version}: {value} (removed)', { version: `${shown(key)}${suffix}`, value })
+          : `${shown(key)}${suffix}: ${value}`,
       );
   return (
     <>
       <ul className="paper-picture">
         {[...new Set(rows.map(({ key }) => key))].map((key) => (
           <li key={key}>
-            <strong>{shown(key)}</strong>, newest first
+            {sentence('<strong>{key}</strong>, newest first', { key: shown(key) })}
             <Lines lines={linesOf(key)} />
           </li>
         ))}
       </ul>
-      {safePoint !== null && <small>The safe point is {safePoint}.</small>}
+      {safePoint !== null && <small>{t('The safe point is {safePoint}.', { safePoint })}</small>}
     </>
   );
 }
@@ -184,8 +212,7 @@ function Accounts({ world, keys }: { world: World; keys: readonly string[] }) {
       ))}
       {tellers.map((teller) => (
         <li key={teller.client} data-look={teller.dead ? 'down' : undefined}>
-          <strong>{teller.client}</strong>
-          {afterName(teller)}
+          {tellerLine(teller)}
         </li>
       ))}
     </ul>

@@ -2,15 +2,17 @@
 // paper says what the cluster does.
 
 import { useMemo, useState } from 'react';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { TeachBar } from '../learn/teach-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';
 import { isOwn } from '../../player/own-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
 import { addressOf } from '../../actions/page-link.ts';
-import { usePublicAddress } from '../../platform/public-address.ts';
+import { linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { HandoutPicture } from './handout-picture.tsx';
 import { useHandouts, type Made } from './use-handouts.ts';
@@ -44,7 +46,7 @@ export function Handouts() {
       <main className="teach">
         <div className="teach-line handout-choice">
           <label>
-            Lesson{' '}
+            {t('Lesson')}{' '}
             <select
               className="input"
               value={chosen}
@@ -56,10 +58,12 @@ export function Handouts() {
                   <optgroup key={group.title} label={group.title}>
                     {group.scenes.map(({ id, title }) => (
                       <option key={id} value={id}>
-                        {title}
+                        {sceneTitle({ id, title })}
                       </option>
                     ))}
-                    <option value={group.title}>All of “{group.title}”</option>
+                    <option value={group.title}>
+                      {t('All of “{group}”', { group: group.title })}
+                    </option>
                   </optgroup>
                 ))}
             </select>
@@ -70,7 +74,7 @@ export function Handouts() {
               checked={answers}
               onChange={({ target }) => setAnswers(target.checked)}
             />{' '}
-            With answers
+            {t('With answers')}
           </label>
           <label>
             <input
@@ -78,10 +82,10 @@ export function Handouts() {
               checked={apart}
               onChange={({ target }) => setApart(target.checked)}
             />{' '}
-            One question per page
+            {t('One question per page')}
           </label>
           <Button look="primary" icon="print" disabled={!ready} onClick={printPage}>
-            Print
+            {t('Print')}
           </Button>
         </div>
         <LinkAdvice link={addressOf('')} />
@@ -109,18 +113,18 @@ interface SheetProps {
 
 function Sheet({ scene, made, answers, apart }: SheetProps) {
   return (
-    <article className="paper" aria-label={scene.title} data-apart={apart}>
+    <article className="paper" aria-label={sceneTitle(scene)} data-apart={apart}>
       <header>
-        <h1>{scene.title}</h1>
-        <p>{answers ? 'Answers' : 'Name:'}</p>
+        <h1>{sceneTitle(scene)}</h1>
+        <p>{answers ? t('Answers (context: to questions)') : t('Name:')}</p>
       </header>
-      {made === undefined && <p role="status">Playing the lesson.</p>}
+      {made === undefined && <p role="status">{t('Playing the lesson.')}</p>}
       {made?.ok === false && <p role="alert">{made.reason}</p>}
       {made?.ok === true && (
         <>
           {!answers && made.handout.questions.length > 1 && (
             <p>
-              <i>Answer each question before you read on.</i>
+              <i>{t('Answer each question before you read on.')}</i>
             </p>
           )}
           {made.handout.questions.map((question, i) => (
@@ -132,13 +136,13 @@ function Sheet({ scene, made, answers, apart }: SheetProps) {
               answers={answers}
             />
           ))}
-          {(answers || made.handout.questions.length === 0) && <p>{made.handout.end.join(' ')}</p>}
+          {(answers || made.handout.questions.length === 0) && <p>{paragraph(made.handout.end)}</p>}
         </>
       )}
       <footer>
-        {isOwn(scene.id)
-          ? 'Play this lesson in Loom: your teacher has the link.'
-          : `Play this lesson in Loom: ${addressOf(`?scene=${scene.id}`)}`}
+        {isOwn(scene.id) || linksLeadNowhere()
+          ? t('Play this lesson in Loom: your teacher has the link or the file.')
+          : t('Play this lesson in Loom: {address}', { address: addressOf(`?scene=${scene.id}`) })}
       </footer>
     </article>
   );
@@ -155,7 +159,7 @@ function Question({ number, question, scene, answers }: QuestionProps) {
   const { narration, text, options, answer, rule } = question;
   return (
     <section>
-      {narration.length > 0 && <p>{narration.join(' ')}</p>}
+      {narration.length > 0 && <p>{paragraph(narration)}</p>}
       <HandoutPicture question={question} scene={scene} />
       <h2>
         {number}. {text}
@@ -165,7 +169,7 @@ function Question({ number, question, scene, answers }: QuestionProps) {
           <li key={option.text} data-right={(answers && option.right) || undefined}>
             {option.text}
             {option.note !== null && ` (${option.note})`}
-            {answers && option.right && <span className="unseen">, right</span>}
+            {answers && option.right && <span className="unseen">{t(', right')}</span>}
           </li>
         ))}
       </ul>
@@ -174,7 +178,7 @@ function Question({ number, question, scene, answers }: QuestionProps) {
           {answer} {rule !== null && <strong>{rule}</strong>}
         </p>
       ) : (
-        <p className="paper-room">Why?</p>
+        <p className="paper-room">{t('Why?')}</p>
       )}
     </section>
   );

@@ -1,23 +1,28 @@
 // Writing a lesson beside the cluster that plays it.
 
 import type { EditorView } from '@codemirror/view';
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
 import { onLines, readSceneText } from '../../../scenes/scene-text.ts';
 import { typosOf } from '../../../scenes/scene-typos.ts';
-import { plural } from '../../../projections/state/format.ts';
 import guide from '../../../manual/writing-lessons.md?raw';
 import { Button } from '../../kit/button.tsx';
 import { navigate, openHelp, replaceRoute } from '../../navigation/navigate.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { keepScene } from '../../player/own-scenes.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { playScene } from '../../player/scene-player.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { useLive } from '../../world/live.ts';
 import { reportFailure } from '../../viewer/viewer-store.ts';
+import { CopyLesson } from './copy-lesson.tsx';
 import { chooseDraft, useEditor, writeLesson } from './editor-store.ts';
-import { newLessonEditor, showWrong, type Wrong } from './editor-view.ts';
+import { newYamlEditor, showWrong, type Wrong } from '../../kit/yaml-editor.ts';
+import { sceneCompletions } from '../../../scenes/scene-completions.ts';
+import { translationProblems } from '../../../scenes/scene-translations.ts';
 
 /** The guide's example is where one begins. */
+// Untranslated: This is the source of a lesson.
 const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
 
 /** After the last key, so that nobody is corrected in the middle of a word. */
@@ -30,7 +35,36 @@ function close(): void {
   else replaceRoute({ screen: 'scene', source: scene.id });
 }
 
-export function LessonEditor() {
+/** A lesson without mistakes also joins the author's own lessons, as it does when it is played. */
+function save(): void {
+  const text = useEditor.getState().text ?? EXAMPLE;
+  offerFile(text, 'lesson.yaml');
+  const read = readSceneText(text);
+  if (read.ok) keepScene(read.scene);
+  else
+    showNotice({
+      topic: 'lesson',
+      text: t('This lesson has a mistake, so it stays a draft, which you cannot give to a class.'),
+    });
+}
+
+export function LessonEditor(): ReactNode {
+  const [isCopying, setCopying] = useState(false);
+  // Each text gets an editor of its own, so that Undo cannot turn one draft into another.
+  const [copies, setCopies] = useState(0);
+  const edit = (text: string): void => {
+    chooseDraft(text);
+    setCopies(copies + 1);
+  };
+  return (
+    <>
+      <DraftEditor key={copies} copyLesson={() => setCopying(true)} />
+      {isCopying && <CopyLesson close={() => setCopying(false)} edit={edit} />}
+    </>
+  );
+}
+
+function DraftEditor({ copyLesson }: { readonly copyLesson: () => void }): ReactNode {
   const { source } = useLive();
   const place = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
@@ -52,8 +86,9 @@ export function LessonEditor() {
     let timer = 0;
     chooseDraft();
     const text = useEditor.getState().text ?? EXAMPLE;
-    const editor = newLessonEditor(place.current, text, {
-      world: () => source.world,
+    const editor = newYamlEditor(place.current, text, {
+      label: t('Lesson'),
+      complete: (typed, cursor) => sceneCompletions(typed, cursor, source.world),
       play,
       changed: (now) => {
         writeLesson(now);
@@ -74,34 +109,37 @@ export function LessonEditor() {
     const failed = failure === null ? null : { ...failure, line: lineOf(text, failure) };
     const message =
       failed &&
-      [failed.reason, ...failed.values.map(({ text: part, value }) => `${part} is ${value}.`)].join(
-        ' ',
-      );
+      [
+        failed.reason,
+        ...failed.values.map(({ text: part, value }) =>
+          t('{text} is {value}.', { text: part, value }),
+        ),
+      ].join(' ');
     const played =
       failed && message && !wrong.some(isMistake) ? [{ line: failed.line, message }] : [];
     showWrong(view.current, [...wrong, ...played]);
   }, [wrong, failure]);
   return (
-    <section className="editor" aria-label="Write a lesson">
+    <section className="editor" aria-label={t('Write a lesson')}>
       <div className="editor-bar">
         <Button look="primary" icon="play" aria-keyshortcuts="Control+Enter" onClick={play}>
-          Play up to the cursor
+          {t('Play up to the cursor')}
         </Button>
-        <Button
-          icon="download"
-          onClick={() => offerFile(useEditor.getState().text ?? EXAMPLE, 'lesson.yaml')}
-        >
-          Save
+        <Button icon="download" onClick={save}>
+          {t('Save')}
         </Button>
         <Button look="plain" icon="help" onClick={() => openHelp('writing-lessons.md')}>
-          Guide
+          {t('Guide')}
         </Button>
-        <Button look="bare" icon="close" hint="Close the editor" onClick={close} />
+        <Button look="bare" icon="close" hint={t('Close the editor')} onClick={close} />
       </div>
       <div className="editor-text" ref={place} />
-      <p className="editor-said" role="status">
-        {statusOf(wrong)}
-      </p>
+      <div className="editor-said">
+        <p role="status">{statusOf(wrong)}</p>
+        <Button look="small" icon="book" onClick={copyLesson}>
+          {t('Copy a built-in lesson')}
+        </Button>
+      </div>
     </section>
   );
 }
@@ -110,7 +148,10 @@ export function LessonEditor() {
 function wrongIn(text: string): Wrong[] {
   const read = readSceneText(text);
   if (!read.ok) return [read.mistake ?? { line: 1, message: read.reason }];
-  return [...(read.cuts ?? []), ...onLines(typosOf(read.scene), text)]
+  return [
+    ...(read.cuts ?? []),
+    ...onLines([...typosOf(read.scene), ...translationProblems(read.scene)], text),
+  ]
     .toSorted((a, b) => a.line - b.line)
     .map((each) => ({ ...each, isWarning: true }));
 }
@@ -119,21 +160,26 @@ const isMistake = ({ isWarning }: Wrong): boolean => isWarning !== true;
 
 function statusOf(wrong: readonly Wrong[]): string {
   const [first] = wrong;
-  if (first === undefined) return 'No mistakes. Press Ctrl Enter to play.';
-  if (isMistake(first)) return `Line ${first.line} has a mistake.`;
-  return `${plural(wrong.length, 'warning')}, from line ${first.line} on. Press Ctrl Enter to play anyway.`;
+  if (first === undefined) return t('No mistakes. Press Ctrl Enter to play.');
+  if (isMistake(first)) return t('Line {line} has a mistake.', { line: first.line });
+  return t(
+    '{count, plural, one {# warning} other {# warnings}}, from line {line} on. Press Ctrl Enter to play anyway.',
+    { count: wrong.length, line: first.line },
+  );
 }
 
 /** How many steps begin before the cursor; at least one. */
 function stepAt(text: string, cursor: number): number {
   const script = text.indexOf('\nscript:');
   const indent = /\n( *)- id:/.exec(text.slice(script))?.[1] ?? '';
+  // Untranslated: This is a field of a lesson's source.
   const steps = text.slice(script, cursor).split(`\n${indent}- id:`).length - 1;
   return Math.max(1, steps);
 }
 
 /** Where a step's field is: the first line of the step if it cannot be found. */
 function lineOf(text: string, { id, place }: { id: string | null; place: string }): number {
+  // Untranslated: This is a field of a lesson's source.
   const step = Math.max(0, text.indexOf(`- id: ${id}`));
   const field = text.indexOf(`${/^\w+/.exec(place)?.[0]}:`, step);
   return text.slice(0, field < 0 ? step : field).split('\n').length;

@@ -1,5 +1,6 @@
 // The ways to get a lesson of one's own: writing it, opening a file, or saving what the visitor did.
 
+import { useState } from 'react';
 import { sceneOfRun } from '../../../browser/page/replays.ts';
 import type { Done, Session } from '../../../browser/protocol/session-types.ts';
 import { isHandInFile } from '../../../grading/hand-in.ts';
@@ -12,8 +13,10 @@ import { keepSceneText, readRun } from '../../player/open-address.ts';
 import { keepExercise } from '../../player/own-exercises.ts';
 import { freeSceneId, keepScene, useOwnScenes } from '../../player/own-scenes.ts';
 import { openHandIn, openScene } from '../../player/scene-player.ts';
+import { clusterName } from '../../viewer/cluster-name.ts';
 import { useSession, useSessionState } from '../../world/live.ts';
 import { ActionRow, Rows } from '../road/rows.tsx';
+import { CopyLesson } from './copy-lesson.tsx';
 import { openEditor } from './editor-store.ts';
 import type { Say } from './stored-rows.tsx';
 
@@ -27,6 +30,7 @@ export function MakeLessons({ say, forget }: Props) {
   const hasCluster = useSessionState().phase.name === 'running';
   const session = useSession();
   const { phone } = useScreenKind();
+  const [isCopying, setCopying] = useState(false);
   const refuse = (name: string, reason: string): void =>
     say(t('Loom could not open {name}. {reason}', { name, reason }));
   const openFile = async (endings: string, open: (text: string) => Promise<Done>) => {
@@ -38,17 +42,26 @@ export function MakeLessons({ say, forget }: Props) {
   return (
     <Rows icon="add" title={t('Make your own')} about={t('A lesson is one short text file.')}>
       {!phone && (
-        <ActionRow
-          icon="console"
-          title={t('Write a lesson')}
-          about={t('Edit it beside its cluster')}
-          onClick={() => openEditor()}
-        />
+        <>
+          <ActionRow
+            icon="console"
+            title={t('Write a lesson')}
+            about={t('Edit it beside its cluster')}
+            onClick={() => openEditor()}
+          />
+          <ActionRow
+            icon="book"
+            title={t('Copy a built-in lesson')}
+            about={t('Change a sentence, a question or a step')}
+            onClick={() => setCopying(true)}
+          />
+        </>
       )}
+      {isCopying && <CopyLesson close={() => setCopying(false)} edit={openEditor} />}
       <ActionRow
         icon="upload"
         title={t('Open a lesson from a file')}
-        about={t('It can also be a challenge or a hand-in')}
+        about={t('It can also be a challenge, an experiment or a hand-in')}
         onClick={() => void openFile('.yaml,.yml,.json,.txt', openLesson)}
       />
       <ActionRow
@@ -72,13 +85,16 @@ export function MakeLessons({ say, forget }: Props) {
   );
 }
 
-/** Opens a lesson's file, or a hand-in's. */
+/** Opens the file of a lesson, an experiment or a hand-in. */
 async function openLesson(text: string): Promise<Done> {
   if (isHandInFile(text)) {
     const run = readRun(text);
     if (run.ok) openHandIn(run.scene, run.handIn);
     return run;
   }
+  const { isExperimentText } = await import('../../../experiments/experiment-text.ts');
+  if (isExperimentText(text))
+    return (await import('../../actions/open-experiment.ts')).openExperimentText(text);
   const kept = await keepSceneText(text);
   if (kept.ok) openScene(kept.scene);
   return kept;
@@ -94,7 +110,8 @@ async function saveRun(session: Session, { say, forget }: Props): Promise<void> 
   say(t('Loom is replaying what you did.'));
   const read = readRecording(await session.exportRecording());
   if (!read.ok) return say(read.reason);
-  const name = session.state().cluster?.name ?? t('my cluster');
+  const { cluster } = session.state();
+  const name = cluster ? clusterName(cluster.name) : t('my cluster');
   const title = t('What I did in {name}', { name }).slice(0, 80);
   const made = await sceneOfRun(read.recording, { id: 'my-run', title });
   if (!made.ok) return say(made.reason);

@@ -3,6 +3,7 @@
 import { useEffect } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
@@ -85,7 +86,8 @@ interface OwnLessonProps {
 }
 
 function OwnLesson({ scene, stored, say }: OwnLessonProps) {
-  const { id, title } = scene;
+  const { id } = scene;
+  const title = sceneTitle(scene);
   const copyLink = () => {
     const made = sceneAddress(scene, {});
     return made.ok ? showLessonLink(scene, made.address) : say(made.reason);

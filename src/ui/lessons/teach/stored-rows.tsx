@@ -1,7 +1,9 @@
 // Rows of "Your own lessons" that cannot be played: drafts, and data that this version cannot read.
 
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon, type IconName } from '../../kit/icon.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { joined } from '../homework/joined.ts';
 import { storedRules } from '../../player/rule-work.ts';
 import { storedExercises } from '../../player/own-exercises.ts';
@@ -37,12 +39,17 @@ interface SaveAndRemoveProps {
 
 export const SaveAndRemove = ({ name, save, remove, say }: SaveAndRemoveProps) => (
   <>
-    <Button look="bare" icon="download" hint={`Save ${name} as a file`} onClick={save} />
+    <Button
+      look="bare"
+      icon="download"
+      hint={t('Save {name} as a file', { name })}
+      onClick={save}
+    />
     <Button
       look="bare"
       icon="trash"
-      hint={`Remove ${name}`}
-      onClick={() => say(`Removed ${name}.`, remove())}
+      hint={t('Remove {title}', { title: name })}
+      onClick={() => say(t('Removed {name}.', { name }), remove())}
     />
   </>
 );
@@ -52,7 +59,7 @@ export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null;
   const { entries } = drafts.use();
   return entries.map((draft) => {
     const title = /^title: *["']?(.*?)["']? *$/m.exec(draft.text)?.[1]?.slice(0, 80);
-    const name = `Draft: ${title || 'untitled'}`;
+    const name = title ? t('Draft: {title}', { title }) : t('Draft: untitled');
     return (
       <li key={draft.key}>
         {edit === null ? (
@@ -82,7 +89,10 @@ interface UnreadableProps {
 const UnreadableRow = ({ item, file, remove, say }: UnreadableProps) => (
   <li>
     <span className="own-text">
-      <strong>{item.name}</strong> is unreadable in this version of Loom. {item.reason}
+      {sentence('<strong>{name}</strong> is unreadable in this version of Loom. {reason}', {
+        name: item.name,
+        reason: item.reason,
+      })}
     </span>
     <SaveAndRemove
       name={item.name}

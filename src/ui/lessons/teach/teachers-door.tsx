@@ -11,6 +11,7 @@ import { DoorPage } from '../road/road-frame.tsx';
 import { ActionRow, Rows } from '../road/rows.tsx';
 import { MakeLessons } from './make-lessons.tsx';
 import { OwnLessons, type Said } from './own-lessons.tsx';
+import { SaveForClass } from './save-for-class.tsx';
 import type { Say } from './stored-rows.tsx';
 
 const PageRow = ({ page, ...row }: { page: TeachersPage; icon: IconName; about: string }) => (
@@ -44,14 +45,15 @@ export function TeachersDoor() {
       title={t('For teachers')}
       about={t('Your students need only a browser. There is nothing to install, and no account.')}
     >
+      <SaveForClass />
       <div className="road-sheet">
         <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
           <PageRow page="handouts" icon="print" about={t('Print questions or answers')} />
           <PageRow page="links" icon="link" about={t('Open a lesson at any question')} />
-          <PageRow page="hand-ins" icon="inbox" about={t('Check the whole class at once')} />
+          <PageRow page="hand-ins" icon="inbox" about={t('Check single challenges')} />
         </Rows>
         <Rows icon="flag" title={t('Homework')} about={t('Loom replays the work to grade it.')}>
-          <PageRow page="assignments" icon="list" about={t('Set homework with one link')} />
+          <PageRow page="assignments" icon="list" about={t('Set homework with one file or link')} />
           <PageRow page="gradebook" icon="check" about={t('See who has done what')} />
         </Rows>
         <MakeLessons say={say} forget={forget} />

@@ -2,7 +2,7 @@
 
 import { seconds } from '../../../projections/state/format.ts';
 import type { TimeBar, TimePart } from '../../../projections/why/time-parts.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 
 export interface Box {
   readonly left: number;

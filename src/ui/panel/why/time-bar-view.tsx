@@ -13,6 +13,7 @@ import { barLayout, type BarLayout, type Box } from './bar-layout.ts';
 /** The width in the usual side panel, which serves until the real one is measured. */
 const USUAL_WIDTH = 343;
 
+// Untranslated: these are CSS values.
 const placed = ({ left, width }: Box): CSSProperties => ({
   insetInlineStart: `calc(${left} * var(--px))`,
   width: `calc(${width} * var(--px))`,

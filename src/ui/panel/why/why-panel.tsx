@@ -1,6 +1,7 @@
 // Why, with the reason first: the question, one sentence, where the time went, a few steps, and the whole chain folded away.
 
 import { useEffect, useRef, type SyntheticEvent } from 'react';
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import { reasonSentence, stepSentence, type Brief } from '../../../projections/why/brief.ts';
@@ -19,6 +20,7 @@ import { useSession } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { voiceAt } from '../../world/scene-voice.ts';
 import { TimeBarView } from './time-bar-view.tsx';
+import { WhenDecided } from './when-decided.tsx';
 
 /** A longer sentence is set smaller, so that the steps stay in sight. */
 const LARGE_LETTERS = 84;
@@ -55,7 +57,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         <p
           id="why-sentence"
           className="job-headline why-sentence"
-          data-long={sentence.length > LARGE_LETTERS || undefined}
+          data-long={lengthInLetters(sentence) > LARGE_LETTERS || undefined}
         >
           {unbroken(sentence)}
         </p>
@@ -71,6 +73,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
           <WhyDetails answer={answer} />
         </details>
       </WholeLines>
+      <WhenDecided about={about} answer={answer} />
       <WhatIfNot brief={brief} />
     </section>
   );

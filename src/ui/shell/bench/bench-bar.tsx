@@ -3,6 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { chooseScreen } from '../../actions/cluster-screen.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
+import { LanguageButton } from '../../controls/language-button.tsx';
 import { InvariantsChip } from '../../controls/raft/invariants-chip.tsx';
 import { ThemeButton } from '../../controls/theme-button.tsx';
 import { Button } from '../../kit/button.tsx';
@@ -11,7 +12,7 @@ import { useScreenKind } from '../../kit/use-size.ts';
 import { CloseTools } from '../../lessons/learn/close-tools.tsx';
 import { openHelp, openList, setMode } from '../../navigation/navigate.ts';
 import { openPalette } from '../../viewer/palette-store.ts';
-import { useInScene } from '../../world/scene-store.ts';
+import { useInScene, useScene } from '../../world/scene-store.ts';
 import { ClusterMenu } from '../clusters/cluster-menu.tsx';
 import { PhoneMenu } from './phone-menu.tsx';
 import { ViewMenu, ViewTabs } from './view-tabs.tsx';
@@ -29,6 +30,7 @@ function Home() {
         onClick={() => (isInScene ? setMode({ tools: false }) : chooseScreen('first'))}
       >
         <Logo />
+        {/* Untranslated: it is a name. */}
         <span className="top-name">Loom</span>
       </Button>
     </h1>
@@ -37,20 +39,34 @@ function Home() {
 
 function DeskBar() {
   const { narrow: isNarrow } = useScreenKind();
+  const watched = useScene((state) => state.watched);
   return (
     <header className="top-bar bench-bar">
       <div className="top-left">
         <Home />
         <span className="top-line" aria-hidden="true" />
+        {watched !== null && (
+          <Button
+            look="plain"
+            icon="left"
+            aria-label={t('Back to the chart')}
+            onClick={watched.leave}
+          >
+            {t('Chart')}
+          </Button>
+        )}
         <ClusterMenu />
         <HistoriesMenu short={isNarrow} />
-        <Button look="plain" icon="book" onClick={openList}>
-          {t('Course')}
-        </Button>
+        {watched === null && (
+          <Button look="plain" icon="book" onClick={openList}>
+            {t('Course')}
+          </Button>
+        )}
       </div>
       <ViewTabs />
       <div className="top-right">
         <InvariantsChip short={isNarrow} />
+        <LanguageButton />
         <ThemeButton />
         <Button
           look={isNarrow ? 'bare' : 'plain'}
@@ -65,12 +81,21 @@ function DeskBar() {
   );
 }
 
-function PhoneBar() {
+/** A phone has room for only one way out. */
+function WayOut() {
   const isInScene = useInScene();
+  const watched = useScene((state) => state.watched);
+  if (watched === null) return isInScene ? <CloseTools inBar /> : <Home />;
+  return (
+    <Button look="bare" icon="left" aria-label={t('Back to the chart')} onClick={watched.leave} />
+  );
+}
+
+function PhoneBar() {
   return (
     <header className="top-bar bench-bar">
       <div className="top-left">
-        {isInScene ? <CloseTools inBar /> : <Home />}
+        <WayOut />
         <ViewMenu />
         <HistoriesMenu short />
       </div>

@@ -9,6 +9,7 @@ import { PaletteField } from '../../controls/palette-field.tsx';
 import { StatusLine } from '../../controls/status/status-line.tsx';
 import { iconCursor } from '../../kit/icon.tsx';
 import { later } from '../../kit/later.ts';
+import { TooltipGroup } from '../../kit/tooltip.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
 import { Stage } from '../../stage/stage.tsx';
@@ -46,40 +47,42 @@ export function Bench() {
   const side = useSideState(phone);
   usePanelMemory();
   return (
-    <div
-      className="bench"
-      data-side={side}
-      data-low={low || undefined}
-      data-tool={tool ?? undefined}
-      style={tool === null ? undefined : cursorStyle(tool)}
-    >
-      <BenchBar />
-      {side === 'palette' ? (
-        <div className="bench-palette">
-          <Suspense>
-            <Palette />
-          </Suspense>
-        </div>
-      ) : (
-        <Side isOpen={side === 'open'} />
-      )}
-      <main className="bench-picture" aria-label={t('Cluster')}>
-        <Stage phone={phone} tools={phone ? undefined : PICTURE_TOOLS} />
-        <ThingBar />
-        <Drawer />
-      </main>
-      {!phone && (
-        <div className="bench-field" hidden={side === 'palette'}>
-          <PaletteField
-            icon="console"
-            words={t('Search or type a command')}
-            shortcut={withCommandKey('K')}
-          />
-        </div>
-      )}
-      <StatusLine />
-      <TimelineDeck phone={phone} />
-    </div>
+    <TooltipGroup>
+      <div
+        className="bench"
+        data-side={side}
+        data-low={low || undefined}
+        data-tool={tool ?? undefined}
+        style={tool === null ? undefined : cursorStyle(tool)}
+      >
+        <BenchBar />
+        {side === 'palette' ? (
+          <div className="bench-palette">
+            <Suspense>
+              <Palette />
+            </Suspense>
+          </div>
+        ) : (
+          <Side isOpen={side === 'open'} />
+        )}
+        <main className="bench-picture" aria-label={t('Cluster')}>
+          <Stage phone={phone} tools={phone ? undefined : PICTURE_TOOLS} />
+          <ThingBar />
+          <Drawer />
+        </main>
+        {!phone && (
+          <div className="bench-field" hidden={side === 'palette'}>
+            <PaletteField
+              icon="console"
+              words={t('Search or type a command')}
+              shortcut={withCommandKey('K')}
+            />
+          </div>
+        )}
+        <StatusLine />
+        <TimelineDeck phone={phone} />
+      </div>
+    </TooltipGroup>
   );
 }
 

@@ -1,6 +1,7 @@
 // Remembers in this browser which panels are open beside each view. Lessons begin calm, and store nothing.
 
 import { useLayoutEffect, useRef } from 'react';
+import { languageNow } from '../../../language/translate.ts';
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import { isRecord, recall, remember } from '../../platform/memory.ts';
 import { CALM, DRAWER_PARTS, usePanels, type Panels, type SideJob } from '../../viewer/panels.ts';
@@ -49,5 +50,11 @@ export function usePanelMemory(): void {
     return usePanels.subscribe((panels) => keepPanels(view, panels));
   }, [isInScene, view]);
   // React runs this cleanup after the one above, so the calm that it restores is not stored.
-  useLayoutEffect(() => () => usePanels.setState(CALM), []);
+  useLayoutEffect(() => {
+    const language = languageNow();
+    return () => {
+      // Another language draws the workbench again, but nobody has left it.
+      if (languageNow() === language) usePanels.setState(CALM);
+    };
+  }, []);
 }

@@ -6,14 +6,12 @@ import { ActionItems } from '../../controls/actions/action-menu.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
-import { useSessionState } from '../../world/live.ts';
-import { useInScene } from '../../world/scene-store.ts';
+import { useClusterName } from '../clusters/cluster-menu.tsx';
 
 type Part = 'page' | 'cluster' | 'panels';
 
 export function PhoneMenu() {
-  const { cluster } = useSessionState();
-  const isInScene = useInScene();
+  const name = useClusterName();
   const [part, setPart] = useState<Part>('page');
   const entry = (to: Part, icon: IconName, words: string) => (
     <MenuItem
@@ -38,9 +36,7 @@ export function PhoneMenu() {
       opener={<Button look="bare" icon="more" aria-label={t('Menu')} />}
     >
       {/* The first entry is the same element in every part, so that it keeps the focus. */}
-      {part === 'page'
-        ? entry('cluster', 'disk', (isInScene ? null : cluster?.name) ?? t('Cluster'))
-        : entry('page', 'left', t('Back'))}
+      {part === 'page' ? entry('cluster', 'disk', name) : entry('page', 'left', t('Back'))}
       {part === 'page' && entry('panels', 'panels', t('Panels'))}
       <MenuLine />
       <ActionItems key={part} menu={part} />

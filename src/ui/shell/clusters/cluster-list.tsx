@@ -2,7 +2,6 @@
 
 import { useCallback, useEffect, useState } from 'react';
 import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/session-types.ts';
-import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { t } from '../../../language/translate.ts';
@@ -12,6 +11,7 @@ import { storeCount } from '../../world/readings.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { HistoryRows } from '../../controls/histories/history-rows.tsx';
 import { say } from '../../actions/say-done.ts';
+import { clusterName } from '../../viewer/cluster-name.ts';
 import { bytesWords } from './size-words.ts';
 import { RowActions } from '../../kit/row-actions.tsx';
 
@@ -29,7 +29,7 @@ interface ClusterListProps {
 export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
   const live = useLive();
   return (
-    <Window title="Clusters in this browser" open={open} onClose={onClose}>
+    <Window title={t('Clusters in this browser')} open={open} onClose={onClose}>
       <ClusterRows onOpened={onClose} />
       <div className="dialog-actions">
         <Button
@@ -42,10 +42,10 @@ export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
           {t('Open a recording')}
         </Button>
         <Button icon="add" onClick={onNew}>
-          New cluster
+          {t('New cluster')}
         </Button>
         <Button look="primary" onClick={onClose}>
-          Done
+          {t('Done (context: closes a dialog)')}
         </Button>
       </div>
     </Window>
@@ -59,7 +59,7 @@ export function ClusterRows({ onOpened }: { onOpened: () => void }) {
     void session.clusters.list().then(setListed, () => setListed(NOTHING));
   }, [session]);
   useEffect(refresh, [refresh]);
-  if (listed === null) return <p className="dialog-text">Loading the list.</p>;
+  if (listed === null) return <p className="dialog-text">{t('Loading the list.')}</p>;
   return (
     <>
       <ul className="cluster-rows">
@@ -79,27 +79,42 @@ export function ClusterRows({ onOpened }: { onOpened: () => void }) {
       </ul>
       <Deleted onChanged={refresh} />
       {listed.usage !== null && (
-        <p className="dialog-text">
-          Loom uses {bytesWords(listed.usage)}
-          {listed.quota !== null && ` of the ${bytesWords(listed.quota)} that this browser allows`}.
-        </p>
+        <p className="dialog-text">{usageWords(listed.usage, listed.quota)}</p>
       )}
     </>
   );
 }
 
+const usageWords = (usage: number, quota: number | null): string =>
+  quota === null
+    ? t('Loom uses {size}.', { size: bytesWords(usage) })
+    : t('Loom uses {size} of the {quota} that this browser allows.', {
+        size: bytesWords(usage),
+        quota: bytesWords(quota),
+      });
+
+const withSize = (facts: string, bytes: number | null): string =>
+  bytes === null ? facts : t('{facts}, {size}', { facts, size: bytesWords(bytes) });
+
 /** There is always a cluster: where the open one goes, a fresh one takes its place, under its own name. */
 const deletedWords = ({ open, name }: ClusterRow, now: string | undefined): string =>
   open === 'here'
     ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
-        name,
-        other: now ?? t('A new cluster'),
+        name: clusterName(name),
+        other: now === undefined ? t('A new cluster') : clusterName(now),
       })
-    : t('{name} was deleted. You can undo this until you delete another cluster.', { name });
+    : t('{name} was deleted. You can undo this until you delete another cluster.', {
+        name: clusterName(name),
+      });
 
 async function bringBack(session: Session, name: string): Promise<void> {
   const done = await session.clusters.undoRemove();
-  say(`bring back ${name}`, done, `${name} is back, with all its data.`);
+  // Untranslated: it stands in for a console line.
+  say(
+    `bring back ${name}`,
+    done,
+    t('{name} is back, with all its data.', { name: clusterName(name) }),
+  );
 }
 
 /** What was deleted last and is still there. */
@@ -111,23 +126,21 @@ function Deleted({ onChanged }: { onChanged: () => void }) {
   return (
     <div className="cluster-row cluster-deleted">
       <div className="cluster-about">
-        <strong>{name}</strong>
-        <span className="cluster-facts">
-          deleted, can be restored{bytes !== null && `, ${bytesWords(bytes)}`}
-        </span>
+        <strong>{clusterName(name)}</strong>
+        <span className="cluster-facts">{withSize(t('deleted, can be restored'), bytes)}</span>
       </div>
       <Button
         look="small"
         icon="undo"
         onClick={() => void bringBack(session, name).then(onChanged)}
       >
-        Restore
+        {t('Restore')}
       </Button>
       <Button
         look="small danger"
         onClick={() => void session.clusters.forgetDeleted().then(onChanged)}
       >
-        Delete for good
+        {t('Delete for good')}
       </Button>
     </div>
   );
@@ -144,8 +157,13 @@ function Row({ row, onChanged, onOpened }: RowProps) {
   const here = useModel(storeCount);
   const stores = (row.open === 'here' ? here : row.storesNow) || row.stores;
   const [problem, setProblem] = useState<string | null>(null);
+  const facts = withSize(
+    t('{stores, plural, one {# store} other {# stores}}, seed {seed}', { stores, seed: row.seed }),
+    row.bytes,
+  );
   const remove = () =>
     session.clusters.remove(row.id).then((done) => {
+      // Untranslated: it stands in for a console line.
       say(`delete ${row.name}`, done, '');
       if (done.ok)
         showNotice({
@@ -158,29 +176,35 @@ function Row({ row, onChanged, onOpened }: RowProps) {
     });
   const open = () =>
     void session.clusters.open(row.id).then((done) => {
-      say(`open ${row.name}`, done, `${plural(stores, 'store')}, seed ${row.seed}.`);
+      // Untranslated: it stands in for a console line.
+      say(
+        `open ${row.name}`,
+        done,
+        t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
+          stores,
+          seed: row.seed,
+        }),
+      );
       if (done.ok) onOpened();
       else setProblem(done.reason);
     });
   return (
     <div className="cluster-row">
       <div className="cluster-about">
-        <strong>{row.name}</strong>
+        <strong>{clusterName(row.name)}</strong>
         <span className="cluster-facts">
-          {plural(stores, 'store')}, seed {row.seed}
-          {row.bytes !== null && `, ${bytesWords(row.bytes)}`}
-          {row.open === 'elsewhere' && ', open in another tab'}
+          {row.open === 'elsewhere' ? t('{facts}, open in another tab', { facts }) : facts}
         </span>
         {problem !== null && <span className="dialog-problem">{problem}</span>}
       </div>
       <RowActions
-        ariaLabel={`Delete ${row.name}`}
-        confirm="Delete"
+        ariaLabel={t('Delete {name}', { name: clusterName(row.name) })}
+        confirm={t('Delete')}
         disabled={row.open === 'elsewhere'}
         onDelete={remove}
       >
         <Button look="small" disabled={row.open !== 'no'} onClick={open}>
-          {row.open === 'here' ? 'Open here' : 'Open'}
+          {row.open === 'here' ? t('Open here (context: it is open in this tab)') : t('Open')}
         </Button>
       </RowActions>
     </div>

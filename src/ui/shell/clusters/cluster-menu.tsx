@@ -4,18 +4,26 @@ import { t } from '../../../language/translate.ts';
 import { ActionMenu } from '../../controls/actions/action-menu.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { clusterName } from '../../viewer/cluster-name.ts';
 import { useSessionState } from '../../world/live.ts';
-import { useInScene } from '../../world/scene-store.ts';
+import { useScene } from '../../world/scene-store.ts';
+
+export function useClusterName(): string {
+  const { cluster } = useSessionState();
+  const name = useScene(({ scene, watched }) =>
+    scene === null ? (watched ?? cluster)?.name : null,
+  );
+  return typeof name === 'string' ? clusterName(name) : t('Cluster');
+}
 
 export function ClusterMenu() {
-  const { cluster } = useSessionState();
-  const name = useInScene() ? undefined : cluster?.name;
+  const name = useClusterName();
   return (
     <ActionMenu
       menu="cluster"
       opener={
         <Button look="plain" className="cluster-trigger">
-          <span className="cluster-name">{name ?? t('Cluster')}</span>
+          <span className="cluster-name">{name}</span>
           <Icon name="down" />
         </Button>
       }

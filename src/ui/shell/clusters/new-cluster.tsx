@@ -1,9 +1,11 @@
 // A new cluster: how many stores and members of PD, which seed.
 
 import { useState, type FormEvent } from 'react';
-import { plural } from '../../../projections/state/format.ts';
+import { t } from '../../../language/translate.ts';
 import { withPds } from '../../../sim/cluster-config.ts';
+import { SEED_MAX } from '../../../sim/recording.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
+import { freshSeed } from '../../actions/fresh-seed.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useSession } from '../../world/live.ts';
@@ -11,16 +13,13 @@ import { say } from '../../actions/say-done.ts';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];
-const MOST_SEED = 4294967295;
-
-const freshSeed = (): string => String(Math.floor(Math.random() * 10_000));
 
 export function NewCluster({ open, onClose }: { open: boolean; onClose: () => void }) {
   return (
     <Window
       className="dialog-narrow"
-      title="New cluster"
-      about="Your other clusters do not change."
+      title={t('New cluster')}
+      about={t('Your other clusters do not change.')}
       open={open}
       onClose={onClose}
       onOpenAutoFocus={(event) => {
@@ -38,21 +37,29 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
   const [stores, setStores] = useState(3);
   const [pds, setPds] = useState(1);
-  const [seed, setSeed] = useState(freshSeed);
+  const [seed, setSeed] = useState(() => String(freshSeed()));
   const [problem, setProblem] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
   const create = (event: FormEvent) => {
     event.preventDefault();
     const number = Number(seed);
-    if (!/^\d+$/.test(seed) || number > MOST_SEED)
-      return setProblem(`The seed must be a whole number from 0 to ${MOST_SEED}.`);
+    if (!/^\d+$/.test(seed) || number > SEED_MAX)
+      return setProblem(t('The seed must be a whole number from 0 to {most}.', { most: SEED_MAX }));
     setBusy(true);
     void session.clusters
       .create({ stores, clients: 1, seed: number, settings: withPds(PAGE_SETTINGS, pds) })
       .then((done) => {
         setBusy(false);
         if (!done.ok) return setProblem(done.reason);
-        say(`new cluster`, done, `${plural(stores, 'store')}, seed ${number}.`);
+        // Untranslated: it stands in for a console line.
+        say(
+          `new cluster`,
+          done,
+          t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
+            stores,
+            seed: number,
+          }),
+        );
         return onClose();
       });
     return undefined;
@@ -60,7 +67,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
   return (
     <form onSubmit={create}>
       <fieldset className="store-choice">
-        <legend>Stores</legend>
+        <legend>{t('Stores')}</legend>
         {STORES.map((count) => (
           <label key={count} className="store-option">
             <input
@@ -76,13 +83,13 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
       </fieldset>
       <p className="dialog-text">{storeWords(stores)}</p>
       <fieldset className="store-choice">
-        <legend>PD members</legend>
+        <legend>{t('PD members')}</legend>
         {PDS.map((count) => (
           <label key={count} className="store-option">
             <input
               type="radio"
               name="pds"
-              aria-label={plural(count, 'PD member')}
+              aria-label={t('{count, plural, one {# PD member} other {# PD members}}', { count })}
               checked={count === pds}
               onChange={() => setPds(count)}
             />
@@ -92,7 +99,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
       </fieldset>
       <p className="dialog-text">{pdWords(pds)}</p>
       <label className="field seed-field">
-        Seed: the same seed and the same commands give the same history
+        {t('Seed: the same seed and the same commands give the same history')}
         <input
           className="input"
           inputMode="numeric"
@@ -106,9 +113,9 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
         </p>
       )}
       <div className="dialog-actions">
-        <Button onClick={onClose}>Cancel</Button>
+        <Button onClick={onClose}>{t('Cancel')}</Button>
         <Button type="submit" look="primary" disabled={busy}>
-          {busy ? 'Creating' : 'Create'}
+          {busy ? t('Creating') : t('Create')}
         </Button>
       </div>
     </form>
@@ -120,12 +127,12 @@ function storeWords(stores: number): string {
   const may = stores - needed;
   return may === 0
     ? needed === 1
-      ? 'With one store, nothing works while it is down.'
-      : 'A majority of two is two, so no store may fail.'
-    : `A majority is ${needed} of ${stores}, so ${may} may fail.`;
+      ? t('With one store, nothing works while it is down.')
+      : t('A majority of two is two, so no store may fail.')
+    : t('A majority is {needed} of {stores}, so {may} may fail.', { needed, stores, may });
 }
 
 const pdWords = (pds: number): string =>
   pds === 1
-    ? 'With one member, no transaction can begin while it is down.'
-    : `The members elect a leader, and ${(pds - 1) / 2} of them may fail.`;
+    ? t('With one member, no transaction can begin while it is down.')
+    : t('The members elect a leader, and {may} of them may fail.', { may: (pds - 1) / 2 });

@@ -3,18 +3,20 @@
 
 import { useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Phase } from '../../../browser/protocol/session-types.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { Logo } from '../../kit/icon.tsx';
+import { soon } from '../../kit/soon.ts';
 import { navigate, openList, reloadPage } from '../../navigation/navigate.ts';
 import { clusterScreen } from '../../actions/cluster-screen.ts';
 import { useInScene } from '../../world/scene-store.ts';
 import { copy } from '../../platform/copy.ts';
 import { LiveContext, useSession, useSessionState } from '../../world/live.ts';
 import { useUpdates } from '../../platform/updates.ts';
-import { ClusterRows } from './cluster-list.tsx';
-import { NewClusterForm } from './new-cluster.tsx';
 import { offerFile } from '../../actions/say-done.ts';
+
+const ClusterRows = soon(() => import('./cluster-list.tsx'), 'ClusterRows');
+const NewClusterForm = soon(() => import('./new-cluster.tsx'), 'NewClusterForm');
 
 export function PhasePage({ phase }: { phase: Exclude<Phase, { name: 'running' | 'rerunning' }> }) {
   switch (phase.name) {
@@ -33,6 +35,7 @@ function Page({ title, children }: { title: string; children: ReactNode }) {
   return (
     <main className="page">
       <div className="page-inner">
+        {/* Untranslated: it is a name. */}
         <p className="page-name">
           <Logo /> Loom
         </p>
@@ -44,34 +47,41 @@ function Page({ title, children }: { title: string; children: ReactNode }) {
 }
 
 const Starting = () => (
-  <Page title="The cluster starts">
-    <p>Each node opens its database.</p>
+  <Page title={t('The cluster starts')}>
+    <p>{t('Each node opens its database.')}</p>
   </Page>
 );
 
 const Elsewhere = () => (
-  <Page title="This cluster is open in another tab">
+  <Page title={t('This cluster is open in another tab')}>
     <p>
-      Only one tab at a time can run a cluster, because both would write to the same databases.
-      Close the other tab and reload this one, or work with another cluster here.
+      {t(
+        'Only one tab at a time can run a cluster, because both would write to the same databases. Close the other tab and reload this one, or work with another cluster here.',
+      )}
     </p>
     <WaysOn first="new" />
   </Page>
 );
 
 const Newer = ({ where }: { where: string }) => (
-  <Page title="A newer version of Loom wrote this data">
-    <p>Nothing is broken: this page is older than its data. Reload it to get the newer version.</p>
+  <Page title={t('A newer version of Loom wrote this data')}>
+    <p>
+      {t(
+        'Nothing is broken: this page is older than its data. Reload it to get the newer version.',
+      )}
+    </p>
     <WaysOn first="reload" />
+    {/* Untranslated: it goes into a bug report. */}
     <Report text={`${where} was written by a newer version of Loom.`} />
   </Page>
 );
 
 const NoRoom = () => (
-  <Page title="The browser’s storage is full">
+  <Page title={t('The browser’s storage is full')}>
     <p>
-      Your data is safe, but this cluster needs room to open. Delete a cluster that you no longer
-      need, then reload the page.
+      {t(
+        'Your data is safe, but this cluster needs room to open. Delete a cluster that you no longer need, then reload the page.',
+      )}
     </p>
     <WaysOn first="reload" />
   </Page>
@@ -85,7 +95,7 @@ function WaysOn({ first }: { first: 'reload' | 'new' }) {
   const ways = [
     <Reload key="reload" look={look('reload')} />,
     <Button key="new" look={look('new')} icon="add" onClick={() => setMaking(true)}>
-      New cluster
+      {t('New cluster')}
     </Button>,
   ];
   return (
@@ -98,7 +108,7 @@ function WaysOn({ first }: { first: 'reload' | 'new' }) {
           </Button>
         )}
       </div>
-      <h2 className="page-heading">Or open one of these</h2>
+      <h2 className="page-heading">{t('Or open one of these')}</h2>
       <ClusterRows onOpened={() => undefined} />
     </>
   );
@@ -106,7 +116,7 @@ function WaysOn({ first }: { first: 'reload' | 'new' }) {
 
 const Reload = ({ look }: { look: string }) => (
   <Button look={look} icon="restart" onClick={reloadPage}>
-    Reload the page
+    {t('Reload the page')}
   </Button>
 );
 
@@ -114,11 +124,11 @@ const Reload = ({ look }: { look: string }) => (
 function Report({ text, children }: { text: string; children?: ReactNode }) {
   return (
     <details className="page-report">
-      <summary>Details for a bug report</summary>
+      <summary>{t('Details for a bug report')}</summary>
       <p className="page-code">{text}</p>
       <div className="page-actions">
-        <Button look="small" onClick={() => void copy({ text, title: 'Bug report' })}>
-          Copy the details
+        <Button look="small" onClick={() => void copy({ text, title: t('Bug report') })}>
+          {t('Copy the details')}
         </Button>
         {children}
       </div>
@@ -132,12 +142,13 @@ function SaveAll() {
   const save = () =>
     session.clusters.dump().then(
       (text) => offerFile(text, 'loom-databases.json'),
-      (error: unknown) => setProblem(`The databases cannot be read: ${String(error)}`),
+      (error: unknown) =>
+        setProblem(t('The databases cannot be read: {error}', { error: String(error) })),
     );
   return (
     <>
       <Button look="small" icon="download" onClick={() => void save()}>
-        Save this cluster’s databases
+        {t('Save this cluster’s databases')}
       </Button>
       {problem !== null && (
         <p className="dialog-problem" role="alert">
@@ -156,8 +167,10 @@ export function Failed({ reason }: { reason: string }) {
   if (updated || notLoaded.includes(reason)) return <NotLoaded updated={updated} />;
   if (!hasSession)
     return (
-      <Page title="Loom cannot start">
-        <p>Loom has a bug, or this browser lacks something it needs. Your data is not touched.</p>
+      <Page title={t('Loom cannot start')}>
+        <p>
+          {t('Loom has a bug, or this browser lacks something it needs. Your data is not touched.')}
+        </p>
         <div className="page-actions">
           <Reload look="primary" />
         </div>
@@ -168,12 +181,16 @@ export function Failed({ reason }: { reason: string }) {
 }
 
 const NotLoaded = ({ updated }: { updated: boolean }) => (
-  <Page title={updated ? 'Loom was updated' : 'A part of Loom could not be loaded'}>
+  <Page title={updated ? t('Loom was updated') : t('A part of Loom could not be loaded')}>
     <p>
-      {updated
-        ? 'This tab still runs the earlier version, whose files are no longer on the server. Reload the page to get the new one.'
-        : 'Check your network, then reload the page.'}{' '}
-      Everything that is stored in this browser is safe.
+      {paragraph([
+        updated
+          ? t(
+              'This tab still runs the earlier version, whose files are no longer on the server. Reload the page to get the new one.',
+            )
+          : t('Check your network, then reload the page.'),
+        t('Everything that is stored in this browser is safe.'),
+      ])}
     </p>
     <div className="page-actions">
       <Reload look="primary" />
@@ -185,11 +202,13 @@ function ClusterFailed({ reason }: { reason: string }) {
   const { storage } = useSessionState();
   useReloadOnceOpen();
   return (
-    <Page title="Loom stopped because of a bug">
+    <Page title={t('Loom stopped because of a bug')}>
       <p>
         {storage.kind === 'memory'
-          ? 'This cluster was only in memory, so it starts over when you reload.'
-          : 'Your data is safe in this browser. Reload the page to go on; if that does not help, open another cluster.'}
+          ? t('This cluster was only in memory, so it starts over when you reload.')
+          : t(
+              'Your data is safe in this browser. Reload the page to go on; if that does not help, open another cluster.',
+            )}
       </p>
       <WaysOn first="reload" />
       <Report text={reason}>
@@ -209,11 +228,11 @@ function useReloadOnceOpen(): void {
 }
 
 const SceneFailed = ({ reason }: { reason: string }) => (
-  <Page title="The scene stopped because of a bug in Loom">
-    <p>Your own cluster is not touched.</p>
+  <Page title={t('The scene stopped because of a bug in Loom')}>
+    <p>{t('Your own cluster is not touched.')}</p>
     <div className="page-actions">
       <Button look="primary" onClick={() => navigate(clusterScreen())}>
-        Back to your cluster
+        {t('Back to your cluster')}
       </Button>
     </div>
     <Report text={reason} />

@@ -1,14 +1,17 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPage } from './markdown.ts';
+import { movedPlaces } from './moved.ts';
 import { allPages, groups } from './pages.ts';
+import { titles } from './titles.ts';
+import { translatedPages } from './translated-pages.ts';
 
 const html = (text: string) => readPage('here.md', text).html();
 
 test('Help has every page of the manual once, in the order of its table', () => {
   const files = readdirSync(`${import.meta.dirname}/../../../manual`);
   const names = allPages().map(({ name }) => name);
-  expect(names.toSorted()).toEqual(files.filter((name) => name.endsWith('.md')).toSorted());
+  expect(names.toSorted()).toEqual(files.filter((name) => /^[\w-]+\.md$/.test(name)).toSorted());
   expect(names.slice(0, 3)).toEqual(['README.md', 'getting-started.md', 'course.md']);
   expect(groups().map(({ title }) => title)).toContain('Reference');
 });
@@ -34,4 +37,33 @@ test('links lead to a page, to a new tab, or name a source file', () => {
 test('anchors are those of GitHub', () => {
   const { sections } = readPage('here.md', '# A `b`, c’s\n## raft/voted\n## raft/voted');
   expect(sections.map(({ anchor }) => anchor)).toEqual(['a-b-cs', 'raftvoted', 'raftvoted-1']);
+});
+
+test('a section that has moved is gone from its old place, and is at its new one', () => {
+  const places = allPages().flatMap(({ name, sections }) => [
+    name,
+    ...sections.map(({ anchor }) => `${name}#${anchor}`),
+  ]);
+  const wrong = movedPlaces().filter(([from, to]) => places.includes(from) || !places.includes(to));
+  expect(wrong).toEqual([]);
+});
+
+test('a translated page has the English anchors, and its links lead to them', () => {
+  const sources = { 'a.md': '# 甲\n## 乙\n[1](#乙) [2](b.zh.md#丙) [3](c.md#d)', 'b.md': '# 丙' };
+  const page = translatedPages(sources, (name) => readPage(name, '# One\n## Two')).get('a.md');
+  expect(page?.sections).toMatchObject([{ anchor: 'one' }, { anchor: 'two', heading: '乙' }]);
+  expect(page?.links).toEqual(['a.md#two', 'b.md#one', 'c.md#d']);
+});
+
+test('a translated page has as many headings as the English one, at the same levels', () => {
+  const folder = `${import.meta.dirname}/../../../manual`;
+  const levels = (name: string) =>
+    readPage(name, readFileSync(`${folder}/${name}`, 'utf8')).sections.map(({ level }) => level);
+  for (const name of readdirSync(folder).filter((each) => /\.[\w-]+\.md$/.test(each)))
+    expect(levels(name), name).toEqual(levels(name.replace(/\..*/, '.md')));
+});
+
+test('the titles that can be translated are those of the groups and pages', () => {
+  const shown = groups().flatMap(({ title, pages }) => [title, ...pages.map((page) => page.title)]);
+  expect(titles().toSorted()).toEqual(shown.filter(Boolean).toSorted());
 });

@@ -1,18 +1,29 @@
 // The manual inside Help: the contents, one page, and the search.
 
-import { useLayoutEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent } from 'react';
+import {
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+} from 'react';
+import { ENGLISH, languageNow, t } from '../../../language/translate.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { LOOM_VERSION } from '../../../browser/protocol/version.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { Button } from '../../kit/button.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { openHelp, routeNow } from '../../navigation/navigate.ts';
 import { useOffline } from '../../platform/offline.ts';
+import { ownTextAddress } from '../../platform/own-files.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import { useWhy } from '../../viewer/why-store.ts';
 import { useSession } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { idOf, type Page } from './markdown.ts';
-import { allPages, groups, INDEX } from './pages.ts';
+import { presentPlace } from './moved.ts';
+import { allPages, groupName, groups, INDEX, isOnlyInEnglish } from './pages.ts';
 import { arrive, goBack, goTo, noteScroll, useReader, type Visit } from './reader-store.ts';
 import { placeFor, type Shown } from './screen-place.ts';
 import { Search } from './search-field.tsx';
@@ -53,7 +64,7 @@ export function Manual() {
   const { visit, earlier, query, contentsOpen } = useReader();
   const session = useSession();
   useLayoutEffect(() => {
-    arrive(routeNow().help ?? '', placeFor(shownNow(session)));
+    arrive(presentPlace(routeNow().help ?? ''), placeFor(shownNow(session)));
     // The reader has a Back button of its own, so its pages share one entry in the browser's history.
     const showPlace = (): void => {
       if (routeNow().help !== undefined) openHelp(useReader.getState().visit.place);
@@ -73,7 +84,7 @@ export function Manual() {
     >
       <div className="help-buttons">
         <Button look="plain" icon="left" disabled={earlier.length === 0} onClick={goBack}>
-          Back
+          {t('Back')}
         </Button>
         <Button
           look="plain"
@@ -82,7 +93,7 @@ export function Manual() {
           aria-expanded={contentsOpen}
           onClick={() => useReader.setState({ contentsOpen: !contentsOpen })}
         >
-          Contents
+          {t('Contents')}
         </Button>
       </div>
       <Search />
@@ -91,6 +102,8 @@ export function Manual() {
     </div>
   );
 }
+
+const langOf = (page: Page): string | undefined => (isOnlyInEnglish(page) ? 'en' : undefined);
 
 function Contents({ shown }: { shown: Page | undefined }) {
   const link = (place: string, text: string, current = false) => (
@@ -103,15 +116,17 @@ function Contents({ shown }: { shown: Page | undefined }) {
       .filter(({ level }) => level === 2)
       .map(({ anchor, heading }) => <li key={anchor}>{link(`${name}#${anchor}`, heading)}</li>);
   return (
-    <nav className="help-contents" aria-label="Contents">
+    <nav className="help-contents" aria-label={t('Contents')}>
       {groups().map(({ title, pages }) => (
         <div key={title}>
-          {title !== '' && <p>{title}</p>}
-          <ul aria-label={title || undefined}>
+          {title !== '' && <p>{groupName(title)}</p>}
+          <ul aria-label={groupName(title) || undefined}>
             {pages.map((page) => (
               <li key={page.name}>
                 {link(page.name, page.title, page === shown)}
-                {page === shown && page.name !== INDEX && <ul>{sectionsOf(page)}</ul>}
+                {page === shown && page.name !== INDEX && (
+                  <ul lang={langOf(page)}>{sectionsOf(page)}</ul>
+                )}
               </li>
             ))}
           </ul>
@@ -149,7 +164,8 @@ function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: bo
     if (element === null) return;
     const [, anchor] = visit.place.split('#');
     const heading = anchor === undefined ? null : document.getElementById(idOf(anchor));
-    element.scrollTop = visit.scrollTop ?? heading?.offsetTop ?? 0;
+    const covered = element.querySelector('.help-only-english')?.clientHeight ?? 0;
+    element.scrollTop = visit.scrollTop ?? (heading?.offsetTop ?? 0) - covered;
     element.querySelector('.help-found')?.classList.remove('help-found');
     if (heading && visit.sought && visit.scrollTop === null)
       showMatch(heading, visit.sought, element);
@@ -169,30 +185,55 @@ function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: bo
       ref={article}
       onScroll={(event) => noteScroll(event.currentTarget.scrollTop)}
     >
+      {isOnlyInEnglish(page) && (
+        <p className="help-only-english">{t('This part of the manual is only in English.')}</p>
+      )}
       {/* The pages are Loom's own, and markdown-it escapes all of their text. */}
-      <div dangerouslySetInnerHTML={html} />
+      <div lang={langOf(page)} dangerouslySetInnerHTML={html} />
       <Colophon />
     </article>
   );
 }
 
-const OFFLINE = {
-  'not-yet': 'Loom is still loading what it needs to work without a network.',
-  'until-reload':
+const offlineWords = () => ({
+  'not-yet': t('Loom is still loading what it needs to work without a network.'),
+  'until-reload': t(
     'Every lesson works without a network until you load the page again. Over https or on localhost it would also work after that.',
-  always: 'Every lesson works without a network, also when you load the page again.',
-} as const;
+  ),
+  always: t('Every lesson works without a network, also when you load the page again.'),
+});
+
+const CORRECTING = 'messages.md#correcting-a-translation';
+
+const linkToCorrecting = (words: ReactNode): ReactNode => (
+  <a href={`#/${CORRECTING}`} data-place={CORRECTING}>
+    {words}
+  </a>
+);
+
+const AboutTranslation = () => (
+  <p>
+    {sentence(
+      'A language model made this translation, and <link>you can correct it</link>. Most of the manual is only in English.',
+      { link: linkToCorrecting },
+    )}
+  </p>
+);
 
 /** What works without a network, and which Loom this is. */
 function Colophon() {
   const works = useOffline((offline) => offline.works);
   return (
     <div className="help-colophon">
-      <p>{OFFLINE[works]}</p>
+      {languageNow() !== ENGLISH && <AboutTranslation />}
+      <p>{offlineWords()[works]}</p>
       <p>
-        Loom {LOOM_VERSION}, revision {__BUILD_ID__}. Apache License 2.0.{' '}
-        <a href="./licenses.txt" target="_blank">
-          Licenses of the packages in it
+        {t('Loom {version}, revision {revision}. Apache License 2.0.', {
+          version: LOOM_VERSION,
+          revision: __BUILD_ID__,
+        })}{' '}
+        <a href={ownTextAddress('licenses.txt')} target="_blank">
+          {t('Licenses of the packages in it')}
         </a>
       </p>
     </div>

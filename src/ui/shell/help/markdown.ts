@@ -3,6 +3,7 @@
 
 import Slugger from 'github-slugger';
 import MarkdownIt, { type Token } from 'markdown-it';
+import { t } from '../../../language/translate.ts';
 
 export interface Section {
   /** As GitHub makes it, so that a link works there and in Help. */
@@ -40,7 +41,8 @@ const plain = (token: Token | undefined): string =>
     .map(({ type, content }) => (type.endsWith('break') ? ' ' : content))
     .join('');
 
-export function readPage(name: string, source: string): Page {
+/** `anchors` replace those that the headings would have. */
+export function readPage(name: string, source: string, anchors: readonly string[] = []): Page {
   const tokens = markdown.parse(source.replace(MARKERS, ''), {});
   const slugger = new Slugger();
   const sections: Section[] = [];
@@ -51,7 +53,7 @@ export function readPage(name: string, source: string): Page {
     const section = sections.at(-1);
     if (token.type === 'heading_open') {
       const heading = plain(tokens[i + 1]);
-      const anchor = slugger.slug(heading);
+      const anchor = anchors[sections.length] ?? slugger.slug(heading);
       sections.push({ anchor, heading, level: Number(token.tag[1]), text: '' });
       token.attrSet('id', idOf(anchor));
     } else if (section && token.content !== '' && tokens[i - 1]?.type !== 'heading_open') {
@@ -92,7 +94,7 @@ function routeLinks(inline: readonly Token[], page: string): string[] {
       const path = new URL(href, 'file:///src/manual/').pathname.slice(1);
       token.attrs = [
         ['class', 'markdown-source'],
-        ['title', `In Loom’s source: ${path}`],
+        ['title', t('In Loom’s source: {path}', { path })],
       ];
       const close = inline.slice(i).find(({ type }) => type === 'link_close');
       for (const each of [token, close]) if (each) each.tag = 'span';

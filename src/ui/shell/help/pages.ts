@@ -1,6 +1,10 @@
 // Every page of the manual, in the groups and order of its table of pages.
 
+import { ENGLISH, languageNow, perLanguage, t } from '../../../language/translate.ts';
+import { GLOSSARY, glossarySource } from './glossary.ts';
 import { placeOf, readPage, type Page } from './markdown.ts';
+import { translatedTitle } from './titles.ts';
+import { translatedPages } from './translated-pages.ts';
 
 export interface Group {
   readonly title: string;
@@ -9,39 +13,59 @@ export interface Group {
 
 export const INDEX = 'README.md';
 
-const SOURCES = import.meta.glob<string>('../../../manual/*.md', {
+/** A translated page, such as `teaching.zh.md`, comes with its language instead. */
+const SOURCES = import.meta.glob<string>(['../../../manual/*.md', '!**/*.*.md'], {
   query: '?raw',
   import: 'default',
   eager: true,
 });
 
-let parsed: readonly Group[] | null = null;
-
 /** Parsed when Help first opens, not when this module is fetched ahead of time. */
-export function groups(): readonly Group[] {
-  if (parsed !== null) return parsed;
+export const groups = perLanguage((): readonly Group[] => {
   const texts = new Map(
     Object.entries(SOURCES).map(([path, text]) => [path.replace(/.*\//, ''), text]),
+  );
+  const english = (name: string): Page => readPage(name, texts.get(name) ?? '');
+  const translated = translatedPages(
+    languageNow() === ENGLISH
+      ? {}
+      : { [GLOSSARY]: glossarySource(english(GLOSSARY)), ...languageNow().pages },
+    english,
   );
   const [, ...tables] = (texts.get(INDEX) ?? '')
     .split(/^(?=## )/m)
     .map((part) => readPage(INDEX, part));
   /** Each page goes into the first group that names it. */
   const take = (name: string): Page[] => {
-    const text = texts.get(name);
+    if (!texts.has(name)) return [];
+    const page = translated.get(name) ?? english(name);
     texts.delete(name);
-    return text === undefined ? [] : [readPage(name, text)];
+    return [{ ...page, title: translatedTitle(page.title) }];
   };
-  parsed = [
+  return [
     { title: '', pages: take(INDEX) },
     ...tables.map(({ title, links }) => ({
-      title,
+      title: translatedTitle(title),
       pages: links.flatMap((href) => take(placeOf(href, INDEX) ?? '')),
     })),
-    { title: 'More', pages: [...texts.keys()].flatMap(take) },
+    { title: t('More'), pages: [...texts.keys()].flatMap(take) },
   ].filter(({ pages }) => pages.length > 0);
-  return parsed;
-}
+});
+
+// Untranslated: the keys are the headings of the manual's table of pages.
+const GROUP_NAMES: Readonly<Record<string, () => string>> = {
+  Learn: () => t('Learn'),
+  Teach: () => t('Teach'),
+  Program: () => t('Program (context: verb)'),
+  Contribute: () => t('Contribute'),
+  Reference: () => t('Reference'),
+};
+
+export const groupName = (title: string): string => GROUP_NAMES[title]?.() ?? title;
+
+/** Whether the reader has another language, which lacks this page. */
+export const isOnlyInEnglish = ({ name }: Page): boolean =>
+  languageNow() !== ENGLISH && name !== GLOSSARY && languageNow().pages?.[name] === undefined;
 
 export const allPages = (): Page[] => groups().flatMap(({ pages }) => pages);
 

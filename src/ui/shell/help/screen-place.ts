@@ -18,9 +18,9 @@ export interface Shown {
 const TEACHERS: Readonly<Record<TeachersPage, string>> = {
   handouts: 'teaching.md#hand-out-lessons',
   links: 'teaching.md#hand-out-lessons',
-  'hand-ins': 'teaching.md#hand-ins-from-a-workshop',
+  'hand-ins': 'grading.md#single-challenges',
   assignments: 'homework.md#set-an-assignment',
-  gradebook: 'homework.md#collect-and-grade',
+  gradebook: 'grading.md#grade-an-assignment',
 };
 
 const SCENES: Readonly<Record<NonNullable<Shown['scene']>, string>> = {
@@ -60,6 +60,8 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
       return 'getting-started.md#break-a-cluster';
     case 'bench':
       return viewPlace(isPlayground ? (view ?? 'calls') : view);
+    case 'watch':
+      return viewPlace(view);
     case 'bank':
       return 'views.md#bank';
     case 'course':
@@ -74,12 +76,16 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
       return isOnBench(route) ? 'workbench.md' : SCENES[scene ?? 'lesson'];
     case 'rule':
       return 'rules.md#on-the-page';
+    case 'experiment':
+      return 'experiments.md';
     case 'assignment':
     case 'task':
       return 'homework.md#what-a-student-does';
     case 'hand-in':
     case 'run':
       return TEACHERS['hand-ins'];
+    case 'odds':
+      return 'odds.md';
     case 'work':
       return TEACHERS.gradebook;
   }

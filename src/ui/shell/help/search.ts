@@ -1,7 +1,10 @@
-// Finds the sections of the manual that contain every word of a query.
+// Finds the sections of the manual that answer a query.
 
+import { ENGLISH, languageNow, perLanguage } from '../../../language/translate.ts';
 import { TextIndex, type Found, type Searchable } from '../search/text-search.ts';
-import { answers, formsIn, formsOf, soughtWords, WORD } from '../search/words.ts';
+import { answers, formsIn, matchesIn, soughtWords } from '../search/words.ts';
+import { GLOSSARY, namesAt } from './glossary.ts';
+import type { Page, Section } from './markdown.ts';
 import { allPages, isAboutSource } from './pages.ts';
 
 export interface ManualSection extends Searchable {
@@ -15,29 +18,34 @@ const EXCERPT = 160;
 
 /** The pages on which a heading names a thing that users look up. */
 const WEIGHTS: Readonly<Record<string, number>> = {
-  'glossary.md': 3,
+  [GLOSSARY]: 3,
   'console.md': 2,
   'workbench.md': 2,
 };
 
-let index: TextIndex<ManualSection> | null = null;
-
-export function manualIndex(): TextIndex<ManualSection> {
-  index ??= new TextIndex(
-    allPages().flatMap(({ name, title, sections }) =>
-      sections.map(({ anchor, heading, text }) => ({
-        page: name,
-        place: `${name}#${anchor}`,
-        title: heading,
-        keywords: '',
-        text,
-        context: heading === title ? '' : title,
-        weight: WEIGHTS[name] ?? 1,
-      })),
-    ),
-  );
-  return index;
+/** In another language, a page is also found by its English title, and a term by each of its names. */
+function otherNames({ name }: Page, { anchor, level, heading }: Section): string {
+  if (languageNow() === ENGLISH) return '';
+  if (level === 1) return heading;
+  return name === GLOSSARY ? namesAt(anchor) : '';
 }
+
+export const manualIndex = perLanguage(
+  (): TextIndex<ManualSection> =>
+    new TextIndex(
+      allPages().flatMap((page) =>
+        page.sections.map((section) => ({
+          page: page.name,
+          place: `${page.name}#${section.anchor}`,
+          title: section.level === 1 ? page.title : section.heading,
+          keywords: otherNames(page, section),
+          text: section.text,
+          context: section.level === 1 ? '' : page.title,
+          weight: WEIGHTS[page.name] ?? 1,
+        })),
+      ),
+    ),
+);
 
 /** Pages about the source code and the names of events come last, unless the query is such a heading and others only mention it. */
 function rankOf({ item: { page }, fit }: Found<ManualSection>): number {
@@ -65,18 +73,16 @@ export function bestOf(texts: readonly string[], query: string): number {
 
 /** The text around the place where most words of the query stand together. Every second piece is a match. */
 export function excerptOf(text: string, query: string): string[] {
-  const words = soughtWords(query);
-  const matches = [...text.matchAll(WORD)].flatMap(({ 0: found, index: at }) => {
-    const word = words.find((each) => answers(formsOf(found), each));
-    return word === undefined ? [] : { word, at, end: at + found.length };
-  });
+  const matches = matchesIn(text, soughtWords(query));
   const near = matches.map(({ at }) => {
     const following = matches.filter((each) => each.at >= at && each.at < at + 2 * BEFORE);
     return new Set(following.map(({ word }) => word)).size;
   });
   const first = matches[near.indexOf(Math.max(...near))]?.at ?? 0;
-  const from = first <= BEFORE ? 0 : text.lastIndexOf(' ', first - BEFORE) + 1;
-  const space = text.indexOf(' ', from + EXCERPT);
+  // Chinese has few spaces, so it is cut at its punctuation too.
+  const spaced = text.replace(/[，。；：、]/g, ' ');
+  const from = first <= BEFORE ? 0 : spaced.lastIndexOf(' ', first - BEFORE) + 1;
+  const space = spaced.indexOf(' ', from + EXCERPT);
   const to = space < 0 ? text.trimEnd().length : space;
   const edges = matches
     .filter(({ at }) => at >= from && at < to)

@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Action } from '../../actions/table/action.ts';
-import { answers, formsIn, soughtWords, stemOf } from '../search/words.ts';
+import { answers, firstWordOf, formsIn, soughtWords, stemOf } from '../search/words.ts';
 import { actionRow, linesOfAction, type Section } from './row.ts';
 
 export interface FoundAction {
@@ -32,9 +32,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       const all = formsIn([names, heading, ...linesOfAction(action)].join());
       if (!hasLast(all) || !words.slice(0, -1).every((word) => answers(all, word))) return [];
       const own = formsIn(title ?? label);
-      const verbs = formsIn(
-        [(title ?? label).split(' ')[0], label.split(' ')[0], ...keywords].join(),
-      );
+      const verbs = formsIn([firstWordOf(title ?? label), firstWordOf(label), ...keywords].join());
       // “leader” asks about the leader, and must not kill it.
       const hasVerb = LOOKS.has(action.place) || words.some((word) => answers(verbs, word));
       const isNamed = hasVerb && spells(formsIn(names));

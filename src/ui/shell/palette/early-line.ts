@@ -24,7 +24,7 @@ export function startEarlyLine(text: string): void {
   field.setAttribute('aria-label', t('Command'));
   field.addEventListener('keydown', (event) => {
     if (event.key === 'Tab' || (event.key === '/' && field.value === '')) event.preventDefault();
-    if (event.key !== 'Enter' || event.isComposing) return;
+    if (event.key !== 'Enter') return;
     entered.push({ text: field.value, stays: event.shiftKey });
     field.value = '';
   });

@@ -15,6 +15,7 @@ test.each([
   ['even', 'four-stores'],
   ['odd', 'four-stores'],
   ['deadlock', 'txn-deadlock'],
+  ['far apart', 'distance'],
   ['find the lesson on deadlocks', 'txn-deadlock'],
   ['dedlock', 'txn-deadlock'],
   ['deadl', 'txn-deadlock'],

@@ -1,20 +1,25 @@
 // What the palette finds besides actions: the lessons and the manual. Their texts are large, so they load after the palette.
 
+import { onLanguageChange } from '../../../language/translate.ts';
 import { storedExercises } from '../../player/own-exercises.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
 import { manualIndex, searchManual } from '../help/search.ts';
 import { TextIndex } from '../search/text-search.ts';
+import { exerciseIn } from '../../../exercises/exercise-file.ts';
 import { builtInLessons, ownLessons } from './lesson-search.ts';
 import type { Library } from './rows.ts';
 
 let kept: Promise<Library> | null = null;
 
 const forget = (): void => void (kept = null);
+onLanguageChange(forget);
 useOwnScenes.subscribe(forget);
 storedExercises.use.subscribe(forget);
 
 async function build(): Promise<Library> {
-  const exercises = storedExercises.use.getState().entries.map(({ value }) => value.exercise);
+  const exercises = storedExercises.use
+    .getState()
+    .entries.map(({ value }) => exerciseIn(value.file));
   const lessons = [...builtInLessons(), ...ownLessons(useOwnScenes.getState().scenes, exercises)];
   const index = new TextIndex(lessons);
   await index.prepare();

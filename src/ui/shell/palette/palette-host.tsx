@@ -66,8 +66,8 @@ function hostPalette(hasCluster: boolean): () => void {
 }
 
 function keyAction(event: KeyboardEvent): (() => void) | null {
-  const { key, ctrlKey, metaKey, altKey, shiftKey, isComposing } = event;
-  if (isComposing || isInside(event, '[role="dialog"]:not(.palette), [role="menu"]')) return null;
+  const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
+  if (isInside(event, '[role="dialog"]:not(.palette), [role="menu"]')) return null;
   const isOpen = usePalette.getState().opened !== null;
   const prompt = document.getElementById(PROMPT_ID);
   const open = (): void => (prompt === null ? openPalette() : prompt.focus());

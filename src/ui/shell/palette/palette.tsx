@@ -145,7 +145,6 @@ function keyAction(event: KeyboardEvent, at: AtKey): (() => void) | 'native' | n
   const { key, shiftKey } = event;
   const { place, line, row, index } = at;
   const { text, recalled } = line.state;
-  if (event.nativeEvent.isComposing) return 'native';
   switch (key) {
     case 'Enter':
       return () => {
@@ -190,7 +189,7 @@ function KeyHints({ isSearch }: { readonly isSearch: boolean }): ReactNode {
         [t('Enter'), t('Run')],
         [t('Shift Enter'), t('Run and stay')],
         [t('Tab'), t('Complete')],
-        [t('Up'), t('Earlier')],
+        [t('Up'), t('Earlier (context: command)')],
       ];
   return (
     <p className="palette-keys">

@@ -1,5 +1,6 @@
 // The rows for what has been typed, and the one that Enter takes unless another is chosen.
 
+import { narrowed } from '../../../base/full-width.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { verbOf } from '../../../lab/console/all.ts';
 import { completions, namesOf } from '../../../lab/console/completions.ts';
@@ -13,6 +14,7 @@ import type { Action } from '../../actions/table/action.ts';
 import type { IconName } from '../../kit/icon.tsx';
 import type { ManualSection } from '../help/search.ts';
 import type { Found } from '../search/text-search.ts';
+import { isProse } from '../search/words.ts';
 import { actionGroups, searchActions } from './action-search.ts';
 import type { Lesson } from './lesson-search.ts';
 import { actionRow, linesOfAction, type Row, type Section } from './row.ts';
@@ -112,8 +114,12 @@ export function completionRows(line: string, cursor: number, world: World): Row[
   });
 }
 
-/** After its first word it has a number or a sign, as `kil s1` has and a question has not. */
-const looksLikeLine = (text: string): boolean => /\S\s.*[\d{|&=]/.test(text);
+/**
+ * It begins with a client, or has a number or a sign after its first word, as `kil s1` has. A question may have one too, but
+ * it has no verb.
+ */
+const looksLikeLine = (text: string): boolean =>
+  /^\s*c\d+:|\S\s.*[\d{|&=]/i.test(narrowed(text)) && (verbIn(text) !== null || !isProse(text));
 
 /** Such a line is listed alone, so the lessons need not load for it. */
 export const isPlainlyLine = (text: string, world: World | null): boolean =>
@@ -165,13 +171,19 @@ function finishes({ title, action }: Row, { verb }: LineVerb): boolean {
   return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);
 }
 
+/** In the course, a query that is a term of the glossary gets its definition first. */
+const asksForTerm = ({ isSearch }: Asked, { sections: [best] }: Finds): boolean =>
+  isSearch && best?.fit === 'name' && best.item.page === 'glossary.md';
+
 /** Enter must do what was meant. A line that is unfinished or wrong therefore gives its error, and runs nothing like it. */
-function leadOf({ text, isSearch, library }: Asked, finds: Finds): Row | null {
+function leadOf(asked: Asked, finds: Finds): Row | null {
+  const { text, isSearch, library } = asked;
   const { line, read, actions, words, lessons, sections } = finds;
   const [lesson] = lessons.slice(0, 1).map(({ item }) => lessonRow(item));
   const [section] = sections.slice(0, 1).map(({ item }) => manualRow(item));
   const [action] = actions.filter(({ isNamed }) => isNamed).map((each) => actionRow(each.action));
   const titled = lessons[0]?.fit === 'text' ? undefined : lesson;
+  if (asksForTerm(asked, finds)) return section ?? null;
   if (isSearch && !looksLikeLine(text) && (library === null || lesson !== undefined))
     return lesson ?? null;
   if (read?.ok === true && read.action.type !== 'nothing') return line;
@@ -223,9 +235,10 @@ export function listingFor(asked: Asked): Listing {
   const learn = section('learn', t('Learn'), lessons, isSearch ? 6 : 2);
   const manual = finds.sections.map(({ item }) => manualRow(item));
   const lookUp = section('look-up', t('Look up'), manual, 2);
+  const reading = asksForTerm(asked, finds) ? [lookUp, learn] : [learn, lookUp];
   const sections = filled(
     isSearch && lead !== line
-      ? [learn, lookUp, doing]
+      ? [...reading, doing]
       : [doing, section('next', t('Next word'), words, 6), learn, lookUp],
   );
   // The lead may have been folded away behind rows that fit as well.

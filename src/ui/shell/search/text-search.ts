@@ -6,6 +6,8 @@ import {
   formsIn,
   formsOf,
   isPrefix,
+  isUnspaced,
+  possibleWords,
   soughtWords,
   stemOf,
   WORD,
@@ -14,7 +16,7 @@ import {
 
 export interface Searchable {
   readonly title: string;
-  /** Other names for it, separated by commas. */
+  /** Other names for it, separated by commas, the most fitting first. Each language has a line of its own. */
   readonly keywords: string;
   readonly text: string;
   /** What it is part of. That may supply some words of a query, as in “console kill”, but not all. */
@@ -40,6 +42,9 @@ const BOOST = { title: 4, keywords: 3, context: 0.5 };
 /** So many items take a few milliseconds to index. */
 const CHUNK = 25;
 const WORDS_MAX = 12;
+const PAIRS_MAX = 40;
+/** About half of a question's pairs span two words, so even a good answer lacks them. */
+const SHARE_MIN = 1 / 4;
 
 /** The stems between spaces, so that a phrase is found as a substring. */
 const phraseOf = (words: readonly string[]): string => ` ${words.map(stemOf).join(' ')} `;
@@ -70,14 +75,15 @@ export class TextIndex<Item extends Searchable> {
     return this.#index.documentCount < this.#items.length;
   }
 
-  /** The items that have every word of the query, the best first. If there are none, a typo is allowed in each long word. */
+  /** The items that have every word of the query, the best first. If there are none, a typo is allowed in each long word,
+   * and a Chinese query finds the items that have a share of its words. */
   search(query: string): Found<Item>[] {
     const words = soughtWords(query).slice(0, WORDS_MAX);
     if (words.length === 0) return [];
     this.#add(Infinity);
-    const exact = this.#results(words, false);
+    const exact = this.#results(words, 'AND', false);
     const phrase = phraseOf(wordsOf(query));
-    return (exact.length > 0 ? exact : this.#results(words, true))
+    return (exact.length > 0 ? exact : this.#nearResults(query, words))
       .flatMap((result): Ranked<Item> | [] => {
         const item = this.#items[result.id as number];
         const fields = Object.values(result.match).flat();
@@ -95,14 +101,27 @@ export class TextIndex<Item extends Searchable> {
       );
   }
 
-  #results(words: readonly string[], allowsTypos: boolean): SearchResult[] {
+  #nearResults(query: string, words: readonly string[]): SearchResult[] {
+    if (!words.some(isUnspaced)) return this.#results(words, 'AND', true);
+    const possible = possibleWords(query).slice(0, PAIRS_MAX);
+    return this.#results(possible, 'OR', true).flatMap((result) => {
+      const share = result.queryTerms.length / possible.length;
+      return share < SHARE_MIN ? [] : { ...result, score: result.score * share };
+    });
+  }
+
+  #results(
+    words: readonly string[],
+    combineWith: 'AND' | 'OR',
+    allowsTypos: boolean,
+  ): SearchResult[] {
     const queries = words.map((word): Query => ({
       queries: [stemOf(word)],
       prefix: isPrefix(word),
       fuzzy: allowsTypos && /^\p{L}{6,}$/u.test(word) ? 0.2 : false,
     }));
     return this.#index.search(
-      { combineWith: 'AND', queries },
+      { combineWith, queries },
       { boost: BOOST, processTerm: (term) => term },
     );
   }
@@ -117,7 +136,7 @@ export class TextIndex<Item extends Searchable> {
 
 /** The words that the item's context does not supply, unless it supplies them all. */
 function ownWords({ context }: Searchable, words: readonly string[]): readonly string[] {
-  const around = wordsOf(context).map(stemOf);
+  const around = [...wordsOf(context).map(stemOf), ...formsIn(context).filter(isUnspaced)];
   const own = words.filter((word) => !around.includes(stemOf(word)));
   return own.length > 0 ? own : words;
 }
@@ -125,8 +144,11 @@ function ownWords({ context }: Searchable, words: readonly string[]): readonly s
 /** 0 if the query is the title, the keyword's number if it is a keyword, and else -1. */
 function nameIndex(item: Searchable, words: readonly string[]): number {
   const asked = [phraseOf(words), phraseOf(ownWords(item, words))];
-  const names = [item.title, ...item.keywords.split(',')];
-  return names.findIndex((name) => asked.includes(phraseOf(soughtWords(name))));
+  const isAsked = (name: string): boolean => asked.includes(phraseOf(soughtWords(name)));
+  const places = item.keywords
+    .split('\n')
+    .map((line) => [item.title, ...line.split(/[,，、]/)].findIndex(isAsked));
+  return places.find((place) => place >= 0) ?? -1;
 }
 
 function fitOf(item: Searchable, words: readonly string[]): Fit {

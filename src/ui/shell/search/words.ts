@@ -1,9 +1,37 @@
 // How a text falls into words, and which words count as the same. Every search of the page reads its query here.
 //
-// Untranslated file: these are the endings and the small words of English, in which the lessons and the manual are written.
+// Untranslated file: these are the endings and the small words of English, in which the lessons and the manual are written,
+// and the small words of Chinese.
 
-/** An apostrophe inside a word belongs to it. */
-export const WORD = /[\p{L}\p{N}]+(?:['’]\p{L}+)*/gu;
+import { narrowed } from '../../../base/full-width.ts';
+
+/** The scripts that have no spaces between words. */
+const UNSPACED = String.raw`[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]`;
+const LETTER = String.raw`(?:(?!${UNSPACED})\p{L})`;
+
+/** An apostrophe inside a word belongs to it. A stretch without spaces is one match, and is found by its pairs of characters. */
+export const WORD = new RegExp(
+  String.raw`${UNSPACED}+|(?:${LETTER}|\p{N})+(?:['’]${LETTER}+)*`,
+  'gu',
+);
+
+const STARTS_UNSPACED = new RegExp(`^${UNSPACED}`, 'u');
+
+export const isUnspaced = (word: string): boolean => STARTS_UNSPACED.test(word);
+
+/** Each character with the next. Most Chinese words are such a pair. */
+function pairsOf(stretch: string): string[] {
+  const chars = Array.from(stretch);
+  return chars.slice(1).map((char, i) => `${chars[i]}${char}`);
+}
+
+/** As few pairs as cover the stretch, so that two words of a query need not be neighbors in the text. */
+function coveringPairs(stretch: string): string[] {
+  const pairs = pairsOf(stretch);
+  return pairs.length === 0
+    ? [stretch]
+    : pairs.filter((_, i) => i % 2 === 0 || i === pairs.length - 1);
+}
 
 const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
@@ -13,14 +41,21 @@ const SMALL_WORDS: ReadonlySet<string> = new Set(
   that the to what when where which who why with`.split(/\s+/),
 );
 
-/** A word in lowercase, without accents or apostrophes. */
+const SMALL_CHINESE_WORDS =
+  /为什么|什么|怎么样|怎么办|怎么|怎样|如何|哪些|哪个|关于|一个|[的了吗呢是和与会我]/g;
+
+/** A word in lowercase and in ordinary width, without accents or apostrophes. */
 const plainWord = (word: string): string =>
-  word
+  narrowed(word)
     .toLowerCase()
     .normalize('NFD')
     .replace(/['’]s$|['’\p{M}]/gu, '');
 
-export const wordsOf = (text: string): string[] => (text.match(WORD) ?? []).map(plainWord);
+/** Where there are no spaces, each character counts as a word. */
+export const wordsOf = (text: string): string[] =>
+  (text.match(WORD) ?? []).flatMap((word) =>
+    isUnspaced(word) ? Array.from(word) : plainWord(word),
+  );
 
 /** The word without the ending of a plural or a tense. It need not be a real word, because it is used as a prefix. */
 export function stemOf(word: string): string {
@@ -40,6 +75,7 @@ const known = new Map<string, string[]>();
 
 /** The forms under which a word of a text is found. `NotLeader` is also found by its parts. */
 export function formsOf(word: string): string[] {
+  if (isUnspaced(word)) return [...pairsOf(word), ...Array.from(word)];
   const kept = known.get(word);
   if (kept !== undefined) return kept;
   if (known.size === KNOWN_MAX) known.clear();
@@ -52,11 +88,26 @@ export function formsOf(word: string): string[] {
 
 export const formsIn = (text: string): string[] => (text.match(WORD) ?? []).flatMap(formsOf);
 
-/** The words of a query that a result must have. Small words count only if there are no others. */
-export function soughtWords(query: string): string[] {
-  const all = wordsOf(query);
-  const telling = all.filter((word) => !SMALL_WORDS.has(word));
-  return [...new Set(telling.length > 0 ? telling : all)];
+/** Small words count only if there are no others. */
+function tellingWords(query: string, divide: (stretch: string) => string[]): string[] {
+  const wordsIn = (text: string): string[] =>
+    (text.match(WORD) ?? []).flatMap((word) => (isUnspaced(word) ? divide(word) : plainWord(word)));
+  const telling = wordsIn(query.replace(SMALL_CHINESE_WORDS, ' ')).filter(
+    (word) => !SMALL_WORDS.has(word),
+  );
+  return [...new Set(telling.length > 0 ? telling : wordsIn(query))];
+}
+
+/** The words of a query that a result must have. */
+export const soughtWords = (query: string): string[] => tellingWords(query, coveringPairs);
+
+/** All that may be a word of the query. Where there are no spaces, that is every pair of characters. */
+export const possibleWords = (query: string): string[] => tellingWords(query, pairsOf);
+
+/** Whether a text is prose. A mistyped command has no Chinese, and does not begin with a word such as “why”. */
+export function isProse(text: string): boolean {
+  const words = wordsOf(text);
+  return SMALL_WORDS.has(words[0] ?? '') || words.some(isUnspaced);
 }
 
 /** A number or a single letter must match whole, or `s1` would find S10 and `a` would find everything. */
@@ -66,4 +117,31 @@ export const isPrefix = (word: string): boolean => word.length > 1 && !/\d$/.tes
 export function answers(forms: readonly string[], sought: string): boolean {
   const stem = stemOf(sought);
   return forms.some((form) => (isPrefix(sought) ? form.startsWith(stem) : form === stem));
+}
+
+/** The first word of a label. Chinese shows no end of a word, and its verbs have one or two characters. */
+export function firstWordOf(label: string): string {
+  const [first = ''] = label.split(' ');
+  return isUnspaced(first) ? first.slice(0, 2) : first;
+}
+
+/** The places in a text that answer a word of a query, in order. They do not overlap. */
+export function matchesIn(
+  text: string,
+  sought: readonly string[],
+): { word: string; at: number; end: number }[] {
+  return [...text.matchAll(WORD)].flatMap(({ 0: found, index }) => {
+    if (!isUnspaced(found)) {
+      const word = sought.find((each) => answers(formsOf(found), each));
+      return word === undefined ? [] : [{ word, at: index, end: index + found.length }];
+    }
+    let end = index;
+    return Array.from({ length: found.length }, (_, i) => i).flatMap((i) => {
+      const word = sought.find((each) => found.startsWith(each, i));
+      if (word === undefined) return [];
+      const at = Math.max(end, index + i);
+      end = Math.max(end, index + i + word.length);
+      return [{ word, at, end }];
+    });
+  });
 }

@@ -2,6 +2,7 @@
 // becomes a transfer between the two.
 
 import { memo, useRef, type PointerEvent } from 'react';
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { placeOf } from '../../kit/place.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
@@ -40,7 +41,7 @@ export const AccountCard = memo(function AccountCard({ account, box, look }: Acc
         {hasRole && <span className="account-role">{role}</span>}
       </span>
       <span className="account-money">
-        <span className="account-value" data-long={value.length > 4}>
+        <span className="account-value" data-long={lengthInLetters(value) > 4}>
           {value}
         </span>
         {waiting !== null && <span className="account-waiting">{waiting}</span>}
@@ -99,6 +100,7 @@ function useDrag(key: string) {
       if (!moved.current && Math.hypot(x, y) < DRAG_PX) return;
       moved.current = true;
       event.currentTarget.dataset['dragged'] = 'true';
+      // Untranslated: this is CSS.
       event.currentTarget.style.translate = `${x}px ${y}px`;
       const target = over(event);
       for (const each of document.querySelectorAll<HTMLElement>('[data-account]'))

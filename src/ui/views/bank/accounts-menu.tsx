@@ -1,9 +1,10 @@
 // Which keys hang over the stage as accounts.
 
+import { t } from '../../../language/translate.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
-import { shown } from '../../../projections/state/format.ts';
+import { shown, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { txnKeys } from '../mvcc/mvcc-model.ts';
 import { useLive, useModel } from '../../world/live.ts';
@@ -23,20 +24,20 @@ export function AccountsMenu() {
   const full = pinned.length >= PINS_MAX;
   return (
     <div className="accounts-menu">
-      <span id="accounts-label">Accounts</span>
+      <span id="accounts-label">{t('Accounts')}</span>
       <Menu
         align="end"
         opener={
           <Button
             className="accounts-opener"
-            aria-label={`Accounts: ${pinned.map(shown).join(', ')}`}
+            aria-label={t('Accounts: {keys}', { keys: series(pinned.map(shown)) })}
           >
             {pinned.map(shown).join(', ')}
             <Icon name="down" />
           </Button>
         }
       >
-        <p className="menu-label">Up to {PINS_MAX} keys on the stage</p>
+        <p className="menu-label">{t('Up to {count} keys on the stage', { count: PINS_MAX })}</p>
         {keys.map(({ key, value }) => {
           const on = pinned.includes(key);
           return (

@@ -101,9 +101,10 @@ function regionModel(
 }
 
 function rangeWords(from: string | null, to: string | null): string {
-  if (from === null && to === null) return 'all keys';
-  if (from === null) return `keys before ${to}`;
-  return to === null ? `keys from ${from} on` : `keys from ${from} to ${to}`;
+  if (from === null) return to === null ? t('all keys') : t('keys before {to}', { to });
+  return to === null
+    ? t('keys from {from} on', { from })
+    : t('keys from {from} to {to}', { from, to });
 }
 
 function cellOf(
@@ -120,10 +121,22 @@ function cellOf(
     .find((each) => each !== null);
   const holder = lock ? txnOf(world, lock.startTs) : null;
   const standing = standingOf(world, replica);
-  const word = standing === 'leader' && !leads ? 'old leader' : standingWord(standing);
+  const word = standing === 'leader' && !leads ? t('old leader') : standingWord(standing);
   const done = entries.findLast(({ state }) => state === 'applied');
-  const spoken = standing === 'paused' ? `paused ${standingWord(roleOf(replica))}` : word;
-  const ariaLabel = `${nodeName(store)}, ${spoken} of Region ${region}, term ${term}`;
+  const ariaLabel =
+    standing === 'paused'
+      ? t('{store}, paused {role} of Region {region}, term {term}', {
+          store: nodeName(store),
+          role: standingWord(roleOf(replica)),
+          region,
+          term,
+        })
+      : t('{store}, {role} of Region {region}, term {term}', {
+          store: nodeName(store),
+          role: word,
+          region,
+          term,
+        });
   return {
     store,
     region,
@@ -134,7 +147,9 @@ function cellOf(
     asks: asksForVotes(status),
     entries,
     lock: lock ? (holder === null ? '' : letterOf(holder)) : null,
-    ariaLabel: done?.word ? `${ariaLabel}, last applied: ${done.word}` : ariaLabel,
+    ariaLabel: done?.word
+      ? t('{replica}, last applied: {entry}', { replica: ariaLabel, entry: done.word })
+      : ariaLabel,
   };
 }
 
@@ -170,4 +185,4 @@ export const entryKind = (content: EntryContent): EntryKind => byType(KINDS, con
 
 /** TiKV’s record of a commit is a row of WRITE; here the word of the protocol says more. */
 export const wordOfEntry = (content: EntryContent): string =>
-  content.type === 'txn' && content.does === 'commit' ? 'commit' : entryWord(content);
+  content.type === 'txn' && content.does === 'commit' ? t('commit') : entryWord(content);

@@ -1,6 +1,7 @@
 // Which messages travel between clients and accounts, and what each does there. Pure.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
 import { refusalOf } from '../../../projections/network/message-kind.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
@@ -73,7 +74,7 @@ function accountOf(
 
 function requestTraits(world: World, request: TxnRequest, keys: readonly Bytes[]) {
   const [first] = keys;
-  const many = keys.length === 2 ? 'both' : `${keys.length} keys`;
+  const many = keys.length === 2 ? t('both') : t('{count} keys', { count: keys.length });
   const name = keys.length > 1 ? many : first === undefined ? '' : shown(first);
   const txn = txnOf(world, startTsOf(request));
   const letter = txn === null ? '' : letterOf(txn).slice(0, 2);
@@ -91,6 +92,6 @@ function startTsOf(request: TxnRequest): PlainTs {
 function answerTraits({ sign, message }: Flight) {
   const locked = message.type === 'txn-response' && refusalOf(message) === 'KeyIsLocked';
   const refused = sign === '−';
-  const word = locked ? 'it is locked' : refused ? 'refused' : 'answer';
+  const word = locked ? t('it is locked') : refused ? t('refused') : t('answer');
   return { letter: '', word, tone: refused ? ('fa' as const) : ('muted' as const) };
 }

@@ -1,6 +1,7 @@
 // The log of the Region that holds all these keys: what each entry does, and which stores have it.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
 import { entryState, lastIndexOf, newestEntry } from '../../../projections/raft/entry.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import { commitOf, isAlive, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
@@ -9,6 +10,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { placeOf } from '../../kit/place.ts';
+import { sentence } from '../../kit/sentence.tsx';
 import { useStageModel } from '../../world/live.ts';
 import { select } from '../../viewer/viewer-store.ts';
 import { entryKind, wordOfEntry } from './bank-cells.ts';
@@ -52,7 +54,11 @@ function logOf(world: World, region: RegionId) {
 function onWhat(keys: readonly Bytes[]): string | null {
   const [only] = keys;
   if (only === undefined) return null;
-  return keys.length === 1 ? shown(only) : keys.length === 2 ? 'both' : `${keys.length} keys`;
+  return keys.length === 1
+    ? shown(only)
+    : keys.length === 2
+      ? t('both')
+      : t('{count} keys', { count: keys.length });
 }
 
 export function BankLog({ box }: { box: Box }) {
@@ -60,15 +66,19 @@ export function BankLog({ box }: { box: Box }) {
     logOf(world, shownRegion),
   );
   return (
-    <section className="bank-log" aria-label={`Log of Region ${region}`} style={placeOf(box)}>
+    <section
+      className="bank-log"
+      aria-label={t('Log of Region {region}', { region })}
+      style={placeOf(box)}
+    >
       <p className="bank-region">
-        <strong>Region {region}</strong> holds all these keys
+        {sentence('<strong>Region {region}</strong> holds all these keys', { region })}
       </p>
       <table>
         <thead>
           <tr>
             <th scope="col">
-              <span className="unseen">Store</span>
+              <span className="unseen">{t('Store')}</span>
             </th>
             {heads.map(({ index, word, on, kind, asks }) => (
               <th key={index} scope="col" data-kind={kind} data-asks={asks}>

@@ -1,11 +1,12 @@
 // What travels between clients and accounts, along their threads: a diamond with the transaction’s letter, what it does, and
 // how long it still takes. Behind a commit the thread is committed already.
 
+import { t } from '../../../language/translate.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { button } from '../../kit/press.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { stopwatch } from '../../kit/words.ts';
 import { chooseMessage, touch } from '../../actions/touch.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
@@ -57,7 +58,8 @@ type Route = ReturnType<typeof routeOf>;
 
 function routeOf(message: BankMessage, layout: BankLayout) {
   const way = layout.threads[message.teller]?.[message.account] ?? [];
-  const widest = message.word.length > 11 ? message.word : '100 ms to go';
+  const widest =
+    lengthInLetters(message.word) > 11 ? message.word : t('{time} to go', { time: '100\u00a0ms' });
   const halfWidth = textWidth(widest, 12, true) / 2 + 3;
   return { ...message, way, lane: inner(way, message.isAnswer), halfWidth };
 }
@@ -67,7 +69,10 @@ function locate(world: World, { id, way, lane, halfWidth }: Route, now: Micros) 
   const part = flight === undefined ? null : progressOf(flight, now);
   if (flight === undefined || part === null) return [];
   const { x, y } = spotOn(lane, part);
-  const fate = flight.heldAt === null ? `${stopwatch(remainsOf(flight, now))} to go` : 'held';
+  const fate =
+    flight.heldAt === null
+      ? t('{time} to go', { time: stopwatch(remainsOf(flight, now)) })
+      : t('held');
   return [[id, { x, y, part, fate, shift: keptIn(way, x, halfWidth) }] as const];
 }
 
@@ -115,7 +120,7 @@ function Message({ route, layout, alone, parts }: MessageProps) {
         ref={parts.marks.ref(id)}
         className="bank-message"
         data-message={id}
-        aria-label={`${word}, on its way`}
+        aria-label={t('{message}, on its way', { message: word })}
         {...button(({ shiftKey }) => {
           if (!touch(live, { type: 'message', id }, shiftKey)) chooseMessage(live, id);
         })}

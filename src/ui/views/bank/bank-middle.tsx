@@ -56,7 +56,7 @@ function Says({ model, layout, guides }: SaysProps) {
       {sums !== null && (sums.differ || sums.isBad || phone) && (
         <dl className="bank-sums">
           <div>
-            <dt>Stored right now</dt>
+            <dt>{t('Stored right now')}</dt>
             <dd>{sums.stored}</dd>
           </div>
           {!hidesRead && (
@@ -65,7 +65,7 @@ function Says({ model, layout, guides }: SaysProps) {
               data-names="mark:total"
               data-bad={sums.isBad || undefined}
             >
-              <dt>What any new read returns</dt>
+              <dt>{t('What any new read returns')}</dt>
               <dd>{sums.read}</dd>
             </div>
           )}
@@ -74,7 +74,7 @@ function Says({ model, layout, guides }: SaysProps) {
       {sums !== null && !sums.differ && !sums.isBad && !phone && !concludes && (
         <dl className="bank-sums bank-total">
           <div data-names="mark:total">
-            <dt>Total</dt>
+            <dt>{t('Total')}</dt>
             <dd>{sums.total}</dd>
           </div>
         </dl>
@@ -105,6 +105,7 @@ const AFTER_MS = 100;
 async function letExpire({ session }: Live, at: Micros): Promise<void> {
   const { playing } = session.state();
   const ms = Math.ceil((at - session.shownAt()) / 1000) + AFTER_MS;
+  // Untranslated: this is a console line.
   await runLine(session, `wait ${ms}ms`);
   if (playing) session.play();
 }
@@ -131,18 +132,19 @@ function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
   const { session } = live;
   const { tellers, empty, busy, dead, moved } = model;
   const isOpening = useOpening((state) => state.isOpening);
-  if (isOpening) return <p className="bank-reason">Each account gets a Region of its own …</p>;
+  if (isOpening)
+    return <p className="bank-reason">{t('Each account gets a Region of its own …')}</p>;
   if (empty)
     return busy ? null : (
       <Button look="primary" onClick={() => void openBank(live)}>
-        Open ann and bob with 100 each
+        {t('Open ann and bob with 100 each')}
       </Button>
     );
   if (busy) return null;
   if (isHalf && !playing)
     return (
       <Button look="primary" icon="play" onClick={() => session.play()}>
-        Paused so you can look. Go on
+        {t('Paused so you can look. Go on')}
       </Button>
     );
   const [first] = tellers;
@@ -153,13 +155,13 @@ function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
   if (dead && has('locked') && !model.moved && model.meetings.length > 0)
     return (
       <Button look="primary" onClick={() => void letExpire(live, model.expiresAt)}>
-        Wait until the locks expire
+        {t('Wait until the locks expire')}
       </Button>
     );
   if (dead && held && alive !== undefined) {
     return (
       <Button look="primary" onClick={() => void readAccounts(live, alive.client)}>
-        Let {alive.client} read both accounts
+        {t('Let {client} read both accounts', { client: alive.client })}
       </Button>
     );
   }
@@ -168,7 +170,7 @@ function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
   if (!moved)
     return (
       <Button look="primary" onClick={() => void startTransfer(live, client)}>
-        Move 30 from {move.from} to {move.to}
+        {t('Move 30 from {from} to {to}', { from: move.from, to: move.to })}
       </Button>
     );
   return (

@@ -71,7 +71,7 @@ export function RegionColumns({ keys, layout }: ColumnsProps) {
           className="text-button bank-others"
           onClick={() => setViewer({ pinned: [], view: 'weave' })}
         >
-          {others === 1 ? '1 other Region' : `${others} other Regions`}
+          {t('{count, plural, one {# other Region} other {# other Regions}}', { count: others })}
         </button>
       )}
     </>
@@ -138,7 +138,7 @@ function Cell({ cell, box, indexed }: { cell: ReplicaCell; box: Box; indexed: bo
       {lock !== null && <span className="cell-lock" aria-hidden="true" />}
       <span className="cell-head">
         <strong>{word}</strong>
-        <span>term {term}</span>
+        <span>{t('term {term}', { term })}</span>
       </span>
       <span className="cell-entries" aria-hidden="true">
         {entries.slice(...entriesIn(box.width)).map((entry) => (

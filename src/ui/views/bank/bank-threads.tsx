@@ -3,7 +3,7 @@
 
 import type { Point } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
 import type { Lane } from '../../kit/lane-route.ts';
 import { spotOn } from '../../kit/message-path.ts';

@@ -1,5 +1,6 @@
 // The places at which a client can die in a transfer: where each stands among the steps, and what becomes of the money.
 
+import { t } from '../../../language/translate.ts';
 import type { TransferStep } from '../../../projections/bank/transfer.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { StepOf } from '../../../projections/bank/transfer-words.ts';
@@ -25,31 +26,31 @@ const behind =
 export const PLACES: readonly DyingPlace[] = [
   {
     place: 'before-locks',
-    words: () => 'before the locks',
+    words: () => t('before the locks'),
     ends: 'dropped',
     follows: behind('read'),
   },
   {
     place: 'between-locks',
-    words: () => 'between the locks',
+    words: () => t('between the locks'),
     ends: 'undone',
     follows: (steps, step) => locks(steps) > 1 && behind('lock')(steps, step),
   },
   {
     place: 'before-primary-commit',
-    words: ({ primary }) => `before ${shown(primary)}’s commit`,
+    words: ({ primary }) => t('before {primary}’s commit', { primary: shown(primary) }),
     ends: 'undone',
     follows: (steps, step) => behind('lock', locks(steps) - 1)(steps, step),
   },
   {
     place: 'before-answer',
-    words: ({ client }) => `before ${client} finds out`,
+    words: ({ client }) => t('before {client} finds out', { client }),
     ends: 'finished',
     follows: (_, step) => step === -1,
   },
   {
     place: 'before-secondary-commit',
-    words: (_, other) => `before ${other}’s commit`,
+    words: (_, other) => t('before {other}’s commit', { other }),
     ends: 'finished',
     follows: (steps, step) => locks(steps) > 1 && behind('answer')(steps, step),
   },

@@ -2,6 +2,7 @@
 // What an earlier death has left is cleaned up first.
 
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { t } from '../../../language/translate.ts';
 import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
@@ -17,14 +18,16 @@ import { startTransfer } from '../../actions/move-money.ts';
 export async function killAt(live: Live, client: NodeId, step: CommitStep): Promise<void> {
   const { session, source } = live;
   const { world } = source;
+  // Untranslated: this is a console line.
   if (world.clients[client]?.trap === step) return void runLine(session, `disarm ${client}`);
+  // Untranslated: this is a console line.
   const line = `kill ${client} at ${step}`;
   const { transfers } = bankOf(world, source.shownAt(), pinsNow());
   if (isChallengeOpen(useScene.getState())) {
     // Every command costs the learner an action, so nothing is cleaned up unasked.
     setViewer({ selection: null, panelOpen: false });
     if (!isAlive(world, client))
-      return showStatus(line, `${client} is dead. Restart it first.`, true);
+      return showStatus(line, t('{client} is dead. Restart it first.', { client }), true);
   } else if (transfers.some((txn) => txn.client === client)) {
     const problem = await cleanUp(live, client);
     if (problem !== null) return showStatus(line, problem, true);
@@ -43,8 +46,10 @@ async function cleanUp({ session, source }: Live, client: NodeId): Promise<strin
     const answer = (await session.run(line)) as RunAnswer;
     return answer.ok ? null : answer.reason;
   };
+  // Untranslated: this is a console line.
   const quiet = 'wait until {quiet()}';
   if (!isAlive(source.world, client)) {
+    // Untranslated: this is a console line.
     const problem = await run(`restart ${client}`);
     if (problem !== null) return problem;
   }
@@ -55,5 +60,6 @@ async function cleanUp({ session, source }: Live, client: NodeId): Promise<strin
     );
   if (first !== null || !isHeld()) return first;
   const keys = pinned.map(wordOf).join(' ');
+  // Untranslated: this is a console line.
   return (await run('wait 4s')) ?? (await run(`read ${keys}`)) ?? run(quiet);
 }

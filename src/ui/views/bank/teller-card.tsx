@@ -1,7 +1,9 @@
 // A client in front of the accounts: its button, and how far its transfer is.
 
 import { memo } from 'react';
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { placeOf } from '../../kit/place.ts';
@@ -38,7 +40,11 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
       data-chosen={isChosen}
       data-dead={dead}
       data-fault={(!dead && fault !== null) || undefined}
-      aria-label={`Client ${client}, ${dead ? 'dead, ' : fault === null ? '' : `${fault}, `}${words}`}
+      aria-label={series([
+        t('Client {name}', { name: client }),
+        ...(dead ? [t('dead')] : fault === null ? [] : [fault]),
+        words,
+      ])}
       style={placeOf(box)}
     >
       <button
@@ -50,13 +56,18 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
         onClick={({ shiftKey }) => chooseNode(client, shiftKey)}
       >
         {client}
-        {dead && <em>is dead</em>}
+        {dead && <em>{t('is dead')}</em>}
       </button>
       {!dead && move !== null && (
         <Button
           className="teller-move"
           disabled={busy || isOpening || isScripted}
-          aria-label={`${client}: move ${AMOUNT} from ${move.from} to ${move.to}`}
+          aria-label={t('{client}: move {amount} from {from} to {to}', {
+            client,
+            amount: AMOUNT,
+            from: move.from,
+            to: move.to,
+          })}
           onClick={() => void startTransfer(live, client)}
         >
           {moveWords(move)}
@@ -65,7 +76,7 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
       <Words
         className="teller-words"
         data-tone={tone}
-        data-long={words.length > 17}
+        data-long={lengthInLetters(words) > 17}
         style={{ color: `var(--${TONES[tone]})` }}
         onClick={txn === null ? undefined : () => select({ type: 'transaction', startTs: txn })}
       >

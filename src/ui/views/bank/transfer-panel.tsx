@@ -17,7 +17,7 @@ import { CloseButton } from '../../kit/close-button.tsx';
 import { focusByArrows } from '../../kit/arrow-focus.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive, useModel } from '../../world/live.ts';
-import { askWhy } from '../../actions/ask-why.ts';
+import { askWhy } from '../../actions/open-why.ts';
 import { select } from '../../viewer/viewer-store.ts';
 import { PLACES } from './dying.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
@@ -50,10 +50,11 @@ function panelModel(
     title:
       txn === null
         ? bank.isMoney
-          ? 'A transfer'
-          : 'A transaction'
-        : `Transaction ${letterOf(txn)}`,
-    under: txn === null ? `The steps that ${client} will take` : transferWords(world, txn),
+          ? t('A transfer')
+          : t('A transaction')
+        : t('Transaction {txn}', { txn: letterOf(txn) }),
+    under:
+      txn === null ? t('The steps that {client} will take', { client }) : transferWords(world, txn),
     startTs: txn?.startTs ?? null,
     letter: txn === null ? null : letterOf(txn),
     client,
@@ -136,7 +137,11 @@ function Steps({
       {after?.(i)}
       {step.decides && (
         <li className="commit-point">
-          {plain ? 'commit point' : `commit point: ${letter ?? 'it'} can no longer fail`}
+          {plain
+            ? t('commit point')
+            : letter === null
+              ? t('commit point: it can no longer fail')
+              : t('commit point: {txn} can no longer fail', { txn: letter })}
         </li>
       )}
       {step.decides && after?.(-1)}
@@ -155,6 +160,9 @@ export function DyingPanel({ client }: { client: NodeId }) {
       .filter(({ behind }) => behind === step)
       .map(({ place, words, ends }) => {
         const here = killedAt === place;
+        const outcome = t('{ends, select, dropped {dropped} undone {undone} other {finished}}', {
+          ends,
+        });
         const armed = trap === place;
         return (
           <li key={place}>
@@ -164,15 +172,23 @@ export function DyingPanel({ client }: { client: NodeId }) {
               data-ends={ends}
               data-here={here}
               data-armed={armed}
-              aria-label={`Kill ${client} ${words}: the transfer is ${ends}`}
+              aria-label={t('Kill {client} {when}: the transfer is {outcome}', {
+                client,
+                when: words,
+                outcome,
+              })}
               aria-pressed={armed}
               onClick={() => void killAt(live, client, place)}
             >
               <Icon name={here || armed ? 'close' : 'kill'} size={14} />
               <span>
-                {here ? `You killed ${client} here` : armed ? `${client} will die here` : words}
+                {here
+                  ? t('You killed {client} here', { client })
+                  : armed
+                    ? t('{client} will die here', { client })
+                    : words}
               </span>
-              <em>{ends}</em>
+              <em>{outcome}</em>
             </button>
           </li>
         );

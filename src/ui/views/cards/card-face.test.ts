@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { within } from '../../kit/geometry.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { cardFace, shortKey } from './card-face.ts';
 import type { LearnCard } from './card-model.ts';
 import { fitWords } from './middle-words.ts';

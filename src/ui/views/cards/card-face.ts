@@ -1,9 +1,10 @@
 // What fits on a store's card of any size, and where it stands. Whatever else has to go, each key is either drawn or counted.
 
+import { cutsAround } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { votersWho } from '../../../projections/raft/vote.ts';
 import type { Box } from '../../kit/geometry.ts';
-import { codeWidth, textWidth } from '../../kit/text-width.ts';
+import { codeWidth, fittingLength, textWidth } from '../../../language/text-width.ts';
 import type { Size } from '../../kit/use-size.ts';
 import { dialWordings } from '../ring/dial-words.ts';
 import { moreKeysWords, type LearnCard, type WriteBox } from './card-model.ts';
@@ -246,7 +247,9 @@ export function cardFace(card: LearnCard, size: Size, least: number = SMALLEST_T
 
 /** A key keeps its beginning, which makes it a key, and its end, where similar keys differ. */
 export function shortKey(key: string, letters: number): string {
-  if (key.length <= letters) return key;
-  const head = Math.max(1, Math.floor((letters - 1) * 0.4));
-  return `${key.slice(0, head)}…${key.slice(-Math.max(1, letters - 1 - head))}`;
+  if (codeWidth(key, 1) <= codeWidth('x', 1) * letters) return key;
+  const first = Math.max(1, Math.floor((letters - 1) * 0.4));
+  const head = fittingLength(key, first, 'start');
+  const tail = key.length - fittingLength(key, Math.max(1, letters - 1 - first), 'end');
+  return `${key.slice(0, cutsAround(key, head).before)}…${key.slice(cutsAround(key, tail).after)}`;
 }

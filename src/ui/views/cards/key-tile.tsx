@@ -1,8 +1,13 @@
 // One key on a store's card: its value, or why the store lacks it.
 
 import { t } from '../../../language/translate.ts';
-import { clippedTo, codeWidth, textWidth } from '../../kit/text-width.ts';
-import { clipped } from '../../kit/words.ts';
+import {
+  clippedTo,
+  clippedToLetters,
+  codeWidth,
+  lengthInLetters,
+  textWidth,
+} from '../../../language/text-width.ts';
 import { shortKey, TWO_LINE_TILE, type Tile } from './card-face.ts';
 import type { WriteBox } from './card-model.ts';
 import { CardBox } from './large-card.tsx';
@@ -55,7 +60,10 @@ function OneLine({ write: { key, value }, place: { width, height }, least }: Pro
   const name = shortKey(key, Math.max(letters - 1 - value.length, Math.min(5, letters - 2)));
   return (
     <text className="learn-pair" x={width / 2} y={height / 2 + 3.5} fontSize={least}>
-      {t('{key}={value}', { key: name, value: clipped(value, letters - 1 - name.length) })}
+      {t('{key}={value}', {
+        key: name,
+        value: clippedToLetters(value, letters - 1 - lengthInLetters(name)),
+      })}
     </text>
   );
 }

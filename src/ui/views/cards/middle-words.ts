@@ -2,7 +2,7 @@
 // is ever cut short.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { textWidth, wrapped } from '../../kit/text-width.ts';
+import { textWidth, wrapped } from '../../../language/text-width.ts';
 import type { Size } from '../../kit/use-size.ts';
 import { unbroken } from '../../kit/words.ts';
 

@@ -7,7 +7,7 @@ import { useShownStep } from '../../viewer/why-marks.ts';
 import { useStageModel } from '../../world/live.ts';
 import { useInScene } from '../../world/scene-store.ts';
 import { JointSets } from '../ring/joint-sets.tsx';
-import { NO_MESSAGES, useTempo } from '../ring/tempo.ts';
+import { tooFastWords, useTempo } from '../ring/tempo.ts';
 import { CardsPicture, useNodes } from './cards-picture.tsx';
 import { layoutRegion, withoutOffers, type RegionWishes } from './region-layout.ts';
 import { regionModel, type RegionOptions } from './region-model.ts';
@@ -67,7 +67,7 @@ export const RegionPicture = memo(function RegionPicture(props: Props) {
       )}
       {!messages && height >= 400 && (
         <text className="chart-note" x={width - 16} y={height - 6} textAnchor="end">
-          {NO_MESSAGES}
+          {tooFastWords()}
         </text>
       )}
     </CardsPicture>

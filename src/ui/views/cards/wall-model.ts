@@ -1,5 +1,7 @@
 // What cards show on the wall: the newest writes, or, once there are several Regions, which of them each store has and leads.
 
+import type { ReactNode } from 'react';
+import { fittingLength, lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { lastIndexOf } from '../../../projections/raft/entry.ts';
@@ -8,11 +10,12 @@ import { isAlive } from '../../../projections/cluster/questions.ts';
 import type { LogEntry } from '../../../projections/state/raft.ts';
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import { operationStatus } from '../../../projections/clients/operation-status.ts';
-import { plural, series, shown } from '../../../projections/state/format.ts';
+import { series, shown } from '../../../projections/state/format.ts';
 import { endedHeadline } from '../../../projections/clients/outcome-words.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { sentence } from '../../kit/sentence.tsx';
 import type { TellerModel } from '../../world/bank-model.ts';
 import { cardsModel, isOpen, type CardsModel, type EntryRow } from './card-model.ts';
 
@@ -24,7 +27,9 @@ const LONGEST = 5;
 
 /** The end of a long key tells more than its beginning. */
 const short = (text: string): string =>
-  text.length <= LONGEST ? text : `…${text.slice(1 - LONGEST)}`;
+  lengthInLetters(text) <= LONGEST
+    ? text
+    : `…${text.slice(-fittingLength(text, LONGEST - 1, 'end'))}`;
 
 function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
   const model = cardsModel(world, now, focus);
@@ -36,14 +41,19 @@ function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
     const leads = replicas.map((replica) => runs && replica?.role === 'leader');
     const [held, led] = [replicas, leads].map((each) => each.filter(Boolean).length);
     const writes = regions.map(({ id }, i) => ({
-      key: 'Region',
+      key: t('Region'),
       value: `${id}`,
       age: i,
       has: leads[i] ? ('leads' as const) : replicas[i] ? ('yes' as const) : ('no' as const),
     }));
     const counts = [
-      { key: 'has', value: `${held}`, has: 'yes' as const, age: 0 },
-      { key: 'leads', value: `${led}`, has: led ? ('leads' as const) : ('yes' as const), age: 1 },
+      { key: t('has'), value: `${held}`, has: 'yes' as const, age: 0 },
+      {
+        key: t('leads'),
+        value: `${led}`,
+        has: led ? ('leads' as const) : ('yes' as const),
+        age: 1,
+      },
     ];
     return {
       ...card,
@@ -53,10 +63,19 @@ function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
       writes: regions.length > REGIONS_SHOWN ? counts : writes,
       otherKeys: null,
       dial: null,
-      ariaLabel: `${card.name}${runs ? '' : `, ${card.word}`}: has ${plural(held ?? 0, 'Region')}, leads ${led}`,
+      ariaLabel: t('{store}: has {count, plural, one {# Region} other {# Regions}}, leads {led}', {
+        store: runs ? card.name : series([card.name, card.word]),
+        count: held ?? 0,
+        led: led ?? 0,
+      }),
     };
   });
-  return { ...model, cards, title: plural(regions.length, 'Region'), sentences: [] };
+  return {
+    ...model,
+    cards,
+    title: t('{count, plural, one {# Region} other {# Regions}}', { count: regions.length }),
+    sentences: [],
+  };
 }
 
 const whatOf = ({ content }: LogEntry): string =>
@@ -111,23 +130,33 @@ export const wallModelOf = (scene: Scene | null) =>
 /** Below the cards: each client's newest request, and what dashes mean while there are any. */
 export function footOf(world: World, { cards }: CardsModel) {
   const clients = Object.values(world.clients).flatMap(({ node, open, ended, load }) => {
-    if (!isAlive(world, node)) return `${node} is down`;
-    if (load !== null) return `${node} keeps sending requests`;
+    if (!isAlive(world, node)) return t('{node} is down', { node });
+    if (load !== null) return t('{node} keeps sending requests', { node });
     const last = open.at(-1) ?? ended.at(-1);
     if (last === undefined) return [];
     const status = operationStatus(last);
     if (status.kind === 'abandoned') return [];
     return 'outcome' in status
       ? endedHeadline(node, { ...last, outcome: status.outcome })
-      : `${node} is trying to ${requestWords(last.request)}`;
+      : t('{node} is trying to {request}', { node, request: requestWords(last.request) });
   });
   const dashes = cards.some(({ writes, log }) => [...writes, ...(log?.rows ?? [])].some(isOpen));
   return { clients: clients.join(' · '), dashes };
 }
 
-/** What follows a client's name in one line. Nobody is invited to act: a wall and paper have no buttons. */
-export function afterName({ dead, tone, words, isRead }: TellerModel): string {
-  if (dead) return ' is dead';
-  if (tone === 'quiet') return ' is ready';
-  return isRead ? ` ${words}` : `: transaction ${words}`;
+/** A client in one line, where `rest` wraps all but its name. Nobody is invited to act: a wall and paper have no buttons. */
+export function tellerLine(
+  { client, dead, tone, words, isRead }: TellerModel,
+  rest: (content: ReactNode) => ReactNode = (content) => content,
+): ReactNode {
+  if (dead) return sentence('<strong>{client}</strong><rest> is dead</rest>', { client, rest });
+  if (tone === 'quiet')
+    return sentence('<strong>{client}</strong><rest> is ready</rest>', { client, rest });
+  return isRead
+    ? sentence('<strong>{client}</strong><rest> {words}</rest>', { client, words, rest })
+    : sentence('<strong>{client}</strong><rest>: transaction {words}</rest>', {
+        client,
+        words,
+        rest,
+      });
 }

@@ -3,7 +3,7 @@
 import { grown, type Box } from '../../kit/geometry.ts';
 import { movedRight, type Lane } from '../../kit/lane-route.ts';
 import { spotOn } from '../../kit/message-path.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import type { ShownStep } from '../../viewer/why-marks.ts';
 import { everyPlace } from '../ring/arrangements.ts';
 import { obstaclesOf, type ClusterLayout } from '../ring/cluster-layout.ts';

@@ -2,7 +2,8 @@
 // zooms in; a click on a timestamp reads there.
 
 import { useState, type PointerEvent } from 'react';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import { px } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
 import { useModel } from '../../world/live.ts';
@@ -55,10 +56,10 @@ export function ChronicleAxis({ axis, reading, width, phone }: AxisProps) {
       {!phone && (
         <>
           <text x={32} y={NUMBERS}>
-            Timestamp
+            {t('Timestamp')}
           </text>
           <text x={32} y={NAMES}>
-            Commit of
+            {t('Commit of')}
           </text>
         </>
       )}
@@ -96,7 +97,7 @@ export function ChronicleAxis({ axis, reading, width, phone }: AxisProps) {
         onPointerUp={end}
         onPointerCancel={() => setPulled(null)}
       >
-        <title>Click to read there, drag to zoom in</title>
+        <title>{t('Click to read there, drag to zoom in')}</title>
       </rect>
       {commits.map(({ startTs, name }, i) => {
         const x = heads[i]?.x ?? 0;

@@ -1,7 +1,8 @@
 // What lies between the rows: threads that tie the keys of one commit, the safe point, write conflicts, write skews.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import { useModel } from '../../world/live.ts';
 import { select } from '../../viewer/viewer-store.ts';
 import { clamped, type Axis } from './chronicle-layout.ts';
@@ -79,13 +80,12 @@ function hasRoom({ left }: Axis, line: number, [label, end]: readonly [string, n
 
 const HALF_PLATE = 24;
 
-const CONFLICT = 'write conflict';
-
 function Conflict({ mark, axis, topOf, line }: AnomalyProps & { mark: ConflictMark }) {
   const top = topOf(mark.key);
   const from = axis.x(mark.from);
   const to = axis.x(mark.to);
   if (top === null || to < axis.left || from > axis.right) return null;
+  const label = t('write conflict');
   const width = Math.max(20, to - from - 3);
   const hasName = width > textWidth(mark.name, 13, true) + 30;
   return (
@@ -95,10 +95,10 @@ function Conflict({ mark, axis, topOf, line }: AnomalyProps & { mark: ConflictMa
       transform={`translate(${from} ${top})`}
       onClick={() => select({ type: 'transaction', startTs: mark.startTs })}
     >
-      <title>{`${mark.name} failed: this key changed after it began`}</title>
-      {hasRoom(axis, line, [CONFLICT, from - 8]) && (
+      <title>{t('{name} failed: this key changed after it began', { name: mark.name })}</title>
+      {hasRoom(axis, line, [label, from - 8]) && (
         <text className="chronicle-label" x={-8} y={axis.bar / 2 + 4} textAnchor="end">
-          {CONFLICT}
+          {label}
         </text>
       )}
       <rect x={0} y={1} width={width} height={axis.bar - 2} rx={2} />
@@ -112,13 +112,12 @@ function Conflict({ mark, axis, topOf, line }: AnomalyProps & { mark: ConflictMa
   );
 }
 
-const SKEW = 'write skew';
-
 interface SkewProps extends AnomalyProps {
   readonly pair: readonly [SkewMark, SkewMark];
 }
 
 function Skew({ pair, axis, topOf, line }: SkewProps) {
+  const label = t('write skew');
   const arrows = pair.flatMap(({ id, from, to }) => {
     const top = topOf(from.key);
     const end = topOf(to.key);
@@ -134,9 +133,9 @@ function Skew({ pair, axis, topOf, line }: SkewProps) {
   const y = Math.min(first.y1, second.y1) + 4;
   return (
     <g className="chronicle-skew">
-      {hasRoom(axis, line, [SKEW, x]) && (
+      {hasRoom(axis, line, [label, x]) && (
         <text className="chronicle-label" x={x} y={y} textAnchor="end">
-          {SKEW}
+          {label}
         </text>
       )}
       {arrows.map(({ id, x1, y1, x2, y2 }) => {

@@ -2,6 +2,7 @@
 // world; the engine's own rules read.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { t, perLanguage } from '../../../language/translate.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
 import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import {
@@ -84,18 +85,18 @@ export interface RowModel {
   readonly plate: PlateModel;
 }
 
-const NO_ROW: RowModel = {
+const noRow = perLanguage((): RowModel => ({
   bars: [],
   locked: [],
   lock: null,
   picked: null,
-  plate: { kind: 'nothing', word: '–', says: 'not found' },
-};
+  plate: { kind: 'nothing', word: '–', says: t('not found') },
+}));
 
 /** The row of a key, as far as `range` shows it, with what a read at place `at` finds. */
 export function rowModel(world: World, key: Bytes, range: Range, at: number): RowModel {
   const versions = versionsOfKey(world, key);
-  if (versions === null) return NO_ROW;
+  if (versions === null) return noRow();
   const { transactions } = world;
   const place = (ts: PlainTs) => placeOf(transactions, ts) ?? -Infinity;
   const bars = [...collectedBars(world, versions), ...keptBars(world, versions)];
@@ -108,6 +109,7 @@ export function rowModel(world: World, key: Bytes, range: Range, at: number): Ro
       .filter(isVersion)
       .map(({ startTs, commitTs }) => ({ from: place(startTs), to: place(commitTs) }))
       .filter(isInSight),
+    // Untranslated: this is TiKV’s identifier.
     lock:
       lock === null || lock.lockType === 'Pessimistic'
         ? null
@@ -125,17 +127,21 @@ function keptBars(world: World, versions: KeyVersions): BarModel[] {
   const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
   return kept.map((write, i) => {
     const next = kept[i + 1];
-    const by = txnOf(world, write.startTs)?.name ?? `transaction ${tsWord(world, write.startTs)}`;
-    const value = write.writeType === 'Put' ? valueOf(versions, write) : null;
-    const word = value === null ? 'deleted' : shown(value);
+    const by =
+      txnOf(world, write.startTs)?.name ??
+      t('transaction {ts}', { ts: tsWord(world, write.startTs) });
+    // Untranslated: this is TiKV’s identifier.
+    const isPut = write.writeType === 'Put';
+    const value = isPut ? valueOf(versions, write) : null;
+    const word = value === null ? t('deleted') : shown(value);
     return {
       commitTs: Number(write.commitTs),
       startTs: Number(write.startTs),
       from: place(write.commitTs),
       to: next === undefined ? null : place(next.commitTs),
-      kind: write.writeType === 'Put' ? 'value' : 'deleted',
+      kind: isPut ? 'value' : 'deleted',
       value: word,
-      says: `${word}, committed at ${tsWord(world, write.commitTs)} by ${by}`,
+      says: t('{word}, committed at {ts} by {by}', { word, ts: tsWord(world, write.commitTs), by }),
     };
   });
 }
@@ -146,7 +152,7 @@ function collectedBars(world: World, { writes, collected }: KeyVersions): BarMod
   const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
   const gone = collected.toReversed();
   return gone.map(({ startTs, commitTs, value }, i) => {
-    const word = value === null ? 'deleted' : shown(value);
+    const word = value === null ? t('deleted') : shown(value);
     return {
       commitTs: Number(commitTs),
       startTs: Number(startTs),
@@ -154,7 +160,7 @@ function collectedBars(world: World, { writes, collected }: KeyVersions): BarMod
       to: place(gone[i + 1]?.commitTs ?? oldest?.commitTs ?? world.pd.safePoint),
       kind: 'collected',
       value: word,
-      says: `${word}, deleted by garbage collection`,
+      says: t('{word}, deleted by garbage collection', { word }),
     };
   });
 }
@@ -162,7 +168,7 @@ function collectedBars(world: World, { writes, collected }: KeyVersions): BarMod
 /** What the read finds in a key, in words. */
 export function foundIn(world: World, key: Bytes, at: number): string {
   const versions = versionsOfKey(world, key);
-  return (versions === null ? NO_ROW : readOf(world, versions, at)).plate.says;
+  return (versions === null ? noRow() : readOf(world, versions, at)).plate.says;
 }
 
 function readOf(
@@ -173,18 +179,24 @@ function readOf(
   const ts = timestampAt(world.transactions, at) ?? 0;
   const { value, commitTs, asked } = settledRead(world, versions, ts);
   if (asked !== null) {
-    const found = value === null ? 'not found' : shown(value);
-    const says = `locked: the read asks ${shown(asked)}, and then finds ${found}`;
-    return { picked: commitTs, plate: { kind: 'ask', word: `ask ${shown(asked)}`, says } };
+    const found = value === null ? t('not found') : shown(value);
+    const says = t('locked: the read asks {asked}, and then finds {found}', {
+      asked: shown(asked),
+      found,
+    });
+    return {
+      picked: commitTs,
+      plate: { kind: 'ask', word: t('ask {asked}', { asked: shown(asked) }), says },
+    };
   }
   if (value !== null)
     return { picked: commitTs, plate: { kind: 'value', word: shown(value), says: shown(value) } };
   const oldest = versions.writes.findLast(isVersion);
   if (versions.dropped > 0 && (oldest === undefined || tsOf(oldest.commitTs) > ts)) {
-    const says = 'Loom no longer keeps this version';
+    const says = t('Loom no longer keeps this version');
     return { picked: null, plate: { kind: 'forgotten', word: '?', says } };
   }
-  return { picked: null, plate: NO_ROW.plate };
+  return { picked: null, plate: noRow().plate };
 }
 
 /** A commit as the head of its column, and the row down to which its keys are tied. */

@@ -27,12 +27,17 @@ function panelModel(world: World, chosen: number | null) {
 function totalWords(world: World, total: Total): { sum: string; why: string } {
   const { accounts, sum, same, isPartial } = total;
   return {
-    sum: `The ${counted(accounts)} accounts add up to ${sum}.`,
+    sum: t('The {accounts} accounts add up to {sum}.', { accounts: counted(accounts), sum }),
     why: isPartial
-      ? 'This read sees only half a transfer, because a rule was switched off.'
+      ? t('This read sees only half a transfer, because a rule was switched off.')
       : same === null
-        ? 'A transfer commits both of its keys at one timestamp, so no read sees only half a transfer.'
-        : `They do at every timestamp from ${tsWord(world, same)} on, because a transfer commits both of its keys at once.`,
+        ? t(
+            'A transfer commits both of its keys at one timestamp, so no read sees only half a transfer.',
+          )
+        : t(
+            'They do at every timestamp from {ts} on, because a transfer commits both of its keys at once.',
+            { ts: tsWord(world, same) },
+          ),
   };
 }
 

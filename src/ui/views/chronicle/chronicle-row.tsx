@@ -2,7 +2,8 @@
 
 import { memo } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { clippedTo, textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import { useModel } from '../../world/live.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { clamped, type Axis } from './chronicle-layout.ts';
@@ -112,10 +113,8 @@ const TEXT = 13;
 
 /** As much of the word as has room; nothing where that would be a letter and a dot. */
 function fitting(word: string, room: number, size: number): string {
-  if (textWidth(word, size, true) <= room) return word;
-  let part = word;
-  while (part.length > 2 && textWidth(`${part}…`, size, true) > room) part = part.slice(0, -1);
-  return part.length > 2 ? `${part}…` : '';
+  const part = clippedTo(word, size, room, true);
+  return part === word || part.length > 3 ? part : '';
 }
 
 interface LockProps {
@@ -128,7 +127,7 @@ function OpenLock({ lock, axis, covered }: LockProps) {
   const isSelected = useIsSelected(lock.startTs);
   const start = clamped(axis, axis.x(lock.from));
   const width = axis.right - start;
-  const word = `locked by ${lock.by}`;
+  const word = t('locked by {by}', { by: lock.by });
   const wide = textWidth(word, TEXT, true) + 30;
   // The words are on the side of the plate that has more room.
   const half = PLATE.most / 2;

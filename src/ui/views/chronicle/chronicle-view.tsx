@@ -46,6 +46,7 @@ export const ChronicleView = memo(function ChronicleView(props: ChronicleProps) 
   return shape.keys.length === 0 ? <Empty /> : <Drawn {...props} shape={shape} />;
 });
 
+// Untranslated: these are console lines.
 const FIRST_WRITES = ['begin', 'txn-put ann 100', 'txn-put bob 100', 'commit'];
 
 function Empty() {

@@ -1,6 +1,7 @@
 // The name of a key, which selects it.
 
-import { textOf, type Bytes } from '../../../base/bytes.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import { printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { select, useViewer } from '../../viewer/viewer-store.ts';
@@ -17,7 +18,7 @@ export function KeyName({ name, read }: { readonly name: Bytes; readonly read: n
       type="button"
       className="named-thing chronicle-key-name ellipsis"
       data-key={name}
-      title={textOf(name)}
+      title={printable(name)}
       aria-label={t('{key}: {found}', { key: shown(name), found })}
       aria-pressed={isSelected}
       onClick={() => select({ type: 'key', key: name })}

@@ -1,6 +1,7 @@
 // The read line: a timestamp that can be pulled, with the keys of a slider.
 
 import { useEffect, useRef, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { px } from '../../kit/place.ts';
 import type { Axis, Reading } from './chronicle-layout.ts';
 import { readAtPlace } from './reading.ts';
@@ -41,7 +42,7 @@ export function ReadLine({ axis, reading, height }: ReadLineProps) {
       className="chronicle-line"
       role="slider"
       tabIndex={0}
-      aria-label="Read at timestamp"
+      aria-label={t('Read at timestamp')}
       aria-valuemin={first}
       aria-valuemax={last}
       aria-valuenow={read}
@@ -50,7 +51,7 @@ export function ReadLine({ axis, reading, height }: ReadLineProps) {
       onKeyDown={onKey}
       {...drag}
     >
-      <span className="chronicle-pill">read at {read}</span>
+      <span className="chronicle-pill">{t('read at {read}', { read })}</span>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 // versions. Each with its place, and with what the picture draws of it.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import {
   writeConflicts,
   writeSkews,
@@ -38,15 +39,31 @@ export function worthALook(world: World): Finding[] {
       .toReversed()
       .map(({ loser, over }): Finding => {
         const at = tsWord(world, loser.startTs);
-        const when = over.commitTs === null ? '' : ` at ${tsWord(world, over.commitTs)}`;
         const again = retryOf(list, loser);
-        const then = again === null ? 'failed' : `failed and started over as ${again.name}`;
+        const { name } = loser;
+        const winner = txnName(world, over.startTs);
         const key = shown(over.key);
         return {
-          id: `conflict ${loser.startTs}`,
+          id: `conflict:${loser.startTs}`,
           kind: 'conflict',
-          title: `Write conflict on ${key}`,
-          text: `${loser.name} began at ${at}, and ${txnName(world, over.startTs)} changed ${key}${when}. ${loser.name} would have overwritten that change unseen, so it ${then}.`,
+          title: t('Write conflict on {key}', { key }),
+          text: paragraph([
+            over.commitTs === null
+              ? t('{name} began at {at}, and {winner} changed {key}.', { name, at, winner, key })
+              : t('{name} began at {at}, and {winner} changed {key} at {ts}.', {
+                  name,
+                  at,
+                  winner,
+                  key,
+                  ts: tsWord(world, over.commitTs),
+                }),
+            again === null
+              ? t('{name} would have overwritten that change unseen, so it failed.', { name })
+              : t(
+                  '{name} would have overwritten that change unseen, so it failed and started over as {retry}.',
+                  { name, retry: again.name },
+                ),
+          ]),
           at: placeOf(world.transactions, loser.startTs) ?? 0,
           key: over.key,
         };
@@ -56,12 +73,19 @@ export function worthALook(world: World): Finding[] {
       .toReversed()
       .map(([one, other]): Finding => {
         const half = ({ txn, read, wrote }: SkewHalf) =>
-          `${txn.name} read ${shown(read)} and changed ${shown(wrote)}`;
+          t('{name} read {read} and changed {wrote}', {
+            name: txn.name,
+            read: shown(read),
+            wrote: shown(wrote),
+          });
         return {
-          id: `skew ${one.txn.startTs} ${other.txn.startTs}`,
+          id: `skew:${one.txn.startTs}:${other.txn.startTs}`,
           kind: 'skew',
-          title: `Write skew on ${keysWord([one.wrote, other.wrote].toSorted())}`,
-          text: `${half(one)}; ${half(other)}. Neither saw the other’s change. Snapshot isolation allows this.`,
+          title: t('Write skew on {keys}', { keys: keysWord([one.wrote, other.wrote].toSorted()) }),
+          text: t(
+            '{one}; {other}. Neither saw the other’s change. Snapshot isolation allows this.',
+            { one: half(one), other: half(other) },
+          ),
           at: placeOf(world.transactions, one.txn.startTs) ?? 0,
           key: one.wrote,
         };
@@ -86,18 +110,32 @@ function lockFinding(world: World, { key, lock, txn }: HeldKey): Finding {
   const isCommitted = txn !== null && txnState(txn) === 'committed';
   const died = txn?.phase === 'abandoned';
   const before = isCommitted
-    ? `${by} committed ${shown(lock.primary)} at ${tsWord(world, txn.commitTs ?? 0)}${died ? ', then its client died' : ''}.`
+    ? died
+      ? t('{by} committed {primary} at {ts}, then its client died.', {
+          by,
+          primary: shown(lock.primary),
+          ts: tsWord(world, txn.commitTs ?? 0),
+        })
+      : t('{by} committed {primary} at {ts}.', {
+          by,
+          primary: shown(lock.primary),
+          ts: tsWord(world, txn.commitTs ?? 0),
+        })
     : died
-      ? `The client of ${by} died before the commit.`
-      : `${by} has not committed in time.`;
+      ? t('The client of {by} died before the commit.', { by })
+      : t('{by} has not committed in time.', { by });
   const then = isCommitted
-    ? `The next read of ${shown(key)} asks ${shown(lock.primary)} and finishes ${by}.`
-    : `A client that meets the lock after it expires rolls ${by} back.`;
+    ? t('The next read of {key} asks {primary} and finishes {by}.', {
+        key: shown(key),
+        primary: shown(lock.primary),
+        by,
+      })
+    : t('A client that meets the lock after it expires rolls {by} back.', { by });
   return {
-    id: `lock ${key}`,
+    id: `lock:${key}`,
     kind: 'lock',
-    title: `${shown(key)} is still locked by ${by}`,
-    text: `${before} ${then}`,
+    title: t('{key} is still locked by {by}', { key: shown(key), by }),
+    text: paragraph([before, then]),
     at: placeOf(world.transactions, lock.startTs) ?? 0,
     key,
   };
@@ -111,8 +149,8 @@ function collected(world: World): Finding[] {
     {
       id: 'collected',
       kind: 'collected',
-      title: `Garbage collection up to ${at}`,
-      text: 'Each key keeps one version from before that. Older reads are refused.',
+      title: t('Garbage collection up to {at}', { at }),
+      text: t('Each key keeps one version from before that. Older reads are refused.'),
       at: placeOf(world.transactions, safePoint) ?? 0,
       key: null,
     },

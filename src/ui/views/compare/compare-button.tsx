@@ -1,5 +1,6 @@
 // From a transfer in the inspector to the three ways in which it could be committed.
 
+import { t } from '../../../language/translate.ts';
 import { transferOf } from '../../../projections/bank/accounts.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
 import { wordOf } from '../../../projections/wording/line-word.ts';
@@ -19,15 +20,16 @@ export function CompareButton({ startTs }: { startTs: number }) {
   );
   if (transfer === null) return null;
   const { amount, from, to } = transfer;
+  // Untranslated: this is a console line.
   const line = `compare move ${amount} ${wordOf(from)} ${wordOf(to)}`;
   return (
     <Button
       look="small"
       className="why-button"
-      hint="The same transfer in two phases, async and in one phase"
+      hint={t('The same transfer in two phases, async and in one phase')}
       onClick={() => void runLine(session, line)}
     >
-      Compare three ways to commit it
+      {t('Compare three ways to commit it')}
     </Button>
   );
 }

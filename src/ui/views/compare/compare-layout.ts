@@ -2,7 +2,8 @@
 
 import { tripsOf } from '../../../lab/compare/compare-text.ts';
 import type { Call, ComparedWay, KeyWay, Stretch } from '../../../lab/compare/compare.ts';
-import { shown } from '../../../projections/state/format.ts';
+import { t } from '../../../language/translate.ts';
+import { shown, listed } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
 /** Of the picture as a whole. */
@@ -102,7 +103,7 @@ export function layoutWay(way: ComparedWay, scale: Scale): WayLayout {
 /** One log entry writes all keys of a single phase: they have one lane. */
 function lanesOf({ path, keys }: ComparedWay): Omit<Lane, 'y'>[] {
   const lane = (of: readonly KeyWay[]) => ({
-    name: of.length > 1 ? 'both' : shown(of[0]?.key ?? ''),
+    name: of.length > 1 ? t('both') : shown(of[0]?.key ?? ''),
     keys: of.map(({ key }) => key),
     stretches: of[0]?.stretches ?? [],
   });
@@ -117,8 +118,12 @@ function doingOf({ path }: ComparedWay, { what }: Call): Arrow['what'] {
 function wordOf(way: ComparedWay, trip: readonly Call[]): string {
   const { keys } = way;
   const [first] = trip;
-  if (first === undefined || first.what === 'timestamp') return 'timestamp';
+  if (first === undefined || first.what === 'timestamp') return t('timestamp');
   const touched = trip.flatMap((call) => call.keys);
-  const whom = touched.length === keys.length ? 'both' : touched.map(shown).join(' and ');
-  return `${first.what === 'commit' ? 'commit' : doingOf(way, first)} ${whom}`;
+  const whom = touched.length === keys.length ? t('both') : listed(touched.map(shown));
+  const does = first.what === 'commit' ? 'commit' : doingOf(way, first);
+  return t('{does, select, commit {commit {keys}} lock {lock {keys}} other {write {keys}}}', {
+    does,
+    keys: whom,
+  });
 }

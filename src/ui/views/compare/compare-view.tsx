@@ -1,13 +1,14 @@
 // One transfer, committed in three ways, over the stage: fewer round trips, and more to look at when the client dies.
 
-import { useRef, useState } from 'react';
-import { t } from '../../../language/translate.ts';
+import { useRef, useState, type ReactNode } from 'react';
+import { t, paragraph } from '../../../language/translate.ts';
 import { roundTrips, WAYS, SHORT_WAYS } from '../../../lab/compare/compare-text.ts';
 import type { ComparedWay, Comparison } from '../../../lab/compare/compare.ts';
-import { duration, listed, plural } from '../../../projections/state/format.ts';
+import { duration, listed } from '../../../projections/state/format.ts';
 import { comparisonActions } from '../../actions/table/picture-actions.ts';
 import { ActionButton } from '../../controls/action-button.tsx';
 import { PictureHead } from '../../kit/picture-head.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { useSaying } from '../../viewer/view-words.ts';
 import { px } from '../../kit/place.ts';
 import { endOf, type Scale } from './compare-layout.ts';
@@ -31,8 +32,8 @@ const COUNTS = 196;
 const READER = 210;
 const EDGE = 32;
 
-const DIES = 'If c1 dies, a reader looks at';
-const DIED = 'c1 died. A reader looked at';
+const readerHead = ({ transfer }: Comparison): string =>
+  transfer.kill ? t('c1 died. A reader looked at') : t('If c1 dies, a reader looks at');
 
 export function CompareView({ width, height, phone }: CompareProps) {
   const comparison = useCompare((state) => state.comparison);
@@ -82,12 +83,12 @@ function DeskView({
     <section
       className="compare"
       data-low={room < 150 || undefined}
-      aria-label="The same transfer, committed in three ways"
+      aria-label={t('The same transfer, committed in three ways')}
       // It may scroll: keys can scroll it.
       tabIndex={0}
     >
       <header className="compare-head" style={{ height: px(HEAD) }}>
-        <span style={{ width: px(READER) }}>{comparison.transfer.kill ? DIED : DIES}</span>
+        <span style={{ width: px(READER) }}>{readerHead(comparison)}</span>
       </header>
       {ways.map((way) => (
         <article key={way.path} className="compare-way" style={{ height: px(room) }}>
@@ -118,6 +119,8 @@ function Played({ way, scale, width }: PlayedProps) {
   );
 }
 
+const b = (content: ReactNode): ReactNode => <b>{content}</b>;
+
 function Counts({ way, latency }: { way: ComparedWay; latency: number }) {
   const trips = roundTrips(way);
   const { answeredAt } = way;
@@ -127,14 +130,21 @@ function Counts({ way, latency }: { way: ComparedWay; latency: number }) {
       <p className="compare-trips">
         <strong>{trips}</strong>
         <span>
-          <b>{trips === 1 ? 'round trip' : 'round trips'}</b>
-          until c1 {answeredAt === null ? 'would hear' : 'hears'} yes
+          {answeredAt === null
+            ? sentence(
+                '<b>{trips, plural, one {round trip} other {round trips}}</b>until c1 would hear yes',
+                { trips, b },
+              )
+            : sentence(
+                '<b>{trips, plural, one {round trip} other {round trips}}</b>until c1 hears yes',
+                { trips, b },
+              )}
         </span>
       </p>
       {answeredAt !== null && (
         <p className="compare-took">
           <b>{duration(answeredAt)}</b>
-          <span>on a {duration(latency)} network</span>
+          <span>{t('on a {time} network', { time: duration(latency) })}</span>
         </p>
       )}
     </div>
@@ -154,7 +164,7 @@ function Recovery({ way }: { way: ComparedWay }) {
         ))}
       </p>
       <p>
-        <strong>{read?.head ?? head}</strong> {read === null ? text : `${read.found} ${why}`}
+        <strong>{read?.head ?? head}</strong> {read === null ? text : paragraph([read.found, why])}
       </p>
     </div>
   );
@@ -162,19 +172,24 @@ function Recovery({ way }: { way: ComparedWay }) {
 
 const Signs = () => (
   <p className="compare-signs" style={{ height: px(FOOT) }}>
-    <span data-sign="copying">being copied to the stores</span>
-    <span data-sign="locked">locked</span>
-    <span data-sign="committed">committed</span>
-    <span data-sign="after">after the answer</span>
+    <span data-sign="copying">{t('being copied to the stores')}</span>
+    <span data-sign="locked">{t('locked')}</span>
+    <span data-sign="committed">{t('committed')}</span>
+    <span data-sign="after">{t('after the answer')}</span>
   </p>
 );
 
 function countedWords(way: ComparedWay): string {
-  const trips = plural(roundTrips(way), 'round trip');
+  const trips = roundTrips(way);
   const { answeredAt } = way;
   return answeredAt === null
-    ? `${trips} until c1 would hear yes`
-    : `${trips}, ${duration(answeredAt)} until c1 hears yes`;
+    ? t('{count, plural, one {# round trip} other {# round trips}} until c1 would hear yes', {
+        count: trips,
+      })
+    : t('{count, plural, one {# round trip} other {# round trips}}, {time} until c1 hears yes', {
+        count: trips,
+        time: duration(answeredAt),
+      });
 }
 
 /** One way at a time, and the three counts on top. */
@@ -188,7 +203,7 @@ function PhoneView({ comparison, width }: { comparison: Comparison; width: numbe
     element?.scrollTo({ left: next * element.clientWidth, behavior: 'smooth' });
   };
   return (
-    <section className="compare" aria-label="The same transfer, committed in three ways">
+    <section className="compare" aria-label={t('The same transfer, committed in three ways')}>
       <div className="compare-tabs">
         {ways.map((way, i) => (
           <button key={way.path} type="button" aria-pressed={i === place} onClick={() => show(i)}>
@@ -208,7 +223,7 @@ function PhoneView({ comparison, width }: { comparison: Comparison; width: numbe
           <article key={way.path}>
             <Played way={way} scale={scale} width={width} />
             <p className="compare-counted">{countedWords(way)}</p>
-            <h3>{comparison.transfer.kill ? DIED : DIES}</h3>
+            <h3>{readerHead(comparison)}</h3>
             <Recovery way={way} />
           </article>
         ))}

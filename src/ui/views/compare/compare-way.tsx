@@ -2,8 +2,8 @@
 
 import { useState } from 'react';
 import type { ComparedWay } from '../../../lab/compare/compare.ts';
-import { clipped } from '../../kit/words.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { clippedToLetters, textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import { BOX, layoutWay, type Arrow, type Box, type Lane, type Scale } from './compare-layout.ts';
 
 interface WayProps {
@@ -50,7 +50,7 @@ export function WayLanes({ way, scale, width }: WayProps) {
         </g>
       ))}
       <text className="compare-says" x={commit - 6} y={pd - 8} textAnchor="end">
-        commit point
+        {t('commit point')}
       </text>
       {lanes.map((lane) => {
         const done = lane.stretches.find(({ state }) => state === 'committed');
@@ -63,7 +63,7 @@ export function WayLanes({ way, scale, width }: WayProps) {
         <>
           <Tick x={heard} y={client} r={11} />
           <text className="compare-says" x={heard + 4} y={client - 17}>
-            c1 hears yes
+            {t('c1 hears yes')}
           </text>
         </>
       )}
@@ -72,7 +72,7 @@ export function WayLanes({ way, scale, width }: WayProps) {
           <circle cx={killed} cy={client} r={11} />
           <path d={`M${killed - 4} ${client - 4}l8 8M${killed + 4} ${client - 4}l-8 8`} />
           <text x={killed + 18} y={client + 4.5}>
-            c1 dies
+            {t('c1 dies')}
           </text>
         </g>
       )}
@@ -84,7 +84,7 @@ const LETTER = 7.8;
 
 /** Names may reach a little out of the picture, where nothing else is. */
 function fitting(name: string, room: number): string {
-  return clipped(name, Math.floor((room + 20) / LETTER));
+  return clippedToLetters(name, Math.floor((room + 20) / LETTER));
 }
 
 interface StretchesProps {
@@ -123,10 +123,10 @@ function Way({ arrow: { what, x1, y1, x2, y2 } }: { arrow: Arrow }) {
 /** The trip to PD is too short to hold its word: it goes beside PD's mark, if it ends before the commit point. */
 function StampWord({ box, before }: { box: Box; before: number }) {
   const up = box.arrows.find(({ what, y1, y2 }) => what === 'timestamp' && y2 < y1);
-  if (up === undefined || up.x2 + 22 + textWidth('timestamp', 12, false) > before) return null;
+  if (up === undefined || up.x2 + 22 + textWidth(t('timestamp'), 12, false) > before) return null;
   return (
     <text className="compare-stamp" x={up.x2 + 20} y={up.y2 + 4}>
-      timestamp
+      {t('timestamp')}
     </text>
   );
 }

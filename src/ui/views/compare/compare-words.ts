@@ -1,6 +1,7 @@
 // What the comparison says beside the lanes: whom a reader has to ask after the client's death, and when a transfer counts.
 
 import type { ComparedWay } from '../../../lab/compare/compare.ts';
+import { t } from '../../../language/translate.ts';
 import { duration, listed, shown } from '../../../projections/state/format.ts';
 
 interface WayWords {
@@ -20,32 +21,37 @@ export function wordsFor({ path, keys }: Pick<ComparedWay, 'path' | 'keys'>): Wa
     case '2pc':
       return {
         asked: [first],
-        head: `${first} decides for both.`,
-        text: `If ${first} is committed, so is ${second}.`,
-        why: `It met one lock and asked ${first}: committed.`,
+        head: t('{first} decides for both.', { first }),
+        text: t('If {first} is committed, so is {second}.', { first, second }),
+        why: t('It met one lock and asked {first}: committed.', { first }),
         counts: [
-          `Two-phase: when ${first} is committed`,
-          'Until then, a reader may undo it once the locks expire.',
+          t('Two-phase: when {first} is committed', { first }),
+          t('Until then, a reader may undo it once the locks expire.'),
         ],
       };
     case 'async':
       return {
         asked: names,
-        head: 'All keys decide together.',
-        text: 'All locked: committed. One lock missing: undone.',
-        why: 'It waited until the locks expired, then looked at every one.',
+        head: t('All keys decide together.'),
+        text: t('All locked: committed. One lock missing: undone.'),
+        why: t('It waited until the locks expired, then looked at every one.'),
         counts: [
-          'Async: when the last lock is stored',
-          'Each lock carries the earliest timestamp it may commit at, and the latest of them is used. PD’s timestamp is only the lower limit.',
+          t('Async: when the last lock is stored'),
+          t(
+            'Each lock carries the earliest timestamp it may commit at, and the latest of them is used. PD’s timestamp is only the lower limit.',
+          ),
         ],
       };
     case '1pc':
       return {
         asked: [],
-        head: 'There is nothing to decide.',
-        text: 'No lock is ever left behind.',
-        why: 'It met no lock.',
-        counts: ['One-phase: when the entry is stored', 'A single log entry writes both keys.'],
+        head: t('There is nothing to decide.'),
+        text: t('No lock is ever left behind.'),
+        why: t('It met no lock.'),
+        counts: [
+          t('One-phase: when the entry is stored'),
+          t('A single log entry writes both keys.'),
+        ],
       };
   }
 }
@@ -54,5 +60,8 @@ export function wordsFor({ path, keys }: Pick<ComparedWay, 'path' | 'keys'>): Wa
 export function readerWords({ reader }: ComparedWay): { head: string; found: string } | null {
   if (reader === null) return null;
   const found = listed(reader.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`));
-  return { head: `c2 read both in ${duration(reader.took)}.`, found: `It found ${found}.` };
+  return {
+    head: t('c2 read both in {time}.', { time: duration(reader.took) }),
+    found: t('It found {found}.', { found }),
+  };
 }

@@ -14,7 +14,13 @@ import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
 import { VerdictLine } from '../../kit/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../player/scene-moves.ts';
 import { useMarks } from '../../viewer/marks-store.ts';
-import { isQuestionOpen, pictureShown, stepShown, useScene } from '../../world/scene-store.ts';
+import {
+  isPremisePlaying,
+  isQuestionOpen,
+  pictureShown,
+  stepShown,
+  useScene,
+} from '../../world/scene-store.ts';
 import { useRegionShown } from '../../world/use-view.ts';
 import { ElectionDrawing } from './election/election-drawing.tsx';
 import type { DrawingProps } from './kit/drawing.ts';
@@ -79,12 +85,6 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
   const ask = useAsk(name);
   const facts = useFacts(figure, ask);
   useHues(figure, facts);
-  // A question's premise plays just before the question opens, and its verdict would answer it.
-  const isPremisePlaying =
-    state.phase === 'running' &&
-    state.world === null &&
-    !state.touched &&
-    (state.scene?.script[state.steps.length + 1]?.ask ?? null) !== null;
   const isSecret = isQuestionOpen(state);
   const handles = pictureShown(state) === name ? heldOf(state) : [];
   useEffect(prepareHandles, [handles.length, state.steps]);
@@ -151,7 +151,7 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
       </div>
       <figcaption aria-live={handles.length > 0 ? 'polite' : 'off'}>
         <VerdictLine
-          verdict={isSecret || isPremisePlaying ? null : refusal || figure.verdict(facts)}
+          verdict={isSecret || isPremisePlaying(state) ? null : refusal || figure.verdict(facts)}
         />
       </figcaption>
     </figure>

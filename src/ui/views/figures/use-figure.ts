@@ -5,7 +5,8 @@ import type { Figure, FigureAsk } from '../../../projections/figures/kit/figure.
 import { isDrawnFrom } from '../../../projections/figures/kit/run.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { forkOf } from '../../../scenes/scene-try.ts';
-import { sayText } from '../../../scenes/scene-words.ts';
+import { sayerOf } from '../../../scenes/scene-words.ts';
+import { hasLabelList } from '../../../scenes/scene-texts.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { moveHandle } from '../../player/scene-moves.ts';
 import { useIsPast, useLive, useStageModel, type Live } from '../../world/live.ts';
@@ -63,10 +64,9 @@ export function heldOf(state: SceneState): Held[] {
       value: moves.findLast((move) => move.name === name)?.value ?? start ?? null,
       fork,
       label: (value) =>
-        sayText(typeof label === 'string' ? label : (label[values.indexOf(value)] ?? ''), {
-          ...steps.at(-1)?.bound,
-          [name]: value,
-        }),
+        sayerOf(scene, { ...steps.at(-1)?.bound, [name]: value })(
+          hasLabelList(label) ? (label[values.indexOf(value)] ?? '') : label,
+        ),
       move: (value) => moveHandle({ name, value }),
     };
   });

@@ -1,9 +1,9 @@
 // One replica's row in the logs: its name and numbers, and a cell for each entry.
 
 import { memo } from 'react';
+import { clippedToLetters, lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { STATE_WORDS } from '../../../projections/raft/entry-words.ts';
-import { clipped } from '../../kit/words.ts';
 import type { LogColumn, LogLayout } from './log-layout.ts';
 import type { LogCell, LogRow } from './log-model.ts';
 
@@ -32,7 +32,7 @@ const LONGEST_UNDER = 17;
 export const Row = memo(function Row({ row, top, layout, written }: RowProps) {
   const lines = baselines(layout);
   const isFlat = layout.density === 'flat';
-  const isShort = layout.hasShortNames || row.under.length > LONGEST_UNDER;
+  const isShort = layout.hasShortNames || lengthInLetters(row.under) > LONGEST_UNDER;
   return (
     <g
       className="log-replica"
@@ -136,14 +136,14 @@ interface CellWordsProps {
 function CellWords({ word, term, width, layout }: CellWordsProps) {
   const lines = baselines(layout);
   const isFlat = layout.density === 'flat';
-  const shown = clipped(word, layout.isNarrow ? 7 : 8);
+  const shown = clippedToLetters(word, layout.isNarrow ? 7 : 8);
   return (
     <>
       <text
         className="log-word"
         x={isFlat ? 6 : width / 2}
         y={lines.word}
-        data-long={shown.length > 7}
+        data-long={lengthInLetters(shown) > 7}
       >
         {shown}
       </text>

@@ -21,15 +21,15 @@ export function LogTableButton() {
   const [open, setOpen] = useState(false);
   return (
     <>
-      <Hint words="The whole log as a table">
+      <Hint words={t('The whole log as a table')}>
         <button
           type="button"
           className="log-table-open"
-          aria-label="Logs: the whole log as a table"
+          aria-label={t('Logs: the whole log as a table')}
           aria-haspopup="dialog"
           onClick={() => setOpen(true)}
         >
-          Logs
+          {t('Logs')}
           <Icon name="list" size={14} />
         </button>
       </Hint>
@@ -65,7 +65,8 @@ export function LogTableDialog({ open, onClose, onChoose }: LogTableDialogProps)
 
 function LogTable({ onChoose }: { onChoose: () => void }) {
   const bounds = useModel(logBounds);
-  if (bounds.stores.length === 0) return <p className="panel-empty">No log has an entry yet.</p>;
+  if (bounds.stores.length === 0)
+    return <p className="panel-empty">{t('No log has an entry yet.')}</p>;
   // The entry before the log's first one represents everything that is compacted.
   return <Entries first={bounds.first - 1} last={bounds.last} onChoose={onChoose} />;
 }
@@ -87,14 +88,14 @@ function Entries({ first, last, onChoose }: { first: number; last: number; onCho
         ref={box}
         tabIndex={0}
         role="group"
-        aria-label="Entries, oldest first"
+        aria-label={t('Entries, oldest first')}
         onScroll={onScroll}
       >
         <table className="log-table" aria-rowcount={count + 1}>
           <thead>
             <tr aria-rowindex={1}>
-              <th scope="col">Entry</th>
-              <th scope="col">Command</th>
+              <th scope="col">{t('Entry')}</th>
+              <th scope="col">{t('Command')}</th>
               {model.rows.map((row) => (
                 <Head key={row.store} row={row} />
               ))}
@@ -158,13 +159,13 @@ function Cell({ row, place }: { row: LogRow; place: number }) {
         <span className="unseen">{STATE_WORDS[state]()}</span>
       </span>
       {row.match === index && (
-        <span className="log-table-mark" title="match: it surely has this">
-          ●<span className="unseen">match</span>
+        <span className="log-table-mark" title={t('match: it surely has this')}>
+          ●<span className="unseen">{t('match')}</span>
         </span>
       )}
       {row.next === index && (
-        <span className="log-table-mark" title="next: this is sent next">
-          ▲<span className="unseen">next</span>
+        <span className="log-table-mark" title={t('next: this is sent next')}>
+          ▲<span className="unseen">{t('next')}</span>
         </span>
       )}
     </td>
@@ -173,7 +174,7 @@ function Cell({ row, place }: { row: LogRow; place: number }) {
 
 function TableLegend() {
   return (
-    <ul className="log-table-legend" aria-label="Marks">
+    <ul className="log-table-legend" aria-label={t('Marks')}>
       {(Object.keys(STATE_WORDS) as EntryState[]).map((state) => (
         <li key={state}>
           <span className={`log-box log-box-${state}`} />
@@ -181,10 +182,12 @@ function TableLegend() {
         </li>
       ))}
       <li>
-        <span className="log-table-mark">●</span>match
+        <span className="log-table-mark">●</span>
+        {t('match')}
       </li>
       <li>
-        <span className="log-table-mark">▲</span>next
+        <span className="log-table-mark">▲</span>
+        {t('next')}
       </li>
     </ul>
   );

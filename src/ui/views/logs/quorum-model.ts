@@ -78,11 +78,12 @@ const matchedBy = (leader: Replica, peer: number): number =>
 function setOf(world: World, leader: Replica, { side, voters, needed }: Majority) {
   const replicas = replicasOf(world, leader.region);
   const sorted = voters
+    // Untranslated: a peer without a known store gets an id in its place.
     .map((peer) => {
       const store =
         replicas.find((each) => each.peer === peer)?.store ??
         leader.progress.find((line) => line.peer === peer)?.store ??
-        `peer ${peer}`;
+        t('peer {peer}', { peer });
       return { store, name: nodeName(store), index: matchedBy(leader, peer) };
     })
     .toSorted((a, b) => b.index - a.index);

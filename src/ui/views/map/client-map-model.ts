@@ -1,11 +1,12 @@
 // A client's cached map beside the true one, row by row, and the calls of its newest request.
 
+import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdLeader } from '../../../projections/cluster/pd-group.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { orderedMap, rangeWords, type MapKey } from '../../../projections/pd/ordered-map.ts';
 import { mapped } from '../../../projections/cluster/region-map.ts';
 import type { CachedRegion, Operation, Try } from '../../../projections/state/clients.ts';
-import { capital, clock, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { capital, clock, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { answerWords } from '../../../projections/clients/outcome-words.ts';
 import { regionErrorWords } from '../../../projections/clients/region-error-words.ts';
@@ -93,12 +94,15 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
     const real = regions[own];
     const { version } = region.epoch;
     if (real?.version === version) {
+      // Untranslated: this is a state, which is worded where it is shown.
       const state = leader === real.leader ? 'same' : 'wrong leader';
       return { id: real.id, range: real.range, version, leader, state, rows: [own, own] };
     }
     const overlaps = (each: Region) => regionsOverlap(each, region);
     const rows = [described.findIndex(overlaps), described.findLastIndex(overlaps)] as const;
-    return { ...named(region), version, leader, state: 'out of date', rows };
+    // Untranslated: this is a state, which is worded where it is shown.
+    const state = 'out of date';
+    return { ...named(region), version, leader, state, rows };
   };
   return {
     client,
@@ -135,44 +139,50 @@ function retriesOf(tries: readonly Try[]): Try[] {
 function pdWords(world: World, regions: readonly Region[]): string {
   if (pdLeader(world) === null)
     return isPdGroup(world)
-      ? 'It has no leader. Cached Regions still work.'
-      : 'It is not running. Cached Regions still work.';
+      ? t('It has no leader. Cached Regions still work.')
+      : t('It is not running. Cached Regions still work.');
   const known = regions.filter(
     ({ id, epoch }) => world.pd.regions[id]?.region.epoch.version === epoch.version,
   ).length;
-  if (known === 0) return 'It is waiting for a leader’s report.';
-  if (known < regions.length) return `It knows ${known} of the ${regions.length} Regions so far.`;
-  return known === 1 ? 'It knows the only Region.' : `It knows all ${plural(known, 'Region')}.`;
+  if (known === 0) return t('It is waiting for a leader’s report.');
+  if (known < regions.length)
+    return t('It knows {known} of the {count} Regions so far.', { known, count: regions.length });
+  return known === 1
+    ? t('It knows the only Region.')
+    : t('It knows all {count, plural, one {# Region} other {# Regions}}.', { count: known });
 }
 
 function lookupWords(world: World, client: NodeId): string {
   const asked = world.clients[client]?.askedPdAt ?? null;
-  if (asked === null) return `${client} has not asked PD for a Region`;
+  if (asked === null) return t('{client} has not asked PD for a Region', { client });
   const isOlder = asked < (world.timeline.splits.at(-1)?.at ?? 0);
-  return `${client} last asked PD ${isOlder ? 'before the split' : `at ${clock(asked)} s`}`;
+  return isOlder
+    ? t('{client} last asked PD before the split', { client })
+    : t('{client} last asked PD at {time} s', { client, time: clock(asked) });
 }
 
-const VERBS: Readonly<Record<string, string>> = {
-  'raw-get': 'Read',
-  get: 'Read',
-  'batch-get': 'Read',
-  'raw-put': 'Write',
-  'raw-delete': 'Delete',
-  'raw-scan': 'Scan from',
-  scan: 'Scan from',
-  'raw-batch-get': 'Read',
-  'raw-batch-put': 'Write',
-  'raw-batch-delete': 'Delete',
-  'raw-delete-range': 'Delete from',
-  'raw-cas': 'Compare and swap',
+const VERBS: Readonly<Record<string, (key: string) => string>> = {
+  'raw-get': (key) => t('Read {key}', { key }),
+  get: (key) => t('Read {key}', { key }),
+  'batch-get': (key) => t('Read {key}', { key }),
+  'raw-put': (key) => t('Write {key}', { key }),
+  'raw-delete': (key) => t('Delete {key}', { key }),
+  'raw-scan': (key) => t('Scan from {key}', { key }),
+  scan: (key) => t('Scan from {key}', { key }),
+  'raw-batch-get': (key) => t('Read {key}', { key }),
+  'raw-batch-put': (key) => t('Write {key}', { key }),
+  'raw-batch-delete': (key) => t('Delete {key}', { key }),
+  'raw-delete-range': (key) => t('Delete from {key}', { key }),
+  'raw-cas': (key) => t('Compare and swap {key}', { key }),
 };
 
 function requestOf({ request }: Operation, { type, key }: Try): string {
   const value = request.type === 'put' ? ` = ${shown(request.value)}` : '';
-  return `${VERBS[type] ?? capital(type.replaceAll('-', ' '))} ${keyWord(key)}${value}`;
+  const subject = `${keyWord(key)}${value}`;
+  return VERBS[type]?.(subject) ?? `${capital(type.replaceAll('-', ' '))} ${subject}`;
 }
 
-export const keyWord = (key: Bytes): string => (key === '' ? '(start)' : shown(key));
+export const keyWord = (key: Bytes): string => (key === '' ? t('(start)') : shown(key));
 
 /** The last two calls, and what came back. */
 function callsOf(
@@ -188,7 +198,17 @@ function callsOf(
       ({ from, heldAt, message }) =>
         heldAt !== null && from === operation.client && 'id' in message && message.id === call,
     );
-    const detail = `${isHeld ? 'held on its way ' : ''}to ${nodeName(store)}: Region ${region}, epoch ${version}`;
+    const detail = isHeld
+      ? t('held on its way to {store}: Region {region}, epoch {version}', {
+          store: nodeName(store),
+          region,
+          version,
+        })
+      : t('to {store}: Region {region}, epoch {version}', {
+          store: nodeName(store),
+          region,
+          version,
+        });
     const request = {
       kind: 'request',
       head: requestOf(operation, tried),
@@ -201,8 +221,16 @@ function callsOf(
   });
   const { outcome } = operation;
   if (outcome === null) return calls;
-  const nth = ['first', 'second', 'third'][tries.length - 1];
-  const how = `${nth === undefined ? 'After several tries' : `On the ${nth} try`}, ${tries.every(({ cached }) => cached) ? 'without' : 'after'} asking PD`;
+  const nth = tries.length;
+  const how = tries.every(({ cached }) => cached)
+    ? t(
+        '{nth, plural, =1 {On the first try} =2 {On the second try} =3 {On the third try} other {After several tries}}, without asking PD',
+        { nth },
+      )
+    : t(
+        '{nth, plural, =1 {On the first try} =2 {On the second try} =3 {On the third try} other {After several tries}}, after asking PD',
+        { nth },
+      );
   const answer = answerWords(outcome, operation.setback);
   const isValue = outcome.status === 'ok' && outcome.result.type === 'get';
   const head = isValue ? `Answer: ${answer}` : capital(answer);
@@ -218,20 +246,20 @@ function failureOf({ failure, store }: Try): Pick<Call, 'head' | 'detail' | 'reg
   switch (failure.type) {
     case 'unreachable':
     case 'timed-out':
-      return { head: `${name} does not answer`, detail: '', regions: [] };
+      return { head: t('{name} does not answer', { name }), detail: '', regions: [] };
     case 'EpochNotMatch': {
       const all = failure.currentRegions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
       const more = all.length - REGIONS_SHOWN;
       const regions = all.slice(0, REGIONS_SHOWN).map(named);
       return {
-        head: `${name} rejects it: wrong epoch`,
-        detail: more > 0 ? `and ${more} more` : '',
+        head: t('{name} rejects it: wrong epoch', { name }),
+        detail: more > 0 ? t('and {count} more', { count: more }) : '',
         regions,
       };
     }
     default:
       return {
-        head: `${name} rejects it`,
+        head: t('{name} rejects it', { name }),
         detail: capital(regionErrorWords(failure)),
         regions: [],
       };

@@ -1,13 +1,15 @@
 // A client's cached map beside the true one, with PD above them and the client's newest request between them.
 
 import { useState, type CSSProperties, type FormEvent, type ReactNode } from 'react';
+import { wordOf } from '../../../projections/wording/line-word.ts';
 import { t } from '../../../language/translate.ts';
-import { hexOf } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import type { MapKey } from '../../../projections/pd/ordered-map.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { useModel } from '../../world/live.ts';
 import { useIsAhead, useScene } from '../../world/scene-store.ts';
 import {
@@ -19,7 +21,6 @@ import {
   type Described,
   type TrueRegion,
 } from './client-map-model.ts';
-import { keyOfTyped, typedOf } from './map-model.ts';
 import {
   RunButton,
   ScrollingList,
@@ -185,20 +186,18 @@ export function ClientMapView(props: PictureProps) {
       <PictureVerdict verdict={clientMapVerdict(model)} />
       <div className="routes-heads">
         <p>
-          <strong data-names={`client:${client}`}>{client}’s map</strong>{' '}
-          {model.isUp ? 'a cached copy' : 'the client is down'}
+          <strong data-names={`client:${client}`}>{t('{client}’s map', { client })}</strong>{' '}
+          {model.isUp ? t('a cached copy') : t('the client is down')}
         </p>
-        <p>
-          <strong>The true map</strong> on the stores
-        </p>
+        <p>{sentence('<strong>The true map</strong> on the stores')}</p>
       </div>
-      <ScrollingList sight={sight} name="Both maps" height={at.height}>
-        <ul className="routes-side" aria-label={`${client}’s map`}>
+      <ScrollingList sight={sight} name={t('Both maps')} height={at.height}>
+        <ul className="routes-side" aria-label={t('{client}’s map', { client })}>
           {visible.map(
             ({ row }) =>
               !covered.has(row) && (
                 <li key={row} className="routes-region" data-state="unknown" style={at.box(row)}>
-                  not cached
+                  {t('not cached')}
                 </li>
               ),
           )}
@@ -208,7 +207,7 @@ export function ClientMapView(props: PictureProps) {
               <Cached key={`${entry.id} ${entry.version}`} entry={entry} model={model} at={at} />
             ))}
         </ul>
-        <ul className="routes-side" aria-label="The true map">
+        <ul className="routes-side" aria-label={t('The true map')}>
           {visible.map(({ region, row }) => (
             <Real
               key={region.id}
@@ -246,12 +245,12 @@ function Directory({ model }: { model: ClientMap }) {
       </p>
       <p className="routes-pd" data-names="pd">
         <span>
-          <strong>PD</strong> <small>keeps the directory</small>
+          <strong>PD</strong> <small>{t('keeps the directory')}</small>
         </span>{' '}
         {model.pdKnows}
       </p>
       <p className="routes-report">
-        <span>Leaders report every change</span>
+        <span>{t('Leaders report every change')}</span>
       </p>
     </div>
   );
@@ -293,6 +292,8 @@ const sizeOf = (height: number, at: Layout) => (height + GAP < at.full ? 'line' 
 function Cached({ entry, model: { sought, client }, at }: PartProps & { entry: CacheEntry }) {
   const { rows, state, id } = entry;
   const box = at.box(...rows);
+  // Untranslated: this is a state.
+  const isOutOfDate = state === 'out of date';
   const holds = sought !== null && rows[0] <= sought.row && sought.row <= rows[1];
   return (
     <li
@@ -312,13 +313,16 @@ function Cached({ entry, model: { sought, client }, at }: PartProps & { entry: C
             : t('{store} leads', { store: nodeName(entry.leader) })
         }
       />
-      {state !== 'same' && <em>{state}</em>}
-      {holds && state === 'out of date' && box.height >= 110 && (
+      {state !== 'same' && <em>{isOutOfDate ? t('out of date') : t('wrong leader')}</em>}
+      {holds && isOutOfDate && box.height >= 110 && (
         <p
           className="routes-guess"
           style={{ top: Math.max(72, Math.min(at.callsTop + 36 - box.top, box.height - 30)) }}
         >
-          {client} thinks <code>{keyWord(sought.key)}</code> is in here
+          {sentence('{client} thinks <code>{key}</code> is in here', {
+            client,
+            key: keyWord(sought.key),
+          })}
         </p>
       )}
     </li>
@@ -356,7 +360,7 @@ function Real({ region, row, model: { sought, cache }, at, onPick }: RealProps) 
         leads={<Leads id={region.id} />}
       />
       {isCut && region.from !== null && at.wide && (
-        <mark className="ellipsis">split at {region.from}</mark>
+        <mark className="ellipsis">{t('split at {from}', { from: region.from })}</mark>
       )}
       <p className="routes-keys">
         {keys.map((key) => (
@@ -370,7 +374,7 @@ function Real({ region, row, model: { sought, cache }, at, onPick }: RealProps) 
             {keyWord(key.key)}
           </Key>
         ))}
-        {more > 0 && <small>{more} more</small>}
+        {more > 0 && <small>{t('{count} more', { count: more })}</small>}
       </p>
     </li>
   );
@@ -411,7 +415,7 @@ function Between({
           inSight(box) &&
           isFree(y) && (
             <p key={id} className="routes-same" style={{ top: y - 10 }} aria-hidden="true">
-              ✓ same
+              {t('✓ same')}
             </p>
           )
         );
@@ -425,7 +429,7 @@ function Between({
 function Calls({ calls, first, top }: { calls: readonly Call[]; first: number; top?: number }) {
   const newest = calls.findLastIndex(({ kind }) => kind === 'request');
   return (
-    <ol className="routes-calls" aria-label="The newest request" style={{ top }}>
+    <ol className="routes-calls" aria-label={t('The newest request')} style={{ top }}>
       {calls.map((call, i) => (
         <li
           key={first + i}
@@ -441,7 +445,7 @@ function Calls({ calls, first, top }: { calls: readonly Call[]; first: number; t
           </strong>
           {call.regions.map(({ id, range }) => (
             <p key={id}>
-              <b>Region {id}</b> <code className="ellipsis">{range}</code>
+              <b>{t('Region {id}', { id })}</b> <code className="ellipsis">{range}</code>
             </p>
           ))}
           {call.detail !== '' && <span title={call.detail}>{call.detail}</span>}
@@ -462,36 +466,39 @@ function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
   // Half of an escape such as \x6 must stay as it was typed.
   const [draft, setDraft] = useState('');
   const { key, space } = picked;
-  const quoted = `"${key.replace(/[^\w ./-]/g, (byte) => `\\x${hexOf(byte)}`)}"`;
-  const read = [`${client}: ${space === 'raw' ? 'get' : 'read'} ${quoted}`];
+  const read = [`${client}: ${space === 'raw' ? 'get' : 'read'} ${wordOf(key)}`];
+  // Untranslated: this is a console line.
+  const split = [`split ${wordOf(key)}${space === 'txn' ? ' --txn' : ''}`];
   const onSubmit = (event: FormEvent) => {
     event.preventDefault();
     void run(read);
   };
   return (
     <form className="routes-tools" onSubmit={onSubmit}>
-      <select aria-label="Whose map" value={client} onChange={({ target }) => choose(target.value)}>
+      <select
+        aria-label={t('Whose map')}
+        value={client}
+        onChange={({ target }) => choose(target.value)}
+      >
         {clients.map((each) => (
           <option key={each}>{each}</option>
         ))}
       </select>
       <input
-        aria-label="Key to find"
-        value={keyOfTyped(draft) === key ? draft : typedOf(key)}
+        aria-label={t('Key to find')}
+        value={bytesOfPrintable(draft) === key ? draft : printable(key)}
         spellCheck={false}
         autoCapitalize="none"
         autoComplete="off"
         onChange={({ target: { value } }) => {
           setDraft(value);
-          pick({ space, key: keyOfTyped(value) });
+          pick({ space, key: bytesOfPrintable(value) });
         }}
       />
       <Button look="small" type="submit">
-        Read it
+        {t('Read it')}
       </Button>
-      <RunButton lines={[`split ${quoted}${space === 'txn' ? ' --txn' : ''}`]}>
-        Split here
-      </RunButton>
+      <RunButton lines={split}>{t('Split here')}</RunButton>
     </form>
   );
 }

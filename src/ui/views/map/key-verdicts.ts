@@ -111,6 +111,7 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
       }),
       'el',
     );
+  // Untranslated: this is a state.
   const stale = holders.find((each) => each.spans.some(({ state }) => state === 'out of date'));
   if (stale !== undefined)
     return verdict(
@@ -165,6 +166,7 @@ export function locksVerdict({ cards }: Locks): Verdict {
       ),
       'lo',
     );
+  // Untranslated: this is a state.
   if (has('rolled back'))
     return verdict(
       rich('After the <strong>rollback</strong>, the stores hold {values}.', { values }),

@@ -1,6 +1,7 @@
 // The keys of the newest transaction that writes: what each lock says, who has checked it, and what follows from them all.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
 import {
   leaderOfKey,
   regionOfKey,
@@ -51,16 +52,22 @@ export function locksOf(world: World, now: Micros): Locks {
   const between = cards
     .flatMap(({ fields }) => fields)
     .find(([name, value]) => name.endsWith('_ts') && value.endsWith('½'))?.[1];
-  const how = txn.path === 'async' ? 'an async commit' : 'a transaction';
+  const written =
+    keys.length > LOCKS_KEYS_MAX
+      ? t('{count} keys', { count: keys.length })
+      : listed(keys.map(shown));
   return {
     cards,
     more: keys.length - cards.length,
-    head: `${txn.client} writes ${keys.length > LOCKS_KEYS_MAX ? `${keys.length} keys` : listed(keys.map(shown))} in ${how}`,
+    head:
+      txn.path === 'async'
+        ? t('{client} writes {keys} in an async commit', { client: txn.client, keys: written })
+        : t('{client} writes {keys} in a transaction', { client: txn.client, keys: written }),
     steps: stepsOf(world, txn),
     note:
       between === undefined
         ? null
-        : `${between} means just after timestamp ${between.slice(0, -1)}.`,
+        : t('{between} means just after timestamp {ts}.', { between, ts: between.slice(0, -1) }),
   };
 }
 
@@ -74,18 +81,28 @@ function cardOf(world: World, now: Micros, txn: Transaction, key: Bytes): LockCa
   const own = txn.keys.find((each) => each.key === key);
   const isPrimary = key === txn.primary;
   const checker = txn.checkedKeys?.includes(key) === true ? txn.met.at(-1)?.client : undefined;
-  const found = (own?.lockedAt ?? null) === null ? 'no lock' : 'the lock';
+  const isUnlocked = (own?.lockedAt ?? null) === null;
   // The primary is also asked while its lock is alive, which settles nothing yet.
   const counts = txn.path !== 'async' || txn.checked !== null;
   const card = {
     key,
     isPrimary,
-    home: `Region ${regionOfKey(world, key)}${leader === null ? '' : ` on ${nodeName(leader)}`}`,
-    value: value === null ? 'none' : shown(value),
+    home:
+      leader === null
+        ? t('Region {region}', { region: String(regionOfKey(world, key)) })
+        : t('Region {region} on {store}', {
+            region: String(regionOfKey(world, key)),
+            store: nodeName(leader),
+          }),
+    value: value === null ? t('none') : shown(value),
     check:
       checker === undefined || !counts
         ? null
-        : `${checker} found ${txn.checked === 'committed' ? 'a decision' : found}`,
+        : txn.checked === 'committed'
+          ? t('{checker} found a decision', { checker })
+          : isUnlocked
+            ? t('{checker} found no lock', { checker })
+            : t('{checker} found the lock', { checker }),
   };
   const least =
     own?.minCommitTs === undefined
@@ -97,28 +114,34 @@ function cardOf(world: World, now: Micros, txn: Transaction, key: Bytes): LockCa
     const fields = [
       ...(written === undefined
         ? []
-        : [['new value', written === null ? 'none' : shown(written)] as const]),
+        : [[t('new value'), written === null ? t('none') : shown(written)] as const]),
       isPrimary && lock.useAsyncCommit
-        ? (['secondaries', lock.secondaries.map(shown).join(', ') || 'none'] as const)
+        ? (['secondaries', lock.secondaries.map(shown).join(', ') || t('none')] as const)
         : (['primary', shown(lock.primary)] as const),
       ...least,
     ];
     const isExpired = now >= (own?.expiresAt ?? Infinity);
-    return { ...card, state: 'locked', title: isExpired ? 'Expired lock' : 'Lock', fields };
+    return { ...card, state: 'locked', title: isExpired ? t('Expired lock') : t('Lock'), fields };
   }
   const write = versions?.writes.find(({ startTs }) => startTs === txn.startTs);
-  if (write === undefined) return { ...card, state: 'no lock', title: 'No lock', fields: [] };
-  if (write.writeType === 'Rollback')
+  // Untranslated: this is a state.
+  const unlocked = 'no lock';
+  // Untranslated: this is a state.
+  const undone = 'rolled back';
+  if (write === undefined) return { ...card, state: unlocked, title: t('No lock'), fields: [] };
+  // Untranslated: this is TiKV’s identifier.
+  const isRollback = write.writeType === 'Rollback';
+  if (isRollback)
     return {
       ...card,
-      state: 'rolled back',
-      title: 'Rollback record',
-      fields: [['late prewrite', 'will fail']],
+      state: undone,
+      title: t('Rollback record'),
+      fields: [[t('late prewrite'), t('will fail')]],
     };
   return {
     ...card,
     state: 'committed',
-    title: 'Commit record',
+    title: t('Commit record'),
     fields: [['commit_ts', position(world, write.commitTs)]],
   };
 }
@@ -131,26 +154,38 @@ function stepsOf(world: World, txn: Transaction): ProgressStep[] {
   const all = Math.max(buffer.length, locked.length);
   const meeting = met.at(-1);
   if (txn.phase === 'abandoned' || !isAlive(world, client))
-    add(`${client} died. ${locked.length} of ${all} keys were prewritten`, 'failed');
+    add(
+      t('{client} died. {count} of {all} keys were prewritten', {
+        client,
+        count: locked.length,
+        all,
+      }),
+      'failed',
+    );
   else if (txn.path !== '1pc')
-    add(`${locked.length} of ${all} keys are prewritten`, locked.length < all ? 'waiting' : 'done');
+    add(
+      t('{count} of {all} keys are prewritten', { count: locked.length, all }),
+      locked.length < all ? 'waiting' : 'done',
+    );
   if (meeting !== undefined && primary !== null)
     add(
-      `${meeting.client} meets the lock on ${shown(meeting.key)}, and asks the primary, ${shown(primary)}`,
+      t('{client} meets the lock on {key}, and asks the primary, {primary}', {
+        client: meeting.client,
+        key: shown(meeting.key),
+        primary: shown(primary),
+      }),
     );
   const hasAsked = buffer.every(([key]) => txn.checkedKeys?.includes(key));
-  if (checked === 'missing') add('A lock is missing, so it can never commit', 'failed');
-  if (checked === 'locked' && hasAsked) add('Every key is locked, so it is committed');
+  if (checked === 'missing') add(t('A lock is missing, so it can never commit'), 'failed');
+  if (checked === 'locked' && hasAsked) add(t('Every key is locked, so it is committed'));
   if (commitTs === null || !keys.some(({ end }) => end === 'committed')) return steps;
   const least = locked
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))
     .flatMap(({ minCommitTs }) => minCommitTs ?? []);
   const isLargest = least.length <= LOCKS_KEYS_MAX && Math.max(...least.map(Number)) === commitTs;
   const at = position(world, commitTs);
-  add(
-    isLargest
-      ? `commit_ts = max(${least.map((ts) => position(world, ts)).join(', ')}) = ${at}`
-      : `It committed at timestamp ${at}`,
-  );
+  // Untranslated: this is a formula.
+  const formula = `commit_ts = max(${least.map((ts) => position(world, ts)).join(', ')}) = ${at}`;
+  add(isLargest ? formula : t('It committed at timestamp {at}', { at }));
   return steps;
 }

@@ -1,6 +1,7 @@
 // One card for each key of a transaction, with its lock or its record, and below them how the transaction is decided.
 
-import { plural, shown } from '../../../projections/state/format.ts';
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../../projections/state/format.ts';
 import { useModel } from '../../world/live.ts';
 import { locksOf } from './locks-model.ts';
 import { Board, Progress, type PictureProps } from './picture-parts.tsx';
@@ -11,8 +12,8 @@ export function LocksView(props: PictureProps) {
   const model = useModel(locksOf);
   const { cards, more, head, steps, note } = model;
   return (
-    <Board {...props} name="The transaction’s locks">
-      {head === null && <p className="board-note">No transaction has locked a key yet.</p>}
+    <Board {...props} name={t('The transaction’s locks')}>
+      {head === null && <p className="board-note">{t('No transaction has locked a key yet.')}</p>}
       <ul className="locks">
         {cards.map(({ key, isPrimary, home, value, state, title, fields, check }) => (
           <li key={key} data-key={key} data-state={state}>
@@ -29,7 +30,7 @@ export function LocksView(props: PictureProps) {
               }
             >
               <p>
-                <strong>{title}</strong> {isPrimary && <mark>primary</mark>}
+                <strong>{title}</strong> {isPrimary && <mark>{t('primary')}</mark>}
               </p>
               {fields.map(([name, text]) => (
                 <p key={name}>
@@ -43,7 +44,11 @@ export function LocksView(props: PictureProps) {
           </li>
         ))}
       </ul>
-      {more > 0 && <p className="board-note">Not shown: {plural(more, 'more key')}.</p>}
+      {more > 0 && (
+        <p className="board-note">
+          {t('Not shown: {count, plural, one {# more key} other {# more keys}}.', { count: more })}
+        </p>
+      )}
       {note !== null && <p className="board-note">{note}</p>}
       {head !== null && <Progress head={head} steps={steps} />}
       <PictureVerdict verdict={locksVerdict(model)} />

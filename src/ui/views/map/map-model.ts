@@ -1,7 +1,8 @@
 // Seek and Next on the ordered map, and where its rows and Regions are drawn.
 
-import { bytesOf, hexOf, textOf, type Bytes } from '../../../base/bytes.ts';
+import { hexOf, type Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import {
   endedOperations,
   type MapEntry,
@@ -137,26 +138,21 @@ export function walkWords({ start, visited, next }: Walk): string {
   const first = visited[0];
   const last = visited.at(-1);
   const pair = ({ key, entry, region }: Row) =>
-    `${shown(key)} = ${shown(entry?.value ?? '')} in Region ${region.id}`;
-  const seek = `Seek ${shown(start.key)} ${first === undefined ? 'finds no key' : `lands on ${pair(first)}`}.`;
-  const walked = last === undefined || last === first ? '' : ` Next has reached ${pair(last)}.`;
-  return `${seek}${walked}${next === null ? ' No more keys.' : ''}`;
+    t('{key} = {value} in Region {id}', {
+      key: shown(key),
+      value: shown(entry?.value ?? ''),
+      id: region.id,
+    });
+  const seek =
+    first === undefined
+      ? t('Seek {key} finds no key.', { key: shown(start.key) })
+      : t('Seek {key} lands on {pair}.', { key: shown(start.key), pair: pair(first) });
+  const walked =
+    last === undefined || last === first
+      ? null
+      : t('Next has reached {pair}.', { pair: pair(last) });
+  return paragraph([seek, walked, next === null ? t('No more keys.') : null]);
 }
 
 /** `61 6e 6e`. */
 export const spacedHex = (key: Bytes): string => hexOf(key.slice(0, 16)).replace(/..\B/g, '$& ');
-
-/** A key as it is typed: `\xff` is one byte, and so is every byte that could not be seen or typed. */
-export const typedOf = (key: Bytes): string =>
-  key
-    .replace(/\\(?=x[0-9a-f]{2})/gi, '\\x5c')
-    .split(/(\p{ASCII})/u)
-    .map((part) =>
-      part !== '' && (part < ' ' || part === '\x7f') ? `\\x${hexOf(part)}` : textOf(part),
-    )
-    .join('');
-
-export const keyOfTyped = (text: string): Bytes =>
-  bytesOf(text).replace(/\\x([0-9a-f]{2})/gi, (_, hex: string) =>
-    String.fromCharCode(Number.parseInt(hex, 16)),
-  );

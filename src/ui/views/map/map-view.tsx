@@ -1,24 +1,23 @@
 // The ordered map: all keys in the order of their bytes, the Regions that hold them, and an iterator to move by hand.
 
 import { useMemo, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import { textOf } from '../../../base/bytes.ts';
 import {
   orderedMap,
   rangeWords,
   type MapKey,
   type OrderedMap,
 } from '../../../projections/pd/ordered-map.ts';
-import { capital, counted, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { capital, counted, nodeName, shown } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useModel } from '../../world/live.ts';
 import {
-  keyOfTyped,
   layOutMap,
   neighborOf,
   newestScan,
   spacedHex,
-  typedOf,
   walkOf,
   walkWords,
   type Band,
@@ -47,6 +46,7 @@ import { select, useViewer } from '../../viewer/viewer-store.ts';
 import { mapVerdict, regionsAsked } from './key-verdicts.ts';
 import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
+// Untranslated: these are console lines.
 const SAMPLE = ['put joe 30', 'put ann 100', 'put tom 80', 'put eve 55', 'put bob 70'];
 
 type Measures = ReturnType<typeof measuresOf>;
@@ -133,7 +133,7 @@ export function MapView(props: PictureProps) {
       style={style}
     >
       {at.head > 0 && <Headings map={map} at={at} />}
-      <ScrollingList sight={sight} name="The ordered map" height={layout.height + 20}>
+      <ScrollingList sight={sight} name={t('The ordered map')} height={layout.height + 20}>
         {layout.bands
           .filter(({ y, height }) => sight.shows(y, y + height))
           .map((band) => (
@@ -144,7 +144,7 @@ export function MapView(props: PictureProps) {
               isAsked={asked.has(band.region.id)}
             />
           ))}
-        <ul aria-label="Keys, in order">
+        <ul aria-label={t('Keys, in order')}>
           {layout.rows
             .filter(({ y }) => sight.shows(y, y + pitch))
             .map((row) => (
@@ -166,8 +166,8 @@ export function MapView(props: PictureProps) {
         )}
         {layout.rows.length === 0 && (
           <div className="keys-empty">
-            <p>No keys yet.</p>
-            {props.tools && <RunButton lines={SAMPLE}>Write five keys</RunButton>}
+            <p>{t('No keys yet.')}</p>
+            {props.tools && <RunButton lines={SAMPLE}>{t('Write five keys')}</RunButton>}
           </div>
         )}
       </ScrollingList>
@@ -185,30 +185,44 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
   const stores = new Set(map.regions.flatMap((region) => region.stores)).size;
   const keys = map.regions.reduce((sum, { entries }) => sum + entries.length, 0);
   const isEverywhere = map.regions.every((region) => region.stores.length === stores);
-  const some = (count: number, what: string) =>
-    `${capital(counted(count))} ${what}${count === 1 ? '' : 's'}`;
   return (
     <div className="keys-head" style={{ height: at.head }}>
       <Heading
         left={at.left}
-        title="One map"
-        under={keys > 20 ? `${plural(keys, 'key')}, sorted` : 'sorted by key'}
+        title={t('One map')}
+        under={
+          keys > 20
+            ? t('{count, plural, one {# key} other {# keys}}, sorted', { count: keys })
+            : t('sorted by key')
+        }
       />
       <Heading
         left={at.left + at.rowWidth + 36}
-        title={some(regions, 'Region')}
-        under={regions === 1 ? 'it covers the whole map' : 'each a range of that map'}
+        title={capital(
+          t('{number} {count, plural, one {Region} other {Regions}}', {
+            number: counted(regions),
+            count: regions,
+          }),
+        )}
+        under={regions === 1 ? t('it covers the whole map') : t('each a range of that map')}
       />
       {at.size === 'wide' && (
         <p className="keys-heading keys-stores">
-          <strong>{some(stores, 'store')}</strong>
-          {isEverywhere ? 'each keeps a copy' : 'they share the copies'}
+          <strong>
+            {capital(
+              t('{number} {count, plural, one {store} other {stores}}', {
+                number: counted(stores),
+                count: stores,
+              }),
+            )}
+          </strong>
+          {isEverywhere ? t('each keeps a copy') : t('they share the copies')}
         </p>
       )}
       <p className="keys-row keys-columns" aria-hidden="true">
-        <span>key</span>
+        <span>{t('key')}</span>
         <span className="keys-hex">{at.rowWidth < 260 ? t('in hex') : t('its bytes, in hex')}</span>
-        <span>value</span>
+        <span>{t('value')}</span>
       </p>
     </div>
   );
@@ -245,8 +259,12 @@ function RegionBand({ band: { region, y, height }, tools, isAsked }: BandProps) 
       />
       {height >= 128 && mayExplain && (
         <>
-          <small>{from === null ? 'from the very start' : `from ${from}, included`}</small>
-          <small>{to === null ? 'to the very end' : `up to ${to}, not included`}</small>
+          <small>
+            {from === null ? t('from the very start') : t('from {from}, included', { from })}
+          </small>
+          <small>
+            {to === null ? t('to the very end') : t('up to {to}, not included', { to })}
+          </small>
         </>
       )}
       <div className="keys-region">
@@ -279,7 +297,7 @@ interface RowProps {
 function KeyRow({ row: { key, space, entry, y }, tagged, state, isThing, onPick }: RowProps) {
   const isChosen = useViewer(({ selection }) => selection?.type === 'key' && selection.key === key);
   const choose = (): void => select({ type: 'key', key });
-  const tags = [tagged && space, entry?.locked === true && 'locked'].filter(Boolean).join(', ');
+  const tags = [tagged && space, entry?.locked === true && t('locked')].filter(Boolean).join(', ');
   return (
     <li
       className="keys-row"
@@ -287,23 +305,30 @@ function KeyRow({ row: { key, space, entry, y }, tagged, state, isThing, onPick 
       data-chosen={isThing && isChosen}
       data-state={state}
       style={{ top: y }}
-      title={entry === null ? undefined : `${typedOf(key)} = ${textOf(entry.value.slice(0, 200))}`}
+      title={
+        entry === null ? undefined : `${printable(key)} = ${printable(entry.value.slice(0, 200))}`
+      }
       onClick={() => {
         onPick?.();
         if (isThing) choose();
       }}
     >
       <code {...(isThing && state === 'found' && button(choose))}>
-        <span>{key === '' ? '(start)' : typedOf(key.slice(0, 64))}</span>
+        <span>{key === '' ? t('(start)') : printable(key.slice(0, 64))}</span>
         {tags !== '' && <small>{tags}</small>}
       </code>
       <span className="keys-hex" aria-hidden="true">
         {spacedHex(key)}
       </span>
-      <b>{entry === null ? 'not stored' : shown(entry.value)}</b>
+      <b>{entry === null ? t('not stored') : shown(entry.value)}</b>
     </li>
   );
 }
+
+// Untranslated: this is the name of an iterator’s method.
+const SEEK = 'Seek';
+// Untranslated: this is the name of an iterator’s method.
+const NEXT = 'Next';
 
 const KEY_STEPS: Readonly<Record<string, number>> = {
   ArrowUp: -1,
@@ -323,7 +348,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
   const { start } = walk;
   // Half of an escape such as \x6 must stay as it was typed.
   const [draft, setDraft] = useState('');
-  const text = keyOfTyped(draft) === start.key ? draft : typedOf(start.key);
+  const text = bytesOfPrintable(draft) === start.key ? draft : printable(start.key);
   const drag = useDragWithin('.keys-sheet', (_x, y) => {
     const under = layout.rows.findLast((row) => row.y <= y) ?? layout.rows[0];
     if (under !== undefined && under !== start) seek(under);
@@ -339,15 +364,15 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
   return (
     <div className="keys-seek" style={{ top: start.y }}>
       {start.y > 24 && !readOnly && (
-        <small>{at.size === 'narrow' ? 'Drag or type' : 'Drag it, or type any key'}</small>
+        <small>{at.size === 'narrow' ? t('Drag or type') : t('Drag it, or type any key')}</small>
       )}
       <label className="keys-pill" data-names="mark:seek" {...drag}>
         <Grip />
-        Seek
+        {SEEK}
         <input
           className="keys-field"
-          aria-description="Up and Down move to another key. Enter calls Next."
-          style={{ width: `${Math.max(3, text.length) + 0.5}ch` }}
+          aria-description={t('Up and Down move to another key. Enter calls Next.')}
+          style={{ width: `${Math.max(3, lengthInLetters(text)) + 0.5}ch` }}
           value={text}
           readOnly={readOnly}
           spellCheck={false}
@@ -357,7 +382,7 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
           onKeyDown={onKeyDown}
           onChange={({ target: { value } }) => {
             setDraft(value);
-            seek({ space: start.space, key: keyOfTyped(value) });
+            seek({ space: start.space, key: bytesOfPrintable(value) });
           }}
         />
       </label>
@@ -409,12 +434,12 @@ function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
       </svg>
       {steps.map(({ from, to, isFirst }) => (
         <p key={to.y} className="keys-step" style={{ top: labelAt(from, to) }} aria-hidden="true">
-          <strong>{isFirst ? `lands on ${shown(to.key)}` : 'Next'}</strong>
+          <strong>{isFirst ? t('lands on {key}', { key: shown(to.key) }) : NEXT}</strong>
           {from.region !== to.region && (
             <small>
               {at.size === 'wide' && at.pitch >= 38
-                ? `a new request, to Region ${to.region.id}`
-                : 'a new request'}
+                ? t('a new request, to Region {id}', { id: to.region.id })
+                : t('a new request')}
             </small>
           )}
         </p>
@@ -425,7 +450,7 @@ function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
           aria-disabled={next === null}
           onClick={() => next !== null && seek(start, visited.length + 1)}
         >
-          {next === null ? 'No more keys' : 'Call Next'}
+          {next === null ? t('No more keys') : t('Call Next')}
         </Button>
       </div>
     </>

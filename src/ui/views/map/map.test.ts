@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { bytesOf } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';
 import type { Lab } from '../../../lab/lab.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
@@ -14,15 +15,7 @@ import { placementOf, type Placement } from '../../../projections/pd/placement.t
 import { playScene } from '../../../scenes/play-scene.ts';
 import { runTrial, type Trial } from '../../../scenes/range-or-hash.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
-import {
-  keyOfTyped,
-  layOutMap,
-  neighborOf,
-  newestScan,
-  typedOf,
-  walkOf,
-  type Cursor,
-} from './map-model.ts';
+import { layOutMap, neighborOf, newestScan, walkOf, type Cursor } from './map-model.ts';
 import { landingOf, newestRead, stayWords, versionsModel, withSought } from './versions-model.ts';
 
 async function played(source: SceneSource, steps = source.script.length): Promise<Lab> {
@@ -88,8 +81,8 @@ describe('the ordered map', () => {
 
   test('any key can be typed', () => {
     for (const key of ['ann', '', 'a b', '\x00\n\xff', bytesOf('naïve 鍵'), '\\x41', 'a\\b'])
-      expect(keyOfTyped(typedOf(key))).toBe(key);
-    expect(typedOf(`${bytesOf('é')}\x00\xff`)).toBe('é\\x00\\xff');
+      expect(bytesOfPrintable(printable(key))).toBe(key);
+    expect(printable(`${bytesOf('é')}\x00\xff`)).toBe('é\\x00\\xff');
   });
 });
 

@@ -9,6 +9,7 @@ import {
   type RefObject,
 } from 'react';
 import { Button } from '../../kit/button.tsx';
+import { GRIP_PATH } from '../../kit/icon.tsx';
 import { useSession } from '../../world/live.ts';
 import { runLine } from '../../actions/tools.ts';
 
@@ -127,7 +128,7 @@ export function useDragWithin(within: string, move: (x: number, y: number) => vo
 
 export const Grip = () => (
   <svg className="keys-grip" viewBox="0 0 8 14" aria-hidden="true">
-    <path d="M1.5 2v0M6.5 2v0M1.5 7v0M6.5 7v0M1.5 12v0M6.5 12v0" />
+    <path d={GRIP_PATH} />
   </svg>
 );
 

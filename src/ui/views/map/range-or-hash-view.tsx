@@ -3,14 +3,16 @@
 
 import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
 import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
-import { plural, shown } from '../../../projections/state/format.ts';
+import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Trial } from '../../../scenes/range-or-hash.ts';
+import { sentence } from '../../kit/sentence.tsx';
 import { useReducedMotion } from '../../kit/use-size.ts';
 import { useModel } from '../../world/live.ts';
-import { keyOfTyped, typedOf } from './map-model.ts';
 import { useChoice, type PictureProps } from './picture-parts.tsx';
 import { useTrials } from './use-trials.ts';
 import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
@@ -26,7 +28,7 @@ function trialsOf(live: Placement, typed: Typed | null): Trial[] {
   const scan =
     live.scan === null || typed === null
       ? live.scan
-      : { ...live.scan, from: keyOfTyped(typed[0]), to: keyOfTyped(typed[1]) };
+      : { ...live.scan, from: bytesOfPrintable(typed[0]), to: bytesOfPrintable(typed[1]) };
   const trial = {
     borders: live.regions.flatMap(({ from }) => from ?? []),
     keys: live.regions.flatMap(({ keys }) => keys),
@@ -53,7 +55,8 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
   const byRange = typed !== null && copy?.ok === true ? copy.placement : live;
   const byHash = hashed?.ok === true ? hashed.placement : null;
   const narrow = width < 600;
-  const scan = live.scan && (typed ?? ([typedOf(live.scan.from), typedOf(live.scan.to)] as const));
+  const scan =
+    live.scan && (typed ?? ([printable(live.scan.from), printable(live.scan.to)] as const));
   const deepest = Math.max(
     ...[live, byHash].flatMap((side) => side?.regions.map(({ keys }) => keys.length) ?? []),
     3,
@@ -88,7 +91,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
     <div
       className="keys-sides"
       role="group"
-      aria-label="The same keys, placed in two ways"
+      aria-label={t('The same keys, placed in two ways')}
       tabIndex={0}
       data-size={narrow ? 'narrow' : width < 820 ? 'medium' : 'wide'}
       data-low={height < 700 || undefined}
@@ -99,10 +102,11 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
         by="hash"
         placement={byHash}
         labels={
-          byHash?.regions.map((_, hash, all) => (all.length === 1 ? 'all keys' : `hash ${hash}`)) ??
-          []
+          byHash?.regions.map((_, hash, all) =>
+            all.length === 1 ? t('all keys') : t('hash {hash}', { hash }),
+          ) ?? []
         }
-        problem={hashed?.ok === false ? hashed.reason : 'The second cluster is starting.'}
+        problem={hashed?.ok === false ? hashed.reason : t('The second cluster is starting.')}
         {...shared}
       />
       {/* From the first scan on, each cluster has a verdict of its own. */}
@@ -136,30 +140,27 @@ interface SideProps {
 }
 
 const EXPLAINED = {
-  range: 'The key’s place in the order picks the Region, as in TiKV.',
-  hash: 'A number computed from the key picks the Region.',
+  range: (): string => t('The key’s place in the order picks the Region, as in TiKV.'),
+  hash: (): string => t('A number computed from the key picks the Region.'),
 };
-
-/** `1 Region`, `all 4 Regions`. */
-const share = (count: number, of: number): string =>
-  `${count === of && of > 1 ? 'all ' : ''}${plural(count, 'Region')}`;
 
 function Side(props: SideProps) {
   const { by, placement, problem, scan, narrow, prefersScan, onEdit, onFocus } = props;
   const regions = placement?.regions ?? [];
   const hasWrites = (placement?.written.length ?? 0) > 0;
   const showsScan = !narrow || !hasWrites || prefersScan;
+  const title = by === 'range' ? t('By range') : t('By hash');
   const asked = regions.filter((region) => region.asked).length;
   return (
     <section
       className="keys-side"
       data-by={by}
-      aria-label={`By ${by}`}
+      aria-label={title}
       style={{ '--count': regions.length } as CSSProperties}
     >
       <header>
-        <h2 data-names={`mark:${by}`}>By {by}</h2>
-        <p className="keys-explained">{EXPLAINED[by]}</p>
+        <h2 data-names={`mark:${by}`}>{title}</h2>
+        <p className="keys-explained">{EXPLAINED[by]()}</p>
         {scan !== null && <ScanField scan={scan} onEdit={onEdit} onFocus={onFocus} />}
       </header>
       {placement === null && <p className="keys-note">{problem}</p>}
@@ -168,11 +169,11 @@ function Side(props: SideProps) {
           <Requests placement={placement} />
           <Columns {...props} placement={placement} />
           <p className="keys-verdict" role="status">
-            {placement.scan !== null && (
-              <>
-                The scan asks <strong>{share(asked, regions.length)}</strong>
-              </>
-            )}
+            {placement.scan !== null &&
+              sentence(
+                'The scan asks <strong>{isAll, select, true {all } other {}}{count, plural, one {# Region} other {# Regions}}</strong>',
+                { count: asked, isAll: String(asked === regions.length && asked > 1) },
+              )}
           </p>
         </>
       )}
@@ -189,7 +190,7 @@ function ScanField(props: Pick<SideProps, 'onEdit' | 'onFocus'> & { scan: Typed 
     <input
       className="keys-field"
       aria-label={name}
-      style={{ width: `${Math.max(3, text.length) + 0.5}ch` }}
+      style={{ width: `${Math.max(3, lengthInLetters(text)) + 0.5}ch` }}
       value={text}
       maxLength={64}
       readOnly={onEdit === null}
@@ -205,8 +206,10 @@ function ScanField(props: Pick<SideProps, 'onEdit' | 'onFocus'> & { scan: Typed 
   );
   return (
     <p className="keys-pill" data-names="mark:scan">
-      Scan {field(scan[0], 'Scan from', (from) => [from, scan[1]])} up to{' '}
-      {field(scan[1], 'Scan up to', (to) => [scan[0], to])}
+      {sentence('Scan {from} up to {to}', {
+        from: field(scan[0], t('Scan from'), (from) => [from, scan[1]]),
+        to: field(scan[1], t('Scan up to'), (to) => [scan[0], to]),
+      })}
     </p>
   );
 }
@@ -245,7 +248,7 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
           data-names={asked ? 'mark:asked' : undefined}
         >
           <h3>
-            <span>Region {id}</span> <code>{labels[i]}</code>
+            <span>{t('Region {id}', { id })}</span> <code>{labels[i]}</code>
           </h3>
           <ul>
             {keys.map((key) => (
@@ -258,11 +261,13 @@ function Columns({ placement, labels, pointed, point }: SideProps & { placement:
                 onPointerLeave={({ pointerType }) => pointerType === 'mouse' && point(null)}
               >
                 {shown(key)}
-                {found.has(key) && <span className="unseen">, found</span>}
+                {found.has(key) && <span className="unseen">{t(', found')}</span>}
               </li>
             ))}
           </ul>
-          {asked && !keys.some((key) => found.has(key)) && <small>asked, but has no match</small>}
+          {asked && !keys.some((key) => found.has(key)) && (
+            <small>{t('asked, but has no match')}</small>
+          )}
         </div>
       ))}
     </div>
@@ -283,6 +288,7 @@ function useFlights() {
       const y = item.offsetTop;
       places.current.set(key, { x, y, region });
       if (still || was === undefined || was.region === region) continue;
+      // Untranslated: this is CSS.
       const translate = [`${was.x - x}px ${was.y - y}px`, '0 0'];
       item.animate({ translate }, { duration: 400, easing: 'ease-out' });
     }
@@ -294,11 +300,20 @@ function Writes({ placement, labels }: { placement: Placement; labels: readonly 
   const { regions, written } = placement;
   const grows = written.length > 1 && written.every((key, i) => (written[i - 1] ?? '') < key);
   const busy = regions.filter((region) => region.written.length > 0).length;
+  const isAll = String(busy === regions.length && busy > 1);
   return (
     <div className="keys-writes">
       <p className="keys-explained">
-        Now write {plural(written.length, 'key')}
-        {grows && ` that only grow: ${shown(written[0] ?? '')} to ${shown(written.at(-1) ?? '')}`}
+        {grows
+          ? t(
+              'Now write {count, plural, one {# key} other {# keys}} that only grow: {first} to {last}',
+              {
+                count: written.length,
+                first: shown(written[0] ?? ''),
+                last: shown(written.at(-1) ?? ''),
+              },
+            )
+          : t('Now write {count, plural, one {# key} other {# keys}}', { count: written.length })}
       </p>
       <ul className="keys-regions">
         {regions.map(({ id, written: own }, i) => (
@@ -318,8 +333,12 @@ function Writes({ placement, labels }: { placement: Placement; labels: readonly 
         ))}
       </ul>
       <p className="keys-verdict">
-        New keys {busy === 1 ? 'pile up in' : 'spread over'}{' '}
-        <strong>{share(busy, regions.length)}</strong>
+        {busy === 1
+          ? sentence('New keys pile up in <strong>1 Region</strong>')
+          : sentence(
+              'New keys spread over <strong>{isAll, select, true {all } other {}}{busy, number} Regions</strong>',
+              { isAll, busy },
+            )}
       </p>
     </div>
   );

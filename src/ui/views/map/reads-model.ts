@@ -1,6 +1,7 @@
 // What a read of a raw key waits for: the end of each replica's log, the value in its data, and the read's progress.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
 import { isAlive, replicasOf } from '../../../projections/cluster/questions.ts';
 import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
 import { standingOf, type Standing } from '../../../projections/raft/replica-status.ts';
@@ -62,7 +63,7 @@ export function readsOf(world: World): Reads {
     status: standingOf(world, replica),
     term: replica.term,
     cells: indexes.filter((index) => index >= first).map((index) => cellOf(world, replica, index)),
-    data: key === null ? 'empty' : dataWords(world, replica, key),
+    data: key === null ? t('empty') : dataWords(world, replica, key),
     isAsked: tried?.store === replica.store,
   }));
   if (operation === undefined || key === null)
@@ -73,13 +74,23 @@ export function readsOf(world: World): Reads {
   const answer = outcome === null ? null : answerWords(outcome, operation.setback);
   if (answer !== null)
     steps.push({
-      text: `${client} gets its answer: ${answer}`,
+      text: t('{client} gets its answer: {answer}', { client, answer }),
       state: outcome?.status === 'ok' ? 'done' : 'failed',
     });
   const head =
     request.type === 'put'
-      ? `${client} writes ${shown(key)} = ${shown(request.value)}`
-      : `${client} reads ${shown(key)}${tried ? ` from ${nodeName(tried.store)}` : ''}`;
+      ? t('{client} writes {key} = {value}', {
+          client,
+          key: shown(key),
+          value: shown(request.value),
+        })
+      : tried
+        ? t('{client} reads {key} from {store}', {
+            client,
+            key: shown(key),
+            store: nodeName(tried.store),
+          })
+        : t('{client} reads {key}', { client, key: shown(key) });
   return { rows, head, steps, readIndex: tried?.readIndex ?? null };
 }
 
@@ -106,20 +117,20 @@ function cellOf(world: World, replica: Replica, index: number): LogCell {
 
 function entryText({ content }: LogEntry): string {
   if (content.type === 'put') return `${shown(content.key)} = ${shown(content.value)}`;
-  return content.type === 'empty' ? 'empty' : entryWord(content);
+  return content.type === 'empty' ? t('empty') : entryWord(content);
 }
 
 /** The world keeps only the newest data, so the value on a replica that lags is read from its log. */
 function dataWords(world: World, { region, applied, log }: Replica, key: Bytes): string {
   const words = (value: Bytes | null) =>
-    value === null ? `no ${shown(key)}` : `${shown(key)} = ${shown(value)}`;
+    value === null ? t('no {key}', { key: shown(key) }) : `${shown(key)} = ${shown(value)}`;
   const state = world.regions[region];
   if (state !== undefined && state.applied === applied) return words(dataAt(state, key));
   const content = log.entries.findLast(
     (each) => each.index <= applied && 'key' in each.content && each.content.key === key,
   )?.content;
   if (content?.type === 'put') return words(content.value);
-  return content?.type === 'delete' ? words(null) : `as of entry ${applied}`;
+  return content?.type === 'delete' ? words(null) : t('as of entry {applied}', { applied });
 }
 
 const step = (text: string, isDone: boolean): ProgressStep => ({
@@ -141,21 +152,27 @@ function stepsOf(
     const isOwn = (entryAt(log, commit)?.term ?? term) === term;
     steps.push(
       step(
-        `${name} ${isOwn ? 'has committed an' : 'has not yet committed any'} entry of its term, ${term}`,
+        isOwn
+          ? t('{name} has committed an entry of its term, {term}', { name, term })
+          : t('{name} has not yet committed any entry of its term, {term}', { name, term }),
         isOwn,
       ),
     );
     if (isOwn && failure === undefined)
       steps.push(
         step(
-          `${name} ${readIndex === undefined ? 'must make' : 'has made'} sure that it still leads`,
+          readIndex === undefined
+            ? t('{name} must make sure that it still leads', { name })
+            : t('{name} has made sure that it still leads', { name }),
           readIndex !== undefined,
         ),
       );
   } else if (isReplicaRead && (round !== undefined || readIndex !== undefined)) {
     steps.push(
       step(
-        `${name} asks the leader for a read index${readIndex === undefined ? '' : `, and gets ${readIndex}`}`,
+        readIndex === undefined
+          ? t('{name} asks the leader for a read index', { name })
+          : t('{name} asks the leader for a read index, and gets {readIndex}', { name, readIndex }),
         readIndex !== undefined,
       ),
     );
@@ -164,10 +181,17 @@ function stepsOf(
     );
     const { applied } = replica;
     if (readIndex !== undefined && applied >= readIndex)
-      steps.push(step(`${name} has applied entry ${readIndex}`, true));
+      steps.push(step(t('{name} has applied entry {readIndex}', { name, readIndex }), true));
     else if (readIndex !== undefined && !isComing)
       steps.push(
-        step(`${name} has applied up to ${applied}, and waits for entry ${readIndex}`, false),
+        step(
+          t('{name} has applied up to {applied}, and waits for entry {readIndex}', {
+            name,
+            applied,
+            readIndex,
+          }),
+          false,
+        ),
       );
   }
   const failed = failure === undefined && readIndex === undefined ? tries.at(-2) : tried;
@@ -176,8 +200,11 @@ function stepsOf(
   const who = nodeName(failed.store);
   const what =
     error.type === 'unreachable' || error.type === 'timed-out'
-      ? `${who} did not answer`
-      : `${who} rejected the read: ${regionErrorWords(error)}`;
-  const refusal = { text: `${capital(what)}. ${client} tries again`, state: 'failed' } as const;
+      ? t('{who} did not answer', { who })
+      : t('{who} rejected the read: {regionError}', { who, regionError: regionErrorWords(error) });
+  const refusal = {
+    text: t('{what}. {client} tries again', { what: capital(what), client }),
+    state: 'failed',
+  } as const;
   return failed === tried && steps[0]?.state !== 'done' ? [...steps, refusal] : [refusal, ...steps];
 }

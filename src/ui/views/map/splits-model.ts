@@ -1,5 +1,6 @@
 // How full each Region is, where it will be cut, and which borders each store and client knows of.
 
+import { t } from '../../../language/translate.ts';
 import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
 import { isAlive, storesOf } from '../../../projections/cluster/questions.ts';
 import { keyText } from '../../../projections/cluster/region-map.ts';
@@ -64,8 +65,9 @@ export function splitsOf(world: World): Splits {
   }));
   const clients = Object.values(world.clients).map(({ node, cache }) => ({
     node,
-    name: `${node}’s map`,
+    name: t('{node}’s map', { node }),
     isStore: false,
+    // Untranslated: the only words here are states, which are worded where they are shown.
     spans: Object.values(cache).flatMap(({ region }) =>
       spanOf(
         region,

@@ -1,27 +1,26 @@
 // Regions with their keys and their size, the cut, and below them the borders that each store and client knows of.
 
 import { Fragment, type CSSProperties } from 'react';
-import { plural } from '../../../projections/state/format.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import { useModel } from '../../world/live.ts';
 import { Board, type PictureProps } from './picture-parts.tsx';
 import { splitsOf, type SizedRegion } from './splits-model.ts';
 import { splitsVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
-const STATES = {
-  leader: 'leads',
-  follower: 'follows',
-  down: 'down',
-  cached: 'cached',
-  'out of date': 'out of date',
-} as const;
+const stateWord = (state: string): string =>
+  t(
+    '{state, select, leader {leads} follower {follows} down {down} cached {cached} other {out of date}}',
+    { state },
+  );
 
 export function SplitsView(props: PictureProps) {
   const model = useModel(splitsOf);
   const { regions, more, limit, holders } = model;
   const short = props.width < 800 || props.height < 560;
   return (
-    <Board {...props} name="Regions and their sizes">
+    <Board {...props} name={t('Regions and their sizes')}>
       <div className="splits" style={{ '--regions': Math.max(1, regions.length) } as CSSProperties}>
         {regions.map((region, i) => (
           <Sized key={region.id} region={region} limit={limit} short={short} column={i + 2} />
@@ -38,7 +37,7 @@ export function SplitsView(props: PictureProps) {
                 data-names={`${isStore ? 'store' : 'client'}:${node}`}
                 style={{ gridArea: `${row + 2} / 2 / auto / -1` }}
               >
-                no Region yet
+                {t('no Region yet')}
               </p>
             )}
             {spans.map(({ id, from, to, state }) => (
@@ -50,13 +49,19 @@ export function SplitsView(props: PictureProps) {
                 data-state={state}
                 style={{ gridArea: `${row + 2} / ${from + 2} / auto / ${to + 3}` }}
               >
-                <b>Region {id}</b> <span>{STATES[state]}</span>
+                <b>{t('Region {id}', { id })}</b> <span>{stateWord(state)}</span>
               </p>
             ))}
           </Fragment>
         ))}
       </div>
-      {more > 0 && <p className="keys-note">Not shown: {plural(more, 'Region')} before these.</p>}
+      {more > 0 && (
+        <p className="keys-note">
+          {t('Not shown: {count, plural, one {# Region} other {# Regions}} before these.', {
+            count: more,
+          })}
+        </p>
+      )}
       <PictureVerdict verdict={splitsVerdict(model)} />
     </Board>
   );
@@ -76,16 +81,17 @@ function Sized({ region: { id, range, count, parts }, limit, column, short }: Si
   return (
     <section
       className="splits-region"
-      aria-label={`Region ${id}`}
+      aria-label={t('Region {id}', { id })}
       data-names={`region:r${id}`}
       data-full={count >= limit || undefined}
       style={{ gridColumn: column }}
     >
       <p className="splits-name">
-        <strong>Region {id}</strong> <code className="ellipsis">{range}</code>
+        <strong>{t('Region {id}', { id })}</strong> <code className="ellipsis">{range}</code>
       </p>
       <p className="splits-size">
-        <b>{plural(count, 'key')}</b> <span>limit {limit}</span>
+        <b>{t('{count, plural, one {# key} other {# keys}}', { count })}</b>{' '}
+        <span>{t('limit {limit}', { limit })}</span>
       </p>
       <div className="splits-meter" aria-hidden="true">
         <i style={{ width: `${(count / scale) * 100}%` }} />
@@ -95,19 +101,19 @@ function Sized({ region: { id, range, count, parts }, limit, column, short }: Si
         <Fragment key={cutAt}>
           {cutAt !== null && (
             <p className="splits-cut">
-              <span data-names="mark:cut">cut at {cutAt}</span>
+              <span data-names="mark:cut">{t('cut at {cutAt}', { cutAt })}</span>
             </p>
           )}
           <ul className="splits-keys" data-short={short || undefined}>
             {keys.map((key, i) => (
               <li key={i} className="ellipsis" title={key}>
-                {short && key.length > 4 ? `…${key.slice(-2)}` : key}
+                {short && lengthInLetters(key) > 4 ? `…${key.slice(-2)}` : key}
               </li>
             ))}
           </ul>
         </Fragment>
       ))}
-      {hidden > 0 && <small>and {hidden} more</small>}
+      {hidden > 0 && <small>{t('and {count} more', { count: hidden })}</small>}
     </section>
   );
 }

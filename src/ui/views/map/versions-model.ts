@@ -2,6 +2,7 @@
 // The rows are what the stores have applied and removed; what a read finds is asked of the engine's own reader.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
 import { versionsNow } from '../../../projections/transactions/key-home.ts';
 import { endedOperations, versionsGap } from '../../../projections/pd/ordered-map.ts';
 import { readAt } from '../../../projections/transactions/read-at.ts';
@@ -71,19 +72,27 @@ function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
     removed: false,
   });
   const version = (ts: PlainTs, value: Bytes | null) =>
-    value === null ? row('deleted', ts, 'deleted') : row('value', ts, shown(value));
+    value === null ? row('deleted', ts, t('deleted')) : row('value', ts, shown(value));
+  // Untranslated: this is TiKV’s identifier.
+  const put = 'Put';
+  // Untranslated: this is TiKV’s identifier.
+  const rollback = 'Rollback';
   const rows = [
     ...writes.map((write) =>
       isVersion(write)
-        ? version(write.commitTs, write.writeType === 'Put' ? valueOf(versions, write) : null)
-        : row('marker', write.commitTs, write.writeType === 'Rollback' ? 'rollback' : 'no change'),
+        ? version(write.commitTs, write.writeType === put ? valueOf(versions, write) : null)
+        : row(
+            'marker',
+            write.commitTs,
+            write.writeType === rollback ? t('rollback') : t('no change'),
+          ),
     ),
     ...collected.map(({ commitTs, value }) => ({ ...version(commitTs, value), removed: true })),
   ].toSorted((a, b) => b.from - a.from);
   return [
-    ...(lock === null ? [] : [{ ...row('lock', lock.startTs, 'locked'), suffix: '' }]),
+    ...(lock === null ? [] : [{ ...row('lock', lock.startTs, t('locked')), suffix: '' }]),
     ...rows.map((each, i) => ({ ...each, to: rows.slice(0, i).findLast(hasBar)?.from ?? null })),
-    ...(dropped === 0 ? [] : [{ ...row('more', 0, 'older: not shown'), suffix: '' }]),
+    ...(dropped === 0 ? [] : [{ ...row('more', 0, t('older: not shown')), suffix: '' }]),
   ];
 }
 
@@ -116,38 +125,85 @@ export interface Landing {
 
 export function landingOf(world: World, { key, at }: Reading): Landing {
   const ts = timestampNear(world.transactions, at);
-  const read = `A read of ${shown(key)} at ${at}`;
-  const ended = (outcome: Landing['outcome'], label: string, words: string): Landing => ({
+  const read = shown(key);
+  const ended = (outcome: Landing['outcome'], label: string, sentence: string): Landing => ({
     outcome,
     label,
     row: null,
-    sentence: `${read} ${words}.`,
+    sentence,
   });
   if (ts < world.pd.safePoint)
     return ended(
       'rejected',
-      'Rejected: older than the safe point.',
-      'is rejected: it is older than the safe point',
+      t('Rejected: older than the safe point.'),
+      t('A read of {key} at {at} is rejected: it is older than the safe point.', { key: read, at }),
     );
   const versions = versionsNow(world).find((each) => each.key === key);
   const result = versions && readAt(versions, ts, { broken: world.broken }).result;
   if (result?.type === 'locked')
-    return ended('locked', 'must resolve the lock first', 'must resolve the lock first');
+    return ended(
+      'locked',
+      t('must resolve the lock first'),
+      t('A read of {key} at {at} must resolve the lock first.', { key: read, at }),
+    );
   const seen = versions?.writes.filter(({ commitTs }) => Number(commitTs) <= ts) ?? [];
   const write = seen.find(isVersion);
   if (write === undefined)
     return (versions?.dropped ?? 0) > 0
-      ? ended('nothing', 'older than the rows shown', 'needs a version that is not shown')
-      : ended('nothing', 'finds no version', 'finds no version');
+      ? ended(
+          'nothing',
+          t('older than the rows shown'),
+          t('A read of {key} at {at} needs a version that is not shown.', { key: read, at }),
+        )
+      : ended(
+          'nothing',
+          t('finds no version'),
+          t('A read of {key} at {at} finds no version.', { key: read, at }),
+        );
   const name = `${shown(key)}_${tsWord(world, write.commitTs)}`;
-  const label = `${write === seen[0] ? 'lands on' : 'walks on to'} ${name}`;
+  const isFirst = write === seen[0];
+  const label = isFirst
+    ? t('lands on {key}', { key: name })
+    : t('walks on to {key}', { key: name });
   if (result?.type !== 'found')
     return {
-      ...ended('nothing', label, `${label}, a delete, and finds nothing`),
+      ...ended(
+        'nothing',
+        label,
+        isFirst
+          ? t('A read of {key} at {at} lands on {name}, a delete, and finds nothing.', {
+              key: read,
+              at,
+              name,
+            })
+          : t('A read of {key} at {at} walks on to {name}, a delete, and finds nothing.', {
+              key: read,
+              at,
+              name,
+            }),
+      ),
+      // Untranslated: this is an id.
       row: `deleted ${write.commitTs} ${key}`,
     };
   return {
-    ...ended('found', label, `${label} and returns ${shown(result.value)}`),
+    ...ended(
+      'found',
+      label,
+      isFirst
+        ? t('A read of {key} at {at} lands on {name} and returns {value}.', {
+            key: read,
+            at,
+            name,
+            value: shown(result.value),
+          })
+        : t('A read of {key} at {at} walks on to {name} and returns {value}.', {
+            key: read,
+            at,
+            name,
+            value: shown(result.value),
+          }),
+    ),
+    // Untranslated: this is an id.
     row: `value ${result.commitTs} ${key}`,
   };
 }
@@ -168,7 +224,7 @@ export function withSought(
     key,
     kind: 'sought',
     suffix: `_${at}`,
-    value: 'not stored',
+    value: t('not stored'),
     from: at,
     to: null,
     removed: false,
@@ -184,8 +240,8 @@ export function stayWords(row: VersionRow, safePoint: number | null): string | n
   const last = Math.ceil(to) - 1;
   if (last < safePoint) return null;
   return last === safePoint
-    ? `a read at ${last} needs it`
-    : `reads at ${safePoint} to ${last} need it`;
+    ? t('a read at {last} needs it', { last })
+    : t('reads at {safePoint} to {last} need it', { safePoint, last });
 }
 
 /** So many timestamps fit on the axis. If there are more, it shows those of the key that is read. */

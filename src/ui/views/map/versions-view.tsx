@@ -2,6 +2,7 @@
 // garbage collection has removed.
 
 import { useMemo, type CSSProperties, type KeyboardEvent } from 'react';
+import { lengthInLetters } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { Slider } from '../../kit/slider.tsx';
@@ -34,6 +35,7 @@ import { useSaying } from '../../viewer/view-words.ts';
 import { versionsVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
+// Untranslated: these are console lines.
 const SAMPLE = ['100', '90', '70'].flatMap((value) => ['begin', `put ann ${value}`, 'commit']);
 
 type Measures = ReturnType<typeof measuresOf>;
@@ -123,14 +125,14 @@ export function VersionsView(props: PictureProps) {
       style={style}
     >
       <Head at={at} model={model} reading={reading} landing={landing} choose={choose} />
-      <ScrollingList sight={sight} name="Versions, by key and newest first" height={height}>
+      <ScrollingList sight={sight} name={t('Versions, by key and newest first')} height={height}>
         {bars && safePoint !== null && (
           <i className="keys-safe" style={{ width: at.x(safePoint) - at.axisFrom }} />
         )}
         {bars && reading !== null && (
           <i className="keys-read-line" style={{ left: at.x(position), height: keyEnd }} />
         )}
-        <ul aria-label="Versions">
+        <ul aria-label={t('Versions')}>
           {rows.map(
             (row, i) =>
               sight.shows(tops[i] ?? 0, (tops[i] ?? 0) + at.pitch) && (
@@ -152,8 +154,10 @@ export function VersionsView(props: PictureProps) {
         )}
         {rows.length === 0 && (
           <div className="keys-empty">
-            <p>No versions yet. Only transactions write them; a raw key has just one value.</p>
-            {props.tools && <RunButton lines={SAMPLE}>Write ann three times</RunButton>}
+            <p>
+              {t('No versions yet. Only transactions write them; a raw key has just one value.')}
+            </p>
+            {props.tools && <RunButton lines={SAMPLE}>{t('Write ann three times')}</RunButton>}
           </div>
         )}
       </ScrollingList>
@@ -163,14 +167,19 @@ export function VersionsView(props: PictureProps) {
             className="keys-safe-words"
             style={bars ? { left: Math.min(at.x(safePoint), at.axisTo - 110) } : {}}
           >
-            <span>Older reads are rejected</span>{' '}
-            <strong data-names="mark:safe-point">Safe point {safePoint}</strong>
+            <span>{t('Older reads are rejected')}</span>{' '}
+            <strong data-names="mark:safe-point">
+              {t('Safe point {safePoint}', { safePoint })}
+            </strong>
           </p>
         )}
         {props.tools && reading !== null && collectTo > (safePoint ?? 0) && (
           <RunButton
+            // Untranslated: this is a console line.
             lines={[`gc to ${collectTo}`]}
-          >{`Collect garbage up to ${collectTo}`}</RunButton>
+          >
+            {t('Collect garbage up to {collectTo}', { collectTo })}
+          </RunButton>
         )}
       </div>
       <PictureVerdict verdict={landing?.sentence ?? versionsVerdict(model)} />
@@ -223,11 +232,15 @@ function Head({ at, model, reading, landing, choose }: HeadProps) {
   if (at.size === 'narrow')
     return (
       <div className="keys-head keys-slider" style={{ height: at.head }}>
-        <strong>{reading === null ? 'By key, then newest first' : `Read at ${reading.at}`}</strong>
+        <strong>
+          {reading === null
+            ? t('By key, then newest first')
+            : t('Read at {at}', { at: reading.at })}
+        </strong>
         {reading !== null && (
           <Slider
             className="slider"
-            name="Read at timestamp"
+            name={t('Read at timestamp')}
             min={first}
             max={last}
             value={reading.at}
@@ -245,15 +258,15 @@ function Head({ at, model, reading, landing, choose }: HeadProps) {
   );
   return (
     <div className="keys-head" style={{ height: at.head }}>
-      <Heading left={at.left} title="The same map" under="by key, then newest first" />
+      <Heading left={at.left} title={t('The same map')} under={t('by key, then newest first')} />
       <Heading
         left={at.axisFrom}
-        title="Which reads see each row"
-        under={at.head > 110 ? 'by timestamp' : undefined}
+        title={t('Which reads see each row')}
+        under={at.head > 110 ? t('by timestamp') : undefined}
       />
       <p className="keys-row keys-columns" aria-hidden="true">
-        <span>key_timestamp</span>
-        <span>value</span>
+        <span>{t('key_timestamp')}</span>
+        <span>{t('value')}</span>
       </p>
       <div className="keys-axis" aria-hidden="true">
         {model.rows.length > 0 &&
@@ -273,8 +286,8 @@ function Head({ at, model, reading, landing, choose }: HeadProps) {
           className="keys-pill keys-read"
           role="slider"
           tabIndex={0}
-          aria-label="Read at timestamp"
-          aria-description="Up and Down pick another key."
+          aria-label={t('Read at timestamp')}
+          aria-description={t('Up and Down pick another key.')}
           aria-valuemin={Math.min(first, reading.at)}
           aria-valuemax={Math.max(last, reading.at)}
           aria-valuenow={reading.at}
@@ -284,7 +297,7 @@ function Head({ at, model, reading, landing, choose }: HeadProps) {
           {...drag}
         >
           <Grip />
-          Read at {reading.at}
+          {t('Read at {at}', { at: reading.at })}
         </div>
       )}
     </div>
@@ -308,7 +321,7 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
   const bar = at.size !== 'narrow' && hasBar(row);
   const from = at.x(row.from);
   const to = row.to === null ? at.axisTo : at.x(row.to) - 3;
-  const word = row.removed ? 'removed' : row.value;
+  const word = row.removed ? t('removed') : row.value;
   const noteFrom = Math.max(to, readAt === null ? 0 : at.x(readAt) + 20) + 10;
   const noteRoom = bar ? at.axisTo + at.margin - noteFrom : 0;
   return (
@@ -331,7 +344,7 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
             style={{ left: from, width: Math.max(3, to - from) }}
             aria-hidden="true"
           >
-            {readAt === null && to - from > Math.min(62, 12 + 8 * word.length) && word}
+            {readAt === null && to - from > Math.min(62, 12 + 8 * lengthInLetters(word)) && word}
           </span>
           {readAt !== null && row.kind === 'value' && (
             <b className="keys-chip" style={{ left: at.x(readAt) }} aria-hidden="true">
@@ -342,13 +355,13 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
       )}
       {stays !== null && (
         <p className="keys-stays" style={bar ? { left: Math.min(noteFrom, at.axisTo - 64) } : {}}>
-          <strong>Must stay</strong>{' '}
+          <strong>{t('Must stay')}</strong>{' '}
           <small className={noteRoom < 160 || at.rowHeight < 32 ? 'unseen' : undefined}>
             {stays}
           </small>
         </p>
       )}
-      {row.removed && <span className={bar ? 'unseen' : 'keys-stays'}>removed</span>}
+      {row.removed && <span className={bar ? 'unseen' : 'keys-stays'}>{t('removed')}</span>}
     </li>
   );
 }
@@ -392,10 +405,13 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
   const x = at.left - 2;
   return (
     <div aria-hidden="true">
-      {bracket(skipped, at.pitch * skipped.length < 56 ? 'Too new' : 'Too new,\nso Seek skips')}
+      {bracket(
+        skipped,
+        at.pitch * skipped.length < 56 ? t('Too new') : t('Too new,\nso Seek skips'),
+      )}
       {bracket(
         removed,
-        at.pitch * removed.length < 56 ? 'Removed' : 'Removed: no read\ncan see them now',
+        at.pitch * removed.length < 56 ? t('Removed') : t('Removed: no read\ncan see them now'),
       )}
       <svg className="keys-arrows">
         {!isRejected && (
@@ -413,7 +429,7 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
       </svg>
       <div className="keys-seek" style={{ top: tops[place] }}>
         <p className="keys-pill" data-names="mark:seek" data-outcome={landing.outcome}>
-          Seek{' '}
+          {t('Seek')}{' '}
           <code>
             <span>{shown(sought.key)}</span>
             {sought.suffix}

@@ -1,5 +1,6 @@
 // The three phases of a merge, as a list in the panel. A click on a phase goes back to where it began.
 
+import { t } from '../../../language/translate.ts';
 import type { MergePhase } from '../../../projections/pd/merge-words.ts';
 import { leadTo } from '../../actions/lead-to.ts';
 import { useLive } from '../../world/live.ts';
@@ -7,7 +8,7 @@ import { useLive } from '../../world/live.ts';
 export function MergePhases({ phases }: { readonly phases: readonly MergePhase[] }) {
   const live = useLive();
   return (
-    <ol className="merge-phases" aria-label="Phases of the merge">
+    <ol className="merge-phases" aria-label={t('Phases of the merge')}>
       {phases.map(({ name, command, says, state, progress, from }, i) => (
         <li key={name} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>
           <button type="button" disabled={from === null} onClick={() => leadTo(live, from ?? 0)}>

@@ -1,5 +1,6 @@
 // The keys that a chosen log entry of a transaction touches; each opens its versions.
 
+import { t } from '../../../language/translate.ts';
 import { newestEntry } from '../../../projections/raft/entry.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
@@ -16,13 +17,13 @@ export function EntryKeys({ index }: { index: number }) {
   );
   if (keys.length === 0) return null;
   return (
-    <ul className="data-pairs" aria-label="Its keys">
+    <ul className="data-pairs" aria-label={t('Its keys')}>
       {keys.map((key) => (
         <li key={key}>
           <Button
             look="text"
             className="txn-key"
-            aria-label={`Versions of ${shown(key)}`}
+            aria-label={t('Versions of {key}', { key: shown(key) })}
             data-key={key}
             onClick={() => select({ type: 'key', key })}
           >

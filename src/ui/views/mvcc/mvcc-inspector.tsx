@@ -5,13 +5,14 @@ import { Slider } from '../../kit/slider.tsx';
 import { useState, type ReactNode } from 'react';
 import { Button } from '../../kit/button.tsx';
 import type { Bytes } from '../../../base/bytes.ts';
-import { paragraph } from '../../../language/translate.ts';
-import { nodeName, shown } from '../../../projections/state/format.ts';
+import { clippedToLetters } from '../../../language/text-width.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { nodeName, shown, series } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { CloseButton } from '../../kit/close-button.tsx';
-import { clipped } from '../../kit/words.ts';
 import { useModel } from '../../world/live.ts';
 import { select } from '../../viewer/viewer-store.ts';
+import { sentence } from '../../kit/sentence.tsx';
 import { arrowOf, boxOf, heightOf, labelled, placeOn, WIDTH, type Column } from './mvcc-layout.ts';
 import { mvccModel, type BoxModel, type MvccModel, type RowModel } from './mvcc-model.ts';
 
@@ -20,12 +21,12 @@ export function MvccInspector({ name, children }: { name: Bytes; children: React
   const [n, setN] = useState<number | null>(null);
   const model = useModel((world) => mvccModel(world, { key: name, store, n }), [name, store, n]);
   return (
-    <section className="inspector mvcc" aria-label="Inspector">
+    <section className="inspector mvcc" aria-label={t('Inspector')}>
       <header className="inspector-head">
         <h2 className="inspector-title">
-          Key <code className="mvcc-key">{model.title}</code>
+          {sentence('Key {name}', { name: <code className="mvcc-key">{model.title}</code> })}
         </h2>
-        <CloseButton closes="Close inspector" onClose={() => select(null)} />
+        <CloseButton closes={t('Close inspector')} onClose={() => select(null)} />
       </header>
       <p className="inspector-under">{model.under}</p>
       <Stores model={model} choose={setStore} />
@@ -39,7 +40,7 @@ export function MvccInspector({ name, children }: { name: Bytes; children: React
 function Stores({ model, choose }: { model: MvccModel; choose: (store: NodeId) => void }) {
   if (model.stores.length < 2) return null;
   return (
-    <div className="mvcc-stores" role="group" aria-label="Versions on which store">
+    <div className="mvcc-stores" role="group" aria-label={t('Versions on which store')}>
       {model.stores.map(({ store, leads }) => (
         <Button
           key={store}
@@ -48,7 +49,7 @@ function Stores({ model, choose }: { model: MvccModel; choose: (store: NodeId) =
           onClick={() => choose(store)}
         >
           {nodeName(store)}
-          {leads && <span className="unseen">, leader</span>}
+          {leads && <span className="unseen">{t(', leader')}</span>}
         </Button>
       ))}
     </div>
@@ -56,9 +57,9 @@ function Stores({ model, choose }: { model: MvccModel; choose: (store: NodeId) =
 }
 
 const HEADS = [
-  { column: 'lock', word: 'LOCK', under: 'write in progress' },
-  { column: 'write', word: 'WRITE', under: 'versions' },
-  { column: 'value', word: 'DEFAULT', under: 'long values' },
+  { column: 'lock', word: 'LOCK', under: (): string => t('write in progress') },
+  { column: 'write', word: 'WRITE', under: (): string => t('versions') },
+  { column: 'value', word: 'DEFAULT', under: (): string => t('long values') },
 ] as const;
 
 function Versions({ model }: { model: MvccModel }) {
@@ -69,7 +70,7 @@ function Versions({ model }: { model: MvccModel }) {
         {HEADS.map(({ column, word, under }) => (
           <p key={column} className="mvcc-head" data-column={column}>
             <strong>{word}</strong>
-            {under}
+            {under()}
           </p>
         ))}
       </div>
@@ -79,7 +80,9 @@ function Versions({ model }: { model: MvccModel }) {
         ))}
       </svg>
       <Table rows={model.rows} />
-      {model.more > 0 && <p className="inspector-remark">and {model.more} older</p>}
+      {model.more > 0 && (
+        <p className="inspector-remark">{t('and {more} older', { more: model.more })}</p>
+      )}
       {model.primary !== null && <Primary name={model.primary} />}
     </>
   );
@@ -111,11 +114,11 @@ function BoxMark({ column, place, box }: { column: Column; place: number; box: B
       <title>{box.whole}</title>
       <rect x={x + 0.75} y={y} width={width - 1.5} height={height} rx={4} />
       <text className="mvcc-box-head" x={x + 8} y={y + 16}>
-        {clipped(box.head, 11)}
+        {clippedToLetters(box.head, 11)}
       </text>
       {box.lines.map((line, i) => (
         <text key={line} className="mvcc-box-under" x={x + 8} y={y + 31 + 14 * i}>
-          {clipped(line, 13)}
+          {clippedToLetters(line, 13)}
         </text>
       ))}
     </g>
@@ -124,14 +127,16 @@ function BoxMark({ column, place, box }: { column: Column; place: number; box: B
 
 /** The same rows for those who listen. */
 function Table({ rows }: { rows: readonly RowModel[] }) {
-  const words = (box: BoxModel | null) => (box === null ? '' : [box.head, ...box.lines].join(', '));
+  const words = (box: BoxModel | null) => (box === null ? '' : series([box.head, ...box.lines]));
   return (
     <table className="unseen">
-      <caption>Versions, newest first</caption>
+      <caption>{t('Versions, newest first')}</caption>
       <thead>
         <tr>
           {HEADS.map(({ column, word, under }) => (
-            <th key={column} scope="col">{`${word}, ${under}`}</th>
+            <th key={column} scope="col">
+              {series([word, under()])}
+            </th>
           ))}
         </tr>
       </thead>
@@ -151,10 +156,13 @@ function Table({ rows }: { rows: readonly RowModel[] }) {
 function Primary({ name }: { name: Bytes }) {
   return (
     <p className="mvcc-primary">
-      The lock’s primary is{' '}
-      <Button look="text" onClick={() => select({ type: 'key', key: name })}>
-        <code>{shown(name)}</code>
-      </Button>
+      {sentence('The lock’s primary is {key}', {
+        key: (
+          <Button look="text" onClick={() => select({ type: 'key', key: name })}>
+            <code>{shown(name)}</code>
+          </Button>
+        ),
+      })}
     </p>
   );
 }
@@ -162,20 +170,20 @@ function Primary({ name }: { name: Bytes }) {
 function ReadAt({ model, choose }: { model: MvccModel; choose: (n: number) => void }) {
   const { read, n, from, to } = model;
   if (read === null) return null;
-  const sentence = paragraph([read.answer, read.reason]);
+  const says = paragraph([read.answer, read.reason]);
   return (
     <div className="mvcc-read">
       <p className="mvcc-read-head">
-        <span>Read at timestamp</span>
+        <span>{t('Read at timestamp')}</span>
         <strong className="mvcc-read-at">{n}</strong>
       </p>
       <Slider
         className="slider mvcc-slider"
-        name="Read at timestamp"
+        name={t('Read at timestamp')}
         min={from}
         max={to}
         value={n}
-        says={`${n}: ${sentence}`}
+        says={`${n}: ${says}`}
         onChoose={choose}
       />
       <Marks model={model} />

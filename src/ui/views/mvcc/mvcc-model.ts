@@ -1,7 +1,9 @@
 // What the inspector of a key shows: rows of LOCK, WRITE and DEFAULT, the marks of the slider, the answer of a read. Plain
 // data, made from a world; what a read finds is asked of the engine's own rules.
 
-import { textOf, type Bytes } from '../../../base/bytes.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import { printable } from '../../../base/printable.ts';
+import { t } from '../../../language/translate.ts';
 import {
   isBare,
   newestValue,
@@ -54,6 +56,9 @@ export type MvccModel = ReturnType<typeof mvccModel>;
 /** Rows drawn; older versions are counted. */
 const ROWS_SHOWN = 12;
 
+// Untranslated: this is TiKV’s identifier.
+const ROLLBACK = 'Rollback';
+
 /** What is chosen in the inspector: null is what it chooses itself. */
 export interface Chosen {
   readonly key: Bytes;
@@ -80,12 +85,22 @@ export function mvccModel(world: World, chosen: Chosen) {
     label: `${n}`,
   });
   const applied = world.replicas[store]?.[versions.region]?.applied ?? 0;
-  const role = store === leader ? `its leader ${nodeName(store)}` : nodeName(store);
   const rows = rowsOf(world, versions, read.picked);
   const { lock } = versions;
   return {
     ...base,
-    under: `in Region ${versions.region}, on ${role}, applied up to entry ${applied}`,
+    under:
+      store === leader
+        ? t('in Region {region}, on its leader {store}, applied up to entry {applied}', {
+            region: versions.region,
+            store: nodeName(store),
+            applied,
+          })
+        : t('in Region {region}, on {store}, applied up to entry {applied}', {
+            region: versions.region,
+            store: nodeName(store),
+            applied,
+          }),
     /** The primary key of the lock, if that is another key. */
     primary: lock === null || lock.primary === key ? null : lock.primary,
     rows: rows.slice(0, ROWS_SHOWN),
@@ -111,13 +126,25 @@ function rowsOf(world: World, versions: KeyVersions, picked: number | null): Row
 function lockRow(world: World, versions: KeyVersions, lock: LockRow): RowModel {
   const start = tsWord(world, lock.startTs);
   const life = lifeLeft(world, lock);
-  const owner = `Lock of the transaction that started at ${start}, ${lock.lockType}`;
   return {
+    // Untranslated: this is an id.
     key: `lock ${lock.startTs}`,
     lock: {
       head: headOf(lock.lockType, lock.shortValue),
-      lines: [`start ${start}`, life === null ? 'expired' : `${life} to live`],
-      whole: `${owner}${inlineWords(lock.shortValue)}; its primary is ${textOf(lock.primary)}; start_ts ${lock.startTs}, ttl ${lock.ttl} ms`,
+      lines: [
+        t('start {start}', { start }),
+        life === null ? t('expired') : t('{life} to live', { life }),
+      ],
+      whole: t(
+        'Lock of the transaction that started at {start}, {record}; its primary is {primary}; start_ts {startTs}, ttl {ttl} ms',
+        {
+          start,
+          record: recordWords(lock.lockType, lock.shortValue),
+          primary: printable(lock.primary),
+          startTs: lock.startTs,
+          ttl: lock.ttl,
+        },
+      ),
       state: 'lock',
     },
     write: null,
@@ -133,11 +160,24 @@ function versionRow(
   const { commitTs, startTs, writeType, shortValue } = write;
   const at = tsWord(world, commitTs);
   const start = tsWord(world, startTs);
+  // Untranslated: this is an id.
   const key = `write ${commitTs}`;
-  if (writeType === 'Rollback') {
-    const kind = write.protected ? 'protected' : 'can be removed';
-    const whole = `Rollback of the transaction that started at ${start}, ${kind}; start_ts ${startTs}`;
-    const box: BoxModel = { head: 'Rollback', lines: [`start ${start}`], whole, state: 'rollback' };
+  if (writeType === ROLLBACK) {
+    const whole = write.protected
+      ? t('Rollback of the transaction that started at {start}, protected; start_ts {startTs}', {
+          start,
+          startTs,
+        })
+      : t(
+          'Rollback of the transaction that started at {start}, can be removed; start_ts {startTs}',
+          { start, startTs },
+        );
+    const box: BoxModel = {
+      head: ROLLBACK,
+      lines: [t('start {start}', { start })],
+      whole,
+      state: 'rollback',
+    };
     return { key, lock: null, write: box, value: null };
   }
   const state = picked === tsOf(commitTs) ? 'picked' : 'plain';
@@ -146,8 +186,11 @@ function versionRow(
     lock: null,
     write: {
       head: headOf(writeType, shortValue),
-      lines: [`commit ${at}`, `start ${start}`],
-      whole: `Committed at ${at} by the transaction that started at ${start}, ${writeType}${inlineWords(shortValue)}; commit_ts ${commitTs}, start_ts ${startTs}`,
+      lines: [t('commit {at}', { at }), t('start {start}', { start })],
+      whole: t(
+        'Committed at {at} by the transaction that started at {start}, {record}; commit_ts {commitTs}, start_ts {startTs}',
+        { at, start, record: recordWords(writeType, shortValue), commitTs, startTs },
+      ),
       state,
     },
     value: valueBox(world, versions, { startTs, state }),
@@ -158,8 +201,13 @@ function versionRow(
 const headOf = (type: string, shortValue: Bytes | null): string =>
   shortValue === null ? type : `${type} ${shown(shortValue)}`;
 
-const inlineWords = (shortValue: Bytes | null): string =>
-  shortValue === null ? '' : ` ${textOf(shortValue)} (short, so it is kept in this record)`;
+const recordWords = (type: string, shortValue: Bytes | null): string =>
+  shortValue === null
+    ? type
+    : t('{type} {value} (short, so it is kept in this record)', {
+        type,
+        value: printable(shortValue),
+      });
 
 /** Null where DEFAULT has no record of this transaction. */
 function valueBox(
@@ -171,8 +219,11 @@ function valueBox(
   if (value === undefined) return null;
   return {
     head: shown(value),
-    lines: [`start ${tsWord(world, startTs)}`, ...(state === 'hidden' ? ['not visible'] : [])],
-    whole: `${textOf(value)} (long, so it is kept in DEFAULT)`,
+    lines: [
+      t('start {ts}', { ts: tsWord(world, startTs) }),
+      ...(state === 'hidden' ? [t('not visible')] : []),
+    ],
+    whole: t('{value} (long, so it is kept in DEFAULT)', { value: printable(value) }),
     state,
   };
 }
@@ -184,7 +235,7 @@ function marksOf(world: World, { lock, writes }: KeyVersions): MarkModel[] {
   };
   return [
     ...writes.flatMap(({ commitTs, writeType }) =>
-      mark(commitTs, writeType === 'Rollback' ? 'rollback' : 'commit'),
+      mark(commitTs, writeType === ROLLBACK ? 'rollback' : 'commit'),
     ),
     ...(lock === null ? [] : mark(lock.startTs, 'lock')),
   ].toSorted((a, b) => a.n - b.n);

@@ -48,7 +48,7 @@ function modelOf(world: World, now: Micros, withEnded: boolean) {
 const rowOf = (world: World, txn: Transaction, explains: boolean) => ({
   startTs: txn.startTs,
   name: txn.name,
-  words: `${nodeName(txn.client)}, start ${tsWord(world, txn.startTs)}`,
+  words: t('{store}, start {ts}', { store: nodeName(txn.client), ts: tsWord(world, txn.startTs) }),
   tone: toneOf(txnState(txn)),
   state: txnStateWords(world, txn),
   next: explains ? txnNextWords(world, txn) : null,
@@ -73,7 +73,7 @@ export function TxnList({ withEnded = false }: { readonly withEnded?: boolean })
             <Button
               look="text"
               className="txn-name"
-              aria-label={`Transaction ${name}`}
+              aria-label={t('Transaction {name}', { name })}
               data-txn={startTs}
               onClick={() => select({ type: 'transaction', startTs })}
             >
@@ -101,10 +101,11 @@ function locksOf(world: World) {
     rows: held.slice(0, LOCKS_SHOWN).map(({ key, region, lock, waiting }) => ({
       key,
       place: `R${region}, ${nodeName(storeOfKey(world, key) ?? '')}`,
-      kind: lock.lockType === 'Pessimistic' ? 'pessimistic' : 'prewrite',
+      // Untranslated: this is TiKV’s identifier.
+      isPessimistic: lock.lockType === 'Pessimistic',
       startTs: Number(lock.startTs),
       by: txnName(world, lock.startTs),
-      left: lifeLeft(world, lock) ?? 'expired',
+      left: lifeLeft(world, lock),
       waiting: waiting.map(({ name }) => name).join(', '),
     })),
     more: Math.max(0, held.length - LOCKS_SHOWN),
@@ -114,8 +115,15 @@ function locksOf(world: World) {
 /** Who holds which key, for how long at most, and who waits for it. */
 export function LockedKeys({ wide = false }: { wide?: boolean }) {
   const { rows, more } = useModel(locksOf);
-  if (rows.length === 0) return wide ? <p className="panel-empty">No key is locked.</p> : null;
-  const heads = ['Locked key', ...(wide ? ['Region', 'Kind'] : []), 'By', 'Expires in', 'Waiting'];
+  if (rows.length === 0)
+    return wide ? <p className="panel-empty">{t('No key is locked.')}</p> : null;
+  const heads = [
+    t('Locked key'),
+    ...(wide ? [t('Region'), t('Kind')] : []),
+    t('By'),
+    t('Expires in'),
+    t('Waiting'),
+  ];
   return (
     <table className="inspector-table txn-locks">
       <thead>
@@ -128,7 +136,7 @@ export function LockedKeys({ wide = false }: { wide?: boolean }) {
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ key, place, kind, startTs, by, left, waiting }) => (
+        {rows.map(({ key, place, isPessimistic, startTs, by, left, waiting }) => (
           <tr key={key}>
             <td>
               <Button look="text" className="txn-key" onClick={() => select({ type: 'key', key })}>
@@ -136,7 +144,7 @@ export function LockedKeys({ wide = false }: { wide?: boolean }) {
               </Button>
             </td>
             {wide && <td>{place}</td>}
-            {wide && <td>{kind}</td>}
+            {wide && <td>{isPessimistic ? t('pessimistic') : t('prewrite')}</td>}
             <td>
               <Button
                 look="text"
@@ -146,7 +154,7 @@ export function LockedKeys({ wide = false }: { wide?: boolean }) {
                 <strong>{by}</strong>
               </Button>
             </td>
-            <td data-expired={left === 'expired' || undefined}>{left}</td>
+            <td data-expired={left === null || undefined}>{left ?? t('expired')}</td>
             <td>
               <strong>{waiting}</strong>
             </td>
@@ -154,7 +162,7 @@ export function LockedKeys({ wide = false }: { wide?: boolean }) {
         ))}
         {more > 0 && (
           <tr>
-            <td colSpan={heads.length}>and {more} more</td>
+            <td colSpan={heads.length}>{t('and {count} more', { count: more })}</td>
           </tr>
         )}
       </tbody>

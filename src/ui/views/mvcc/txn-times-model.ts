@@ -1,6 +1,7 @@
 // Transactions by time: what each of them did when, who holds up whom. Plain data, made from a
 // world; time itself is added frame by frame.
 
+import { t } from '../../../language/translate.ts';
 import {
   besideBlockers,
   expiryOf,
@@ -76,7 +77,7 @@ function rowOf(world: World, txn: Transaction): TxnRow {
   return {
     startTs,
     name: txn.name,
-    who: `${nodeName(client)}, start ${tsWord(world, startTs)}`,
+    who: t('{store}, start {ts}', { store: nodeName(client), ts: tsWord(world, startTs) }),
     kind: txn.pessimistic ? 'pessimistic' : 'optimistic',
     state,
     tone: toneOf(state),

@@ -3,8 +3,9 @@
 
 import { memo, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { clippedToLetters, lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { placeOf } from '../../kit/place.ts';
 import { touch } from '../../actions/touch.ts';
 import { useMotion, useParts } from '../../world/animation.ts';
@@ -84,12 +85,12 @@ export const TxnTimes = memo(function TxnTimes({ width, height }: TimesProps) {
           height: Math.max(0, height - bottom - 20),
         })}
       >
-        <section aria-label="Who waits for whom">
-          <h3>Who waits for whom</h3>
+        <section aria-label={t('Who waits for whom')}>
+          <h3>{t('Who waits for whom')}</h3>
           <WaitGraph chains={waitChains(rows)} />
         </section>
-        <section aria-label="Locks now">
-          <h3>Locks now</h3>
+        <section aria-label={t('Locks now')}>
+          <h3>{t('Locks now')}</h3>
           <LockedKeys wide />
         </section>
       </div>
@@ -98,14 +99,25 @@ export const TxnTimes = memo(function TxnTimes({ width, height }: TimesProps) {
           className="times-more"
           style={placeOf({ x: MARGIN, y: bottom - 8, width: LABELS, height: 16 })}
         >
-          + {more} more
+          {t('+ {count} more', { count: more })}
         </p>
       )}
     </>
   );
 });
 
+// Untranslated: these are console lines.
 const SAMPLE = ['begin', 'txn-put ann 100', 'txn-put bob 100', 'commit'];
+
+const kindWord = (kind: TxnRow['kind']): string =>
+  kind === 'pessimistic' ? t('pessimistic') : t('optimistic');
+
+/** What a bar says when it has no room for its keys. */
+const doesWord = (does: string): string =>
+  t(
+    '{does, select, begins {begins} locks {locks} holds {holds} waits {waits} commits {commits} follows {follows} left {left} other {undoes}}',
+    { does },
+  );
 
 const NoTransaction = () => (
   <EmptyPicture lines={SAMPLE} button={t('Write ann = 100 and bob = 100')}>
@@ -130,7 +142,7 @@ function Hits({
     selection?.type === 'transaction' ? selection.startTs : null,
   );
   return (
-    <ul className="times-hits" aria-label="Transactions by time">
+    <ul className="times-hits" aria-label={t('Transactions by time')}>
       {rows.map(({ startTs, name, who, kind, says, spans }) => (
         <li key={startTs}>
           <button
@@ -138,7 +150,13 @@ function Hits({
             data-txn={startTs}
             data-name={name}
             aria-pressed={startTs === chosen}
-            aria-label={`Transaction ${name} of ${who}, ${kind}: ${says}. It ${spans.map(({ words }) => words).join(', ')}`}
+            aria-label={t('Transaction {name} of {who}, {kind}: {says}. It {steps}', {
+              name,
+              who,
+              kind: kindWord(kind),
+              says,
+              steps: series(spans.map(({ words }) => words)),
+            })}
             style={placeOf({
               x: MARGIN - 8,
               y: (yOf.get(startTs) ?? 0) - pitch / 2 + 2,
@@ -207,7 +225,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
   useMotion((now) => {
     const xOf = (at: Micros) => head + (Math.min(at, now + stretch) - now) * scale;
     row.spans.forEach(({ does, from, to, words, again }, i) => {
-      const part = parts.get(`span ${i}`);
+      const part = parts.get(`span:${i}`);
       if (part === undefined) return;
       const start = Math.max(left, xOf(from));
       const end = Math.min(head, to === null ? head : xOf(to));
@@ -217,7 +235,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
       const text = part.querySelector('text');
       const fits = again
         ? ''
-        : [words, does, ''].find((each) => textWidth(each, 12, true) + 12 < end - start);
+        : [words, doesWord(does), ''].find((each) => textWidth(each, 12, true) + 12 < end - start);
       if (text !== null && text.textContent !== fits) text.textContent = fits ?? '';
     });
     const point = (key: string, at: Micros) => {
@@ -227,7 +245,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
       part.style.display = x < left || at > now ? 'none' : '';
       part.setAttribute('transform', `translate(${x.toFixed(1)} 0)`);
     };
-    row.stamps.forEach(({ at }, i) => point(`stamp ${i}`, at));
+    row.stamps.forEach(({ at }, i) => point(`stamp:${i}`, at));
     if (row.committedAt !== null) point('commit', row.committedAt);
     if (row.waits !== null) point('wait', Math.max(row.waits.since, now - stretch * 0.96));
     const rest = parts.get('expiry')?.querySelector('rect');
@@ -238,7 +256,12 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
   const words = fitted(row.says, width - MARGIN - head - 14);
   return (
     <g className="times-row" data-tone={row.tone}>
-      <text className="weft-name" x={MARGIN} y={y + 6} fontSize={row.name.length <= 2 ? 20 : 13}>
+      <text
+        className="weft-name"
+        x={MARGIN}
+        y={y + 6}
+        fontSize={lengthInLetters(row.name) <= 2 ? 20 : 13}
+      >
         {row.name.slice(0, 5)}
       </text>
       <text className="times-who" x={MARGIN + 40} y={tall ? y - 2 : y + 5}>
@@ -246,11 +269,11 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
       </text>
       {tall && (
         <text className="weave-label" x={MARGIN + 40} y={y + 15}>
-          {row.kind}
+          {kindWord(row.kind)}
         </text>
       )}
       {row.spans.map(({ does }, i) => (
-        <g key={i} ref={parts.ref(`span ${i}`)} className={`times-span times-${does}`}>
+        <g key={i} ref={parts.ref(`span:${i}`)} className={`times-span times-${does}`}>
           <rect
             y={does === 'holds' ? y - 2 : y - BAR / 2}
             height={does === 'holds' ? 4 : BAR}
@@ -260,7 +283,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
         </g>
       ))}
       {row.stamps.map(({ at, word }, i) => (
-        <g key={`${at} ${i}`} ref={parts.ref(`stamp ${i}`)} className="times-stamp">
+        <g key={`${at} ${i}`} ref={parts.ref(`stamp:${i}`)} className="times-stamp">
           <rect x="-4" y={y - BAR / 2 - 4} width="8" height="8" />
           <text y={y - BAR / 2 - 8} textAnchor="middle" visibility={tall ? 'visible' : 'hidden'}>
             {word}
@@ -295,7 +318,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
 const fitted = (words: string, room: number): string => {
   let most = words.length;
   while (most > 4 && textWidth(words.slice(0, most), 13, true) > room) most--;
-  return most === words.length ? words : `${words.slice(0, most - 1)}…`;
+  return clippedToLetters(words, most);
 };
 
 function WaitArrow({ from, to }: { from: number; to: number }) {

@@ -1,5 +1,6 @@
 // Who waits for whom, as boxes and arrows. What closes a circle is red, and so is who has to give way.
 
+import { t } from '../../../language/translate.ts';
 import type { TxnRow } from './txn-times-model.ts';
 
 const SIZE = 56;
@@ -7,7 +8,8 @@ const GAP = 78;
 const TOP = 30;
 
 export function WaitGraph({ chains }: { chains: readonly (readonly TxnRow[])[] }) {
-  if (chains.length === 0) return <p className="times-calm">No transaction waits for another.</p>;
+  if (chains.length === 0)
+    return <p className="times-calm">{t('No transaction waits for another.')}</p>;
   const step = SIZE + GAP;
   const starts = chains.map((_, i) =>
     chains.slice(0, i).reduce((sum, chain) => sum + chain.length * step - GAP + 32, 0),
@@ -26,7 +28,7 @@ export function WaitGraph({ chains }: { chains: readonly (readonly TxnRow[])[] }
                   from={x}
                   steps={to - i}
                   step={step}
-                  words={`wants ${row.waits.key}`}
+                  words={t('wants {key}', { key: row.waits.key })}
                   refused={row.refused}
                 />
               )}
@@ -49,7 +51,7 @@ export function WaitGraph({ chains }: { chains: readonly (readonly TxnRow[])[] }
                   y={TOP + SIZE + 34}
                   textAnchor="middle"
                 >
-                  has to give way
+                  {t('has to give way')}
                 </text>
               )}
               {row.state === 'abandoned' && (
@@ -59,7 +61,7 @@ export function WaitGraph({ chains }: { chains: readonly (readonly TxnRow[])[] }
                   y={TOP + SIZE + 16}
                   textAnchor="middle"
                 >
-                  client dead
+                  {t('client dead')}
                 </text>
               )}
             </g>
@@ -103,6 +105,6 @@ const says = (chains: readonly (readonly TxnRow[])[]): string =>
   chains
     .flat()
     .flatMap(({ name, says: words, waits }) =>
-      waits === null ? [] : [`${name} ${words} at ${waits.key}`],
+      waits === null ? [] : [t('{name} {words} at {key}', { name, words, key: waits.key })],
     )
     .join('; ');

@@ -1,5 +1,6 @@
 // What the pictures show of each member of a PD group. A lone PD has no members to draw.
 
+import { t } from '../../../language/translate.ts';
 import { isPdGroup, pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { canTalk } from '../../../projections/cluster/reach.ts';
 import { nameIn } from '../../../projections/state/format.ts';
@@ -37,9 +38,11 @@ export function memberModels(world: World): MemberModel[] {
       node,
       name,
       isCutOff,
-      word: saysCut ? 'cut off' : state,
+      word: saysCut ? t('cut off') : state,
       look: saysCut ? 'out' : look,
-      ariaLabel: `Placement driver ${name}, ${state}${isCutOff ? ', cut off' : ''}`,
+      ariaLabel: isCutOff
+        ? t('Placement driver {name}, {state}, cut off', { name, state })
+        : t('Placement driver {name}, {state}', { name, state }),
     };
   });
 }

@@ -1,6 +1,7 @@
 // PD's members on one line under a picture, and what the group is doing. Tools and menus work on them as on stores.
 
 import { Fragment, memo } from 'react';
+import { t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/cluster/pd-group.ts';
 import { canTalk } from '../../../projections/cluster/reach.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -25,9 +26,14 @@ export const PdRow = memo(function PdRow() {
   const { chooseNode } = useTouch(null);
   const chosen = useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
   return (
-    <div className="pd-row" role="group" aria-label="PD’s members" data-many={members.length > 3}>
+    <div
+      className="pd-row"
+      role="group"
+      aria-label={t('PD’s members')}
+      data-many={members.length > 3}
+    >
       <p className="pd-row-head">
-        <strong>PD</strong> <span>{members.length} members</span>
+        <strong>PD</strong> <span>{t('{count} members', { count: members.length })}</span>
       </p>
       {members.map(({ node, name, word, look, isCutOff, ariaLabel }, i) => (
         <Fragment key={node}>

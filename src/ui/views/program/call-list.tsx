@@ -1,9 +1,10 @@
 // The program's calls and the requests behind them, as a tree with a bar for each. A row leads to its moment.
 
 import { memo, useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { CallItem } from '../../../projections/programs/call.ts';
 import type { CallLog } from '../../../projections/programs/program-calls.ts';
-import { duration, plural } from '../../../projections/state/format.ts';
+import { duration } from '../../../projections/state/format.ts';
 import { callsMatching, type CallFilter } from '../../../projections/programs/program-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
@@ -49,13 +50,17 @@ export const CallList = memo(function CallList({ bars }: { readonly bars: boolea
     if (isBusy && last === null && item !== undefined) setLast({ item, isPointed: true });
   };
   return (
-    <section className="calls" aria-label="Your calls" data-bars={bars || undefined}>
+    <section className="calls" aria-label={t('Your calls')} data-bars={bars || undefined}>
       <header className="calls-head">
-        <h2>Your calls, and the requests behind them.</h2>
+        <h2>{t('Your calls, and the requests behind them.')}</h2>
         {log.calls > FILTERS_FROM ? (
           <Filters log={log} filter={filter} onChange={setFilter} />
         ) : (
-          rows.length > 0 && <p>{bars ? 'Click' : 'Tap'} a row to go to that moment.</p>
+          rows.length > 0 && (
+            <p>
+              {bars ? t('Click a row to go to that moment.') : t('Tap a row to go to that moment.')}
+            </p>
+          )
         )}
       </header>
       {rows.length === 0 ? (
@@ -70,19 +75,21 @@ export const CallList = memo(function CallList({ bars }: { readonly bars: boolea
       )}
       {(from > 0 || to < matching.length) && (
         <footer className="calls-foot">
-          <span>{plural(log.calls, 'call')} so far.</span>
+          <span>
+            {t('{count, plural, one {# call} other {# calls}} so far.', { count: log.calls })}
+          </span>
           <Button look="text" disabled={from === 0} onClick={() => page(matching[from - 1])}>
-            Earlier
+            {t('Earlier')}
           </Button>
           <Button
             look="text"
             disabled={to === matching.length}
             onClick={() => page(matching[to + PAGE - 1] ?? matching.at(-1))}
           >
-            Later
+            {t('Later')}
           </Button>
           <Button look="text" disabled={last === null} onClick={() => setLast(null)}>
-            {chosen === null ? 'Newest' : 'Back to the chosen call'}
+            {chosen === null ? t('Newest') : t('Back to the chosen call')}
           </Button>
         </footer>
       )}
@@ -93,8 +100,8 @@ export const CallList = memo(function CallList({ bars }: { readonly bars: boolea
 function NoRows({ log, isFiltered }: { readonly log: CallLog; readonly isFiltered: boolean }) {
   // The log may have calls that the list has not drawn yet.
   const isLoading = useSessionState().phase.name === 'rerunning' || log.calls > 0;
-  const words = isLoading ? 'Loading the calls…' : 'Waiting for a program…';
-  return <p className="calls-empty">{isFiltered ? 'No call matches.' : words}</p>;
+  const words = isLoading ? t('Loading the calls…') : t('Waiting for a program…');
+  return <p className="calls-empty">{isFiltered ? t('No call matches.') : words}</p>;
 }
 
 function windowOf(
@@ -115,29 +122,29 @@ interface FiltersProps {
 }
 
 const Filters = ({ log, filter, onChange }: FiltersProps) => (
-  <div className="calls-filters" role="group" aria-label="Filters">
+  <div className="calls-filters" role="group" aria-label={t('Filters')}>
     <input
       type="search"
-      aria-label="Only keys that contain"
-      placeholder="Key"
+      aria-label={t('Only keys that contain')}
+      placeholder={t('Key')}
       value={filter.key}
       onChange={({ target }) => onChange({ ...filter, key: target.value })}
     />
     <Button
       look="chip"
-      hint={`Only calls that took ${duration(log.slow)} or more`}
+      hint={t('Only calls that took {time} or more', { time: duration(log.slow) })}
       aria-pressed={filter.slow}
       onClick={() => onChange({ ...filter, slow: !filter.slow })}
     >
-      Slow
+      {t('Slow')}
     </Button>
     <Button
       look="chip"
-      hint="Only calls with an error or a retry"
+      hint={t('Only calls with an error or a retry')}
       aria-pressed={filter.errors}
       onClick={() => onChange({ ...filter, errors: !filter.errors })}
     >
-      Errors
+      {t('Errors')}
     </Button>
   </div>
 );
@@ -179,7 +186,7 @@ function Tree({ rows, axis, onToggle, onPoint }: TreeProps) {
       onPointerLeave={({ pointerType }) => pointerType === 'mouse' && onPoint(false)}
       onFocus={() => onPoint(true)}
     >
-      <div className="calls-tree" role="treegrid" aria-label="Calls and requests">
+      <div className="calls-tree" role="treegrid" aria-label={t('Calls and requests')}>
         <Heads axis={axis} />
         <div role="rowgroup" className="calls-body">
           {rows.map((row) => (
@@ -242,10 +249,10 @@ function useScrolling(chosen: string | null) {
 const Heads = ({ axis }: { readonly axis: Axis | null }) => (
   <div role="row" className="calls-row calls-heads">
     <span role="columnheader" className="calls-what">
-      Call or request
+      {t('Call or request')}
     </span>
-    <span role="columnheader">To</span>
-    <span role="columnheader">Answer</span>
+    <span role="columnheader">{t('To')}</span>
+    <span role="columnheader">{t('Answer')}</span>
     <span className="calls-time" aria-hidden="true">
       {axis?.ticks.map(({ at, label }) => (
         <span key={at} style={{ left: `${placeOn(axis, at)}%` }}>
@@ -254,7 +261,7 @@ const Heads = ({ axis }: { readonly axis: Axis | null }) => (
       ))}
     </span>
     <span role="columnheader" className="calls-took">
-      Took
+      {t('Took')}
     </span>
   </div>
 );
@@ -269,7 +276,7 @@ function Cells({ row, axis, onToggle }: { row: Row } & Pick<TreeProps, 'axis' | 
             type="button"
             className="calls-arrow"
             tabIndex={-1}
-            aria-label={isOpen ? 'Close' : 'Open'}
+            aria-label={isOpen ? t('Close (context: fold)') : t('Open (context: unfold)')}
             onClick={(event) => {
               event.stopPropagation();
               onToggle(row);

@@ -1,5 +1,6 @@
 // The rows of the list of calls, and the stretch of time that their bars share.
 
+import { t } from '../../../language/translate.ts';
 import {
   fateOfCall,
   hasRetries,
@@ -106,7 +107,7 @@ export function otherRows(others: readonly CallRequest[], source: RowSource): Ro
   for (const { exchange } of others) counts.set(exchange.rpc, (counts.get(exchange.rpc) ?? 0) + 1);
   const answer = [...counts].map(([rpc, count]) => `${rpc} × ${commas(count)}`).join(', ');
   const isOpen = source.toggled[OTHERS] ?? false;
-  const head = { ...BLANK, row: OTHERS, subject: 'Other requests', answer, isOpen };
+  const head = { ...BLANK, row: OTHERS, subject: t('Other requests'), answer, isOpen };
   const shown = isOpen ? others.slice(-OTHERS_SHOWN) : [];
   return [
     { ...head, kind: 'others', from: NaN, until: NaN },

@@ -1,5 +1,6 @@
 // A first program for each of two official clients, given PD's address.
 
+// Untranslated: these are programs.
 export const FIRST_PROGRAMS = {
   Python: (pd: string): string => `# pip install tikv-client
 from tikv_client import TransactionClient

@@ -1,6 +1,7 @@
 // The cluster as a program meets it: the program on the left, PD on the right, and the request in question between them.
 
 import { memo, useMemo } from 'react';
+import { clippedToLetters } from '../../../language/text-width.ts';
 import { leaderOf, termSpans } from '../../../projections/cluster/questions.ts';
 import { regionAsked } from '../../../projections/programs/wire.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
@@ -16,7 +17,6 @@ import { laneLength, spotOn } from '../../kit/message-path.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { button } from '../../kit/press.ts';
 import { typeScale, useSize } from '../../kit/use-size.ts';
-import { clipped } from '../../kit/words.ts';
 import { useIsPast, useSessionState, useStageModel } from '../../world/live.ts';
 import { isCut } from '../../world/readings.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
@@ -27,9 +27,10 @@ import { LanesView, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { ringModel } from '../ring/ring-model.ts';
 import { PdCard } from '../ring/side-cards.tsx';
+import { nodeStatusWord } from '../node-status.ts';
 import { toneOf } from './call-rows.ts';
 import { useChosen, type Chosen } from './program-store.ts';
-import { t } from '../../../language/translate.ts';
+import { t, paragraph } from '../../../language/translate.ts';
 import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
 
 /** An election is news for this long. */
@@ -83,11 +84,11 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
     asks: (ofCall ? chosen?.call?.name : exchange?.rpc) ?? '',
     state:
       status !== 'up'
-        ? status
+        ? nodeStatusWord(status)
         : exchange === undefined
-          ? 'no request yet'
+          ? t('no request yet')
           : isOpen
-            ? `waiting for ${nodeName(exchange.to)}`
+            ? t('waiting for {store}', { store: nodeName(exchange.to) })
             : answerWords(world, exchange),
     arrow: isOpen && {
       to: exchange.to,
@@ -118,8 +119,14 @@ function centerWords(world: World, now: Micros, region: RegionId) {
   const since =
     leaderOf(world, region) === null ? null : termSpans(world, region).at(-1)?.leaderFrom;
   const isNews = typeof since === 'number' && now - since < NEWS;
-  const many = Object.keys(world.regions).length > 1 ? `Region ${region}. ` : '';
-  return { title, line: `${many}${isNews ? `Elected ${duration(now - since)} ago.` : ''}`.trim() };
+  const many = Object.keys(world.regions).length > 1 ? t('Region {region}.', { region }) : null;
+  return {
+    title,
+    line: paragraph([
+      many,
+      isNews ? t('Elected {time} ago.', { time: duration(now - since) }) : null,
+    ]),
+  };
 }
 
 function layoutOf(stores: readonly NodeId[], client: string, pd: string | null, area: Box) {
@@ -195,7 +202,7 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
       className={`ring card-ring ${tool === null ? '' : 'tool-in-hand'}`}
       viewBox={`0 0 ${width} ${height}`}
       role="group"
-      aria-label={`Your program and ${model.cards.length} stores`}
+      aria-label={t('Your program and {count} stores', { count: model.cards.length })}
     >
       <Patterns prefix="ring" />
       <PictureVerdict verdict={model.verdict} />
@@ -273,7 +280,7 @@ function ProgramCard(
     <g
       className="side-card program-card"
       transform={`translate(${box.x} ${box.y})`}
-      aria-label={`Your program, ${asks} ${state}`}
+      aria-label={t('Your program, {asks} {state}', { asks, state })}
       data-node={client ?? undefined}
       {...(client === null ? { role: 'img' } : button(() => onChoose(client)))}
       aria-pressed={client === null ? undefined : props.isSelected}
@@ -289,13 +296,13 @@ function ProgramCard(
       <rect className="program-ground" width={box.width} height={box.height} rx={8} />
       <path className="side-mark" d={`M24 ${line - 12}l7 7-7 7-7-7z`} />
       <text className="program-name" x={40} y={line + 1}>
-        Your program {box.width > 200 && <tspan dx={3}>{client}</tspan>}
+        {t('Your program')} {box.width > 200 && <tspan dx={3}>{client}</tspan>}
       </text>
       <text className="program-code" x={16} y={2 * line + 2}>
-        {clipped(asks, letters)}
+        {clippedToLetters(asks, letters)}
       </text>
       <text className="program-state" x={16} y={3 * line + 2}>
-        {clipped(state, letters)}
+        {clippedToLetters(state, letters)}
       </text>
     </g>
   );
@@ -322,11 +329,11 @@ function Arrow({ from, to, lanes, rpc, subject, tone, answer }: ArrowProps) {
         transform={`translate(${tip.x} ${tip.y}) rotate(${tip.heading})`}
       />
       <text x={x} y={y}>
-        <tspan>{rpc}</tspan> {clipped(subject, 20)}
+        <tspan>{rpc}</tspan> {clippedToLetters(subject, 20)}
       </text>
       {answer !== null && (
         <text className="program-answer" x={x} y={y + (isLevel ? 68 : 18)}>
-          {clipped(answer, 32)}
+          {clippedToLetters(answer, 32)}
         </text>
       )}
     </g>

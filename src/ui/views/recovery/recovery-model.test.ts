@@ -18,7 +18,7 @@ test('the lanes fit a short loss, and the finished recovery has a leader and the
   await run('cut s1 s3; put ann 60; wait 400ms; destroy s1; destroy s2; heal; wait 10s');
   const { from, to, lanes } = recoveryModel(lab.world, lab.conductor.now, [1, 2]);
   expect([from - cutAt, to - cutAt]).toEqual([-100_000, 500_000]);
-  expect(lanes[0]?.bands.map(({ word }) => word)).toEqual(['running', 'a link is cut', 'running']);
+  expect(lanes[0]?.bands.map(({ state }) => state)).toEqual(['running', 'cut', 'running']);
   expect(lanes.map(({ bands }) => bands.at(-1)?.to)).toEqual([to, to, to]);
 
   expect(hasLostEntries(lab.world.recovery)).toBe(false);

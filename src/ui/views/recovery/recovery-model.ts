@@ -1,6 +1,7 @@
 // What the recovery screen shows: each Region's cost, and how its survivor fell behind.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
 import {
   forecastRecovery,
   transactionsHarmedIn,
@@ -10,7 +11,7 @@ import {
 } from '../../../projections/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../../../projections/recovery/recovery-transactions.ts';
 import { mapped } from '../../../projections/cluster/region-map.ts';
-import { capital, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { capital, listed, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
 import { writeWords } from '../../../projections/recovery/recovery-words.ts';
@@ -34,10 +35,12 @@ export interface Column {
   readonly why: readonly string[];
 }
 
+type NodeState = 'running' | 'partitioned' | 'cut' | 'isolated' | 'down' | 'destroyed' | 'paused';
+
 export interface Band {
   readonly from: Micros;
   readonly to: Micros;
-  readonly word: string;
+  readonly state: NodeState;
 }
 
 export interface RecoveryModel {
@@ -83,6 +86,7 @@ export function recoveryModel(
     forecast,
     columns: regions.map((each) => columnOf(world, each, harmedIn(each), stores)),
     survivors: [...new Set(regions.flatMap(({ survivor }) => survivor ?? []))].toSorted(),
+    // Untranslated: the state is TiKV’s identifier.
     restartable: failed.filter(
       (node) =>
         world.nodes[node]?.status === 'down' &&
@@ -100,7 +104,7 @@ function stretchOf(lanes: readonly Band[][], writes: readonly Micros[], now: Mic
   const [behind = [], ...failed] = lanes;
   const firstWrite = Math.min(now, ...writes);
   const during = behind.findLast(({ from }) => from < firstWrite);
-  const first = during === undefined || during.word === 'running' ? firstWrite : during.from;
+  const first = during === undefined || during.state === 'running' ? firstWrite : during.from;
   const last = Math.max(firstWrite, ...writes, ...failed.map((bands) => bands.at(-1)?.from ?? 0));
   const margin = Math.max(MARGIN_MIN, Math.round((last - first) * MARGIN_SHARE));
   return { from: Math.max(0, first - margin), to: Math.min(now, last + margin) };
@@ -124,19 +128,22 @@ function columnOf(
   );
   const alive = region.peers.filter(({ storeId }) => !failed.includes(storeId)).length;
   return {
-    name: survivor === null ? 'No Region' : `Region ${region.id}`,
+    name: survivor === null ? t('No Region') : t('Region {id}', { id: region.id }),
     keys:
       from === null
         ? to === null
-          ? 'all keys'
-          : `keys before ${to}`
+          ? t('all keys')
+          : t('keys before {to}', { to })
         : to === null
-          ? `keys from ${from} on`
-          : `keys ${from} to ${to}`,
+          ? t('keys from {from} on', { from })
+          : t('keys {from} to {to}', { from, to }),
     left:
       survivor === null
-        ? 'no replica is left'
-        : `${alive} of ${plural(region.peers.length, 'replica')}`,
+        ? t('no replica is left')
+        : t('{alive} of {count, plural, one {# replica} other {# replicas}}', {
+            alive,
+            count: region.peers.length,
+          }),
     kept: survivor === null ? [] : kept.slice(0, CELLS),
     hasHiddenKeys: survivor !== null && kept.length > CELLS,
     lost,
@@ -149,21 +156,33 @@ function columnOf(
 function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string {
   const { survivor, lost, unconfirmed, reverts, hasMore } = forecast;
   const [first] = lost;
-  if (survivor === null) return 'These keys start empty';
+  if (survivor === null) return t('These keys start empty');
   if (first === undefined) {
-    if (hasMore) return 'Writes are lost';
+    if (hasMore) return t('Writes are lost');
     if (harmed.length > 0)
-      return `${capital(transactionNames(harmed))} ${harmed.length === 1 ? 'is' : 'are'} affected`;
-    if (unconfirmed.length === 0) return 'Nothing is lost';
-    return `${plural(unconfirmed.length, 'unconfirmed write')} ${unconfirmed.length === 1 ? 'is' : 'are'} lost`;
+      return capital(
+        t('{transactions} {count, plural, one {is} other {are}} affected', {
+          transactions: transactionNames(harmed),
+          count: harmed.length,
+        }),
+      );
+    if (unconfirmed.length === 0) return t('Nothing is lost');
+    return t(
+      '{count, plural, one {# unconfirmed write is} other {# unconfirmed writes are}} lost',
+      { count: unconfirmed.length },
+    );
   }
   if (hasMore || lost.some(({ key }) => key !== first.key))
-    return `${hasMore ? 'At least ' : ''}${plural(lost.length, 'write')} ${lost.length === 1 ? 'is' : 'are'} lost`;
-  if (first.space === 'txn') return `${shown(first.key)} loses its newest value`;
+    return hasMore
+      ? t('At least {count, plural, one {# write is} other {# writes are}} lost', {
+          count: lost.length,
+        })
+      : t('{count, plural, one {# write is} other {# writes are}} lost', { count: lost.length });
+  if (first.space === 'txn') return t('{key} loses its newest value', { key: shown(first.key) });
   const [, before = null] = reverts.find(([key]) => key === first.key) ?? [];
   return before === null
-    ? `${shown(first.key)} disappears`
-    : `${shown(first.key)} goes back to ${shown(before)}`;
+    ? t('{key} disappears', { key: shown(first.key) })
+    : t('{key} goes back to {before}', { key: shown(first.key), before: shown(before) });
 }
 
 /** Why a Region that loses no confirmed write is harmed all the same, or that it is not. */
@@ -171,54 +190,81 @@ function whyNoneLost(
   { region, survivor, unconfirmed, hasMore }: RegionForecast,
   harmed: readonly TxnForecast[],
 ): string {
-  const who = survivor === null ? 'No survivor' : nodeName(survivor);
-  if (hasMore) return `${who} lacks writes that Loom can no longer name.`;
+  if (hasMore)
+    return survivor === null
+      ? t('There is no survivor, and Loom can no longer name the lost writes.')
+      : t('{store} lacks writes that Loom can no longer name.', { store: nodeName(survivor) });
   const locked = harmed
     .flatMap(({ lostLocks }) => lostLocks)
     .filter((key) => regionHolds(region, boundOf('txn', key)));
-  const lacks = survivor === null ? 'No replica has' : `${who} never received`;
-  if (locked.length > 0) return `${lacks} the lock on ${listed([...new Set(locked)].map(shown))}.`;
-  if (harmed.length > 0) return `A survivor lacks a part of ${transactionNames(harmed)}.`;
+  if (locked.length > 0)
+    return survivor === null
+      ? t('No replica has the lock on {list}.', { list: listed([...new Set(locked)].map(shown)) })
+      : t('{store} never received the lock on {list}.', {
+          store: nodeName(survivor),
+          list: listed([...new Set(locked)].map(shown)),
+        });
+  if (harmed.length > 0)
+    return t('A survivor lacks a part of {transactions}.', {
+      transactions: transactionNames(harmed),
+    });
   const last = unconfirmed.at(-1);
-  if (last !== undefined) return `${lacks} ${writeWords(...last)}.`;
+  if (last !== undefined)
+    return survivor === null
+      ? t('No replica has {write}.', { write: writeWords(...last) })
+      : t('{store} never received {write}.', {
+          store: nodeName(survivor),
+          write: writeWords(...last),
+        });
   return survivor === null
-    ? 'No confirmed write is known here.'
-    : `${who} has every confirmed write in this Region.`;
+    ? t('No confirmed write is known here.')
+    : t('{store} has every confirmed write in this Region.', { store: nodeName(survivor) });
 }
 
 function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string[] {
   const { survivor, lost, appearing } = forecast;
   const last = lost.at(-1);
-  const who = survivor === null ? 'No survivor' : nodeName(survivor);
   const unconfirmed = listed(
     appearing.slice(0, CELLS).map(([key, value]) => writeWords(key, value)),
   );
-  const more = appearing.length > CELLS ? `, among ${plural(appearing.length, 'write')},` : '';
   const said =
     last === undefined
       ? [whyNoneLost(forecast, harmed)]
       : [
-          `${last.client} ${last.value === null ? `deleted ${shown(last.key)}` : `wrote ${writeWords(last.key, last.value)}`} and got OK.`,
+          last.value === null
+            ? t('{client} deleted {key} and got OK.', { client: last.client, key: shown(last.key) })
+            : t('{client} wrote {write} and got OK.', {
+                client: last.client,
+                write: writeWords(last.key, last.value),
+              }),
           survivor === null
-            ? 'No replica has it.'
+            ? t('No replica has it.')
             : last.txn === null
-              ? `${who} never received it.`
-              : `${who} lacks a part of ${last.txn}.`,
+              ? t('{store} never received it.', { store: nodeName(survivor) })
+              : t('{store} lacks a part of {txn}.', { store: nodeName(survivor), txn: last.txn }),
         ];
   return appearing.length === 0
     ? said
-    : [...said, `${unconfirmed}${more} will appear, though it was never confirmed.`];
+    : [
+        ...said,
+        appearing.length > CELLS
+          ? t(
+              '{writes}, among {count, plural, one {# write} other {# writes}}, will appear, though it was never confirmed.',
+              { writes: unconfirmed, count: appearing.length },
+            )
+          : t('{writes} will appear, though it was never confirmed.', { writes: unconfirmed }),
+      ];
 }
 
 /** What a command makes of a store. Null: it does not concern the store. */
-function stateAfter(command: Command, node: NodeId): string | null {
+function stateAfter(command: Command, node: NodeId): NodeState | null {
   switch (command.type) {
     case 'partition':
       return 'partitioned';
     case 'cut':
     case 'mend':
       if (command.from !== node && command.to !== node) return null;
-      return command.type === 'cut' ? 'a link is cut' : 'running';
+      return command.type === 'cut' ? 'cut' : 'running';
     case 'heal':
       return command.node === null || command.node === node ? 'running' : null;
     default:
@@ -226,8 +272,8 @@ function stateAfter(command: Command, node: NodeId): string | null {
   }
 }
 
-const STATES: Readonly<Partial<Record<Command['type'], string>>> = {
-  isolate: 'cut off',
+const STATES: Readonly<Partial<Record<Command['type'], NodeState>>> = {
+  isolate: 'isolated',
   kill: 'down',
   destroy: 'destroyed',
   pause: 'paused',
@@ -236,20 +282,21 @@ const STATES: Readonly<Partial<Record<Command['type'], string>>> = {
 };
 
 function bandsOf({ timeline }: World, node: NodeId, from: Micros, to: Micros): Band[] {
-  const changes = [{ at: 0, word: 'running' }];
+  const changes: { at: Micros; state: NodeState }[] = [{ at: 0, state: 'running' }];
   for (const { at, command } of timeline.faults) {
-    const word = stateAfter(command, node);
-    const before = changes.at(-1)?.word ?? '';
+    const state = stateAfter(command, node);
+    const before = changes.at(-1)?.state ?? '';
     // The network does not matter to a store that is not running.
     const isStopped = ['down', 'destroyed', 'paused'].includes(before);
     const isAboutNode = ['kill', 'destroy', 'restart', 'resume'].includes(command.type);
-    if (word !== null && word !== before && (isAboutNode || !isStopped)) changes.push({ at, word });
+    if (state !== null && state !== before && (isAboutNode || !isStopped))
+      changes.push({ at, state });
   }
   return changes
-    .map(({ at, word }, i) => ({
+    .map(({ at, state }, i) => ({
       from: Math.max(at, from),
       to: Math.min(to, changes[i + 1]?.at ?? to),
-      word,
+      state,
     }))
     .filter((band) => band.to > band.from);
 }

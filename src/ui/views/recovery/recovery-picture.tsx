@@ -1,6 +1,7 @@
 // The pictures of the recovery screen: what an admin can see, what only Loom knows, and why the survivor is behind.
 
 import { useState, type CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
 import {
   capital,
@@ -9,10 +10,12 @@ import {
   nodeName,
   nodeNames,
   shown,
+  series,
 } from '../../../projections/state/format.ts';
 import { writeWords } from '../../../projections/recovery/recovery-words.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { CELLS, COLUMNS_SHOWN, type Column, type RecoveryModel } from './recovery-model.ts';
 
 interface PictureProps {
@@ -32,7 +35,7 @@ export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps) {
     <div
       className="recovery-picture"
       role="group"
-      aria-label="The Regions without a majority"
+      aria-label={t('The Regions without a majority')}
       tabIndex={0}
     >
       {Array.from({ length: rows }, (_, row) => (
@@ -45,7 +48,9 @@ export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps) {
         />
       ))}
       {!showsAll && columns.length > COLUMNS_SHOWN && (
-        <Button onClick={() => setShowsAll(true)}>Show all {columns.length} Regions</Button>
+        <Button onClick={() => setShowsAll(true)}>
+          {t('Show all {count} Regions', { count: columns.length })}
+        </Button>
       )}
     </div>
   );
@@ -59,37 +64,45 @@ function Regions({
 }: PictureProps & { readonly columns: readonly Column[] }) {
   const { survivors, forecast, restartable } = model;
   const all = model.columns.length;
-  const have = all === 1 ? 'This Region has' : `${capital(counted(all))} Regions have`;
+  const amount = counted(all);
   const majority = isRecovered
-    ? 'a majority again'
-    : `lost ${all === 1 ? 'its' : 'their'} majority`;
+    ? t('{all, plural, one {This Region has} other {{amount} Regions have}} a majority again.', {
+        all,
+        amount,
+      })
+    : t(
+        '{all, plural, one {This Region has lost its} other {{amount} Regions have lost their}} majority.',
+        { all, amount },
+      );
   return (
     <section className="recovery-regions" style={{ '--columns': columns.length } as CSSProperties}>
       <div className="recovery-row recovery-heads">
         <span />
         {columns.map(({ name, keys, hasHiddenKeys }) => (
           <h3 key={keys}>
-            {name} <small>{hasHiddenKeys ? `${keys}, not all drawn` : keys}</small>
+            {name} <small>{hasHiddenKeys ? t('{keys}, not all drawn', { keys }) : keys}</small>
           </h3>
         ))}
       </div>
       <p className="recovery-caption">
-        <strong>What a real admin can see.</strong> {have} {majority}. Nothing shows that a write is
-        missing.
+        {sentence(
+          '<strong>What a real admin can see.</strong> {majority} Nothing shows that a write is missing.',
+          { majority: capital(majority) },
+        )}
       </p>
       <div className="recovery-row recovery-stores">
         <Who
-          name={survivors.length === 0 ? 'Nobody' : nodeNames(survivors)}
-          state={survivors.length > 1 ? 'survive' : 'survives'}
+          name={survivors.length === 0 ? t('Nobody') : nodeNames(survivors)}
+          state={survivors.length > 1 ? t('survive') : t('survives')}
         />
         {columns.map(({ keys, kept, left }) => (
           <div key={keys} className="recovery-replica">
             <Kept kept={kept} />
             {isRecovered ? (
-              <p>recovered</p>
+              <p>{t('recovered')}</p>
             ) : (
               <p>
-                <strong>no leader</strong>
+                <strong>{t('no leader')}</strong>
                 {left}
               </p>
             )}
@@ -98,13 +111,14 @@ function Regions({
       </div>
       <div className="recovery-known">
         <p className="recovery-caption">
-          <strong>What only Loom knows.</strong> It remembers what the lost majority had, and what
-          each client heard.
+          {sentence(
+            '<strong>What only Loom knows.</strong> It remembers what the lost majority had, and what each client heard.',
+          )}
         </p>
         <div className="recovery-row recovery-stores">
           <Who
             name={nodeNames(forecast.failed.map(storeNode))}
-            state={restartable.length === 0 ? 'gone' : 'stopped'}
+            state={restartable.length === 0 ? t('gone') : t('stopped')}
             isBad
           />
           {columns.map(({ keys, kept, lost: writes }) => (
@@ -115,11 +129,13 @@ function Regions({
                   key={`${write.key} ${write.confirmedAt}`}
                   type="button"
                   className="recovery-cell recovery-lost"
-                  aria-label={`Show when ${writeWords(write.key, write.value)} was confirmed`}
+                  aria-label={t('Show when {write} was confirmed', {
+                    write: writeWords(write.key, write.value),
+                  })}
                   onClick={() => onShow(write)}
                 >
                   <code>{shown(write.key)}</code>
-                  <b>{write.value === null ? 'deleted' : shown(write.value)}</b>
+                  <b>{write.value === null ? t('deleted') : shown(write.value)}</b>
                 </button>
               ))}
               {writes.length > CELLS && <p>+{writes.length - CELLS}</p>}
@@ -127,12 +143,10 @@ function Regions({
           ))}
         </div>
         <div className="recovery-row">
-          <strong className="recovery-after">After recovery</strong>
+          <strong className="recovery-after">{t('After recovery')}</strong>
           {columns.map(({ name, keys, isHarmed, outcome, why }) => (
             <div key={keys} className="recovery-outcome" data-harmed={isHarmed}>
-              <small>
-                {name}, {keys}
-              </small>
+              <small>{series([name, keys])}</small>
               <h4>{outcome}</h4>
               {why.map((line) => (
                 <p key={line}>{line}</p>
@@ -175,18 +189,26 @@ export function RecoveryLanes({
     lost.filter(({ confirmedAt }) => Math.abs(confirmedAt - at) < NAME_SHARE * (to - from))
       .length === 1;
   return (
-    <section className="recovery-lanes" aria-label={`Why ${nodeName(behind.node)} is behind`}>
+    <section
+      className="recovery-lanes"
+      aria-label={t('Why {store} is behind', { store: nodeName(behind.node) })}
+    >
       <p className="recovery-caption">
-        <strong>Why {nodeName(behind.node)} is behind.</strong> A majority confirmed these writes
-        without it.
+        {sentence(
+          '<strong>Why {store} is behind.</strong> A majority confirmed these writes without it.',
+          { store: nodeName(behind.node) },
+        )}
       </p>
-      <span>Lost writes</span>
+      <span>{t('Lost writes')}</span>
       <div className="recovery-lane recovery-writes">
         {lost.map(({ key, value, confirmedAt }) => (
           <i
             key={`${key} ${confirmedAt}`}
             style={{ left: share(confirmedAt) }}
-            title={`${writeWords(key, value)}, at ${clock(confirmedAt)} s`}
+            title={t('{write}, at {time} s', {
+              write: writeWords(key, value),
+              time: clock(confirmedAt),
+            })}
           >
             {isNamed(confirmedAt) && <b>{writeWords(key, value)}</b>}
           </i>
@@ -194,14 +216,17 @@ export function RecoveryLanes({
       </div>
       {lanes.map(({ node, bands }) => [
         <span key={node}>{nodeName(node)}</span>,
-        <div key={`${node} lane`} className="recovery-lane">
+        <div key={`${node}:lane`} className="recovery-lane">
           {bands.map((band) => (
             <span
               key={band.from}
-              data-fault={band.word !== 'running'}
+              data-fault={band.state !== 'running'}
               style={{ left: share(band.from), width: share(from + band.to - band.from) }}
             >
-              {band.word}
+              {t(
+                '{state, select, running {running} partitioned {partitioned} cut {a link is cut} isolated {cut off} down {down} destroyed {destroyed} other {paused}}',
+                { state: band.state },
+              )}
             </span>
           ))}
         </div>,
@@ -209,10 +234,7 @@ export function RecoveryLanes({
       <span />
       <div className="recovery-axis">
         <span>{clock(from)} s</span>
-        <span>
-          {to === now && 'now, '}
-          {clock(to)} s
-        </span>
+        <span>{to === now ? `now, ${clock(to)} s` : `${clock(to)} s`}</span>
       </div>
     </section>
   );

@@ -1,5 +1,6 @@
 // How far the newest unsafe recovery has come, whoever started it, and the way to abort it.
 
+import { t, paragraph } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -35,23 +36,25 @@ export function RecoveryStages() {
       open
       onClose={close}
       className="recovery-shown"
-      title={isRunning ? 'PD is recovering the cluster' : 'The last unsafe recovery'}
+      title={isRunning ? t('PD is recovering the cluster') : t('The last unsafe recovery')}
     >
-      <ol className="recovery-stages" aria-label="Stages" aria-live="polite" tabIndex={0}>
+      <ol className="recovery-stages" aria-label={t('Stages')} aria-live="polite" tabIndex={0}>
         {stages.map(({ when, words, plans }, i) => (
           <li key={i}>
-            <strong>{words}.</strong> {plans.join(' ')}
+            <strong>{t('{clause}.', { clause: words })}</strong> {paragraph(plans)}
             <small>{when}</small>
           </li>
         ))}
       </ol>
       {isForgotten && <p className="recovery-problem">{forgottenWords()}</p>}
-      {isRunning && <p>If you abort it, what is already lost stays lost.</p>}
+      {isRunning && <p>{t('If you abort it, what is already lost stays lost.')}</p>}
       <div className="dialog-actions">
         {isRunning && (
-          <Button onClick={() => void act(session, ABORT_RECOVERY)}>Abort the recovery</Button>
+          <Button onClick={() => void act(session, ABORT_RECOVERY)}>
+            {t('Abort the recovery')}
+          </Button>
         )}
-        <Button onClick={close}>Close</Button>
+        <Button onClick={close}>{t('Close')}</Button>
       </div>
     </Window>
   );

@@ -3,16 +3,11 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
+import { t, paragraph } from '../../../language/translate.ts';
 import { lostWritesOf, type LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { journalWords } from '../../../projections/journal/journal-sentences.ts';
-import {
-  capital,
-  counted,
-  listed,
-  nodeName,
-  nodeNames,
-} from '../../../projections/state/format.ts';
+import { capital, counted, listed, nodeNames } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { harmWords, transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
@@ -27,6 +22,7 @@ import { nextStore } from '../../../sim/commands/nodes.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
 import { Icon, type IconName } from '../../kit/icon.tsx';
+import { sentence } from '../../kit/sentence.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useLive, useLiveModel } from '../../world/live.ts';
 import { actAll, giveLogged } from '../../actions/tools.ts';
@@ -37,8 +33,13 @@ import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
 type Request = NonNullable<ViewerState['recovery']>;
 
 const close = (): void => setViewer({ recovery: null });
-const some = (count: number, one: string): string =>
-  `${counted(count)} ${one}${count === 1 ? '' : 's'}`;
+
+// Untranslated: this is TiKV’s identifier.
+const UP = 'Up';
+// Untranslated: this is TiKV’s identifier.
+const FAILED = 'Failed';
+// Untranslated: this is TiKV’s identifier.
+const FINISHED = 'Finished';
 /** Lost writes that a sentence lists. */
 const LISTED = 3;
 
@@ -62,9 +63,10 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     // PD gives up no store that it still believes to be connected.
     if (
       request.stores.some(
-        (id) => pd.stores[id]?.state === 'Up' && source.world.nodes[storeNode(id)]?.status !== 'up',
+        (id) => pd.stores[id]?.state === UP && source.world.nodes[storeNode(id)]?.status !== 'up',
       )
     )
+      // Untranslated: this is a console line.
       await session.run(`wait ${settings['pd.max-store-disconnect'] + 100}ms`);
     const at = source.shownAt();
     const given = await giveLogged(session, command);
@@ -97,21 +99,26 @@ export function RecoveryView({ request }: { readonly request: Request }) {
           : progress.isFinished
             ? resultOf(model)
             : problem === null
-              ? 'PD is recovering the cluster.'
-              : 'The cluster has not recovered.'
+              ? t('PD is recovering the cluster.')
+              : t('The cluster has not recovered.')
       }
       onOpenAutoFocus={(event) => {
         event.preventDefault();
         notNow.current?.focus();
       }}
     >
-      <div className="recovery-words" role="group" aria-label="What recovery does" tabIndex={0}>
+      <div
+        className="recovery-words"
+        role="group"
+        aria-label={t('What recovery does')}
+        tabIndex={0}
+      >
         {progress === null ? (
           <Cost model={model} />
         ) : (
           <ol className="recovery-stages" aria-live="polite">
             {progress.stages.map((words, i) => (
-              <li key={i}>{words}.</li>
+              <li key={i}>{t('{clause}.', { clause: words })}</li>
             ))}
           </ol>
         )}
@@ -128,7 +135,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
             isPrimary
             onClick={() => give(model.restartable.map((node) => ({ type: 'restart', node })))}
           >
-            Restart {nodeNames(model.restartable)}
+            {t('Restart {stores}', { stores: nodeNames(model.restartable) })}
           </Big>
         )}
         {isAsking && (
@@ -138,19 +145,24 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         )}
         {progress?.isFinished === true && progress.joins.length > 0 && (
           <Big isPrimary onClick={() => give(progress.joins)}>
-            Add {some(progress.joins.length, 'store')}
+            {t('Add {number} {count, plural, one {store} other {stores}}', {
+              number: counted(progress.joins.length),
+              count: progress.joins.length,
+            })}
           </Big>
         )}
         {progress?.isRunning === true && (
           <Big isPrimary={false} onClick={() => void giveLogged(session, ABORT_RECOVERY)}>
-            Abort the recovery
+            {t('Abort the recovery')}
           </Big>
         )}
         <button ref={notNow} type="button" className="big-button" onClick={close}>
-          <strong>{isAsking ? 'Not now' : 'Back to the cluster'}</strong>
+          <strong>{isAsking ? t('Not now') : t('Back to the cluster')}</strong>
         </button>
         <p className="recovery-line">
-          The same command in the console: <code>{printCommand(command)}</code>
+          {sentence('The same command in the console: <code>{line}</code>', {
+            line: printCommand(command),
+          })}
         </p>
       </div>
       <RecoveryLanes model={model} />
@@ -186,8 +198,8 @@ function progressOf(world: World, startedAt: Micros | null) {
     run === null && pd.refused !== null && pd.refused.at >= startedAt
       ? journalWords(pd.refused.reason)
       : null;
-  const isStopped = last?.stage === 'Failed' || run?.isForgotten === true;
-  const serving = Object.values(pd.stores).filter(({ state }) => state === 'Up').length;
+  const isStopped = last?.stage === FAILED || run?.isForgotten === true;
+  const serving = Object.values(pd.stores).filter(({ state }) => state === UP).length;
   const stores = [...storesOf(world)];
   const joins: Command[] = [];
   for (let count = serving; count < (pd.maxReplicas ?? 0); count++) {
@@ -197,9 +209,11 @@ function progressOf(world: World, startedAt: Micros | null) {
   return {
     stages: run?.stages.map(stageWords) ?? [],
     isRunning: run !== null && isRecovering(recovery),
-    isFinished: last?.stage === 'Finished',
+    isFinished: last?.stage === FINISHED,
     problem: isStopped
-      ? 'The recovery did not finish. Make sure that PD and the other stores are running, and try again.'
+      ? t(
+          'The recovery did not finish. Make sure that PD and the other stores are running, and try again.',
+        )
       : refused,
     joins,
   };
@@ -216,37 +230,67 @@ const harmsUnconfirmed = (model: RecoveryModel): boolean =>
 /** `ann = 60, bob = 7 and 2 more` */
 function someWrites(writes: readonly (readonly [Bytes, Bytes | null])[]): string {
   const named = writes.slice(0, LISTED).map(([key, value]) => writeWords(key, value));
-  return listed(writes.length > LISTED ? [...named, `${writes.length - LISTED} more`] : named);
+  return listed(
+    writes.length > LISTED
+      ? [...named, t('{count} more', { count: writes.length - LISTED })]
+      : named,
+  );
 }
 
 function questionOf({ restartable, forecast }: RecoveryModel): string {
   if (restartable.length === 0) return forecastHeadline(forecast);
   return restartable.length === 1
-    ? `${nodeNames(restartable)} still has its disk. Restart it instead.`
-    : `${nodeNames(restartable)} still have their disks. Restart them instead.`;
+    ? t('{stores} still has its disk. Restart it instead.', { stores: nodeNames(restartable) })
+    : t('{stores} still have their disks. Restart them instead.', {
+        stores: nodeNames(restartable),
+      });
 }
 
 function offerOf(model: RecoveryModel): string {
   const { length } = lostOf(model);
-  if (hasMore(model)) return 'Recover and lose these writes';
-  if (length === 0) return harmsUnconfirmed(model) ? 'Recover anyway' : 'Recover';
-  return `Recover and lose ${mayLoseMore(model.forecast) ? 'at least ' : ''}${some(length, 'write')}`;
+  if (hasMore(model)) return t('Recover and lose these writes');
+  if (length === 0) return harmsUnconfirmed(model) ? t('Recover anyway') : t('Recover');
+  const number = counted(length);
+  return mayLoseMore(model.forecast)
+    ? t('Recover and lose at least {number} {length, plural, one {write} other {writes}}', {
+        number,
+        length,
+      })
+    : t('Recover and lose {number} {length, plural, one {write} other {writes}}', {
+        number,
+        length,
+      });
 }
 
 function resultOf(model: RecoveryModel): string {
-  const { length } = lostOf(model);
   const { survivors } = model;
-  const serving =
-    survivors.length === 0
-      ? 'The cluster is'
-      : `${nodeNames(survivors)} ${survivors.length === 1 ? 'is' : 'are'}`;
-  const count = `${mayLoseMore(model.forecast) ? 'at least ' : ''}${some(length, 'confirmed write')} ${length === 1 ? 'is' : 'are'}`;
+  const serving = t(
+    '{count, plural, =0 {The cluster is} one {{stores} is} other {{stores} are}} serving again.',
+    { count: survivors.length, stores: nodeNames(survivors) },
+  );
+  return paragraph([serving, lossOf(model)]);
+}
+
+function lossOf(model: RecoveryModel): string {
+  const { length } = lostOf(model);
   const { transactions } = model.forecast;
-  if (length > 0) return `${serving} serving again. ${capital(count)} lost.`;
-  if (hasMore(model)) return `${serving} serving again. Writes are lost.`;
+  const number = counted(length);
+  if (length > 0)
+    return mayLoseMore(model.forecast)
+      ? t('At least {number} confirmed {length, plural, one {write is} other {writes are}} lost.', {
+          number,
+          length,
+        })
+      : capital(
+          t('{number} confirmed {length, plural, one {write is} other {writes are}} lost.', {
+            number,
+            length,
+          }),
+        );
+  if (hasMore(model)) return t('Writes are lost.');
   if (transactions.length > 0)
-    return `${serving} serving again. Check ${transactionNames(transactions)}.`;
-  return `${serving} serving again. ${harmsUnconfirmed(model) ? 'Only unconfirmed writes are' : 'Nothing is'} lost.`;
+    return t('Check {transactions}.', { transactions: transactionNames(transactions) });
+  return harmsUnconfirmed(model) ? t('Only unconfirmed writes are lost.') : t('Nothing is lost.');
 }
 
 function Cost({ model }: { readonly model: RecoveryModel }) {
@@ -255,37 +299,48 @@ function Cost({ model }: { readonly model: RecoveryModel }) {
   const lost = lostOf(model);
   const unconfirmed = unconfirmedOf(model);
   const harms = forecast.transactions.map(harmWords).filter((words) => words !== null);
-  const [only] = survivors;
+  const stores = nodeNames(failed);
+  const gone =
+    restartable.length > 0
+      ? t('{stores} would be gone for good.', { stores })
+      : t('{stores} {count, plural, one {is} other {are}} gone for good.', {
+          stores,
+          count: failed.length,
+        });
   const carries =
-    only === undefined
-      ? ''
-      : survivors.length === 1
-        ? ` ${nodeName(only)} can carry on without a majority, but only with what is on its own disk.`
-        : ` ${nodeNames(survivors)} can carry on without a majority, but only with what is on their own disks.`;
+    survivors.length === 0
+      ? null
+      : t(
+          '{stores} can carry on without a majority, but only with what is on {count, plural, one {its own disk} other {their own disks}}.',
+          { stores: nodeNames(survivors), count: survivors.length },
+        );
   return (
     <>
-      <p className="recovery-about">
-        {nodeNames(failed)}{' '}
-        {restartable.length > 0 ? 'would be' : failed.length === 1 ? 'is' : 'are'} gone for good.
-        {carries}
-      </p>
+      <p className="recovery-about">{paragraph([gone, carries])}</p>
       <ul className="recovery-facts">
         {columns.length > 0 && (
           <Fact icon="check">
-            {columns.length === 1 ? 'The Region' : `${capital(counted(columns.length))} Regions`}{' '}
-            will serve reads and writes again.
+            {capital(
+              t(
+                '{count, plural, one {The Region} other {{number} Regions}} will serve reads and writes again.',
+                { count: columns.length, number: counted(columns.length) },
+              ),
+            )}
           </Fact>
         )}
         {lost.length > 0 && (
           <Fact icon="close">
-            <strong>{someWrites(lost.map(({ key, value }) => [key, value]))} will be lost.</strong>{' '}
-            No client will be told.
+            {sentence('<strong>{writes} will be lost.</strong> No client will be told.', {
+              writes: someWrites(lost.map(({ key, value }) => [key, value])),
+            })}
           </Fact>
         )}
         {unconfirmed.length > 0 && (
           <Fact icon="close">
-            <strong>{someWrites(unconfirmed)} will be lost.</strong> No client has a confirmation so
-            far, but others may have read {unconfirmed.length === 1 ? 'it' : 'them'}.
+            {sentence(
+              '<strong>{writes} will be lost.</strong> No client has a confirmation so far, but others may have read {count, plural, one {it} other {them}}.',
+              { writes: someWrites(unconfirmed), count: unconfirmed.length },
+            )}
           </Fact>
         )}
         {harms.map(([what, how], i) => (
@@ -296,14 +351,14 @@ function Cost({ model }: { readonly model: RecoveryModel }) {
         {columns.length > 0 && (
           <Fact icon="disk">
             {columns.length === 1
-              ? 'The Region will have fewer replicas until you add stores.'
-              : 'These Regions will have fewer replicas until you add stores.'}
+              ? t('The Region will have fewer replicas until you add stores.')
+              : t('These Regions will have fewer replicas until you add stores.')}
           </Fact>
         )}
       </ul>
       <aside className="recovery-real">
-        <small>In a real cluster</small>
-        TiKV can’t tell you what is lost. The only copies were on the lost disks.
+        <small>{t('In a real cluster')}</small>
+        {t('TiKV can’t tell you what is lost. The only copies were on the lost disks.')}
       </aside>
     </>
   );

@@ -69,6 +69,7 @@ function Lines({ link, there, back }: { link: LinkModel; there: Lane; back: Lane
   );
 }
 
+// Untranslated: these are class names.
 const LANE_CLASSES = { link: 'lane', 'link-down': 'lane lane-down', cut: 'lane lane-cut' } as const;
 
 function OneWay({ lane, mark }: { lane: Lane; mark: keyof typeof LANE_CLASSES }) {

@@ -2,6 +2,7 @@
 // stroke across it that shows how far it has come.
 
 import { memo, useCallback, useState, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
 import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -9,7 +10,7 @@ import { messageLabel } from '../../../projections/network/message-label.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { Box, Point } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { useReducedMotion } from '../../kit/use-size.ts';
 import { useMessageAnimator, useParts, useVisible, type Parts } from '../../world/animation.ts';
 import { useLive } from '../../world/live.ts';
@@ -212,7 +213,9 @@ interface WordsAt {
 }
 
 const fateText = (fate: { readonly text: string }, spot: WordSpot | undefined): string =>
-  (spot?.behind ?? 0) === 0 ? fate.text : `${fate.text}, ${spot?.behind} more behind it`;
+  (spot?.behind ?? 0) === 0
+    ? fate.text
+    : t('{fate}, {count} more behind it', { fate: fate.text, count: spot?.behind ?? 0 });
 
 function drawWords(
   props: MessageLayerProps,
@@ -311,7 +314,6 @@ function FlyingMark(props: FlyingMarkProps) {
   const { flight, lane, radius, chosen, still, calm, onChoose, keep } = props;
   if (lane === undefined) return null;
   const heading = spotOn(lane, 0).heading;
-  const held = flight.heldAt === null ? '' : ', held';
   return (
     <g
       ref={keep.ref(flight.id)}
@@ -322,7 +324,20 @@ function FlyingMark(props: FlyingMarkProps) {
       {...button(({ shiftKey }) => onChoose(flight.id, shiftKey))}
       tabIndex={props.isTabStop ? 0 : -1}
       {...(still
-        ? { 'aria-label': `${messageLabel(flight.message)}, ${flight.from} to ${flight.to}${held}` }
+        ? {
+            'aria-label':
+              flight.heldAt === null
+                ? t('{message}, {from} to {to}', {
+                    message: messageLabel(flight.message),
+                    from: flight.from,
+                    to: flight.to,
+                  })
+                : t('{message}, {from} to {to}, held', {
+                    message: messageLabel(flight.message),
+                    from: flight.from,
+                    to: flight.to,
+                  }),
+          }
         : { 'aria-hidden': true, role: undefined, tabIndex: undefined })}
     >
       <circle className="message-focus" r={radius + 8} />

@@ -4,8 +4,7 @@ import { memo, type PropsWithChildren } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
-import { clippedTo, codeWidth, textWidth } from '../../kit/text-width.ts';
-import { clipped } from '../../kit/words.ts';
+import { clippedTo, clippedToLetters, codeWidth, textWidth } from '../../../language/text-width.ts';
 import { CLIENT_HEIGHT } from './arrangements.ts';
 import type { ClientCardModel, PdCardModel } from './ring-model.ts';
 
@@ -100,7 +99,9 @@ function ShortRequest({ card, box }: ClientProps) {
   return (
     <>
       <text className={card.asks === null ? 'side-word' : 'side-code'} x={pad} y={50}>
-        {card.asks === null ? t('no request yet') : clipped(card.asks, Math.floor(letters))}
+        {card.asks === null
+          ? t('no request yet')
+          : clippedToLetters(card.asks, Math.floor(letters))}
       </text>
       <text className={`client-state answer-${card.tone}`} x={box.width - pad} y={50}>
         {state}
@@ -115,7 +116,7 @@ function LongRequest({ card, box }: ClientProps) {
   return (
     <>
       <text className={card.asks === null ? 'card-small' : 'side-code'} x={pad} y={38}>
-        {clipped(card.asks ?? t('idle'), Math.floor(room / codeWidth('x', 13)))}
+        {clippedToLetters(card.asks ?? t('idle'), Math.floor(room / codeWidth('x', 13)))}
       </text>
       <text className={`card-small answer-${card.tone}`} x={pad} y={55}>
         {clippedTo(card.answer ?? '', 12, room, true)}

@@ -1,5 +1,6 @@
 // What a picture leaves out while time runs fast: first heartbeats, then all messages.
 
+import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { useSessionState } from '../../world/live.ts';
 
@@ -18,4 +19,4 @@ export function useTempo() {
   };
 }
 
-export const NO_MESSAGES = 'Messages are too fast to draw at this speed.';
+export const tooFastWords = (): string => t('Messages are too fast to draw at this speed.');

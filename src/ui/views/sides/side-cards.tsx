@@ -1,9 +1,10 @@
 // The cards of the two sides: a store with its newest entries, and a client with its request.
 
-import { nodeName } from '../../../projections/state/format.ts';
+import { clipped } from '../../../base/printable.ts';
+import { t } from '../../../language/translate.ts';
+import { nodeName, series } from '../../../projections/state/format.ts';
 import type { Box } from '../../kit/geometry.ts';
-import { textWidth } from '../../kit/text-width.ts';
-import { clipped } from '../../kit/words.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { CardBox, LargeCard } from '../cards/large-card.tsx';
 import { isRow } from './sides-layout.ts';
 import type { EntryBox, SideClient, SideStore } from './sides-model.ts';
@@ -36,24 +37,27 @@ export function entryPlace(card: Box, n: number): Box {
 }
 
 function entryLabel({ index, has, top, bottom, isWrite }: EntryBox): string {
-  if (has === 'no') return `no entry ${index}`;
-  return `entry ${index} ${top}${isWrite ? ' =' : ''} ${bottom}${has === 'yes' ? '' : ' (not committed)'}`;
+  if (has === 'no') return t('no entry {index}', { index });
+  const content = `${top}${isWrite ? ' =' : ''} ${bottom}`;
+  return has === 'yes'
+    ? t('entry {index} {content}', { index, content })
+    : t('entry {index} {content} (not committed)', { index, content });
 }
 
 const roleWords = ({ word, wasLeader }: SideStore): string =>
-  wasLeader ? `${word}, was the leader` : word;
+  wasLeader ? t('{role}, was the leader', { role: word }) : word;
 
 export function SideStoreCard({ card, box, isSelected, onChoose }: CardProps<SideStore>) {
   const { node, boxes, struck } = card;
   const contents = [
     ...boxes.map(entryLabel),
-    ...(struck === null ? [] : [`${struck} was replaced`]),
+    ...(struck === null ? [] : [t('{write} was replaced', { write: struck })]),
   ];
   const Heading = isRow(box) ? RowHeading : CardHeading;
   return (
     <LargeCard
       node={node}
-      label={`${nodeName(node)}, ${roleWords(card)}: ${contents.join(', ')}`}
+      label={`${nodeName(node)}, ${roleWords(card)}: ${series(contents)}`}
       box={box}
       looks={[card.look]}
       isInPartition

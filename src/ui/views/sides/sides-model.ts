@@ -1,6 +1,9 @@
 // A partition as two sides: who is on each, what each can still do, and the newest entries of every log with their values.
 
 import { assertNever } from '../../../base/assert.ts';
+import { clippedToLetters } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import { adminCommandWord, txnStepWord } from '../../../projections/raft/entry-kinds.ts';
 import { entryState, lastIndexOf } from '../../../projections/raft/entry.ts';
 import {
   leadersOf,
@@ -15,7 +18,7 @@ import { operationStatus } from '../../../projections/clients/operation-status.t
 import { standingOf, type Standing } from '../../../projections/raft/replica-status.ts';
 import { canServe, storeStatus } from '../../../projections/cluster/store-status.ts';
 import { hasEntry, type HasWrite } from '../../../projections/raft/writes.ts';
-import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { duration, nodeName, shown } from '../../../projections/state/format.ts';
 import type { Operation } from '../../../projections/state/clients.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import type { LogEntry, Replica } from '../../../projections/state/raft.ts';
@@ -23,8 +26,8 @@ import type { World } from '../../../projections/state/world.ts';
 import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { clipped } from '../../kit/words.ts';
 import { isCut, statusOf } from '../../world/readings.ts';
+import { nodeStatusWord } from '../node-status.ts';
 
 export interface EntryBox {
   readonly index: number;
@@ -127,8 +130,21 @@ export function sidesModel(world: World, now: Micros, region: RegionId): SidesMo
     const count = stores.filter((store) => voters.includes(store) && canServe(world, store)).length;
     const can = holdsMajority(world, region, stores);
     return {
-      title: `${count} of ${plural(voters.length, voters.length === storesOf(world).length ? 'store' : 'voter')}`,
-      verdict: isTorn ? (can ? `${count === 1 ? 'carries' : 'carry'} on` : 'can only wait') : null,
+      title:
+        voters.length === storesOf(world).length
+          ? t('{count} of {all, plural, one {# store} other {# stores}}', {
+              count,
+              all: voters.length,
+            })
+          : t('{count} of {all, plural, one {# voter} other {# voters}}', {
+              count,
+              all: voters.length,
+            }),
+      verdict: isTorn
+        ? can
+          ? t('{count, plural, one {carries} other {carry}} on', { count })
+          : t('can only wait')
+        : null,
       abilities: isTorn ? abilitiesOf(can, hasLease(world, region, stores, now)) : [],
       clients: clients.map((client) => clientOf(world, client, now)),
       stores: stores.map((store) => storeOf(world, region, store, indexes)),
@@ -146,13 +162,12 @@ function hasLease(world: World, region: RegionId, stores: readonly NodeId[], now
 }
 
 function abilitiesOf(can: boolean, isLeased: boolean): Side['abilities'] {
-  const verb = can ? 'Can' : 'Can’t';
   return [
-    { can, long: `${verb} elect a leader`, short: 'Elect' },
-    { can, long: `${verb} commit writes`, short: 'Write' },
+    { can, long: can ? t('Can elect a leader') : t('Can’t elect a leader'), short: t('Elect') },
+    { can, long: can ? t('Can commit writes') : t('Can’t commit writes'), short: t('Write') },
     isLeased && !can
-      ? { can: true, long: 'Can read until the lease ends', short: 'Read for now' }
-      : { can, long: `${verb} answer reads`, short: 'Read' },
+      ? { can: true, long: t('Can read until the lease ends'), short: t('Read for now') }
+      : { can, long: can ? t('Can answer reads') : t('Can’t answer reads'), short: t('Read') },
   ];
 }
 
@@ -176,7 +191,7 @@ function indexesOf(world: World, region: RegionId): number[] {
 
 const writeWords = ({ content }: LogEntry): string | null =>
   content.type === 'put'
-    ? `${clipped(shown(content.key), 10)} = ${clipped(shown(content.value), 8)}`
+    ? `${clippedToLetters(shown(content.key), 10)} = ${clippedToLetters(shown(content.value), 8)}`
     : null;
 
 function storeOf(
@@ -187,11 +202,11 @@ function storeOf(
 ): SideStore {
   const replica = world.replicas[node]?.[region];
   const { kind } = storeStatus(world, node);
-  if (kind === 'destroyed') return emptyStore(node, kind, 'disk gone');
+  if (kind === 'destroyed') return emptyStore(node, kind, t('disk gone'));
   if (replica === undefined)
     return kind === 'down' || kind === 'paused'
       ? emptyStore(node, kind, standingWord(kind))
-      : emptyStore(node, 'spare', 'no replica');
+      : emptyStore(node, 'spare', t('no replica'));
   const standing = standingOf(world, replica);
   const led = termSpans(world, region).find(({ term }) => term === replica.term)?.leader;
   const { removed } = replica.log;
@@ -204,7 +219,7 @@ function storeOf(
     node,
     look: standing === 'pre-candidate' ? 'follower' : standing,
     word: standingWord(standing),
-    shortWord: wasLeader && standing === 'follower' ? 'was leader' : shortStandingWord(standing),
+    shortWord: wasLeader && standing === 'follower' ? t('was leader') : shortStandingWord(standing),
     wasLeader,
     boxes: indexes.map((index) => boxOf(world, replica, index)),
     struck: lost.map(writeWords).find((words) => words !== null) ?? null,
@@ -220,7 +235,7 @@ function boxOf(world: World, replica: Replica, index: number): EntryBox {
   const entry = entryAt(replica.log, index);
   const words = { index, isWrite: false };
   if (state === 'missing') return { ...words, has: 'no', top: '', bottom: '' };
-  if (entry === null) return { ...words, has: 'yes', top: 'applied,', bottom: 'compacted' };
+  if (entry === null) return { ...words, has: 'yes', top: t('applied,'), bottom: t('compacted') };
   const has = hasEntry(world, replica, entry);
   const { content, term } = entry;
   switch (content.type) {
@@ -228,21 +243,32 @@ function boxOf(world: World, replica: Replica, index: number): EntryBox {
     case 'cas':
       return { index, has, top: shown(content.key), bottom: shown(content.value), isWrite: true };
     case 'delete':
-      return { ...words, has, top: 'delete', bottom: shown(content.key) };
+      return { ...words, has, top: t('delete'), bottom: shown(content.key) };
     case 'batch':
-      return { ...words, has, top: 'batch', bottom: `${content.writes.length} keys` };
+      return {
+        ...words,
+        has,
+        top: t('batch'),
+        bottom: t('{count} keys', { count: content.writes.length }),
+      };
     case 'delete-range':
-      return { ...words, has, top: 'delete', bottom: 'a range' };
+      return { ...words, has, top: t('delete'), bottom: t('a range') };
     case 'txn':
-      return { ...words, has, top: content.does, bottom: content.keys.map(shown).join(', ') };
+      return {
+        ...words,
+        has,
+        top: txnStepWord(content.does),
+        bottom: content.keys.map(shown).join(', '),
+      };
     case 'admin':
-      return { ...words, has, top: content.command, bottom: 'no data' };
+      return { ...words, has, top: adminCommandWord(content.command), bottom: t('no data') };
     case 'empty': {
       const leader = termSpans(world, replica.region).find((span) => span.term === term)?.leader;
+      const top = leader ? t('{store} elected', { store: nodeName(leader) }) : t('new leader');
       const narrow = leader
-        ? ([nodeName(leader), 'elected'] as const)
-        : (['new', 'leader'] as const);
-      return { ...words, has, top: narrow.join(' '), bottom: 'no data', narrow };
+        ? ([nodeName(leader), t('elected')] as const)
+        : ([t('new'), t('leader')] as const);
+      return { ...words, has, top, bottom: t('no data'), narrow };
     }
   }
 }
@@ -251,21 +277,26 @@ function clientOf(world: World, node: NodeId, now: Micros): SideClient {
   const { open = [], ended = [] } = world.clients[node] ?? {};
   const operation = open.at(-1) ?? ended.at(-1);
   const idle = idleClient(node);
-  if (statusOf(world, node) !== 'up') return { ...idle, state: statusOf(world, node), tone: 'bad' };
+  if (statusOf(world, node) !== 'up')
+    return { ...idle, state: nodeStatusWord(statusOf(world, node)), tone: 'bad' };
   const isAlone = storesOf(world).every((store) => isCut(world, node, store));
-  if (isAlone) return { ...idle, state: 'Cut off from both sides', tone: 'bad' };
+  if (isAlone) return { ...idle, state: t('Cut off from both sides'), tone: 'bad' };
   return operation === undefined ? idleClient(node) : busyClient(operation, now);
 }
 
 function idleClient(node: NodeId): SideClient {
-  return { node, does: '', state: 'Idle', tone: 'idle', to: null };
+  return { node, does: '', state: t('Idle'), tone: 'idle', to: null };
 }
 
 function busyClient(operation: Operation, now: Micros): SideClient {
   const { client: node, request, startedAt } = operation;
-  const does = (verb: string) =>
+  const does = (verb: 'writes' | 'tried' | 'wrote') =>
     request.type === 'put'
-      ? `${verb} ${shown(request.key)} = ${shown(request.value)}`
+      ? t('{verb, select, writes {writes} tried {tried} other {wrote}} {key} = {value}', {
+          verb,
+          key: shown(request.key),
+          value: shown(request.value),
+        })
       : requestWords(request);
   const status = operationStatus(operation);
   const to = status.kind === 'asking-pd' ? null : operation.to;
@@ -274,23 +305,33 @@ function busyClient(operation: Operation, now: Micros): SideClient {
     case 'waiting':
     case 'retrying': {
       const waited = now - startedAt - ((now - startedAt) % 100_000);
-      const waiting = { node, does: does('writes'), state: 'Waiting', tone: 'waits', to } as const;
+      const waiting = {
+        node,
+        does: does('writes'),
+        state: t('Waiting'),
+        tone: 'waits',
+        to,
+      } as const;
       if (waited <= 0) return waiting;
       const time = duration(waited);
-      return { ...waiting, state: `Still waiting after ${time}`, shortState: `Waiting ${time}` };
+      return {
+        ...waiting,
+        state: t('Still waiting after {time}', { time }),
+        shortState: t('Waiting {time}', { time }),
+      };
     }
     case 'abandoned':
       return idleClient(node);
     case 'failed':
-      return { node, does: does('tried'), state: 'Failed', tone: 'bad', to: null };
+      return { node, does: does('tried'), state: t('Failed'), tone: 'bad', to: null };
     case 'unknown':
-      return { node, does: does('tried'), state: 'Outcome unknown', tone: 'bad', to: null };
+      return { node, does: does('tried'), state: t('Outcome unknown'), tone: 'bad', to: null };
     case 'ok': {
       const { result } = status.outcome;
       const read =
         result.type === 'get' &&
-        (result.value === null ? 'Not found' : `Got ${shown(result.value)}`);
-      return { node, does: does('wrote'), state: read || 'Confirmed', tone: 'ok', to };
+        (result.value === null ? t('Not found') : t('Got {value}', { value: shown(result.value) }));
+      return { node, does: does('wrote'), state: read || t('Confirmed'), tone: 'ok', to };
     }
   }
   return assertNever(status);
@@ -319,11 +360,16 @@ function calloutOf(
   if (doomed !== undefined) {
     const { index } = doomed.entry;
     const count = holders(doomed.entry).length;
-    const lines = [
-      `Only ${count} of ${all.length} stores ${count === 1 ? 'has' : 'have'} it, and`,
-      `the majority has a different entry ${index}.`,
-    ];
-    return { tone: 'waits', index, title: `${doomed.words} will be replaced`, lines };
+    const lines = t(
+      'Only {count} of {all} stores {count, plural, one {has} other {have}} it, and\nthe majority has a different entry {index}.',
+      { count, all: all.length, index },
+    ).split('\n');
+    return {
+      tone: 'waits',
+      index,
+      title: t('{write} will be replaced', { write: doomed.words }),
+      lines,
+    };
   }
   const won = writes.findLast(
     ({ entry, has }) =>
@@ -331,5 +377,10 @@ function calloutOf(
   );
   return won === undefined || !isTornInTwo(world)
     ? null
-    : { tone: 'ok', index: won.entry.index, title: `${won.words} is committed`, lines: [] };
+    : {
+        tone: 'ok',
+        index: won.entry.index,
+        title: t('{write} is committed', { write: won.words }),
+        lines: [],
+      };
 }

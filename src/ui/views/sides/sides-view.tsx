@@ -1,12 +1,13 @@
 // A partition as two sides with a gap between them. Each side says what it can still do, and the logs show their values.
 
 import { memo, useMemo } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import type { Box } from '../../kit/geometry.ts';
 import type { Lane } from '../../kit/lane-route.ts';
 import { spotOn } from '../../kit/message-path.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { typeScale, useSize } from '../../kit/use-size.ts';
 import { useStageModel } from '../../world/live.ts';
 import { useScene, type SceneState } from '../../world/scene-store.ts';
@@ -61,7 +62,11 @@ export const SidesView = memo(function SidesView({ width, height }: Pick<Box, 'w
       className={`ring card-ring sides ${tool === null ? '' : 'tool-in-hand'}`}
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       role="group"
-      aria-label={`Region ${region}: ${model.isTorn ? 'two sides of a partition' : 'a whole network'}`}
+      aria-label={
+        model.isTorn
+          ? t('Region {region}: two sides of a partition', { region })
+          : t('Region {region}: a whole network', { region })
+      }
       data-roomy={layout.isRoomy || undefined}
       data-stacked={layout.isStacked || undefined}
     >
@@ -154,14 +159,16 @@ function Gap({ model, layout }: PartProps) {
         <Cross x={isStacked ? x - 76 : x} y={y} arm={isStacked ? 4 : 6} />
         {isStacked ? (
           <text x={x} y={y + 4.5}>
-            Nothing gets across
+            {t('Nothing gets across')}
           </text>
         ) : (
-          ['Nothing', 'gets', 'across'].map((word, i) => (
-            <text key={word} x={x} y={y + 36 + i * 20}>
-              {word}
-            </text>
-          ))
+          t('Nothing\ngets\nacross')
+            .split('\n')
+            .map((word, i) => (
+              <text key={word} x={x} y={y + 36 + i * 20}>
+                {word}
+              </text>
+            ))
         )}
       </g>
     </g>
@@ -197,7 +204,7 @@ function SideMarks(props: SideProps) {
               x={box.x + x + width / 2}
               y={place.indexY ?? 0}
             >
-              entry {index}
+              {t('entry {index}', { index })}
             </text>
           );
         })}

@@ -1,5 +1,6 @@
 // Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, the journal for Perfetto.
 
+import { t } from '../../../language/translate.ts';
 import { mermaidOf } from '../../../projections/spacetime/mermaid.ts';
 import { TraceWriter } from '../../../projections/spacetime/perfetto.ts';
 import { clock, commas } from '../../../projections/state/format.ts';
@@ -12,11 +13,11 @@ import { showing } from './spacetime-store.ts';
 async function saveSvg({ source }: Live): Promise<void> {
   // A diagram with many lanes scrolls, so it is taken by itself, at its full height.
   const part = document.querySelector('.st-picture') ?? document.querySelector('.stage');
-  if (part === null) return showStatus('export', 'No view is open.', true);
+  if (part === null) return showStatus('export', t('No view is open.'), true);
   const at = clock(source.shownAt());
   const name = `loom-${at}s.svg`;
-  offerFile(await svgOf(part, `Loom at ${at} s`), name, 'image/svg+xml');
-  return showStatus('export', `Saved the view as ${name}.`);
+  offerFile(await svgOf(part, t('Loom at {at} s', { at })), name, 'image/svg+xml');
+  return showStatus('export', t('Saved the view as {name}.', { name }));
 }
 
 function saveMermaid(live: Live): void {
@@ -24,7 +25,10 @@ function saveMermaid(live: Live): void {
   offerFile(mermaidOf(diagram, range), 'loom.mmd', 'text/plain');
   showStatus(
     'export',
-    `Saved ${clock(span.from)} to ${clock(span.to)}\u00a0s as loom.mmd. Choose the range in Messages.`,
+    t('Saved {from} to {to}\u00a0s as loom.mmd. Choose the range in Messages.', {
+      from: clock(span.from),
+      to: clock(span.to),
+    }),
   );
 }
 
@@ -35,10 +39,17 @@ function savePerfetto({ session, source }: Live): void {
   trace.take(records);
   trace.end(Math.round(source.liveAt()));
   offerFile(parts.join(''), 'loom-trace.json');
-  const which = `${records[0]?.n === 0 ? 'all' : 'the newest'} ${commas(records.length)} records`;
+  const count = commas(records.length);
   showStatus(
     'export',
-    `Saved ${which} as loom-trace.json. Open it in Perfetto or Chrome DevTools.`,
+    records[0]?.n === 0
+      ? t('Saved all {count} records as loom-trace.json. Open it in Perfetto or Chrome DevTools.', {
+          count,
+        })
+      : t(
+          'Saved the newest {count} records as loom-trace.json. Open it in Perfetto or Chrome DevTools.',
+          { count },
+        ),
   );
 }
 

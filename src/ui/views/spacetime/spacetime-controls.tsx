@@ -20,34 +20,42 @@ import { ALL, setFocus, setRange, setWish } from './spacetime-store.ts';
 const NEWEST = 20;
 
 export function focusWords(world: World, focus: Focus): string {
-  if (focus.type === 'all') return 'Everything';
-  if (focus.type === 'region') return `Region ${focus.region}`;
-  if (focus.type === 'operation') return `Operation ${focus.op}`;
-  return `Transaction ${txnLabel(world, focus.startTs)}`;
+  if (focus.type === 'all') return t('Everything');
+  if (focus.type === 'region') return t('Region {region}', { region: focus.region });
+  if (focus.type === 'operation') return t('Operation {op}', { op: focus.op });
+  return t('Transaction {txn}', { txn: txnLabel(world, focus.startTs) });
 }
 
 type Choices = (readonly [group: string, choices: (readonly [value: string, words: string])[]])[];
 
 function choicesOf(world: World): Choices {
-  const choice = (focus: Focus, more = '') =>
-    [JSON.stringify(focus), `${focusWords(world, focus)}${more}`] as const;
+  const choice = (focus: Focus, words = (name: string): string => name) =>
+    [JSON.stringify(focus), words(focusWords(world, focus))] as const;
   const operations = Object.values(world.clients)
     .flatMap(({ open, ended }) => [...ended, ...open])
     .filter(({ op }) => !isLoadOp(op))
     .toSorted((a, b) => b.op - a.op)
     .slice(0, NEWEST)
-    .map(({ op, request }) => choice({ type: 'operation', op }, `: ${requestWords(request)}`));
+    .map(({ op, request }) =>
+      choice({ type: 'operation', op }, (name) =>
+        t('{name}: {request}', { name, request: requestWords(request) }),
+      ),
+    );
   const transactions = world.transactions.list
     .slice(-NEWEST)
     .toReversed()
-    .map(({ startTs, client }) => choice({ type: 'transaction', startTs }, `, by ${client}`));
+    .map(({ startTs, client }) =>
+      choice({ type: 'transaction', startTs }, (name) =>
+        t('{name}, by {client}', { name, client }),
+      ),
+    );
   const regions = Object.keys(world.regions).map((id) =>
     choice({ type: 'region', region: Number(id) }),
   );
   return [
-    ['Transactions', transactions],
-    ['Operations', operations],
-    ['Regions', regions],
+    [t('Transactions'), transactions],
+    [t('Operations'), operations],
+    [t('Regions'), regions],
   ];
 }
 
@@ -60,7 +68,7 @@ export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }
   return (
     <select
       className="select st-focus"
-      aria-label="What the diagram is about"
+      aria-label={t('What the diagram is about')}
       value={value}
       onChange={(event) => {
         select(null);
@@ -126,7 +134,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
   const take = (end: keyof Span, text: string): void => {
     if (text === clock(span[end])) return;
     if (!/^\s*\d*\.?\d+\s*$/.test(text))
-      return showStatus('range', 'Type a time in seconds, such as 3.25.', true);
+      return showStatus('range', t('Type a time in seconds, such as 3.25.'), true);
     const at = Number(text) * 1e6;
     const [from, to] = end === 'from' ? [at, span.to] : [span.from, at];
     // An end that passes the other one takes it along.
@@ -138,7 +146,7 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
     <div
       className="st-range"
       role="group"
-      aria-label="Range of time"
+      aria-label={t('Range of time')}
       onFocus={({ target }) =>
         follows && target instanceof HTMLInputElement && setRange(live, span)
       }

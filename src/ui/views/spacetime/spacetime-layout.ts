@@ -1,10 +1,11 @@
 // Where the lines, marks and labels of a space-time diagram go, and which of them a pointer means.
 
+import { t } from '../../../language/translate.ts';
 import { recordOf, type Item } from '../../../projections/spacetime/diagram.ts';
 import type { Excerpt } from '../../../projections/spacetime/excerpt.ts';
 import { axisOf, xAt, type Stretch } from '../../../projections/spacetime/time-axis.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { clippedToLetters, textWidth } from '../../../language/text-width.ts';
 
 /** A mark has both ends in one place, unless it is a command that crosses all lanes. */
 export interface Figure {
@@ -90,12 +91,15 @@ const LONGEST_LABEL = 28;
 /** The lanes' heads and the marks say the term, so a vote needs only a word. */
 function shortLabel(item: Item): string {
   if (item.type === 'message' && item.kind.includes('vote'))
-    return item.kind.endsWith('answer') ? (item.sign === '+' ? 'yes' : 'no') : `${item.kind}?`;
-  if (item.type === 'message' && item.checksRead) return 'still leader?';
-  const letters = Array.from(item.label);
-  return letters.length > LONGEST_LABEL
-    ? `${letters.slice(0, LONGEST_LABEL - 1).join('')}…`
-    : item.label;
+    return item.kind.endsWith('answer')
+      ? item.sign === '+'
+        ? t('yes')
+        : t('no')
+      : item.kind === 'vote'
+        ? t('vote?')
+        : t('pre-vote?');
+  if (item.type === 'message' && item.checksRead) return t('still leader?');
+  return clippedToLetters(item.label, LONGEST_LABEL);
 }
 
 function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): [number, number][] {

@@ -6,7 +6,7 @@ import { hasManyRegions } from '../../../projections/cluster/questions.ts';
 import { regionOf, type Focus } from '../../../projections/spacetime/focus.ts';
 import { operationOfMessage } from '../../../projections/why/requests.ts';
 import { recordsOf, withId } from '../../../projections/why/search.ts';
-import { askWhy } from '../../actions/ask-why.ts';
+import { askWhy } from '../../actions/open-why.ts';
 import { Button } from '../../kit/button.tsx';
 import { useLive, type Live } from '../../world/live.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';

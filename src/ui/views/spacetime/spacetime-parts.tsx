@@ -1,11 +1,12 @@
 // The shapes of a space-time diagram: the axis with its folds, the lanes, the messages and the marks.
 
 import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { Diagram, Item } from '../../../projections/spacetime/diagram.ts';
 import type { Lane } from '../../../projections/spacetime/excerpt.ts';
 import type { Shape } from '../../../projections/spacetime/marks.ts';
 import { ticksOf, xAt } from '../../../projections/spacetime/time-axis.ts';
-import { clock, duration, nameAmong, plural } from '../../../projections/state/format.ts';
+import { clock, duration, nameAmong } from '../../../projections/state/format.ts';
 import { lookOf, type Tone } from '../../kit/message-look.ts';
 import { WORDY_FOLD, type Figure, type Layout } from './spacetime-layout.ts';
 
@@ -25,7 +26,7 @@ export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) 
         const { from, to, left, right, folded } = stretch;
         if (!folded) return null;
         const beats = diagram.heartbeatsIn(stretch);
-        const more = beats === 0 || height < 220 ? '' : `: ${plural(beats, 'heartbeat')}`;
+        const isShort = beats === 0 || height < 220;
         return (
           <g key={from} className="st-fold">
             <rect x={left} y={top} width={right - left} height={height - top} />
@@ -36,7 +37,12 @@ export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) 
                 textAnchor="middle"
                 transform={`translate(${(left + right) / 2 + 4} ${(top + height) / 2}) rotate(-90)`}
               >
-                {`${duration(to - from)} folded${more}`}
+                {isShort
+                  ? t('{time} folded', { time: duration(to - from) })
+                  : t('{time} folded: {count, plural, one {# heartbeat} other {# heartbeats}}', {
+                      time: duration(to - from),
+                      count: beats,
+                    })}
               </text>
             )}
           </g>

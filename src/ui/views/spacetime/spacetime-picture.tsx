@@ -1,6 +1,7 @@
 // The drawing of a space-time diagram. A click selects, a drag chooses a range, and the arrow keys go from item to item.
 
 import { useEffect, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import { itemWords, type Diagram } from '../../../projections/spacetime/diagram.ts';
 import type { Lane } from '../../../projections/spacetime/excerpt.ts';
 import { instantAt, xAt } from '../../../projections/spacetime/time-axis.ts';
@@ -77,7 +78,14 @@ export function SpacetimePicture(props: PictureProps) {
       id={idOf(figure)}
       role="option"
       aria-selected={figure === selected}
-      aria-label={`${clock(figure.item.at)} ${itemWords(figure.item)}${isSolid(figure) ? '' : ', did not have to happen first'}`}
+      aria-label={
+        isSolid(figure)
+          ? `${clock(figure.item.at)} ${itemWords(figure.item)}`
+          : t('{time} {event}, did not have to happen first', {
+              time: clock(figure.item.at),
+              event: itemWords(figure.item),
+            })
+      }
       className="st-figure"
       data-tone={toneOf(figure.item)}
       data-faint={!isSolid(figure) || undefined}
@@ -93,7 +101,7 @@ export function SpacetimePicture(props: PictureProps) {
       height={height}
       role="listbox"
       tabIndex={0}
-      aria-label="Messages and events, oldest first"
+      aria-label={t('Messages and events, oldest first')}
       aria-orientation="horizontal"
       aria-activedescendant={selectedId}
       onKeyDown={onKeyDown}

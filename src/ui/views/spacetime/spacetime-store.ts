@@ -1,6 +1,7 @@
 // What Messages is asked to show, and the diagram that it keeps up to date for that.
 
 import { create } from 'zustand';
+import { onLanguageChange } from '../../../language/translate.ts';
 import { Diagram } from '../../../projections/spacetime/diagram.ts';
 import { excerptOf, rangeUpTo, type Excerpt } from '../../../projections/spacetime/excerpt.ts';
 import { filterFor, type Focus } from '../../../projections/spacetime/focus.ts';
@@ -65,6 +66,7 @@ export const selectedRecord = (selection: Selection | null): number | null =>
   selection?.via?.n ?? null;
 
 let built: { history: number; focus: Focus; heartbeats: boolean; diagram: Diagram } | null = null;
+onLanguageChange(() => (built = null));
 
 export interface Showing extends Excerpt {
   readonly diagram: Diagram;

@@ -43,13 +43,14 @@ const ITEM_WIDTH = 26;
 /** In a larger cluster, stores that take no part get no lane. */
 const ALWAYS_SHOWN = 5;
 
-const KEY = [
-  ['disk', 'on disk'],
-  ['commit', 'committed'],
-  ['timer', 'timeout'],
-  ['leader', 'elected'],
-  ['fault', 'lost or failed'],
-] as const;
+const legend = () =>
+  [
+    ['disk', t('on disk')],
+    ['commit', t('committed')],
+    ['timer', t('timeout')],
+    ['leader', t('elected')],
+    ['fault', t('lost or failed')],
+  ] as const;
 
 export function SpacetimeView({
   width,
@@ -102,8 +103,8 @@ export function SpacetimeView({
       <Drawing shown={shown} width={width} scale={scale} onZoom={zoom} />
       <footer className="st-foot">
         <RangeControls span={shown.range} follows={range === null} onZoom={zoom} />
-        <ul className="st-key" aria-label="Marks">
-          {KEY.map(([shape, words]) => (
+        <ul className="st-key" aria-label={t('Marks')}>
+          {legend().map(([shape, words]) => (
             <li key={shape}>
               <svg viewBox="-10 -10 20 20" aria-hidden="true" data-tone={SHAPES[shape].tone}>
                 {SHAPES[shape].body}
@@ -166,9 +167,14 @@ function emptyWords({ session }: Live, { diagram, span }: Showing, { type }: Foc
   const first = session.kept()[0];
   const isGone = first !== undefined && first.n > 0 && (diagram.ownSpan?.to ?? 0) < first.at;
   if (isGone && (type === 'operation' || type === 'transaction'))
-    return `This ${type} is older than the records that Loom keeps. Choose a newer one.`;
-  const what = diagram.heartbeatsIn(span) > 0 ? 'Only heartbeats were' : 'Nothing was';
-  return `${what} sent in this range of time. Zoom out, write a key, or kill the leader.`;
+    return type === 'operation'
+      ? t('This operation is older than the records that Loom keeps. Choose a newer one.')
+      : t('This transaction is older than the records that Loom keeps. Choose a newer one.');
+  return diagram.heartbeatsIn(span) > 0
+    ? t(
+        'Only heartbeats were sent in this range of time. Zoom out, write a key, or kill the leader.',
+      )
+    : t('Nothing was sent in this range of time. Zoom out, write a key, or kill the leader.');
 }
 
 interface DrawingProps {

@@ -2,7 +2,7 @@
 
 import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive } from '../../world/live.ts';
 import { setChanged } from './set-changed.ts';
 import type { Band, PartProps } from './timeline-model.ts';

@@ -69,11 +69,12 @@ function valuesOf(list: readonly Transaction[], key: Bytes, row: number): Pinned
       const held = rowOf(txn, key);
       const [, value = null] = txn.buffer.find(([each]) => each === key) ?? [];
       return held?.end === 'committed' && held.endedAt !== null
-        ? [{ at: held.endedAt, text: value === null ? 'deleted' : shown(value) }]
+        ? [{ at: held.endedAt, text: value === null ? t('deleted') : shown(value) }]
         : [];
     })
     .toSorted((a, b) => a.at - b.at);
   return changes.map(({ at, text }, i) => ({
+    // Untranslated: this is an id.
     key: `${row} value ${at}`,
     row,
     text,
@@ -89,14 +90,15 @@ function locksOf(list: readonly Transaction[], key: Bytes, row: number, now: Mic
     if (held === undefined || held.lockedAt === null) return [];
     const { lockedAt, expiresAt, endedAt } = held;
     const lasts = endedAt ?? now;
+    // Untranslated: this is an id.
     const name = `${row} lock ${txn.startTs}`;
     const band = { row, key: name, kind: 'locked', from: lockedAt, to: endedAt } as const;
-    const text = `locked by ${letterOf(txn)}`;
+    const text = t('locked by {txn}', { txn: letterOf(txn) });
     if (expiresAt === null || expiresAt >= lasts) return [{ ...band, text }];
-    const over = { ...band, key: `${name} over`, kind: 'expired' as const, from: expiresAt };
+    const over = { ...band, key: `${name}:over`, kind: 'expired' as const, from: expiresAt };
     return [
       { ...band, to: expiresAt, text },
-      { ...over, text: 'expired' },
+      { ...over, text: t('expired') },
     ];
   });
 }

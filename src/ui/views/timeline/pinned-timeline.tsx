@@ -2,8 +2,7 @@
 
 import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
-import { textWidth } from '../../kit/text-width.ts';
-import { clipped } from '../../kit/words.ts';
+import { clippedToLetters, textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive } from '../../world/live.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { PinnedBand, PinnedTimeline } from './pinned-bands.ts';
@@ -38,7 +37,7 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
             x={layout.left > 100 ? 32 : 12}
             y={yOf(row) + tall / 2 + 4.5}
           >
-            {clipped(name, layout.left > 100 ? 11 : 5)}
+            {clippedToLetters(name, layout.left > 100 ? 11 : 5)}
           </text>
         </g>
       ))}

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { useLive, useModel } from '../../world/live.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { voiceAt } from '../../world/scene-voice.ts';

@@ -169,4 +169,5 @@ export function spread(places: readonly number[], pitch: number, bounds: Extent)
 }
 
 /** A length of the drawing in CSS, where it follows the size of type. */
+// Untranslated: this is CSS.
 export const px = (length: number): string => `calc(${length.toFixed(1)} * var(--px))`;

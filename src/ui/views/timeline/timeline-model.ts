@@ -149,7 +149,7 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
     const until = to === null ? null : Math.max(from, next === null ? to : Math.min(to, next));
     const store = nodeName(leader ?? '');
     const texts = showsTerms ? [t('{store}, term {term}', { store, term }), store] : [store];
-    bands.push({ key: `term ${term}`, from, to: until, kind: 'led', texts });
+    bands.push({ key: `term:${term}`, from, to: until, kind: 'led', texts });
     end = until ?? Number.POSITIVE_INFINITY;
   });
   if (end !== Number.POSITIVE_INFINITY) bands.push(nobodyLed(end, null, led.length === 0));
@@ -157,7 +157,7 @@ function bandsOf(world: World, region: RegionId, showsTerms: boolean): Band[] {
 }
 
 function nobodyLed(from: Micros, to: Micros | null, isFirst: boolean): Band {
-  const band = { key: `from ${from}`, from, to };
+  const band = { key: `from:${from}`, from, to };
   if (isFirst) return { ...band, kind: 'before', texts: [t('no leader yet')] };
   const lasted = to === null ? [] : [t('no leader for {time}', { time: duration(to - from) })];
   return { ...band, kind: 'nobody', texts: [...lasted, t('no leader')] };

@@ -1,7 +1,7 @@
 // Transactions along the timeline: a bar for each phase, and the line of the commit point, from which on nothing can undo one.
 
 import { useRef } from 'react';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive } from '../../world/live.ts';
 import type { Rows, TimelineLayout } from './timeline-layout.ts';
 import type { TimelineTxn } from './timeline-txns.ts';

@@ -4,12 +4,13 @@ import { memo, useMemo, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
 import { series, shortClock } from '../../../projections/state/format.ts';
 import { Patterns } from '../../kit/patterns.tsx';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { usePanels } from '../../viewer/panels.ts';
 import { usualSpan } from '../../viewer/timeline-window.ts';
 import { useViewer } from '../../viewer/viewer-store.ts';
 import { useWhyMarks } from '../../viewer/why-marks.ts';
 import { useFrameAndLayout, useIsPast, useLive, useLiveModel } from '../../world/live.ts';
+import { useScene } from '../../world/scene-store.ts';
 import { usePinned } from '../../world/pins.ts';
 import { useOfAllRegions } from '../../world/use-view.ts';
 import { histogramPath } from './histogram.ts';
@@ -55,7 +56,8 @@ export const TimelineView = memo(function TimelineView({
   const isOfRegions = keys.length === 0 && txns === null;
   const left = phone ? (isOfRegions ? 16 : 54) : isOfRegions ? 100 : 124;
   const rightMargin = phone ? 16 : 32;
-  const usual = txns?.stretch ?? usualSpan(width - left - rightMargin);
+  const watchedSpan = useScene(({ watched }) => watched?.span ?? Infinity);
+  const usual = txns?.stretch ?? Math.min(watchedSpan, usualSpan(width - left - rightMargin));
   const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN, isOfRegions, phone);
   const layout = useMemo(
     () => layoutTimeline(window, { width, left, rightMargin }),

@@ -3,9 +3,9 @@
 import { useId, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
-import { askWhy } from '../../actions/ask-why.ts';
+import { askWhy } from '../../actions/open-why.ts';
 import { Icon, type IconName } from '../../kit/icon.tsx';
-import { textWidth } from '../../kit/text-width.ts';
+import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive, type Live } from '../../world/live.ts';
 import { setChanged, setText } from './set-changed.ts';
 import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
@@ -120,7 +120,7 @@ function wordsIn(width: number, line: string | null, time: string): [string, str
   const room = width - PADDING - textWidth(time, 13);
   if (room < -3) return ['', ''];
   const fitting = [line ?? '', line?.split(' ')[0] ?? ''].find(
-    (words) => (words.length + 1) * CODE_WIDTH < room,
+    (words) => (lengthInLetters(words) + 1) * CODE_WIDTH < room,
   );
   return [fitting ?? '', time];
 }

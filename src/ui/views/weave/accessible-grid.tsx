@@ -4,6 +4,7 @@
 import { memo, useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { equalPlain } from '../../../base/plain.ts';
+import { series } from '../../../projections/state/format.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { placeOf } from '../../kit/place.ts';
@@ -85,7 +86,7 @@ export const WeaveTwin = memo(function WeaveTwin({ layout, shape }: TwinProps) {
       ref={grid}
       className="weave-twin"
       role="grid"
-      aria-label="Replicas: a row for each store, a column for each Region"
+      aria-label={t('Replicas: a row for each store, a column for each Region')}
       aria-colcount={model.columns + 1}
       onKeyDown={onKeyDown}
       data-dragging={drag !== null || undefined}
@@ -156,11 +157,13 @@ function ColumnHeads({ layout, shape }: TwinProps) {
 
 function RowHead({ row, layout, shape }: TwinProps & { row: Row }) {
   const head = shape.stores.find(({ node }) => node === row.name);
-  const words = [
+  const words = series([
     ...(head?.out === null ? [head.leads, head.replicas] : [head?.out.join(' ') ?? '']),
-    ...(head?.state === null || head?.state === undefined ? [] : [`${head.state} to PD`]),
+    ...(head?.state === null || head?.state === undefined
+      ? []
+      : [t('{state} to PD', { state: head.state })]),
     ...(head?.place === null || head?.place === undefined ? [] : [head.place[1]]),
-  ].join(', ');
+  ]);
   return (
     <span role="rowheader">
       <NodeName

@@ -1,5 +1,6 @@
 // The cloth: cells, stripes and row lines on a canvas that is painted again only where a cell has changed.
 
+import { t } from '../../../language/translate.ts';
 import {
   inKeyOrder,
   mergedOn,
@@ -78,7 +79,10 @@ export class Cloth {
         }
         const first = reachOf(sights, i, row.name);
         const box = spanned(layout.columns[first] ?? column, column, row);
-        const whole = { ...cell, note: `one Region: entry ${cell.log} not yet applied` };
+        const whole = {
+          ...cell,
+          note: t('one Region: entry {index} not yet applied', { index: cell.log }),
+        };
         paintCell(pen, box, first < i && column.level === 0 ? whole : cell, column.level);
       }
   }
@@ -142,7 +146,7 @@ function joinedCells(world: World, { columns }: Layout) {
     const places = inKeyOrder(mark).map((part) =>
       columns.findIndex(({ ids }) => ids[0] === part.id),
     );
-    const note = `merged: R${id} holds ${rangeWords(region)}`;
+    const note = t('merged: R{id} holds {range}', { id, range: rangeWords(region) });
     for (const store of mergedOn(world, mark))
       joined.set(`${id} ${store}`, { columns: places, note });
   }

@@ -16,9 +16,10 @@ import {
   reachesMajority,
   type MappedRegion,
 } from '../../../projections/cluster/region-map.ts';
-import { commas, nodeName } from '../../../projections/state/format.ts';
+import { commas, nodeName, series } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import { standingWord } from '../../../projections/raft/replica-words.ts';
 import type { Level } from './detail-levels.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 
@@ -91,25 +92,26 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
 const stripOf = (world: World, replica: Replica, last: number): EntryState[] =>
   Array.from({ length: STRIP }, (_, i) => entryState(world, replica, last - STRIP + 1 + i));
 
-const CHANGES: Readonly<Record<string, string>> = {
-  'batch-split': ', split',
-  'prepare-merge': ', freeze',
-  'commit-merge': ', merge',
+const CHANGES: Readonly<Record<string, (index: string) => string>> = {
+  'batch-split': (index) => t('log {index}, split', { index }),
+  'prepare-merge': (index) => t('log {index}, freeze', { index }),
+  'commit-merge': (index) => t('log {index}, merge', { index }),
 };
 
 function noteOf(world: World, replica: Replica): string {
-  if (!replica.initialized) return 'no data yet';
-  if (replica.arriving !== null || replica.installing !== null) return 'snapshot';
+  if (!replica.initialized) return t('no data yet');
+  if (replica.arriving !== null || replica.installing !== null) return t('snapshot');
   const last = entryAt(replica.log, replica.log.lastIndex);
   const change = last?.content.type === 'admin' ? CHANGES[last.content.command] : undefined;
-  const log = `log ${commas(replica.log.lastIndex)}${change ?? ''}`;
-  if (replica.mergingInto !== undefined) return 'no reads or writes';
+  const index = commas(replica.log.lastIndex);
+  const log = change?.(index) ?? t('log {index}', { index });
+  if (replica.mergingInto !== undefined) return t('no reads or writes');
   if (replica.role === 'leader')
-    return reachesMajority(world, replica.region, replica.store) ? log : 'no quorum';
+    return reachesMajority(world, replica.region, replica.store) ? log : t('no quorum');
   if (replica.leader === null)
     return replica.votedFor === null || replica.votedFor === replica.store
       ? log
-      : `voted ${nodeName(replica.votedFor)}`;
+      : t('voted {store}', { store: nodeName(replica.votedFor) });
   return reaches(world, replica.store, replica.leader) ? log : unheardWords(world, replica.leader);
 }
 
@@ -128,30 +130,36 @@ export function cellSays(world: StableWorld, sight: RegionSight, store: NodeId):
   if (replica === undefined) return null;
   const alive = isAlive(world, store);
   const status = replicaStatus(replica, alive);
-  const role = status === 'empty' ? 'empty replica' : status;
-  const parts = [`Store ${store.slice(1)}`, `${role} of Region ${sight.mapped.id}`];
-  if (isPaused(world, store)) parts.push('paused');
+  const role = status === 'empty' ? t('empty replica') : standingWord(status);
+  const parts = [
+    t('Store {id}', { id: store.slice(1) }),
+    t('{role} of Region {region}', { role, region: sight.mapped.id }),
+  ];
+  if (isPaused(world, store)) parts.push(t('paused'));
   if (replica.mergingInto !== undefined)
-    parts.push(`frozen to merge into Region ${replica.mergingInto}`);
-  parts.push(`term ${commas(alive ? replica.term : replica.disk.term)}`);
-  parts.push(`log to ${commas(lastIndexOf(world, replica))}`);
-  if (!alive) return parts.join(', ');
-  parts.push(`commit ${commas(replica.commit)}`);
+    parts.push(t('frozen to merge into Region {region}', { region: replica.mergingInto }));
+  parts.push(t('term {term}', { term: commas(alive ? replica.term : replica.disk.term) }));
+  parts.push(t('log to {index}', { index: commas(lastIndexOf(world, replica)) }));
+  if (!alive) return series(parts);
+  parts.push(t('commit {index}', { index: commas(replica.commit) }));
   const lag = lagOf(replica, sight.leader);
-  if (lag > 0) parts.push(`${commas(lag)} behind`);
+  if (lag > 0) parts.push(t('{lag} behind', { lag: commas(lag) }));
   const { campaign } = replica;
   if (campaign !== null)
-    parts.push(`${votersFor(campaign).length} of ${campaign.votes.length} votes`);
-  return parts.join(', ');
+    parts.push(
+      t('{count} of {all} votes', {
+        count: votersFor(campaign).length,
+        all: campaign.votes.length,
+      }),
+    );
+  return series(parts);
 }
 
 /** The word in the first line of a cell. */
-export const ROLE_WORDS: Readonly<Record<ReplicaStatus, string>> = {
-  leader: 'lead',
-  follower: 'follow',
-  candidate: 'cand.',
-  'pre-candidate': 'pre-c.',
-  learner: 'learn.',
-  down: 'down',
-  empty: 'new',
-};
+export const roleWord = (status: ReplicaStatus): string =>
+  status === 'pre-candidate'
+    ? t('pre-c.')
+    : t(
+        '{status, select, leader {lead} follower {follow} candidate {cand.} learner {learn.} down {down} other {new}}',
+        { status },
+      );

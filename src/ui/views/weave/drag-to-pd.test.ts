@@ -35,6 +35,7 @@ const layout = layoutWeave({
 });
 const keys = ['a', 'b', 'c', 'x'].map((key) => ({
   key,
+  bytes: key,
   region: key === 'x' ? 2 : 1,
   space: 'raw' as const,
 }));

@@ -1,6 +1,7 @@
 // What drags and snips on All Regions ask PD for. A leader dropped on a follower transfers its leadership; a replica dropped
 // on a store without one moves there; a snip between two keys splits their Region. Pure.
 
+import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -25,9 +26,11 @@ export function wishOfDrag(world: World, { store, region }: Place, to: NodeId): 
 
 /** The label on the place that a drag is over. */
 export function dragWords(wish: PdCommand | null, { store, region }: Place, to: NodeId): string {
-  if (wish?.type === 'transfer-leader') return `make ${nodeName(to)} the leader of R${region}`;
-  if (wish?.type === 'transfer-peer') return `move R${region} from ${nodeName(store)}`;
-  return 'only a leader can move here';
+  if (wish?.type === 'transfer-leader')
+    return t('make {store} the leader of R{region}', { store: nodeName(to), region });
+  if (wish?.type === 'transfer-peer')
+    return t('move R{region} from {store}', { region, store: nodeName(store) });
+  return t('only a leader can move here');
 }
 
 export interface CutAt {

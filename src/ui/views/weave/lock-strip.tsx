@@ -2,8 +2,8 @@
 // it; beside them stands how many transactions there are.
 
 import type { MouseEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { plural } from '../../../projections/state/format.ts';
 import { placeOf, px } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
@@ -58,7 +58,10 @@ function LockHits({ layout, shape }: StripProps) {
         style={placeOf({ x: cloth.x, y: locksY - 9, width: cloth.width, height: 18 })}
         onMouseMove={(event) => {
           const lock = lockUnder(event);
-          const words = lock === null ? '' : `${lock.key} is locked by ${lock.holder}`;
+          const words =
+            lock === null
+              ? ''
+              : t('{key} is locked by {holder}', { key: lock.key, holder: lock.holder });
           event.currentTarget.title = words;
         }}
         onClick={(event) => {
@@ -75,7 +78,7 @@ function LockHits({ layout, shape }: StripProps) {
         }}
         onClick={() => setViewer({ weaveShows: 'transactions' })}
       >
-        {plural(count, 'transaction')}
+        {t('{count, plural, one {# transaction} other {# transactions}}', { count })}
       </button>
     </div>
   );
@@ -92,8 +95,8 @@ function Locks({ shape, layout, flags, y }: StripProps & { readonly y: number })
   const xs = own.flatMap(({ key }) => places.get(key) ?? []);
   return (
     <g>
-      <Label x={layout.headX} y={layout.heatY === null ? y : layout.heatY + 4} text="Heat" />
-      <Label x={layout.headX} y={y + 4} text="Locks" />
+      <Label x={layout.headX} y={layout.heatY === null ? y : layout.heatY + 4} text={t('Heat')} />
+      <Label x={layout.headX} y={y + 4} text={t('Locks')} />
       <path className="weave-locks" d={`M${layout.cloth.x} ${y + 0.5}h${layout.cloth.width}`} />
       {xs.length > 1 && (
         <path className="weave-tied" d={`M${Math.min(...xs)} ${y + 0.5}H${Math.max(...xs)}`} />

@@ -1,10 +1,11 @@
 // What moves over the grid, drawn in every frame: threads, messages and their labels.
 
+import { t } from '../../../language/translate.ts';
 import { mapped } from '../../../projections/cluster/region-map.ts';
 import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { overlaps, type Box } from '../../kit/geometry.ts';
 import { endOf } from '../../kit/message-path.ts';
 import { shortLabel } from '../../kit/message-words.ts';
@@ -135,13 +136,21 @@ function labelOf(
   const doom = flight.doomed === null ? null : doomWords(flight);
   if (!focused && doom === null && look.tone !== 'el' && look.beads === 0) return null;
   const text =
-    doom === null ? shortLabel(flight) : flight.doomed?.reason === 'cut' ? 'cut' : 'will be lost';
+    doom === null
+      ? shortLabel(flight)
+      : flight.doomed?.reason === 'cut'
+        ? t('cut')
+        : t('will be lost');
   if (text === null) return null;
   const words =
     look.tone === 'el' && doom === null
-      ? `vote ${text === 'yes' ? 'granted' : text === 'no' ? 'refused' : 'asked'}`
+      ? flight.kind.endsWith('answer')
+        ? flight.sign === '−'
+          ? t('vote refused')
+          : t('vote granted')
+        : t('vote asked')
       : look.beads > 0 && doom === null
-        ? `append ${text}`
+        ? t('append {entries}', { entries: text })
         : text;
   const rank = doom !== null ? 0 : look.tone === 'el' ? 1 : 2;
   const color = doom === null ? (TONES[look.tone] ?? 'muted') : 'fa-text';

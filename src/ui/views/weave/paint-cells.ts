@@ -3,10 +3,10 @@
 import { t } from '../../../language/translate.ts';
 import { asksForVotes } from '../../../projections/raft/replica-status.ts';
 import type { Box } from '../../kit/geometry.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import type { EntryState } from '../../../projections/raft/entry.ts';
 import type { Vote } from '../../../projections/raft/vote.ts';
-import { ROLE_WORDS, type CellModel } from './cell-model.ts';
+import { roleWord, type CellModel } from './cell-model.ts';
 import { LAG_THAT_EMPTIES, type Level } from './detail-levels.ts';
 import { roundedBox, write, type Pen } from './pen.ts';
 import { standingWord } from '../../../projections/raft/replica-words.ts';
@@ -85,7 +85,7 @@ function paintWords(pen: Pen, box: Box, cell: CellModel): void {
   } as const;
   write(
     pen,
-    cell.frozen && !asks(cell) ? 'frozen' : ROLE_WORDS[cell.look],
+    cell.frozen && !asks(cell) ? t('frozen') : roleWord(cell.look),
     { x: left, y: top },
     role,
   );
@@ -101,7 +101,7 @@ function paintWords(pen: Pen, box: Box, cell: CellModel): void {
     return;
   }
   if (cell.votes !== null) {
-    if (wide) write(pen, 'votes', { x: left, y: foot }, { color: ink.muted });
+    if (wide) write(pen, t('votes'), { x: left, y: foot }, { color: ink.muted });
     return paintVotes(pen, cell.votes, { x: right, y: foot - 4 }, box.width);
   }
   const muted = { color: lead ? ink['inv-muted'] : ink.muted };
@@ -267,8 +267,9 @@ function paintDown(pen: Pen, box: Box, cell: CellModel, level: Level): void {
   ctx.fillRect(plate.x, plate.y, plate.width, plate.height);
   const middle = box.x + box.width / 2;
   const words = { color: ink.muted, align: 'center' } as const;
-  write(pen, 'down', { x: middle, y: plate.y + 16 }, words);
-  if (led) write(pen, `led T${cell.led}`, { x: middle, y: plate.y + 33 }, words);
+  write(pen, t('down'), { x: middle, y: plate.y + 16 }, words);
+  if (led)
+    write(pen, t('led T{term}', { term: String(cell.led) }), { x: middle, y: plate.y + 33 }, words);
 }
 
 /** A tone; a follower that lags loses ground from above, in proportion. */

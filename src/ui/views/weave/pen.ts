@@ -28,6 +28,7 @@ const TOKENS = [
   'inv-cloth',
   'inv-line',
   'inv-re',
+  'font-text',
 ] as const;
 
 export type Token = (typeof TOKENS)[number];
@@ -39,9 +40,7 @@ export interface Pen {
   readonly hatch: CanvasPattern | string;
 }
 
-export const FONT = '"Inter Variable", system-ui, sans-serif';
-
-/** The colours of the theme as it is now. */
+/** The colors of the theme and the fonts of the language, as they are now. */
 export function readInk(): Ink {
   const style = getComputedStyle(document.documentElement);
   const read = TOKENS.map((token) => [token, style.getPropertyValue(`--${token}`).trim()] as const);
@@ -114,12 +113,13 @@ export interface Writing {
 }
 
 export function write(
-  { ctx }: Pen,
+  { ctx, ink }: Pen,
   text: string,
   at: { readonly x: number; readonly y: number },
   { color, weight = 400, size = 12, align = 'left' }: Writing,
 ): void {
-  ctx.font = `${weight} ${size}px ${FONT}`;
+  // Untranslated: this is CSS.
+  ctx.font = `${weight} ${size}px ${ink['font-text']}`;
   ctx.fillStyle = color;
   ctx.textAlign = align;
   ctx.fillText(text, at.x, at.y);

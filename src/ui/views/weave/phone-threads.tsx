@@ -1,6 +1,7 @@
 // Transactions on a phone: a lane for each down the left edge, with a knot beside every Region that holds one of its keys.
 // How far each is stands under the cloth.
 
+import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { px } from '../../kit/place.ts';
@@ -96,7 +97,7 @@ function PhoneKnot({ knot, x, y, name }: { knot: Knot; x: number; y: number; nam
 
 /** Touched, a row opens its transaction. */
 export const PhoneStates = ({ threads }: { threads: readonly Thread[] }) => (
-  <ul className="phone-threads" aria-label="Transactions under way">
+  <ul className="phone-threads" aria-label={t('Transactions under way')}>
     {threads.map((thread) => (
       <li key={thread.startTs}>
         <button

@@ -29,7 +29,9 @@ let leaves: Leaves | null = null;
 /** Where each store's replica of the Region in focus stands: its card's ground, or its cell. */
 function placesIn(root: Element, region: number): Places {
   const places = new Map<string, Stood>();
-  for (const card of root.querySelectorAll('.ring .card')) {
+  // Untranslated: this is a selector.
+  const cards = root.querySelectorAll('.ring .card');
+  for (const card of cards) {
     const ground = card.querySelector('.learn-ground') ?? card;
     places.set((card as SVGElement).dataset['node'] ?? '', {
       box: ground.getBoundingClientRect(),
@@ -56,6 +58,7 @@ export function Unroll({ view, region }: { view: StageView; region: number }) {
     const stage = own?.closest('.stage');
     if (!own || !stage) return undefined;
     const before = leaves;
+    // Untranslated: this is a media query.
     const calm = matchMedia('(prefers-reduced-motion: reduce)').matches;
     if (
       before !== null &&
@@ -83,6 +86,7 @@ function travel(own: HTMLElement, stage: Element, from: Places, to: Places): voi
     const end = to.get(store);
     if (end === undefined) continue;
     const ghost = document.createElement('div');
+    // Untranslated: these are class names.
     ghost.className = `unroll-card${start.leads || end.leads ? ' unroll-leader' : ''}`;
     ghost.textContent = nodeName(store);
     own.append(ghost);

@@ -1,7 +1,7 @@
 // The ticks of the ruler: bounds of Regions with their keys, where the words find room; the ends always. No word stands
 // where the pole of a flag runs through it. Pure.
 
-import { textWidth } from '../../kit/text-width.ts';
+import { codeWidth, textWidth } from '../../../language/text-width.ts';
 
 export interface Bound {
   readonly x: number;
@@ -17,7 +17,7 @@ const BESIDE_POLE = 4;
 
 /** Keys are set in the mono face: every character is as wide as the next. */
 const widthOf = (text: string, size: number): number =>
-  Math.max(text.length * size * 0.6, textWidth(text, size));
+  Math.max(codeWidth(text, size), textWidth(text, size));
 
 export function placeTicks(
   bounds: readonly Bound[],

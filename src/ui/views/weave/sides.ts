@@ -1,12 +1,15 @@
 // Clients and the placement driver, which have no row in All Regions: what each does, in a few words.
 
+import { t } from '../../../language/translate.ts';
+import { loadName } from '../../../projections/clients/request-words.ts';
 import { isPdGroup, pdLeader, pdNode } from '../../../projections/cluster/pd-group.ts';
 import { flightCount } from '../../../projections/state/flights.ts';
-import { commas, plural } from '../../../projections/state/format.ts';
+import { commas, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { clientCard, type ClientCardModel } from '../ring/ring-model.ts';
 import { nodesOf } from '../../world/readings.ts';
+import { nodeStatusWord } from '../node-status.ts';
 import { evictedStores } from './weave-shape.ts';
 
 interface Side {
@@ -23,7 +26,7 @@ const CLIENTS = 3;
 export function sidesOf(world: World): { sides: readonly Side[]; more: number } {
   const clients = nodesOf(world, 'client');
   const pd = world.nodes[pdNode(world)];
-  const state = isPdGroup(world) ? 'no leader' : (pd?.status ?? 'down');
+  const state = isPdGroup(world) ? t('no leader') : nodeStatusWord(pd?.status ?? 'down');
   const serves = pdLeader(world) !== null;
   const sides = clients.slice(0, CLIENTS).map((node) => clientSide(world, clientCard(world, node)));
   if (pd !== undefined)
@@ -44,10 +47,17 @@ function clientSide(world: World, { node, asks, answer, tone, cut }: ClientCardM
     return { ...base, does: [cut, asks, answer].filter(Boolean).join(' · '), tone: 'failed' };
   const load = client?.load?.load;
   if (load !== undefined) {
-    const open = `${client?.open.length ?? 0} unanswered`;
-    return { ...base, does: `load ${load.kind}, ${load.rate} a second, ${open}`, tone: 'waits' };
+    return {
+      ...base,
+      does: t('load {kind}, {rate} a second, {open} unanswered', {
+        kind: loadName(load),
+        rate: load.rate,
+        open: client?.open.length ?? 0,
+      }),
+      tone: 'waits',
+    };
   }
-  const does = [asks ?? 'idle', answer].filter(Boolean).join(' · ');
+  const does = [asks ?? t('idle'), answer].filter(Boolean).join(' · ');
   return { ...base, does, tone };
 }
 
@@ -57,9 +67,15 @@ function pdDoes(world: World): string {
   const given = world.pd.given;
   const evicted = evictedStores(world);
   return [
-    ...(evicted.size === 0 ? [] : [`evicts ${[...evicted].map((id) => `S${id}`).join(', ')}`]),
-    operators === 0 ? 'no moves under way' : plural(operators, 'operator'),
-    ...(given === 0 ? [] : [`timestamp ${commas(given)}`]),
-    ...(calls === 0 ? [] : [`${plural(calls, 'call')} in flight`]),
+    ...(evicted.size === 0
+      ? []
+      : [t('evicts {stores}', { stores: series([...evicted].map((id) => `S${id}`)) })]),
+    operators === 0
+      ? t('no moves under way')
+      : t('{count, plural, one {# operator} other {# operators}}', { count: operators }),
+    ...(given === 0 ? [] : [t('timestamp {given}', { given: commas(given) })]),
+    ...(calls === 0
+      ? []
+      : [t('{count, plural, one {# call} other {# calls}} in flight', { count: calls })]),
   ].join(' · ');
 }

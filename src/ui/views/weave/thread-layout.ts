@@ -1,7 +1,8 @@
 // Where the threads of transactions run: a row for each over the cloth, a knot at each of its keys, and the way to the lock
 // that one waits for. Pure: numbers in, numbers out.
 
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import type { Knot, Thread } from './thread-model.ts';
 
 export interface PlacedKnot extends Knot {
@@ -87,7 +88,9 @@ function placeWait(
   const to = waits === null ? undefined : xOf(waits.key);
   if (waits === null || to === undefined) return null;
   const nearest = knots.toSorted((a, b) => Math.abs(a.x - to) - Math.abs(b.x - to))[0];
-  const words = `${waits.refused ? 'refused: ' : ''}held by ${waits.holder}`;
+  const words = waits.refused
+    ? t('refused: held by {holder}', { holder: waits.holder })
+    : t('held by {holder}', { holder: waits.holder });
   return { from: nearest?.x ?? left, to, holderY, refused: waits.refused, words };
 }
 

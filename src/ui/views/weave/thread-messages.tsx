@@ -1,8 +1,9 @@
 // Clients' messages on the threads of their transactions. Behind a commit, the thread takes the committed color.
 
+import { t } from '../../../language/translate.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { chooseMessage } from '../../actions/touch.ts';
 import { progressOf } from '../../kit/message-path.ts';
 import { useTempo } from '../ring/tempo.ts';
@@ -75,7 +76,7 @@ export function ThreadFlights({ threads, pointed, left, width, height }: Flights
                 textAnchor={turn > 0 ? 'end' : 'start'}
                 style={{ display: fits(way, does) ? undefined : 'none' }}
               >
-                {doomed ? `${does}: will be lost` : does}
+                {doomed ? t('{does}: will be lost', { does }) : does}
               </text>
             </g>
           </g>

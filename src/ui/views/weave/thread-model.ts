@@ -1,6 +1,7 @@
 // Transactions as threads over the cloth: who is under way, which keys they tie together, what became of each key. Plain
 // data, made from a world.
 
+import { t } from '../../../language/translate.ts';
 import {
   besideBlockers,
   lockedKeys,
@@ -111,6 +112,13 @@ function endOf(txn: Transaction, key: Bytes): Knot['end'] {
 
 /** What a thread says to those who listen: `Transaction A of c1: committed, joe follows. It holds joe`. */
 export function threadSays({ name, client, says, waits }: Thread): string {
-  const met = waits === null ? '' : `. ${waits.holder} holds the lock on ${waits.key}`;
-  return `Transaction ${name} of ${nodeName(client)}: ${says}${met}`;
+  return waits === null
+    ? t('Transaction {name} of {store}: {says}', { name, store: nodeName(client), says })
+    : t('Transaction {name} of {store}: {says}. {holder} holds the lock on {key}', {
+        name,
+        store: nodeName(client),
+        says,
+        holder: waits.holder,
+        key: waits.key,
+      });
 }

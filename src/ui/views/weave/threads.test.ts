@@ -67,7 +67,7 @@ test('a deadlock: both waits are shown, and who closed the circle has to give wa
   const { records, at } = await deadlockFixture();
   const world = worldOf({ records });
   expect(weaveShape(world, at).sentence).toBe(
-    'A and B wait for each other. B closed the circle, so B has to give way.',
+    'A and B wait for each other, which is a deadlock. B closed the circle, so B has to give way.',
   );
   const [a, b] = placed(world, at);
   expect(a?.wait).toMatchObject({ refused: false, holderY: 181, words: 'held by B' });

@@ -1,6 +1,7 @@
 // What is broken or cut in the picture: the bare band of a torn network with its words, the cut of a split.
 
 import type { ComponentProps } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import type { WeaveShape } from './weave-shape.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
@@ -52,12 +53,17 @@ export function TearWords({
   const { since, links } = shape.torn;
   return (
     <g>
-      <Label className="weave-torn" x={layout.headX} y={y + 22} text="cut since" />
+      <Label className="weave-torn" x={layout.headX} y={y + 22} text={t('cut since')} />
       <text className="weave-torn-time" x={layout.headX} y={y + 40}>
         {since}
       </text>
-      <Label className="weave-out" x={layout.links.x} y={y + 22} text={`${links} links cut`} />
-      <Label x={layout.links.x} y={y + 39} text="both ways" />
+      <Label
+        className="weave-out"
+        x={layout.links.x}
+        y={y + 22}
+        text={t('{links} links cut', { links })}
+      />
+      <Label x={layout.links.x} y={y + 39} text={t('both ways')} />
     </g>
   );
 }

@@ -2,9 +2,9 @@
 // pointed at, which Regions would stop.
 
 import { useMemo } from 'react';
+import { t } from '../../../language/translate.ts';
 import { costOfLosing, type RegionCost } from '../../../projections/status/availability.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
-import { plural } from '../../../projections/state/format.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -33,7 +33,7 @@ const brief = (store: NodeId, { id, fate, after, isLeader }: RegionCost) => ({
   fate,
   isLeader,
   holds: after.region.stores.includes(store),
-  left: `${after.working.length} of ${after.voters.length}`,
+  left: t('{count} of {all}', { count: after.working.length, all: after.voters.length }),
 });
 
 const storeCosts = (world: StableWorld, tool: OutageTool): StoreCost[] =>
@@ -56,10 +56,10 @@ export function WeaveCost({ tool, layout, width, height }: Props) {
       {tool !== 'cut' && (
         <g textAnchor="end">
           <text className="weave-label" x={x} y={y + 8}>
-            {tool === 'kill' ? 'Killing' : 'Pausing'} this store
+            {tool === 'kill' ? t('Killing this store') : t('Pausing this store')}
           </text>
           <text className="weave-label" x={x} y={y + 24}>
-            would stop
+            {t('would stop')}
           </text>
           {layout.rows.map(({ name, cellY, cellHeight }) => {
             const regions = costs.find(({ store }) => store === name)?.regions ?? null;
@@ -85,9 +85,11 @@ export function WeaveCost({ tool, layout, width, height }: Props) {
 
 /** A Region that keeps its majority still waits for an election if it loses its leader. */
 function sumWords(count: number | undefined, leads: number): string {
-  if (count === undefined) return 'already out';
-  if (count > 0) return plural(count, 'Region');
-  return leads === 0 ? 'nothing' : plural(leads, 'leader');
+  if (count === undefined) return t('already out');
+  if (count > 0) return t('{count, plural, one {# Region} other {# Regions}}', { count });
+  return leads === 0
+    ? t('nothing')
+    : t('{count, plural, one {# leader} other {# leaders}}', { count: leads });
 }
 
 function Columns({ cost, layout }: { readonly cost: StoreCost } & Pick<Props, 'layout'>) {
@@ -108,7 +110,7 @@ function Columns({ cost, layout }: { readonly cost: StoreCost } & Pick<Props, 'l
     <>
       {hasLine && cost.regions !== null && (
         <text className="weave-label" x={layout.headX} y={top - 5}>
-          Replicas left
+          {t('Replicas left')}
         </text>
       )}
       {layout.columns.map((column) => {
@@ -149,7 +151,7 @@ function Columns({ cost, layout }: { readonly cost: StoreCost } & Pick<Props, 'l
                   x={cell.x + cell.width / 2}
                   y={cell.y + cell.height / 2 + 4}
                 >
-                  leader
+                  {t('leader')}
                 </text>
               )}
             </g>

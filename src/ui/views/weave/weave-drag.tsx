@@ -2,6 +2,7 @@
 // PD would be asked.
 
 import { useRef, useState, type DragEvent, type PointerEvent } from 'react';
+import { t } from '../../../language/translate.ts';
 import type { RegionId, NodeId } from '../../../tikv/ids.ts';
 import { placeOf } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
@@ -102,8 +103,9 @@ export function DropPlace({ drag, layout }: { drag: Drag; layout: WeaveLayout<Re
 async function askForMove({ session, source }: Live, from: Place, to: NodeId): Promise<void> {
   const request = wishOfDrag(source.world, from, to);
   if (request !== null) return act(session, { type: 'pd', request });
-  const answer =
-    'Drag a leader onto a follower of its Region, or a replica onto a store without one.';
+  const answer = t(
+    'Drag a leader onto a follower of its Region, or a replica onto a store without one.',
+  );
   showStatus('', answer, true);
   return undefined;
 }

@@ -1,10 +1,11 @@
 // Under the cloth: what the picture leaves out, said; clients and the placement driver, which have no row.
 
+import { paragraph, t } from '../../../language/translate.ts';
 import { flightCount } from '../../../projections/state/flights.ts';
 import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { NO_MESSAGES, useTempo } from '../ring/tempo.ts';
+import { tooFastWords, useTempo } from '../ring/tempo.ts';
 import { NodeName } from '../../controls/named-thing.tsx';
 import { px } from '../../kit/place.ts';
 import { useModel } from '../../world/live.ts';
@@ -27,14 +28,18 @@ export function WeaveFoot({ layout }: FootProps) {
 export function Sides() {
   const { sides, more } = useModel(sidesOf);
   return (
-    <div className="weave-sides" role="group" aria-label="Clients and the placement driver">
+    <div className="weave-sides" role="group" aria-label={t('Clients and the placement driver')}>
       {sides.map(({ node, kind, name, does, tone }) => (
         <NodeName
           key={node}
           node={node}
           className="weave-side"
           data-tone={tone}
-          aria-label={`${kind === 'pd' ? 'Placement driver' : `Client ${name}`}: ${does}`}
+          aria-label={
+            kind === 'pd'
+              ? t('Placement driver: {does}', { does })
+              : t('Client {name}: {does}', { name, does })
+          }
           title={does}
         >
           <svg viewBox="0 0 12 12" aria-hidden="true">
@@ -44,7 +49,9 @@ export function Sides() {
           <span>{does}</span>
         </NodeName>
       ))}
-      {more > 0 && <span className="weave-side-more">and {more} more</span>}
+      {more > 0 && (
+        <span className="weave-side-more">{t('and {count} more', { count: more })}</span>
+      )}
     </div>
   );
 }
@@ -60,17 +67,22 @@ function Caption({ layout }: FootProps) {
   const beating = useModel((world) => !narrow && hasHeartbeats(world), [narrow]);
   const parts: string[] = [];
   const shared = layout.columns.reduce((most, { ids }) => Math.max(most, ids.length), 1);
-  if (shared > 1) parts.push(`Up to ${shared} quiet Regions share a stripe.`);
-  if (!tempo.messages) parts.push(NO_MESSAGES);
+  if (shared > 1) parts.push(t('Up to {shared} quiet Regions share a stripe.', { shared }));
+  if (!tempo.messages) parts.push(tooFastWords());
   else if (narrow) {
     const drawn = layout.columns.filter(({ look }) => look === 'chosen').length;
     parts.push(
-      `${all} messages in flight, ${drawn === 0 ? 'none' : 'those of the chosen Region'} drawn one by one: the links show how many.`,
+      drawn === 0
+        ? t('{all} messages in flight, none drawn one by one: the links show how many.', { all })
+        : t(
+            '{all} messages in flight, those of the chosen Region drawn one by one: the links show how many.',
+            { all },
+          ),
     );
-  } else if (!tempo.heartbeats && beating) parts.push('Heartbeats are hidden at this speed.');
+  } else if (!tempo.heartbeats && beating) parts.push(t('Heartbeats are hidden at this speed.'));
   return (
-    <p className="weave-caption" title={parts.join(' ')}>
-      {parts.join(' ')}
+    <p className="weave-caption" title={paragraph(parts)}>
+      {paragraph(parts)}
     </p>
   );
 }

@@ -42,6 +42,7 @@ export function WeaveHead({ shape: { regions, stores, sentence }, hasSwitch }: H
         <PictureSwitch
           name={t('What All Regions shows')}
           choices={regionsSwitch(shows)}
+          // Untranslated: these are keys.
           shortcut="Shift T"
         />
       )}

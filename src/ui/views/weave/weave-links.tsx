@@ -85,11 +85,12 @@ export const WeaveLinks = memo(function WeaveLinks({ shape, layout }: LinksProps
 
 /** What is wrong with the links of one store, where it fits one line. */
 function noteOf(row: readonly LinkSquare[]): string | null {
-  const wayOf = ({ from, to }: LinkSquare) => `${nodeName(from)} to ${nodeName(to)}`;
+  const wayOf = ({ from, to }: LinkSquare) =>
+    t('{from} to {to}', { from: nodeName(from), to: nodeName(to) });
   const slow = row.find((square) => square.slow && square.state === 'open');
   if (slow !== undefined) return `${wayOf(slow)}: ${duration(slow.latency)}`;
   const [only, ...more] = row.filter(({ state }) => state === 'cut');
-  return only === undefined || more.length > 0 ? null : `${wayOf(only)} is cut`;
+  return only === undefined || more.length > 0 ? null : t('{link} is cut', { link: wayOf(only) });
 }
 
 interface SquareProps {

@@ -1,7 +1,8 @@
 // Over the cloth: the ruler of keys, the heads of Regions and stores, locks, flags, the edges of a tear.
 
-import { textWidth } from '../../kit/text-width.ts';
-import { clipped } from '../../kit/words.ts';
+import { clipped } from '../../../base/printable.ts';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import type { AlarmKind } from '../../../projections/status/alarms.ts';
 import type { WordedAlarm } from '../../../projections/status/alarm-words.ts';
 import { layoutFlags, type FlagPlace } from './flag-layout.ts';
@@ -51,7 +52,7 @@ function Ruler({ shape, layout, flags }: MarksProps & FlagsProps) {
   );
   return (
     <g className="weave-ruler">
-      <Label x={layout.headX} y={layout.rulerY - 8} text="Keys" />
+      <Label x={layout.headX} y={layout.rulerY - 8} text={t('Keys')} />
       <path d={`M${x} ${layout.rulerY + 0.5}H${x + width}`} />
       {ticks.map((tick) => (
         <g key={`${tick.x} ${tick.text}`}>
@@ -85,8 +86,10 @@ function RegionHeads({ shape, layout, focus, y }: MarksProps & { y: number }) {
   const named = namedColumns(layout.columns, focus);
   return (
     <g>
-      <Label x={layout.headX} y={y} text="Regions" />
-      {layout.writersY !== null && <Label x={layout.headX} y={layout.writersY} text="Can write" />}
+      <Label x={layout.headX} y={y} text={t('Regions')} />
+      {layout.writersY !== null && (
+        <Label x={layout.headX} y={layout.writersY} text={t('Can write')} />
+      )}
       {layout.columns.map((column, i) => {
         const head = shape.regions.find(({ id }) => id === column.ids[0]);
         if (head === undefined) return null;
@@ -105,7 +108,10 @@ function RegionHeads({ shape, layout, focus, y }: MarksProps & { y: number }) {
                 x={column.x + 2}
                 y={layout.writersY}
               >
-                {head.writer}
+                {t(
+                  '{writer, select, nobody {nobody} above {above} below {below} other {{writer}}}',
+                  { writer: head.writer },
+                )}
               </text>
             )}
           </g>
@@ -189,7 +195,9 @@ function Flags({ shape, layout, flags, y }: MarksProps & FlagsProps & { y: numbe
           )
         );
       })}
-      {rest > 0 && <Label x={layout.headX} y={y + 12} text={`+ ${rest} more`} />}
+      {rest > 0 && (
+        <Label x={layout.headX} y={y + 12} text={t('+ {count} more', { count: rest })} />
+      )}
     </g>
   );
 }

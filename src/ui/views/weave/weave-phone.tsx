@@ -1,6 +1,7 @@
 // All Regions on a phone: stores across, Regions down, and what is out of sight is not drawn.
 
 import { memo, useRef, useState } from 'react';
+import { t } from '../../../language/translate.ts';
 import {
   mergedOn,
   mergesInSight,
@@ -90,7 +91,7 @@ export const WeavePhone = memo(function WeavePhone({
         // It scrolls: keys can scroll it.
         tabIndex={0}
         role="region"
-        aria-label="Regions, in the order of their keys"
+        aria-label={t('Regions, in the order of their keys')}
         onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop / typeScale())}
       >
         <div className="weave-phone-all" style={{ height: px(layout.height) }}>
@@ -113,7 +114,22 @@ export const WeavePhone = memo(function WeavePhone({
                 className="weave-phone-region"
                 style={lanes}
                 data-alarmed={alarmed.has(head.id)}
-                aria-label={`Region ${head.id}, from ${head.from ?? 'the first key'}${alarmed.has(head.id) ? `: ${alarmed.get(head.id)}` : ''}`}
+                aria-label={
+                  head.from === null
+                    ? alarmed.has(head.id)
+                      ? t('Region {id}, from the first key: {alarm}', {
+                          id: head.id,
+                          alarm: alarmed.get(head.id) ?? '',
+                        })
+                      : t('Region {id}, from the first key', { id: head.id })
+                    : alarmed.has(head.id)
+                      ? t('Region {id}, from {from}: {alarm}', {
+                          id: head.id,
+                          from: head.from,
+                          alarm: alarmed.get(head.id) ?? '',
+                        })
+                      : t('Region {id}, from {from}', { id: head.id, from: head.from })
+                }
               >
                 <strong>R{head.id}</strong>
                 <span>
@@ -276,7 +292,7 @@ function paintRows(pen: Pen, world: World, now: number, input: RowsInput): void 
       const height = box.height + (isJoined ? ROW : 0);
       if (cell === null) continue;
       // The note that a wide cell has does not fit here.
-      paintCell(pen, { ...box, y, height }, isJoined ? { ...cell, note: 'merged' } : cell, 0);
+      paintCell(pen, { ...box, y, height }, isJoined ? { ...cell, note: t('merged') } : cell, 0);
     }
     pen.ctx.globalAlpha = 1;
     const lane = laneModel({

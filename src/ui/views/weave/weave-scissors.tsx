@@ -2,7 +2,7 @@
 // without a pointer: in the middle.
 
 import { useRef, useState, type PointerEvent } from 'react';
-import { bytesOf } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
 import { useLive } from '../../world/live.ts';
 import { act } from '../../actions/tools.ts';
 import { cutAt, type CutAt } from './drag-to-pd.ts';
@@ -36,14 +36,14 @@ export function WeaveScissors({ shape, layout }: ScissorsProps) {
         ref={strip}
         className="weave-strip"
         data-cutting={at !== null}
-        title={at === null ? undefined : `Split before ${at.mark.key}`}
+        title={at === null ? undefined : t('Split before {key}', { key: at.mark.key })}
         style={placeOf({ x: cloth.x, y: rulerY - 8, width: cloth.width, height: 18 })}
         onPointerMove={move}
         onPointerLeave={() => setAt(null)}
         onClick={() => {
           if (at === null) return;
-          const { key, space } = at.mark;
-          const keys = [bytesOf(key)];
+          const { bytes, space } = at.mark;
+          const keys = [bytes];
           const wish = {
             type: 'split-region',
             region: null,
@@ -58,7 +58,7 @@ export function WeaveScissors({ shape, layout }: ScissorsProps) {
       {at !== null && (
         <div className="weave-cut-here" style={{ left: px(at.x - 8), top: px(rulerY - 4) }}>
           <Icon name="cut" />
-          <span>before {at.mark.key}</span>
+          <span>{t('before {key}', { key: at.mark.key })}</span>
         </div>
       )}
     </>

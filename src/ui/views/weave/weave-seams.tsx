@@ -1,6 +1,7 @@
 // A merge on the cloth. The two columns stand on one ground while the others step back, and the seam between them
 // closes store by store.
 
+import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Column } from './columns.ts';
 import type { Seam } from '../merge/merge-model.ts';
@@ -115,8 +116,13 @@ function SeamOn({ seam, left, right, row }: Placed & { row: Row }) {
       <rect {...box} rx="4" />
       {box.width >= 130 && box.height >= 40 && (
         <>
-          <Label x={x} y={y - 3} textAnchor="middle" text="This replica moved" />
-          <Label x={x} y={y + 13} textAnchor="middle" text={`to ${nodeName(move.to)} in phase 1`} />
+          <Label x={x} y={y - 3} textAnchor="middle" text={t('This replica moved')} />
+          <Label
+            x={x}
+            y={y + 13}
+            textAnchor="middle"
+            text={t('to {store} in phase 1', { store: nodeName(move.to) })}
+          />
         </>
       )}
     </g>

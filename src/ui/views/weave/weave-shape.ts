@@ -1,7 +1,8 @@
 // What changes seldom in All Regions: which rows and columns there are, which Regions ask for attention, and what stands in
 // heads, flags and links. Plain data, made from a world.
 
-import { t } from '../../../language/translate.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t, perLanguage } from '../../../language/translate.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
 import { transactionsInSight } from '../../../projections/transactions/transaction.ts';
 import { linkSquares } from '../../../projections/network/link.ts';
@@ -19,7 +20,7 @@ import {
 } from '../../../projections/cluster/region-map.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import { outWords, weaveSentence, wordedAlarm } from '../../../projections/status/alarm-words.ts';
-import { clock, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { clock, nodeName, shown } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -27,7 +28,10 @@ import { seamsOf } from '../merge/merge-model.ts';
 import { MOST_THREADS, threadsOf } from './thread-model.ts';
 
 /** PD calls a store that is being emptied Offline although it still runs, which misleads a newcomer. */
-const STATE_WORDS: Readonly<Record<string, string>> = { Offline: 'Retiring', Tombstone: 'Retired' };
+const STATE_WORDS: Readonly<Record<string, () => string>> = {
+  Offline: () => t('Retiring'),
+  Tombstone: () => t('Retired'),
+};
 
 export interface RegionHead {
   readonly id: RegionId;
@@ -58,6 +62,8 @@ export type WeaveShape = ReturnType<typeof weaveShape>;
 export interface LockMark {
   readonly region: RegionId;
   readonly key: string;
+  /** The key itself, since `key` is escaped and cut. */
+  readonly bytes: Bytes;
   /** Which of the two key spaces it is of. */
   readonly space: 'raw' | 'txn';
 }
@@ -77,7 +83,7 @@ const LOCKS = 400;
 const MANY = 40;
 
 export function weaveShape(world: World, now: Micros) {
-  const grid = gridOf(world);
+  const grid = gridOf()(world);
   const alarms = alarmsOf(world, now);
   return {
     ...grid,
@@ -88,23 +94,25 @@ export function weaveShape(world: World, now: Micros) {
 }
 
 /** The part that neither time nor messages change. */
-const gridOf = untilChange((world) => {
-  const regions = regionsInSight(world);
-  const groups = groupsOf(world);
-  const splits = splitsUnderWay(world, mapRegions(world));
-  return {
-    groups,
-    regions: headsOf(world, regions, { groups, splits, count: regions.length }),
-    stores: groups.flat().map((store) => storeHead(world, store)),
-    /** Since when the network is torn, and how many links are cut; null where it is whole. */
-    torn: tornOf(world, groups),
-    /** Splits that some stores have applied and others have not: the right part, and who has applied it. */
-    cuts: splits.map(({ right, applied }) => ({ region: right.id, rows: applied })),
-    seams: seamsOf(world),
-    /** Keys that hold something, where they are few. */
-    keys: regions.length > 12 ? [] : keysOf(world, regions),
-  };
-});
+const gridOf = perLanguage(() =>
+  untilChange((world) => {
+    const regions = regionsInSight(world);
+    const groups = groupsOf(world);
+    const splits = splitsUnderWay(world, mapRegions(world));
+    return {
+      groups,
+      regions: headsOf(world, regions, { groups, splits, count: regions.length }),
+      stores: groups.flat().map((store) => storeHead(world, store)),
+      /** Since when the network is torn, and how many links are cut; null where it is whole. */
+      torn: tornOf(world, groups),
+      /** Splits that some stores have applied and others have not: the right part, and who has applied it. */
+      cuts: splits.map(({ right, applied }) => ({ region: right.id, rows: applied })),
+      seams: seamsOf(world),
+      /** Keys that hold something, where they are few. */
+      keys: regions.length > 12 ? [] : keysOf(world, regions),
+    };
+  }),
+);
 
 export type LockShape = ReturnType<typeof lockShape>;
 
@@ -151,6 +159,7 @@ function locksOf(world: World): LockedKey[] {
   return [...found].map(([key, lock]) => ({
     ...lock,
     key: shown(key),
+    bytes: key,
     space: 'txn',
     holder: names.get(lock.startTs) ?? '',
   }));
@@ -179,7 +188,7 @@ function keysOf(world: StableWorld, regions: readonly MappedRegion[]): LockMark[
   return [...held].flatMap(([encoded, { space, key }]): LockMark[] => {
     // Not what a store says: one that has not applied a split yet counts its keys for the whole Region.
     const region = regionAt(regions, encoded);
-    return region === null ? [] : [{ region, key: shown(key), space }];
+    return region === null ? [] : [{ region, key: shown(key), bytes: key, space }];
   });
 }
 
@@ -189,7 +198,7 @@ interface HeadInput {
   readonly count: number;
 }
 
-const plainHeads = new WeakMap<readonly MappedRegion[], readonly RegionHead[]>();
+const plainHeads = perLanguage(() => new WeakMap<readonly MappedRegion[], readonly RegionHead[]>());
 
 /** Without a partition, a split or a merge, the heads follow from the map alone. The same list needs no comparing. */
 function headsOf(
@@ -200,8 +209,8 @@ function headsOf(
   const make = () => regions.map((region) => headOf(world, region, input));
   if (input.groups.length > 1 || input.splits.length + mergesInSight(world).length > 0)
     return make();
-  const heads = plainHeads.get(regions) ?? make();
-  plainHeads.set(regions, heads);
+  const heads = plainHeads().get(regions) ?? make();
+  plainHeads().set(regions, heads);
   return heads;
 }
 
@@ -215,13 +224,13 @@ function headOf(world: StableWorld, region: MappedRegion, input: HeadInput): Reg
     id,
     from,
     to,
-    epoch: `epoch ${version}`,
+    epoch: t('epoch {version}', { version }),
     writer: input.count > MANY ? null : writerWord(world, region, input.groups),
     split:
       right !== undefined
-        ? [kept, `keeps its id, ${kept}`]
+        ? [kept, t('keeps its id, {kept}', { kept })]
         : left
-          ? [`new`, `new, epoch ${version}`]
+          ? [t('new'), t('new, epoch {version}', { version })]
           : mergeHead(world, region),
   };
 }
@@ -231,9 +240,17 @@ function mergeHead(world: StableWorld, { id, region }: MappedRegion): RegionHead
     ({ source, target }) => source.id === id || target.id === id,
   );
   if (mark === undefined) return null;
-  const [role, fate] = mark.source.id === id ? ['source', 'goes away'] : ['target', 'takes over'];
+  const isSource = mark.source.id === id;
   const keys = [...heldKeys(world).keys()].filter((key) => regionHolds(region, key));
-  return [role, `${plural(keys.length, 'key')}, ${fate}`];
+  return isSource
+    ? [
+        t('source'),
+        t('{count, plural, one {# key} other {# keys}}, goes away', { count: keys.length }),
+      ]
+    : [
+        t('target'),
+        t('{count, plural, one {# key} other {# keys}}, takes over', { count: keys.length }),
+      ];
 }
 
 function writerWord(
@@ -256,7 +273,9 @@ function storeHead(world: StableWorld, node: NodeId): StoreHead {
   const { leads, replicas } = countsOf(world, node);
   const store = world.pd.stores[Number(node.slice(1))];
   const labels = store?.labels ?? [];
-  const evicted = evictedStores(world).has(Number(node.slice(1))) ? 'evicted' : null;
+  const evicted = evictedStores(world).has(Number(node.slice(1))) ? t('evicted') : null;
+  // Untranslated: this is TiKV’s identifier.
+  const isUp = store === undefined || store.state === 'Up';
   return {
     node,
     name: nodeName(node),
@@ -268,11 +287,8 @@ function storeHead(world: StableWorld, node: NodeId): StoreHead {
             labels.map(({ value }) => value).join(' '),
             labels.map(({ key, value }) => `${key} ${value}`).join(', '),
           ],
-    state:
-      store === undefined || store.state === 'Up'
-        ? evicted
-        : (STATE_WORDS[store.state] ?? store.state),
+    state: isUp ? evicted : (STATE_WORDS[store.state]?.() ?? store.state),
     leads: t('{leads, plural, =0 {no leaders} one {# leader} other {# leaders}}', { leads }),
-    replicas: plural(replicas, 'replica'),
+    replicas: t('{count, plural, one {# replica} other {# replicas}}', { count: replicas }),
   };
 }

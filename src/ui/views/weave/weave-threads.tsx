@@ -2,11 +2,12 @@
 // has applied them. Pointing at a thread lets all else step back; a click opens the transaction, the other button its menu.
 
 import { memo, type CSSProperties } from 'react';
+import { clipped } from '../../../base/printable.ts';
+import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { placeOf, px } from '../../kit/place.ts';
-import { textWidth } from '../../kit/text-width.ts';
-import { clipped } from '../../kit/words.ts';
+import { clippedToLetters, lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { touch } from '../../actions/touch.ts';
 import { useLive, useModel } from '../../world/live.ts';
 import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
@@ -193,13 +194,13 @@ interface NameProps {
 /** The letter, and the client where it has room. */
 function ThreadName({ thread, x, y, room }: NameProps) {
   const { name, client } = thread;
-  const size = name.length <= 2 ? 17 : 13;
+  const size = lengthInLetters(name) <= 2 ? 17 : 13;
   const width = textWidth(name, size, true);
   const rest = width + 8 + textWidth(nodeName(client), 13);
   return (
     <>
       <text className="weft-name" x={x} y={y} fontSize={size}>
-        {clipped(name, 11)}
+        {clippedToLetters(name, 11)}
       </text>
       {rest < room - 8 && (
         <text className="weave-label weft-client" x={x + width + 8} y={y}>
@@ -340,7 +341,7 @@ function ThreadHits({ threads, layout, shape, places, onPoint }: HitsProps) {
   });
   return (
     <div className="weft-hits">
-      <ul aria-label="Transactions under way">
+      <ul aria-label={t('Transactions under way')}>
         {threads.map(({ thread, y }) => (
           <li key={thread.startTs}>
             <button
@@ -365,7 +366,11 @@ function ThreadHits({ threads, layout, shape, places, onPoint }: HitsProps) {
           className="weft-lock-hit"
           tabIndex={-1}
           aria-hidden="true"
-          title={`${lock.key} is locked${lock.holder === '' ? '' : ` by ${lock.holder}`}`}
+          title={
+            lock.holder === ''
+              ? t('{key} is locked', { key: lock.key })
+              : t('{key} is locked by {holder}', { key: lock.key, holder: lock.holder })
+          }
           style={placeOf({ x: at - r, y: y - r, width: 2 * r, height: 2 * r })}
           onClick={() => lookAt(lock.startTs)}
           {...point(lock.startTs)}
@@ -378,10 +383,10 @@ function ThreadHits({ threads, layout, shape, places, onPoint }: HitsProps) {
           style={
             { left: px(layout.headX), top: px((layout.keysY ?? 0) - 12) } satisfies CSSProperties
           }
-          aria-label={`${more} more transactions: show them all`}
+          aria-label={t('{count} more transactions: show them all', { count: more })}
           onClick={() => setViewer({ weaveShows: 'transactions' })}
         >
-          + {more} more
+          {t('+ {count} more', { count: more })}
         </button>
       )}
     </div>
@@ -403,7 +408,10 @@ function HolderHit({ thread, holder, y, end }: HolderProps) {
     <button
       type="button"
       className="weft-hit weft-holder"
-      aria-label={`${holder.holder}, which ${thread.name} waits for`}
+      aria-label={t('{holder}, which {name} waits for', {
+        holder: holder.holder,
+        name: thread.name,
+      })}
       data-txn={holder.lockTs}
       style={placeOf({ x: end - width + 4, y: y - 11, width, height: 22 })}
       onClick={() => lookAt(holder.lockTs)}

@@ -2,11 +2,13 @@
 
 import { memo, type ReactNode } from 'react';
 import { keyPairs, type Datum } from '../../../lab/what-if/data.ts';
+import { t } from '../../../language/translate.ts';
 import { leaderOf } from '../../../projections/cluster/questions.ts';
 import { capital, commas, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import { nodeStatusWord } from '../node-status.ts';
 import type { PictureProps } from './card-picture.tsx';
 import { stateOf } from './what-if-model.ts';
 
@@ -18,20 +20,24 @@ function nodesOf(world: World) {
   return Object.values(world.nodes).map(({ id, kind, status }) => {
     const leads = leaders.filter((store) => store === id).length;
     const asked = world.clients[id]?.open[0]?.request;
-    const role = leads > 0 ? 'leader' : 'follower';
+    const role = leads > 0 ? t('leader') : t('follower');
     const running = {
-      store: regions.length > 1 ? `leads ${commas(leads)} of ${commas(regions.length)}` : role,
-      client: asked === undefined ? 'idle' : `asks to ${requestWords(asked)}`,
-      pd: 'up',
+      store:
+        regions.length > 1
+          ? t('leads {leads} of {all}', { leads: commas(leads), all: commas(regions.length) })
+          : role,
+      client:
+        asked === undefined ? t('idle') : t('asks to {request}', { request: requestWords(asked) }),
+      pd: nodeStatusWord('up'),
     }[kind];
     const share = kind === 'store' && regions.length > 1 ? leads / regions.length : null;
-    return { id, kind, status, share, words: status === 'up' ? running : status };
+    return { id, kind, status, share, words: status === 'up' ? running : nodeStatusWord(status) };
   });
 }
 
-const valueWords = ({ value }: Datum): string => (value === null ? 'none' : shown(value));
+const valueWords = ({ value }: Datum): string => (value === null ? t('none') : shown(value));
 const datumWords = (datum: Datum): string =>
-  `${valueWords(datum)}${datum.locked ? ', locked' : ''}`;
+  datum.locked ? t('{value}, locked', { value: valueWords(datum) }) : valueWords(datum);
 
 export const BoardPicture = memo(function BoardPicture(props: Omit<PictureProps, 'at'>) {
   const { world, beside, besideName, chosen, onChoose } = props;
@@ -56,7 +62,7 @@ export const BoardPicture = memo(function BoardPicture(props: Omit<PictureProps,
     nodesOf(world)
       .filter(({ kind }) => (kind === 'store') === isStore)
       .map(({ id, status, share, words }) => {
-        const other = others.get(id) ?? 'not there';
+        const other = others.get(id) ?? t('not there');
         return (
           <button
             key={id}
@@ -85,15 +91,18 @@ export const BoardPicture = memo(function BoardPicture(props: Omit<PictureProps,
             data-differs={differs || undefined}
           >
             <code>{name}</code> <strong>{valueWords(yours)}</strong>{' '}
-            <span>{yours.locked ? 'locked' : '\u00a0'}</span>
+            <span>{yours.locked ? t('locked') : '\u00a0'}</span>
             {differs && tag(datumWords(other))}
           </div>
         ))}
       </div>
       {pairs.length > keys.length && (
         <p className="what-if-note">
-          Showing {keys.length} of {commas(pairs.length)} keys. Keys that differ:{' '}
-          {commas(differing.length)}.
+          {t('Showing {count} of {all} keys. Keys that differ: {differing}.', {
+            count: keys.length,
+            all: commas(pairs.length),
+            differing: commas(differing.length),
+          })}
         </p>
       )}
       <div className="what-if-tiles">{tiles(true)}</div>

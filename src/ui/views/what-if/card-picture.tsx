@@ -9,7 +9,7 @@ import type { Box } from '../../kit/geometry.ts';
 import { lookOf } from '../../kit/message-look.ts';
 import { progressOf, spotOn } from '../../kit/message-path.ts';
 import { Patterns } from '../../kit/patterns.tsx';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { useSize, type Size } from '../../kit/use-size.ts';
 import { regionShown } from '../../world/readings.ts';
 import { cardsModel, type LearnCard } from '../cards/card-model.ts';
@@ -123,7 +123,7 @@ function Cards({
 
 /** What the store's card says in the other history, if that is something else. */
 function differenceOf(card: LearnCard, other: LearnCard | undefined): string | null {
-  if (other === undefined) return 'not there';
+  if (other === undefined) return t('not there');
   if (other.word !== card.word) return other.word;
   const held = ({ writes }: LearnCard) => writes.filter(({ has }) => has !== 'no');
   const here = held(card);
@@ -133,7 +133,7 @@ function differenceOf(card: LearnCard, other: LearnCard | undefined): string | n
   );
   if (changed !== undefined) return `${changed.key} ${changed.value}`;
   const missing = here.find(({ key }) => !there.some((each) => each.key === key));
-  return missing === undefined ? null : `no ${missing.key}`;
+  return missing === undefined ? null : t('no {key}', { key: missing.key });
 }
 
 function Tag({ box, words }: { box: Box; words: string }) {

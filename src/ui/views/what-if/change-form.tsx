@@ -4,10 +4,12 @@ import { memo, useMemo } from 'react';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
+import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import type { Recording, TimedCommand } from '../../../sim/recording.ts';
 import { Button } from '../../kit/button.tsx';
 import { givesAway } from '../../../projections/wording/voice.ts';
+import { sentence } from '../../kit/sentence.tsx';
 import { isCaseOpen, useScene } from '../../world/scene-store.ts';
 import { nudged } from './choose-change.ts';
 
@@ -29,8 +31,8 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
     const first = Math.max(0, index - NEIGHBORS);
     return recording.commands.slice(first, index + NEIGHBORS).map((timed, i) => (
       <option key={first + i} value={first + i} disabled={hides(timed)}>
-        {first + i + 1}. {hides(timed) ? 'hidden until you answer' : printCommand(timed.command)} (
-        {seconds(timed.at)})
+        {first + i + 1}. {hides(timed) ? t('hidden until you answer') : printCommand(timed.command)}{' '}
+        ({seconds(timed.at)})
       </option>
     ));
   }, [recording, index, isRuleSecret]);
@@ -51,9 +53,9 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
       onChange({ type: 'move', index, at: Math.min(last, typed * 1000) });
   };
   return (
-    <div className="what-if-form" role="group" aria-label="The change">
+    <div className="what-if-form" role="group" aria-label={t('The change')}>
       <select
-        aria-label="Command"
+        aria-label={t('Command')}
         value={index}
         onChange={({ target }) => onChange({ type: 'remove', index: Number(target.value) })}
       >
@@ -63,26 +65,30 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
         aria-pressed={change.type === 'remove'}
         onClick={() => onChange({ type: 'remove', index })}
       >
-        Leave it out
+        {t('Leave it out')}
       </Button>
-      {nudge(-1, 'Earlier')}
-      {nudge(1, 'Later')}
+      {nudge(-1, t('Earlier'))}
+      {nudge(1, t('Later'))}
       {stepOf(command) === null && (
         <label>
-          at
-          <input
-            key={`${index} ${millis}`}
-            type="number"
-            aria-label="Move it to this time, in seconds"
-            required
-            min={0}
-            max={Math.floor(last / 1000) / 1000}
-            step={0.001}
-            defaultValue={millis / 1000}
-            onKeyDown={({ key, currentTarget }) => key === 'Enter' && moveTo(currentTarget)}
-            onBlur={({ currentTarget }) => currentTarget.validity.valid && moveTo(currentTarget)}
-          />
-          s
+          {sentence('at{field}s', {
+            field: (
+              <input
+                key={`${index} ${millis}`}
+                type="number"
+                aria-label={t('Move it to this time, in seconds')}
+                required
+                min={0}
+                max={Math.floor(last / 1000) / 1000}
+                step={0.001}
+                defaultValue={millis / 1000}
+                onKeyDown={({ key, currentTarget }) => key === 'Enter' && moveTo(currentTarget)}
+                onBlur={({ currentTarget }) =>
+                  currentTarget.validity.valid && moveTo(currentTarget)
+                }
+              />
+            ),
+          })}
         </label>
       )}
     </div>

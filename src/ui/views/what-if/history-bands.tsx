@@ -9,7 +9,7 @@ import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { Patterns } from '../../kit/patterns.tsx';
-import { textWidth } from '../../kit/text-width.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { useScreenKind, useSize } from '../../kit/use-size.ts';
 import { useScene } from '../../world/scene-store.ts';
 import { layoutTimeline, type TimelineLayout } from '../timeline/timeline-layout.ts';
@@ -31,6 +31,9 @@ const TOPS = { yours: 52, other: 128, shared: 90 } as const;
 const HEIGHT = 226;
 const PHONE_HEIGHT = 196;
 const OPERATIONS_MAX = 60;
+
+// Untranslated: these are keys.
+const SHORTCUTS = { yours: 'Alt ←', other: 'Alt →' } as const;
 
 export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props) {
   const scene = useScene();
@@ -61,7 +64,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
   };
   const height = phone ? PHONE_HEIGHT : HEIGHT;
   return (
-    <section className="what-if-bands" aria-label="Both histories">
+    <section className="what-if-bands" aria-label={t('Both histories')}>
       <div className="what-if-drawing" ref={ref}>
         <svg
           width={width}
@@ -87,7 +90,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
         </svg>
         <input
           type="range"
-          aria-label="Playhead of both histories"
+          aria-label={t('Playhead of both histories')}
           aria-valuetext={t('{time} seconds', { time: shortClock(at) })}
           min={Math.floor(from / 10_000)}
           max={Math.ceil(until / 10_000)}
@@ -105,11 +108,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
           >
             {nameOf(scene, result, side)}
             <small aria-hidden="true">
-              {shown === side || shown === 'both'
-                ? 'shown above'
-                : side === 'yours'
-                  ? 'Alt ←'
-                  : 'Alt →'}
+              {shown === side || shown === 'both' ? t('shown above') : SHORTCUTS[side]}
             </small>
           </button>
         ))}
@@ -132,7 +131,7 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
     () => ({ yours: stretchesOf(result.yours, end), other: stretchesOf(result.other, end) }),
     [result, end],
   );
-  const words = `First difference: ${firstDifference}`;
+  const words = t('First difference: {firstDifference}', { firstDifference });
   const pill = Math.min(layout.right, textWidth(words, 14, true) + 32);
   const middle = (stem + x) / 2;
   const shared = TOPS.shared + BAND / 2;

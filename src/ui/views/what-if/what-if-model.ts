@@ -9,17 +9,11 @@ import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
 import { endingOf } from '../../../lab/what-if/verdict.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
+import { t } from '../../../language/translate.ts';
 import { versionsNow } from '../../../projections/transactions/key-home.ts';
 import { hasManyRegions, leaderOf, storesOf } from '../../../projections/cluster/questions.ts';
 import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
-import {
-  duration,
-  listed,
-  nodeName,
-  plural,
-  seconds,
-  shown,
-} from '../../../projections/state/format.ts';
+import { duration, listed, nodeName, seconds, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { Recording } from '../../../sim/recording.ts';
@@ -36,7 +30,7 @@ export const isOwnRun = (scene: SceneState): boolean => voiceOfRun(scene).actor 
 
 export function nameOf(scene: SceneState, { name }: Playable, side: Side): string {
   if (side === 'other') return name;
-  return isOwnRun(scene) ? 'Your run' : 'The lesson’s run';
+  return isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
 }
 
 /** The lesson may have given the changed command, even if the run as a whole is the visitor's. */
@@ -88,22 +82,27 @@ export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
   const isMany = regions.length > 1;
   const unled = regions.filter((region) => !HAS_WORKING_LEADER[regionStatus(world, region).kind]);
   if (regions.length === 0 || unled.some((region) => leaderOf(world, region) === null))
-    return { look: 'nobody', words: isMany ? 'Regions without a leader' : 'no leader' };
+    return { look: 'nobody', words: isMany ? t('Regions without a leader') : t('no leader') };
   if (unled.length > 0)
     return {
       look: 'nobody',
-      words: isMany ? 'Regions without a working leader' : 'no working leader',
+      words: isMany ? t('Regions without a working leader') : t('no working leader'),
     };
   const locked = versionsNow(world).flatMap(({ key, lock }) => (lock === null ? [] : shown(key)));
   if (locked.length > 0)
     return {
       look: 'locked',
-      words: `${locked.length > 2 ? plural(locked.length, 'key') : listed(locked)} locked`,
+      words:
+        locked.length > 2
+          ? t('{count, plural, one {# key} other {# keys}} locked', { count: locked.length })
+          : t('{list} locked', { list: listed(locked) }),
     };
   const leader = leaderOf(world, regionShown(world, null))?.store ?? '';
   return {
     look: 'led',
-    words: isMany ? 'every Region has a leader' : `${nodeName(leader)} is the leader`,
+    words: isMany
+      ? t('every Region has a leader')
+      : t('{store} is the leader', { store: nodeName(leader) }),
   };
 }
 
@@ -114,20 +113,22 @@ export function stretchesOf({ frames }: Filmed, end: Micros): Stretch[] {
   return starts.map((start, i) => {
     const next = starts[i + 1]?.from;
     const isTimed = start.look === 'nobody' && next !== undefined && i > 0;
-    const words = isTimed ? `${start.words}, about ${duration(next - start.from)}` : start.words;
+    const words = isTimed
+      ? t('{state}, about {time}', { state: start.words, time: duration(next - start.from) })
+      : start.words;
     return { ...start, words, shortWords: start.words, to: next ?? end };
   });
 }
 
 export function operationWords(asked: Asked): string {
+  const request = requestWords(asked.request);
   const took = seconds((asked.endedAt ?? asked.startedAt) - asked.startedAt);
-  const ending = {
-    ok: `took ${took}`,
-    failed: `failed after ${took}`,
-    undetermined: 'has an unknown outcome',
-    abandoned: `died with ${asked.client}`,
-    open: 'is still waiting',
-    refused: 'was refused',
+  return {
+    ok: t('{request} took {took}', { request, took }),
+    failed: t('{request} failed after {took}', { request, took }),
+    undetermined: t('{request} has an unknown outcome', { request }),
+    abandoned: t('{request} died with {client}', { request, client: asked.client }),
+    open: t('{request} is still waiting', { request }),
+    refused: t('{request} was refused', { request }),
   }[endingOf(asked)];
-  return `${requestWords(asked.request)} ${ending}`;
 }

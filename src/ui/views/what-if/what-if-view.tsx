@@ -69,16 +69,16 @@ export function WhatIfView({ number }: { number: number }) {
   if (read === null || isUnknown) return null;
   if (read.ok && number > 0) return <Comparison given={read.recording} pointed={number - 1} />;
   const about = read.ok
-    ? 'There is nothing to change yet. Kill a store or write a key, and then ask again.'
+    ? t('There is nothing to change yet. Kill a store or write a key, and then ask again.')
     : read.reason;
   return (
     <Window
       open
       onClose={close}
-      title="What if"
+      title={t('What if')}
       about={about}
       className="dialog-narrow"
-      closes="Close"
+      closes={t('Close')}
     >
       {null}
     </Window>
@@ -109,7 +109,7 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
   const until = isZoomed ? Math.min(end, zoomedEnd) : end;
   const { at, playing, go } = usePlayhead(fork, until);
   const { question, noun } = changeInScene(scene, recording, change);
-  const back = isOwnRun(scene) ? 'Back to your run' : 'Back to the lesson’s run';
+  const back = isOwnRun(scene) ? t('Back to your run') : t('Back to the lesson’s run');
   const isAsOpened = change.type === 'remove' && change.index === pointed;
   const title = isAsOpened ? (ownTitle ?? question) : question;
   useEffect(
@@ -131,7 +131,13 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
     go(null, false);
   };
   return (
-    <Window open onClose={close} title={unbroken(title)} className="what-if" closes="Close What if">
+    <Window
+      open
+      onClose={close}
+      title={unbroken(title)}
+      className="what-if"
+      closes={t('Close What if')}
+    >
       <div className="what-if-words">
         <Answer result={result} progress={progress} failure={failure} />
         <button
@@ -141,10 +147,10 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
           onClick={playBoth}
         >
           <Icon name={playing ? 'pause' : 'play'} />
-          <strong>{playing ? 'Pause' : `Play both from ${noun}`}</strong>
+          <strong>{playing ? t('Pause') : t('Play both from {noun}', { noun })}</strong>
         </button>
         <button type="button" className="big-button" onClick={close}>
-          <strong>{result === null && failure === null ? 'Cancel' : back}</strong>
+          <strong>{result === null && failure === null ? t('Cancel') : back}</strong>
         </button>
         {result !== null && <Details result={result} />}
       </div>
@@ -154,7 +160,7 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
           {result !== null && (
             <Keep result={result} isStale={progress !== null} at={at} chosen={chosen} />
           )}
-          <Button onClick={runLonger}>Run both 5 s longer</Button>
+          <Button onClick={runLonger}>{t('Run both 5 s longer')}</Button>
           {end > zoomedEnd && (
             <Button aria-pressed={!isZoomed} onClick={() => setZoomed(!isZoomed)}>
               {t('Show up to {time}', { time: seconds(end) })}
@@ -185,9 +191,11 @@ function Answer({ result, progress, failure }: ReturnType<typeof useComparison>)
       <p role="status">
         {failure === null
           ? unbroken(result?.sentence ?? t('Running both histories…'))
-          : `The two histories could not be compared: ${failure}`}
+          : t('The two histories could not be compared: {failure}', { failure })}
       </p>
-      {progress !== null && <progress aria-label="Progress of the comparison" value={progress} />}
+      {progress !== null && (
+        <progress aria-label={t('Progress of the comparison')} value={progress} />
+      )}
     </div>
   );
 }
@@ -207,10 +215,14 @@ function Details({ result: { change, more, dropped, end } }: { result: Playable 
   return (
     <>
       {change.type === 'step' && (
-        <p className="what-if-note">Here the client is set to die {commitMoment(change.step)}.</p>
+        <p className="what-if-note">
+          {t('Here the client is set to die {commitMoment}.', {
+            commitMoment: commitMoment(change.step),
+          })}
+        </p>
       )}
-      {list('Also', more)}
-      {list('Left out, because it no longer applies', dropped)}
+      {list(t('Also'), more)}
+      {list(t('Left out, because it no longer applies'), dropped)}
       <p className="what-if-note">{t('Both histories end at {time}.', { time: seconds(end) })}</p>
     </>
   );
@@ -247,7 +259,7 @@ function Keep({ result, isStale, at, chosen }: KeepProps) {
   return (
     <>
       <Button disabled={isStale || isBusy} onClick={() => void keep(null)}>
-        Keep this history
+        {t('Keep this history')}
       </Button>
       {node !== undefined && node.status !== 'destroyed' && (
         <Button
@@ -273,7 +285,7 @@ interface PicturesProps extends Omit<KeepProps, 'isStale'> {
 
 function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
   const scene = useScene();
-  const runName = isOwnRun(scene) ? 'your run' : 'the lesson’s run';
+  const runName = isOwnRun(scene) ? t('your run') : t('the lesson’s run');
   const isCards = fitsCards(result);
   return (
     <div className="what-if-pictures" data-shown={shown} data-cards={isCards || undefined}>
@@ -281,7 +293,7 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
         const props = {
           world: worldAt(result[side], at),
           beside: worldAt(result[opposite(side)], at),
-          besideName: shown === 'both' ? null : side === 'other' ? runName : 'what if',
+          besideName: shown === 'both' ? null : side === 'other' ? runName : t('what if'),
           chosen: side === 'other' ? chosen : null,
           onChoose,
         };

@@ -20,7 +20,7 @@ import {
 } from '../../../../projections/figures/election/vote-rounds.ts';
 import { nodeName, nodeNames } from '../../../../projections/state/format.ts';
 import { overlaps, type Box, type Point } from '../../../kit/geometry.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import type { ElectionProps } from './election-bars.ts';
 import type { ElectionLayout } from './election-layout.ts';

@@ -2,7 +2,7 @@
 
 import { scaleBand } from 'd3';
 import { t } from '../../../../language/translate.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
 import { Label, Sheet, Tile } from '../kit/sheet.tsx';

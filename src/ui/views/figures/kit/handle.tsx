@@ -5,7 +5,8 @@ import { least } from 'd3';
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Point } from '../../../kit/geometry.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { GRIP_PATH } from '../../../kit/icon.tsx';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type Held } from './drawing.ts';
 import { Label } from './sheet.tsx';
 
@@ -130,10 +131,7 @@ export function Handle({ held, spot, narrow, within, home, name }: HandleProps) 
     >
       <rect className="figure-reach" y={(height - 44) / 2} width={width} height={44} />
       <rect width={width} height={height} rx={height / 2} />
-      <path
-        transform={`translate(${narrow ? 10 : 14} ${height / 2 - 7})`}
-        d="M1.5 2v0M6.5 2v0M1.5 7v0M6.5 7v0M1.5 12v0M6.5 12v0"
-      />
+      <path transform={`translate(${narrow ? 10 : 14} ${height / 2 - 7})`} d={GRIP_PATH} />
       <Label x={narrow ? 25 : 33} y={height / 2} size={leastType(narrow) + 2} weight={600}>
         {label}
       </Label>

@@ -3,7 +3,7 @@
 import { pairs, ticks } from 'd3';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from './drawing.ts';
 import type { LanesLayout, PlacedBar } from './lanes-layout.ts';
 import { NameCard } from './name-card.tsx';

@@ -1,7 +1,7 @@
 // The card of a store, a member of PD, a client or a key. It looks like the cards of the first screen.
 
 import type { Box } from '../../../kit/geometry.ts';
-import { clippedTo, textWidth } from '../../../kit/text-width.ts';
+import { clippedTo, textWidth } from '../../../../language/text-width.ts';
 import { leastType } from './drawing.ts';
 import { Label, Thing } from './sheet.tsx';
 

@@ -5,7 +5,7 @@ import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Box, Point } from '../../../kit/geometry.ts';
 import { PATHS, type IconName } from '../../../kit/icon.tsx';
 import { Patterns } from '../../../kit/patterns.tsx';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import type { Size } from '../../../kit/use-size.ts';
 import { lighting, useMarks } from '../../../viewer/marks-store.ts';
 

@@ -2,7 +2,7 @@
 
 import { cumsum, scaleBand, sum } from 'd3';
 import type { Box } from '../../../kit/geometry.ts';
-import { clippedTo, textWidth } from '../../../kit/text-width.ts';
+import { clippedTo, textWidth } from '../../../../language/text-width.ts';
 import type { Size } from '../../../kit/use-size.ts';
 import { leastType } from '../kit/drawing.ts';
 

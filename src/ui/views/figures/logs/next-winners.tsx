@@ -28,9 +28,9 @@ function outcomeWords({ facts }: LogsSheet, { store, votes, wins, keeps }: Prosp
     return [
       t('{name} cannot win', { name }),
       t('No, {count} of {voters}', { count, voters }),
-      t('No'),
+      t('No (context: it can win)'),
     ];
-  const short = [t('Yes, {count} of {voters}', { count, voters }), t('Yes')];
+  const short = [t('Yes, {count} of {voters}', { count, voters }), t('Yes (context: it can win)')];
   if (subject === null || (!keeps && !rivalsIn(facts).includes(store)))
     return [t('{name} could win', { name }), ...short];
   const write = entryName(subject.entry);

@@ -15,7 +15,7 @@ import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { nodeName, shown } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../kit/geometry.ts';
 import { PATHS } from '../../../kit/icon.tsx';
-import { clippedTo, textWidth, wrapped } from '../../../kit/text-width.ts';
+import { clippedTo, textWidth, wrapped } from '../../../../language/text-width.ts';
 import type { Held } from '../kit/drawing.ts';
 import { Label, Thing } from '../kit/sheet.tsx';
 import type { CardRows } from './majority-layout.ts';

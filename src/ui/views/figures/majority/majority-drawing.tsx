@@ -19,7 +19,7 @@ import {
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../kit/geometry.ts';
-import { clippedTo, textWidth } from '../../../kit/text-width.ts';
+import { clippedTo, textWidth } from '../../../../language/text-width.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
 import { Label, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';

@@ -7,7 +7,7 @@ import type { MajorityFacts } from '../../../../projections/figures/majority/maj
 import { spareOf, stackSizes } from '../../../../projections/figures/majority/majority-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box } from '../../../kit/geometry.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';
 import { Label, Thing, Tile } from '../kit/sheet.tsx';

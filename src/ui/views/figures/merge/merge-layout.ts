@@ -6,7 +6,7 @@ import type { MergeFacts } from '../../../../projections/figures/merge/merge-fac
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Point } from '../../../kit/geometry.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';
 import { layOutLanes, type Lane, type LanesLayout, type PlacedBar } from '../kit/lanes-layout.ts';

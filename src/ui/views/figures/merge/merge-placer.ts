@@ -2,7 +2,7 @@
 
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import { centreOf, grown, overlaps, within, type Box, type Point } from '../../../kit/geometry.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import type { Size } from '../../../kit/use-size.ts';
 
 export interface Words {

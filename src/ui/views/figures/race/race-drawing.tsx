@@ -7,7 +7,7 @@ import { wayWords } from '../../../../projections/figures/race/stage-words.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import { PATHS } from '../../../kit/icon.tsx';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';

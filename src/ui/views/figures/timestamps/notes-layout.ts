@@ -10,7 +10,7 @@ import {
   type Point,
   type Segment,
 } from '../../../kit/geometry.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import type { Size } from '../../../kit/use-size.ts';
 
 /** The top left corners at which a label of this size may stand, the best first. */

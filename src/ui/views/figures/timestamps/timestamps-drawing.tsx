@@ -5,7 +5,7 @@ import {
   unsolved,
   type TimestampsFacts,
 } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type DrawingProps } from '../kit/drawing.ts';
 import { Handle } from '../kit/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';

@@ -21,7 +21,7 @@ import type {
 import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
 import { overlaps, type Box, type Point, type Segment } from '../../../kit/geometry.ts';
 import type { IconName } from '../../../kit/icon.tsx';
-import { textWidth } from '../../../kit/text-width.ts';
+import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import {
   layOutLanes,

@@ -1,4 +1,4 @@
-// The editor of lessons: completion in context, and what is wrong right below its line.
+// The editor of lessons and experiments: completion in context, and what is wrong right below its line.
 
 import { autocompletion, completionKeymap, type CompletionContext } from '@codemirror/autocomplete';
 import {
@@ -17,11 +17,12 @@ import {
   tooltips,
   WidgetType,
 } from '@codemirror/view';
-import { sceneCompletions } from '../../../scenes/scene-completions.ts';
-import type { World } from '../../../projections/state/world.ts';
+import type { Completions } from '../../lab/console/completions.ts';
 
-export interface EditorWishes {
-  world(): World;
+interface EditorWishes {
+  /** A screen reader calls the editor by this name. */
+  readonly label: string;
+  complete?(text: string, cursor: number): Completions;
   changed(text: string): void;
   play(): void;
 }
@@ -76,7 +77,8 @@ const wrong = StateField.define({
 
 const source = (wishes: EditorWishes) => (context: CompletionContext) => {
   const { state, pos, explicit } = context;
-  const { from, to, options } = sceneCompletions(state.doc.toString(), pos, wishes.world());
+  if (wishes.complete === undefined) return null;
+  const { from, to, options } = wishes.complete(state.doc.toString(), pos);
   if (options.length === 0 || (from === to && !explicit)) return null;
   return {
     from,
@@ -86,11 +88,7 @@ const source = (wishes: EditorWishes) => (context: CompletionContext) => {
   };
 };
 
-export function newLessonEditor(
-  parent: HTMLElement,
-  text: string,
-  wishes: EditorWishes,
-): EditorView {
+export function newYamlEditor(parent: HTMLElement, text: string, wishes: EditorWishes): EditorView {
   const play = { key: 'Mod-Enter', run: () => (wishes.play(), true) };
   const extensions = [
     Prec.highest(keymap.of([play])),
@@ -116,7 +114,12 @@ export function newLessonEditor(
     EditorView.updateListener.of((update) => {
       if (update.docChanged) wishes.changed(update.state.doc.toString());
     }),
-    EditorView.contentAttributes.of({ 'aria-label': 'Lesson', spellcheck: 'false' }),
+    EditorView.editorAttributes.of({ class: 'yaml-editor' }),
+    EditorView.contentAttributes.of({
+      'aria-label': wishes.label,
+      spellcheck: 'false',
+      tabindex: '0',
+    }),
   ];
   return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
 }

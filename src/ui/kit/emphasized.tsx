@@ -1,6 +1,6 @@
 // Shows a message that has a part in `<strong>`.
 
-import type { Part } from '../../../language/translate.ts';
+import type { Part } from '../../language/translate.ts';
 
 export const Emphasized = ({ parts }: { readonly parts: readonly Part[] }) =>
   parts.map(({ text, tone }, i) => (tone === 'strong' ? <b key={i}>{text}</b> : text));

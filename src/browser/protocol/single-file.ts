@@ -1,0 +1,18 @@
+// What a thread can ask of the single HTML file that it runs from. (architecture.md#the-single-file)
+
+export type WorkerName = 'conductor' | 'node';
+
+export interface SingleFile {
+  /** A file of the built page, by its path, such as `licenses.txt`. */
+  read(path: string): Uint8Array<ArrayBuffer>;
+  /** An address from which this thread can import one of the build's scripts, by its name in `assets/`. */
+  moduleAddress(name: string): string;
+  startWorker(name: WorkerName): Worker;
+}
+
+export interface SingleFileScope {
+  loomFile?: SingleFile;
+}
+
+/** It is undefined if the page came from a folder on a server. */
+export const singleFile = (): SingleFile | undefined => (globalThis as SingleFileScope).loomFile;

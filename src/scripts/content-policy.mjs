@@ -1,0 +1,42 @@
+// The page's content security policy: it loads its own files and nothing else.
+import { createHash } from 'node:crypto';
+
+/**
+ * The policy for a page with these inline scripts. `own` names where its other files come from.
+ * @param {string} html
+ * @param {string} own
+ * @returns {string}
+ */
+export const contentPolicy = (html, own) =>
+  [
+    "default-src 'none'",
+    `script-src ${own} ${inlineScriptHashes(html).join(' ')}`,
+    `worker-src ${own}`,
+    // Components set widths and places in `style` attributes.
+    `style-src ${own} 'unsafe-inline'`,
+    "font-src 'self' data:",
+    "img-src 'self' data: blob:",
+    // An exported picture reads its fonts, which the single file holds as data.
+    "connect-src 'self' data:",
+  ].join('; ');
+
+/** Browsers hash an inline script after normalizing its line endings. @param {string} html @returns {string[]} */
+function inlineScriptHashes(html) {
+  const scripts = html.replaceAll('\r\n', '\n').match(/(?<=<script>).*?(?=<\/script>)/gs) ?? [];
+  return scripts.map(
+    (script) => `'sha256-${createHash('sha256').update(script).digest('base64')}'`,
+  );
+}
+
+/** Only the built page has the policy, because hot reload needs inline scripts. @returns {import('vite').Plugin} */
+export const ownFilesOnly = () => ({
+  name: 'own-files-only',
+  apply: 'build',
+  transformIndexHtml: (html) => [
+    {
+      tag: 'meta',
+      attrs: { 'http-equiv': 'Content-Security-Policy', content: contentPolicy(html, "'self'") },
+      injectTo: 'head-prepend',
+    },
+  ],
+});

@@ -1,0 +1,71 @@
+// Offers each language in src/translations to the page, as a file of its own named `CODE.language-HASH.js`.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { normalizePath, runnerImport } from 'vite';
+import { root } from './house.mjs';
+import { languageCodes, readTranslations, translationsPath } from './translation-files.mjs';
+
+const LIST = 'virtual:languages';
+const LANGUAGE = /([\w-]+)\.language\.js$/;
+/** Page tests ask for it by its code. No control offers it. */
+const SCRAMBLED = 'scrambled';
+
+/** @param {string} path relative to `src` @returns {string} */
+const source = (path) => normalizePath(join(root, 'src', path));
+
+/** @type {Promise<{ module: typeof import('../language/catalog.ts') }> | undefined} */
+let imported;
+
+/** The translations, with the pages of the manual that are named like `teaching.zh.md`. @param {string} code */
+export async function readCatalog(code) {
+  const ending = `.${code}.md`;
+  const pages = readdirSync(source('manual'))
+    .filter((name) => name.endsWith(ending))
+    .map((name) => [name.replace(ending, '.md'), readFileSync(source(`manual/${name}`), 'utf8')]);
+  imported ??= runnerImport(source('language/catalog.ts'));
+  return (await imported).module.catalogOf(readTranslations(code), Object.fromEntries(pages));
+}
+
+/** @returns {string} */
+function listModule() {
+  const names = languageCodes().map((code) => [code, readTranslations(code).name]);
+  const loaders = [...languageCodes(), SCRAMBLED].map(
+    (code) => `'${code}': () => import('virtual:${code}.language.js')`,
+  );
+  return `export const names = ${JSON.stringify(Object.fromEntries(names))};
+export const loaders = { ${loaders.join(', ')} };`;
+}
+
+/** @param {string} code @returns {Promise<string>} */
+async function languageModule(code) {
+  if (code === SCRAMBLED)
+    return `export { SCRAMBLED as language } from ${JSON.stringify(source('testing/scrambled-language.ts'))};`;
+  return `import { languageOf } from ${JSON.stringify(source('language/catalog.ts'))};
+export const language = languageOf(${JSON.stringify(await readCatalog(code))});`;
+}
+
+/** @returns {import('vite').Plugin} */
+export const languages = () => ({
+  name: 'languages',
+  resolveId: {
+    filter: { id: /^virtual:(?:languages|.*\.language\.js)$/ },
+    // A chunk is named after the last part of its module's path.
+    handler: (id) => (id === LIST ? `\0${id}` : `\0${id.replace(':', ':languages/')}`),
+  },
+  load: {
+    filter: { id: /virtual:languages/ },
+    async handler(id) {
+      const code = LANGUAGE.exec(id)?.[1];
+      if (code === undefined) return listModule();
+      if (code !== SCRAMBLED) this.addWatchFile(translationsPath(code));
+      return { code: await languageModule(code), map: { mappings: '' } };
+    },
+  },
+  transformIndexHtml: () => [
+    {
+      tag: 'meta',
+      attrs: { name: 'loom-languages', content: ['en', ...languageCodes(), SCRAMBLED].join(' ') },
+      injectTo: 'head',
+    },
+  ],
+});

@@ -1,0 +1,53 @@
+// Checks every source for its messages. Two tests and a command need the result, so it is kept until a source changes.
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { cache, root } from './house.mjs';
+import { checkMessages } from './message-check.mjs';
+
+/** These have no prose outside a message. */
+const CONVERTED =
+  /^(language|projections|lab|scenes|storm|exercises|experiments|grading|browser|ui|sim\/judges)\//;
+
+/** @typedef {{ path: string } & ReturnType<typeof checkMessages>} Checked */
+
+/** @param {string} path @returns {string} */
+const read = (path) => readFileSync(join(root, 'src', path), 'utf8');
+
+/** In the order of their paths. @returns {Checked[]} */
+export function scanSources() {
+  const sources = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /\.tsx?$/.test(path) && !/\.(test|d)\.tsx?$/.test(path))
+    .toSorted()
+    .map((path) => ({ path, source: read(path) }));
+  const rules = ['scripts/message-check.mjs', 'scripts/message-scan.mjs'].map(read);
+  const stamp = createHash('sha256')
+    .update(JSON.stringify([rules, sources]))
+    .digest('hex');
+  const file = join(cache, 'messages.json');
+  const kept = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : null;
+  if (kept?.stamp === stamp) return kept.checked;
+  const checked = sources.map(({ path, source }) => ({
+    path,
+    ...checkMessages(path, source, CONVERTED.test(path)),
+  }));
+  // Another test may be reading the file.
+  mkdirSync(cache, { recursive: true });
+  writeFileSync(`${file}.${process.pid}`, JSON.stringify({ stamp, checked }));
+  renameSync(`${file}.${process.pid}`, file);
+  return checked;
+}
+
+/** The messages that a language must translate, once each and in the order of the sources. @returns {string[]} */
+export function pageMessages() {
+  const shipped = scanSources().filter(({ path }) => !/^(testing|scripts)\//.test(path));
+  return [...new Set(shipped.flatMap(({ messages }) => messages))];
+}

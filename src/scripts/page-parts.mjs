@@ -1,0 +1,120 @@
+// Divides the page's code into files. The page and its workers are entries of one module graph, so all threads share the
+// same files. A worker has no DOM, so what it can reach never shares a file with what only the page uses.
+import { dirname, resolve } from 'node:path';
+
+const WORKER_URL = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
+const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
+
+/** Each part has these modules with all that they import, unless an earlier part has it. A click then waits for few requests. */
+const PARTS = {
+  boot: /\/ui\/boot\.ts$/,
+  engine: /\/browser\/(?:hosts\/idb-node|protocol\/rpc|storage\/locks)\.ts$/,
+  session: /\/browser\/page\/session\.ts$/,
+  first: /\/ui\/main\.tsx$/,
+  judges: /\/soon-code\.ts$/,
+  soon: /\/(?:tooltip|scene-picture|around-cluster|copy-dialog|cluster-list|new-cluster)\.tsx$|\/event-list\.ts$/,
+  console: /\/(?:lab|later-code)\.ts$/,
+  second: /\/(?:open-address|scene-address|activity-list)\.tsx?$/,
+  tools: /\/(?:bench|thing-bar|link-editor|chosen-thing)\.tsx$/,
+  lessons:
+    /\/ui\/(?:lessons\/(?:learn|course)|views\/cards|player\/(?:known|open|own|page|read|scene|stored|referee))|scene-(?:session|run)\.ts$/,
+};
+
+/**
+ * The modules that match, and all that they import.
+ * @param {import('vite').Rolldown.PluginContext} graph
+ * @param {RegExp} roots
+ * @returns {Set<string>}
+ */
+function reachedFrom(graph, roots, { dynamic = false } = {}) {
+  const found = new Set([...graph.getModuleIds()].filter((id) => matches(roots, id)));
+  // A set visits what is added to it during the loop.
+  for (const id of found) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {};
+    for (const next of importedIds) found.add(next);
+    if (dynamic) for (const next of dynamicallyImportedIds) found.add(next);
+  }
+  return found;
+}
+
+/** @param {RegExp} pattern @param {string} id @returns {boolean} */
+const matches = (pattern, id) => pattern.test(id.replaceAll('\\', '/'));
+
+/**
+ * Of two groups that want a module, the earlier one gets it.
+ * @param {(part: string, id: string) => boolean} has
+ * @returns {import('vite').Rolldown.CodeSplittingGroup[]}
+ */
+function groupsOf(has) {
+  const isShared = (/** @type {string} */ id) => has('workers', id) && !matches(WORKER, id);
+  return [
+    // There is one style sheet, so that its parts keep their order.
+    { name: 'styles', test: /\.css$|ui[\\/]styles\.ts$/ },
+    ...Object.entries(PARTS).flatMap(([name, roots]) => [
+      { name: `${name}-shared`, test: (/** @type {string} */ id) => isShared(id) && has(name, id) },
+      { name, test: (/** @type {string} */ id) => matches(roots, id) },
+    ]),
+  ];
+}
+
+/**
+ * The workers' entries and what they import. The page preloads them, because a worker would find them one round trip at a time.
+ * @param {import('vite').Rolldown.OutputBundle} bundle
+ * @returns {string[]}
+ */
+function workerFiles(bundle) {
+  const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+  const entries = chunks.filter(({ facadeModuleId }) => matches(WORKER, facadeModuleId ?? ''));
+  return [...new Set(entries.flatMap(({ fileName, imports }) => [...imports, fileName]))];
+}
+
+/** @returns {import('vite').Plugin} */
+export function pageParts() {
+  /** @type {Map<string, Set<string>>} */
+  const parts = new Map();
+  /** @type {(part: string, id: string) => boolean} */
+  const has = (part, id) => parts.get(part)?.has(id) === true;
+  /** @type {Set<string>} */
+  const sharedFiles = new Set();
+  return {
+    name: 'page-parts',
+    enforce: 'pre',
+    apply: (config, { command }) => command === 'build' && !config.build?.ssr,
+    config: () => ({
+      build: {
+        rolldownOptions: { output: { codeSplitting: { groups: groupsOf(has) } } },
+        modulePreload: {
+          polyfill: false,
+          // Vite preloads by adding links to the document, which a worker does not have.
+          resolveDependencies: (_, files, { hostId }) => (sharedFiles.has(hostId) ? [] : files),
+        },
+      },
+    }),
+    // Vite would bundle each worker on its own.
+    transform: {
+      filter: { id: /start-worker\.ts$/ },
+      handler(source, id) {
+        const code = source.replaceAll(WORKER_URL, (_, /** @type {string} */ path) => {
+          const entry = this.emitFile({ type: 'chunk', id: resolve(dirname(id), path) });
+          return `import.meta.ROLLUP_FILE_URL_${entry}`;
+        });
+        return { code, map: null };
+      },
+    },
+    buildEnd() {
+      parts.set('workers', reachedFrom(this, WORKER, { dynamic: true }));
+      for (const [name, roots] of Object.entries(PARTS)) parts.set(name, reachedFrom(this, roots));
+    },
+    generateBundle(_, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk' && file.moduleIds.some((id) => has('workers', id)))
+          sharedFiles.add(file.fileName);
+    },
+    transformIndexHtml: (_, { bundle = {} }) =>
+      workerFiles(bundle).map((fileName) => ({
+        tag: 'link',
+        attrs: { rel: 'modulepreload', crossorigin: true, href: `./${fileName}` },
+        injectTo: 'head',
+      })),
+  };
+}

@@ -1,0 +1,91 @@
+// Compares a language's translations with the English.
+import { parse, TYPE } from '@formatjs/icu-messageformat-parser';
+
+/**
+ * @typedef {import('@formatjs/icu-messageformat-parser').MessageFormatElement} Element
+ * @typedef {Readonly<Record<string, string>>} Table
+ */
+
+/** The elements, and all that are nested in them. @param {Element[]} elements @returns {Element[]} */
+const flattened = (elements) =>
+  elements.flatMap((element) => {
+    if (element.type === TYPE.tag) return [element, ...flattened(element.children)];
+    const options = 'options' in element ? Object.values(element.options) : [];
+    return [element, ...options.flatMap(({ value }) => flattened(value))];
+  });
+
+/** @param {Element} element @returns {string[]} */
+function nameOf(element) {
+  if (element.type === TYPE.literal || element.type === TYPE.pound) return [];
+  return [element.type === TYPE.tag ? `<${element.value}>` : `{${element.value}}`];
+}
+
+/** A count that only chooses between English word forms may be left out. @param {Element} element @returns {boolean} */
+const isNeeded = (element) =>
+  element.type !== TYPE.plural || flattened([element]).some(({ type }) => type === TYPE.pound);
+
+/** @param {Element} element @param {string} locale @returns {string[]} */
+function foreignForms(element, locale) {
+  if (element.type !== TYPE.plural) return [];
+  const rules = new Intl.PluralRules(locale, { type: element.pluralType });
+  /** @type {string[]} */
+  const forms = rules.resolvedOptions().pluralCategories;
+  return Object.keys(element.options).filter((form) => form[0] !== '=' && !forms.includes(form));
+}
+
+/** In a message for `t`, an angle bracket is text. @param {string} english @returns {boolean} */
+function canHaveTags(english) {
+  try {
+    parse(english);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** @param {string} english @param {string} translation @param {string} locale @returns {string | null} */
+export function messageProblem(english, translation, locale) {
+  const options = { ignoreTag: !canHaveTags(english) };
+  const source = flattened(parse(english, options));
+  /** @type {Element[]} */
+  let target;
+  try {
+    target = flattened(parse(translation, options));
+  } catch (error) {
+    return `is not valid ICU (${String(error)})`;
+  }
+  const known = source.flatMap(nameOf);
+  const used = target.flatMap(nameOf);
+  const lacking = source
+    .filter(isNeeded)
+    .flatMap(nameOf)
+    .find((name) => !used.includes(name));
+  if (lacking !== undefined) return `lacks ${lacking}`;
+  const unknown = used.find((name) => !known.includes(name));
+  if (unknown !== undefined) return `has ${unknown}, which the English does not`;
+  const [form] = target.flatMap((element) => foreignForms(element, locale));
+  return form === undefined ? null : `has the plural form “${form}”, which ${locale} does not`;
+}
+
+/** The keys that no source has. @param {readonly string[]} sources @param {Table} table @returns {string[]} */
+export function outdatedIn(sources, table) {
+  const current = new Set(sources);
+  return Object.keys(table).filter((english) => !current.has(english));
+}
+
+/**
+ * What is missing, outdated or wrong in a table of translations.
+ * @param {readonly string[]} sources
+ * @param {Table} table
+ * @param {(english: string, translation: string) => string | null} problemOf
+ * @returns {string[]}
+ */
+export function tableProblems(sources, table, problemOf) {
+  const wrong = sources.flatMap((english) => {
+    const translation = table[english];
+    const problem = translation ? problemOf(english, translation) : 'is missing';
+    return problem === null ? [] : `The translation of “${english}” ${problem}.`;
+  });
+  const outdated = outdatedIn(sources, table).map((english) => `No source has “${english}”.`);
+  return [...wrong, ...outdated];
+}

@@ -1,0 +1,19 @@
+// The files in src/translations. Each is a language, and its name is the language's code.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './house.mjs';
+
+const FOLDER = join(root, 'src', 'translations');
+
+/** @returns {string[]} */
+export const languageCodes = () =>
+  readdirSync(FOLDER)
+    .filter((name) => name.endsWith('.json'))
+    .map((name) => name.slice(0, -'.json'.length))
+    .toSorted();
+
+/** @param {string} code @returns {string} */
+export const translationsPath = (code) => join(FOLDER, `${code}.json`);
+
+/** @param {string} code @returns {import('../language/catalog.ts').Translations} */
+export const readTranslations = (code) => JSON.parse(readFileSync(translationsPath(code), 'utf8'));

@@ -1,0 +1,52 @@
+// Opens “When was it decided?” for the run on the screen. The address carries the run if it fits into a link.
+
+import type { Session } from '../../browser/protocol/session-types.ts';
+import type { Actor } from '../../projections/wording/voice.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { isCurrent, navigate, useNavigation, type Navigation } from '../navigation/navigate.ts';
+import { reportFailure, showStatus } from '../viewer/viewer-store.ts';
+import { isCaseOpen, useScene, type SceneState } from '../world/scene-store.ts';
+import { voiceAt } from '../world/scene-voice.ts';
+
+export interface AskedRun {
+  readonly recording: Recording;
+  readonly hash: string;
+  /** This is who gave the run's last kill, which the headline may mention. */
+  readonly actor: Actor;
+  /** The question was asked in this visit. A link has none. */
+  readonly from: Navigation | null;
+}
+
+let asked: { readonly visit: string; readonly run: AskedRun } | null = null;
+
+export const runAskedIn = (visit: string): AskedRun | null =>
+  asked?.visit === visit ? asked.run : null;
+
+/** The chart names the run's commands, which would give away the rule of an unsolved true story. */
+export const canAskOdds = (scene: SceneState): boolean => !isCaseOpen(scene);
+
+async function open(session: Session, outcome: string | undefined): Promise<void> {
+  const from = useNavigation.getState();
+  const scene = useScene.getState();
+  // A scene pauses when it is left, but the visitor's own cluster would run on behind the chart.
+  if (scene.live === null) session.stop();
+  const [text, { readRecording }, { writeLink }] = await Promise.all([
+    session.exportRecording(),
+    import('../../lab/recording/recording-format.ts'),
+    import('../../lab/recording/moment-link.ts'),
+  ]);
+  if (!isCurrent(from.visit)) return;
+  const read = readRecording(text);
+  if (!read.ok) return showStatus('odds', read.reason, true);
+  const { recording } = read;
+  const hash = read.hash ?? '';
+  const link = writeLink({ recording, hash, build: __BUILD_ID__ });
+  const kill = recording.commands.findLast(({ command }) => command.type === 'kill');
+  const { actor } = voiceAt(scene, kill?.at ?? Infinity);
+  navigate({ screen: 'odds', outcome, link: link.ok ? link.fragment : undefined });
+  asked = { visit: useNavigation.getState().visit, run: { recording, hash, actor, from } };
+}
+
+/** Without an outcome, the page takes the gravest one that the run had. */
+export const openOdds = (session: Session, outcome?: string): void =>
+  void open(session, outcome).catch(reportFailure);

@@ -1,0 +1,31 @@
+import { afterEach, expect, test } from 'vitest';
+import { labOf } from '../../testing/harness/lab-of.ts';
+import { useNavigation } from '../navigation/navigate.ts';
+import { noticesNow, useNotices } from '../platform/notices.ts';
+import { staticSession } from '../static-page/static-page.ts';
+import { WorldSource } from '../world/world-source.ts';
+import { runTyped } from './run-typed.ts';
+
+const lab = await labOf();
+const session = Object.assign(staticSession({ records: [], at: 0 }), {
+  run: (line: string) => lab.run(line),
+});
+const live = { session, source: new WorldSource(session) };
+
+const warnings = (): string[] =>
+  noticesNow().flatMap(({ topic, text }) => (topic === undefined ? [] : text));
+
+afterEach(() => useNotices.setState({ notices: [] }));
+
+test('a warning about a typed line goes with the next line', async () => {
+  await runTyped(live, 'put a “你好”');
+  expect(warnings()).toEqual([expect.stringContaining('curly quotes')]);
+  await runTyped(live, 'put a 1');
+  expect(warnings()).toEqual([]);
+});
+
+test('a warning about a typed line stays behind on its screen', async () => {
+  await runTyped(live, 'put a “你好”');
+  useNavigation.setState({ route: { screen: 'scene', source: 'elect' }, visit: 'next' });
+  expect(warnings()).toEqual([]);
+});

@@ -1,0 +1,26 @@
+// Saves all of Loom as one file, for people who have no server to open it from.
+
+import { classFile, type ClassContent } from '../../grading/class-file.ts';
+import { t } from '../../language/translate.ts';
+import { readOwnFile } from '../platform/own-files.ts';
+import { offerFile } from './say-done.ts';
+
+export const packingFailure = (error: unknown): string =>
+  t('Loom could not pack the page: {reason}. Check the network.', {
+    reason: error instanceof Error ? error.message : String(error),
+  });
+
+/** Resolves with a sentence that says what came of it. `stem` is the file's name without its ending. */
+export async function saveForClass(content: ClassContent, stem: string): Promise<string> {
+  try {
+    const made = await classFile(content, readOwnFile);
+    if (!made.ok) return made.reason;
+    const name = `${stem}.html`;
+    offerFile(made.html as Uint8Array<ArrayBuffer>, name, 'text/html');
+    return t('Saved {name}. Mail it or post it. It opens with a double-click, also offline.', {
+      name,
+    });
+  } catch (error) {
+    return packingFailure(error);
+  }
+}

@@ -1,0 +1,30 @@
+// Parts that every screen has, but that the first screen can do without for a moment. They arrive with the whole style sheet:
+// right after the first screen, and before any other screen is drawn.
+
+import { createElement, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
+import { create } from 'zustand';
+
+const loads: (() => Promise<void>)[] = [];
+
+/** A store that holds the module once it has arrived. Call this at the top level of a file that the first screen imports. */
+export function soonModule<Module>(load: () => Promise<Module>) {
+  const useModule = create<{ readonly code: Module | null }>(() => ({ code: null }));
+  loads.push(async () => useModule.setState({ code: await load() }));
+  return useModule;
+}
+
+/** The component that a module exports as `name`. Until it has arrived, only its children are drawn. */
+export function soon<Name extends string, Module extends Record<Name, unknown>>(
+  load: () => Promise<Module>,
+  name: Name,
+): Module[Name] {
+  const useModule = soonModule(load);
+  return function Soon(props: PropsWithChildren): ReactNode {
+    const { code } = useModule();
+    return code === null
+      ? props.children
+      : createElement(code[name] as ComponentType<PropsWithChildren>, props);
+  } as Module[Name];
+}
+
+export const loadSoonParts = (): Promise<unknown> => Promise.all(loads.map((load) => load()));

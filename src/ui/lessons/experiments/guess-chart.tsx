@@ -1,0 +1,215 @@
+// The empty axes on which the learner draws a guess. Each column has a slider, and one drag across the chart sets them all.
+
+import { least, scaleLinear } from 'd3';
+import {
+  useEffect,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type PointerEvent,
+  type ReactNode,
+} from 'react';
+import { axesOf, axisMarks, type Axes } from '../../../experiments/chart/axes.ts';
+import type { Column } from '../../../experiments/chart/columns.ts';
+import { guessMarks } from '../../../experiments/chart/curves.ts';
+import { lineMark, type Mark, type Size, type Spot } from '../../../experiments/chart/marks.ts';
+import type { Plotted } from '../../../experiments/chart/plotted.ts';
+import type { Guess } from '../../../experiments/experiment.ts';
+import { measureWords, variedWords } from '../../../experiments/value-words.ts';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import { hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { Drawn, Marks, spotOf } from './frame/drawn.tsx';
+
+interface Props {
+  readonly plotted: Plotted;
+  readonly size: Size;
+  readonly guess: Guess;
+  /** It gets the columns that changed, with their values. */
+  readonly onGuess: (changes: ReadonlyMap<number, number>) => void;
+}
+
+/** Each key moves a handle up by this share of the axis. */
+const RISES: Readonly<Record<string, number>> = {
+  ArrowUp: 0.02,
+  ArrowDown: -0.02,
+  PageUp: 0.1,
+  PageDown: -0.1,
+  Home: -1,
+  End: 1,
+};
+const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
+/** A guess is rough, so it takes the roundest number that is about at this height. */
+function guessAt({ value, top, bottom }: Axes, y: number): number {
+  const exact = value.valueAt(y);
+  const [low, high] = value.ends;
+  const isClose = (round: number): boolean =>
+    round >= low &&
+    round <= high &&
+    Math.abs(value.y(round) - value.y(exact)) <= (bottom - top) / 180;
+  return (
+    [0, ...[1, 2, 3, 4].map((digits) => Number(exact.toPrecision(digits)))].find(isClose) ?? exact
+  );
+}
+
+function bubbleMarks(text: string, { x, y }: Spot, axes: Axes): Mark[] {
+  const width = textWidth(text, 14, true) + 28;
+  const center = Math.max(width / 2, Math.min(x, axes.width - width / 2));
+  const middle = y < 56 ? y + 38 : y - 38;
+  return [
+    {
+      kind: 'rect',
+      x: center - width / 2,
+      y: middle - 15,
+      width,
+      height: 30,
+      radius: 15,
+      fill: 'ink',
+    },
+    {
+      kind: 'text',
+      x: center,
+      y: middle,
+      text,
+      size: 14,
+      fill: 'paper',
+      anchor: 'middle',
+      isBold: true,
+    },
+  ];
+}
+
+function marksOf({ plotted, guess }: Props, axes: Axes): Mark[] {
+  const { columns, top, bottom } = axes;
+  const guides = columns
+    .filter(({ index }) => guess[index] === null)
+    .map(({ x }) => lineMark({ x, y: top }, { x, y: bottom }, { stroke: 'line2', dash: [3, 5] }));
+  const places = columns.map(({ index, x }) => ({ column: index, x }));
+  return [
+    ...axisMarks(plotted, { ...axes, shelves: [] }),
+    ...guides,
+    ...guessMarks(guess, places, axes),
+  ];
+}
+
+/** The first arrow key enters the chart, so that nobody has to find it with Tab. */
+const listenForArrows = (enter: () => void): (() => void) =>
+  listenToKeys('picture', (event) => {
+    // Untranslated: This is a selector.
+    const isFree = event.target === document.body || isInside(event, '.plot-words > h1');
+    // Untranslated: This begins the name of a key.
+    return isFree && event.key.startsWith('Arrow') && !hasModifier(event) ? enter : null;
+  });
+
+export function GuessChart(props: Props): ReactNode {
+  const { plotted, size, guess, onGuess } = props;
+  const { experiment, measure } = plotted;
+  const axes = axesOf(plotted, size);
+  const { columns, top, bottom, value } = axes;
+  const [active, setActive] = useState<number | null>(null);
+  const handles = useRef<(SVGGElement | null)[]>([]);
+  const stroke = useRef<{ readonly last: Spot; readonly crossed: Set<number> } | null>(null);
+  useEffect(() => listenForArrows(() => handles.current[0]?.focus()), []);
+  const focus = (column: Column | undefined): void =>
+    column && handles.current[column.index]?.focus({ preventScroll: true });
+  const heightOf = (column: Column | undefined): number | null => {
+    const guessed = guess[column?.index ?? -1] ?? null;
+    return guessed === null ? null : value.y(guessed);
+  };
+  const wordsAt = (index: number): string => {
+    const guessed = guess[index] ?? null;
+    return guessed === null
+      ? t('No guess yet')
+      : t('about {value}', { value: measureWords(measure, guessed) });
+  };
+
+  // A column keeps the height at which the stroke crossed it, so that the guess is the curve that was drawn.
+  const draw = (event: PointerEvent): void => {
+    if (stroke.current === null) return;
+    const { last, crossed } = stroke.current;
+    const spot = spotOf(event);
+    const along = scaleLinear([last.x, spot.x], [last.y, spot.y]);
+    const passed = columns.filter(({ x }) => (x - last.x) * (x - spot.x) <= 0);
+    const changes = new Map(passed.map(({ index, x }) => [index, guessAt(axes, along(x))]));
+    for (const { index } of passed) crossed.add(index);
+    const nearest = least(columns, ({ x }) => Math.abs(x - spot.x));
+    if (nearest !== undefined && (!crossed.has(nearest.index) || Math.abs(nearest.x - spot.x) < 12))
+      changes.set(nearest.index, guessAt(axes, spot.y));
+    stroke.current = { last: spot, crossed };
+    onGuess(changes);
+    focus(nearest);
+  };
+  const begin = (event: PointerEvent): void => {
+    if (event.button !== 0) return;
+    event.preventDefault();
+    event.currentTarget.setPointerCapture(event.pointerId);
+    stroke.current = { last: spotOf(event), crossed: new Set() };
+    draw(event);
+  };
+  const press = (event: KeyboardEvent, column: Column): void => {
+    const place = columns.indexOf(column);
+    const rise = RISES[event.key];
+    const step = SIDEWAYS[event.key];
+    if (hasModifier(event.nativeEvent) || (rise ?? step) === undefined) return;
+    event.preventDefault();
+    const from = heightOf(column) ?? heightOf(columns[place - 1]) ?? (top + bottom) / 2;
+    if (step !== undefined) focus(columns[place + step]);
+    if (rise !== undefined)
+      onGuess(new Map([[column.index, guessAt(axes, from - rise * (bottom - top))]]));
+  };
+
+  const held = columns.find(({ index }) => index === active);
+  const heldY = heightOf(held);
+  return (
+    <Drawn
+      drawing={{ ...size, marks: marksOf(props, axes) }}
+      className="plot-drawing guess-chart"
+      role="group"
+      aria-label={t('Your guess')}
+      onPointerDown={begin}
+      onPointerMove={draw}
+      onLostPointerCapture={() => (stroke.current = null)}
+    >
+      {columns.map((column, place) => {
+        const { index, x } = column;
+        const width = Math.min(column.room, 52);
+        const y = heightOf(column);
+        return (
+          <g
+            key={index}
+            ref={(element) => void (handles.current[index] = element)}
+            className="guess-handle"
+            role="slider"
+            tabIndex={(active === null ? place === 0 : index === active) ? 0 : -1}
+            aria-label={t('{label}: {value}', {
+              label: experiment.x.label,
+              value: variedWords(experiment.x, index),
+            })}
+            aria-orientation="vertical"
+            aria-valuemin={value.ends[0]}
+            aria-valuemax={value.ends[1]}
+            aria-valuenow={guess[index] ?? value.ends[0]}
+            aria-valuetext={wordsAt(index)}
+            onFocus={() => setActive(index)}
+            onBlur={() => setActive(null)}
+            onKeyDown={(event) => press(event, column)}
+          >
+            <rect x={x - width / 2} y={top} width={width} height={bottom - top} />
+            <circle
+              cx={x}
+              cy={y ?? (top + bottom) / 2}
+              r={Math.min(7, width / 2)}
+              data-set={y !== null}
+            />
+          </g>
+        );
+      })}
+      {held !== undefined && heldY !== null && (
+        <g aria-hidden="true" pointerEvents="none">
+          <Marks marks={bubbleMarks(wordsAt(held.index), { x: held.x, y: heldY }, axes)} />
+        </g>
+      )}
+    </Drawn>
+  );
+}

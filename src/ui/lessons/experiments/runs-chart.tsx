@@ -1,0 +1,94 @@
+// The chart of the runs. The pointer chooses the nearest dot, and the arrow keys go from dot to dot.
+
+import { group } from 'd3';
+import { useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { dotNear, type Dot } from '../../../experiments/chart/dots.ts';
+import { experimentChart, type Chart } from '../../../experiments/chart/experiment-chart.ts';
+import type { Size } from '../../../experiments/chart/marks.ts';
+import type { Plotted } from '../../../experiments/chart/plotted.ts';
+import type { Run } from '../../../experiments/experiment.ts';
+import { t } from '../../../language/translate.ts';
+import { hasModifier } from '../../navigation/keys.ts';
+import { Drawn, spotOf } from './frame/drawn.tsx';
+import { openRun } from './open-run.ts';
+import { RunCard } from './run-card.tsx';
+
+interface Props {
+  readonly plotted: Plotted;
+  readonly size: Size;
+  readonly chosen: Run | null;
+  readonly onChoose: (run: Run | null) => void;
+}
+
+/** A dot is tiny, so a finger may miss it by this much. */
+const REACH = 24;
+
+const RISES: Readonly<Record<string, number>> = {
+  ArrowUp: 1,
+  ArrowDown: -1,
+  PageUp: 10,
+  PageDown: -10,
+  Home: -Infinity,
+  End: Infinity,
+};
+const SIDEWAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+
+/** A step to another point arrives at its middle run. */
+function dotAfter({ dots, points }: Chart, from: Dot | undefined, key: string): Dot | undefined {
+  const byPoint = group(
+    dots.toSorted((a, b) => b.y - a.y),
+    ({ run }) => run.point,
+  );
+  const piles = points.map(({ index }) => byPoint.get(index)).filter((pile) => pile !== undefined);
+  const middleOf = (pile: readonly Dot[] = []): Dot | undefined =>
+    pile[Math.floor((pile.length - 1) / 2)];
+  if (from === undefined) return middleOf(piles[0]);
+  const pile = byPoint.get(from.run.point) ?? [];
+  const step = SIDEWAYS[key];
+  if (step !== undefined) return middleOf(piles[piles.indexOf(pile) + step]) ?? from;
+  return pile[Math.max(0, Math.min(pile.indexOf(from) + (RISES[key] ?? 0), pile.length - 1))];
+}
+
+export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode {
+  const { width, height } = size;
+  const chart = useMemo(
+    () => experimentChart(plotted, { width, height }),
+    [plotted, width, height],
+  );
+  const [pointedRun, setPointedRun] = useState<Run>();
+  const pointed = chart.dots.find(({ run }) => run === pointedRun);
+  const dot = chart.dots.find(({ run }) => run === chosen);
+  const press = (event: KeyboardEvent): void => {
+    const { key } = event;
+    if (hasModifier(event.nativeEvent)) return;
+    if (key in RISES || key in SIDEWAYS) onChoose(dotAfter(chart, dot, key)?.run ?? null);
+    else if (key === 'Enter' && dot !== undefined) void openRun(plotted, dot.run);
+    else return;
+    event.preventDefault();
+  };
+  return (
+    <div onKeyDown={({ key }) => key === 'Escape' && onChoose(null)}>
+      <Drawn
+        drawing={chart}
+        className="plot-drawing runs-chart"
+        role="application"
+        aria-label={t('The runs. The arrow keys choose one, and Enter opens it.')}
+        tabIndex={0}
+        data-dots={chart.dots.length}
+        cursor={pointed && 'pointer'}
+        onKeyDown={press}
+        // A click has whole pixels, so it could choose a neighbor of the dot that is ringed.
+        onPointerUp={(event) => onChoose(dotNear(chart.dots, spotOf(event), REACH)?.run ?? null)}
+        onPointerMove={(event) => setPointedRun(dotNear(chart.dots, spotOf(event), REACH)?.run)}
+        onPointerLeave={() => setPointedRun(undefined)}
+      >
+        {pointed !== undefined && (
+          <circle className="run-pointed" cx={pointed.x} cy={pointed.y} r={6} />
+        )}
+      </Drawn>
+      <div aria-live="polite" aria-atomic="true">
+        {dot !== undefined && <RunCard plotted={plotted} dot={dot} size={size} />}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+// What a learner has typed into "Change the setup". The form and the script are two views of one draft.
+
+import {
+  readExperimentText,
+  writeExperimentText,
+} from '../../../../experiments/experiment-text.ts';
+import type { Experiment } from '../../../../experiments/experiment.ts';
+import { applySetup } from '../../../../experiments/setup/apply-setup.ts';
+import { setupOf, type Setup } from '../../../../experiments/setup/setup.ts';
+import type { Mistake } from '../../../../scenes/yaml-text.ts';
+
+export type Draft =
+  | { readonly tab: 'form'; readonly original: Experiment; readonly setup: Setup }
+  | { readonly tab: 'script'; readonly text: string };
+
+export type DraftRead =
+  | { readonly ok: true; readonly experiment: Experiment }
+  | {
+      readonly ok: false;
+      readonly reason: string;
+      readonly field?: string;
+      readonly mistake?: Mistake;
+    };
+
+export const draftOf = (experiment: Experiment, tab: Draft['tab']): Draft =>
+  tab === 'form'
+    ? { tab, original: experiment, setup: setupOf(experiment) }
+    : { tab, text: writeExperimentText(experiment) };
+
+export const readDraft = (draft: Draft): DraftRead =>
+  draft.tab === 'form' ? applySetup(draft.original, draft.setup) : readExperimentText(draft.text);
+
+/** A draft with a mistake stays in its view, because the other view could not show it. */
+export function draftIn(tab: Draft['tab'], draft: Draft): Draft {
+  if (draft.tab === tab) return draft;
+  const read = readDraft(draft);
+  return read.ok ? draftOf(read.experiment, tab) : draft;
+}
+
+/** A draft outlives its dialog, so that Escape, a click beside the dialog or a change of language loses nothing. */
+export const unfinishedDrafts = new WeakMap<Experiment['file'], Draft>();
+
+const COMMENTARY: readonly string[] = ['about', 'same', 'conclusion', 'note', 'ask'];
+
+/** The author's words would give the answer away, and would be false once the learner has changed the script. */
+export function withoutCommentary(experiment: Experiment): Experiment {
+  const fields = Object.entries(experiment.file).filter(([name]) => !COMMENTARY.includes(name));
+  return { ...experiment, file: Object.fromEntries(fields) };
+}

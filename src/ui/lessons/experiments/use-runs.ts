@@ -1,0 +1,75 @@
+// Runs a trial's experiment while its screen is shown. Leaving the screen frees the cores, and returning continues the runs.
+
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import { generousEnds } from '../../../experiments/chart/value-axis.ts';
+import type { Run } from '../../../experiments/experiment.ts';
+import { runExperiment } from '../../../experiments/run-experiment.ts';
+import type { Trial, TrialState } from './trial.ts';
+
+/** The chart is drawn less often as it grows, so that drawing leaves the cores to the runs. */
+const pauseMs = (runs: number): number => 250 + runs / 25;
+
+/** Adds the runs that the trial lacks, up to the seed `to`. */
+async function addRuns(trial: Trial, to: number, signal: AbortSignal): Promise<void> {
+  const before = trial.getState();
+  const runs = [...before.runs];
+  const threads = experimentThreads();
+  let timer: number | undefined;
+  const show = (): void => {
+    clearTimeout(timer);
+    timer = undefined;
+    trial.setState({ runs: [...runs] });
+  };
+  const stop = (): void => {
+    show();
+    threads.cancel();
+  };
+  const onRuns = (added: readonly Run[]): void => {
+    timer ??= window.setTimeout(show, runs.length === 0 ? 0 : pauseMs(runs.length));
+    runs.push(...added);
+  };
+  signal.addEventListener('abort', stop);
+  try {
+    await runExperiment(before.experiment, { threads, done: before.runs, to, onRuns, signal });
+  } finally {
+    signal.removeEventListener('abort', stop);
+    if (!signal.aborted) show();
+  }
+}
+
+function afterPilot({ experiment, runs, ends }: TrialState): Partial<TrialState> {
+  const sample = runs.flatMap((run) => (run.ok ? (run.values[0] ?? []) : []));
+  return { hasPilot: true, ends: ends ?? generousEnds(experiment.measures[0], sample) };
+}
+
+/** Returns how the trial changes once its runs are done. The learner may start the rest while the pilot still runs. */
+async function runWanted(trial: Trial, signal: AbortSignal): Promise<Partial<TrialState>> {
+  const isGuessing = (): boolean => trial.getState().stage === 'guess';
+  if (isGuessing()) await addRuns(trial, 1, signal);
+  if (isGuessing()) return afterPilot(trial.getState());
+  await addRuns(trial, trial.getState().seeds, signal);
+  return { stage: 'result' };
+}
+
+/** A pilot that breaks off must not take the guess away. The runs report the problem if it lasts. */
+function stoppedBy(state: TrialState, error: unknown): Partial<TrialState> {
+  if (state.stage === 'guess') return afterPilot(state);
+  return { stage: 'stopped', problem: error instanceof Error ? error.message : String(error) };
+}
+
+const wantsRuns = ({ stage, hasPilot }: TrialState): boolean =>
+  stage === 'running' || (stage === 'guess' && !hasPilot);
+
+export function useRuns(trial: Trial): void {
+  const isWanted = useStore(trial, wantsRuns);
+  useEffect(() => {
+    if (!isWanted) return undefined;
+    const left = new AbortController();
+    void runWanted(trial, left.signal)
+      .catch((error: unknown) => stoppedBy(trial.getState(), error))
+      .then((change) => left.signal.aborted || trial.setState(change));
+    return () => left.abort();
+  }, [trial, isWanted]);
+}

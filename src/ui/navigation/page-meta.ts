@@ -1,0 +1,15 @@
+// What a SCORM package (grading/scorm.ts) or a file for a class (grading/class-file.ts) has written into the page's head.
+
+const contents = (name: string): string[] =>
+  [...document.querySelectorAll<HTMLMetaElement>(`meta[name="${name}"]`)].map(
+    ({ content }) => content,
+  );
+
+/** The encoded assignment of a SCORM package. */
+export const packagedAssignment = (): string | undefined => contents('loom-assignment')[0];
+
+/** The query and fragment at which a file for a class opens. */
+export const openingAddress = (): string | undefined => contents('loom-opens')[0];
+
+/** The links of the lessons in a file for a class. */
+export const carriedLessons = (): string[] => contents('loom-lesson');

@@ -1,0 +1,54 @@
+// The page's language, and what a change of it does. The script in index.html chooses the first one.
+
+import { create } from 'zustand';
+import { LANGUAGE_NAMES, speak, spokenCode } from '../../browser/protocol/languages.ts';
+import { measureWith } from '../../language/text-width.ts';
+import { languageNow, onLanguageChange, t } from '../../language/translate.ts';
+import { updatePageParameter } from '../navigation/navigate.ts';
+import { browserMeasurer } from './measure-text.ts';
+import { writeText } from './memory.ts';
+import { showNotice, useNotices } from './notices.ts';
+
+export const useLanguage = create<{ readonly code: string }>()(() => ({ code: 'en' }));
+
+export const otherLanguages = (): { code: string; name: string }[] =>
+  Object.entries(LANGUAGE_NAMES)
+    .map(([code, name]) => ({ code, name }))
+    .filter(({ code }) => code !== spokenCode());
+
+function sayNotLoaded(code: string): void {
+  const text = t(
+    'The translation ({name}) could not be loaded. Check your network, then reload the page.',
+    { name: LANGUAGE_NAMES[code] ?? code },
+  );
+  showNotice({ topic: 'language', text });
+}
+
+export async function chooseLanguage(code: string): Promise<void> {
+  writeText('localStorage', 'language', code);
+  // Otherwise a reload would undo the choice.
+  updatePageParameter('lang', code);
+  await speak(code).catch(() => sayNotLoaded(code));
+}
+
+/** The English pictures were laid out with the table's estimates, and they look the same on every system. */
+const measureAgain = (): void => measureWith(spokenCode() === 'en' ? null : browserMeasurer());
+
+function showLanguage(): void {
+  const code = spokenCode();
+  document.documentElement.lang = code === 'en' ? code : languageNow().locale;
+  measureAgain();
+  useLanguage.setState({ code });
+}
+
+export function followLanguage(): void {
+  const { language = 'en' } = document.documentElement.dataset;
+  if (language !== spokenCode()) sayNotLoaded(language);
+  showLanguage();
+  document.fonts.addEventListener('loadingdone', measureAgain);
+  onLanguageChange(() => {
+    // A notice is already worded. Those that a component keeps come back in the new language.
+    useNotices.setState(({ notices }) => ({ notices: notices.filter((each) => each.cannotClose) }));
+    showLanguage();
+  });
+}

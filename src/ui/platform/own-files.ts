@@ -1,0 +1,27 @@
+// Reads the files that this page is made of, from its server or from the single file that holds them.
+
+import { singleFile } from '../../browser/protocol/single-file.ts';
+import { t } from '../../language/translate.ts';
+
+export async function readOwnFile(path: string): Promise<Uint8Array> {
+  const carried = singleFile();
+  if (carried !== undefined) return carried.read(path);
+  // Not every server answers to the name `index.html`.
+  const address = new URL(path === 'index.html' ? location.pathname : path, document.baseURI);
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(t('{path} is not on this server', { path }));
+  return new Uint8Array(await response.arrayBuffer());
+}
+
+const addresses = new Map<string, string>();
+
+/** An address that shows one of the page's text files. */
+export function ownTextAddress(path: string): string {
+  const carried = singleFile();
+  if (carried === undefined) return `./${path}`;
+  const type = 'text/plain;charset=utf-8';
+  const address =
+    addresses.get(path) ?? URL.createObjectURL(new Blob([carried.read(path)], { type }));
+  addresses.set(path, address);
+  return address;
+}

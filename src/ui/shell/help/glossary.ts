@@ -1,0 +1,37 @@
+// The glossary in the reader's language. The English page is generated from the same terms, and lends its order and anchors.
+
+import { inEnglish, paragraph, t } from '../../../language/translate.ts';
+import { TERMS } from '../../../projections/wording/terms.ts';
+import type { Page } from './markdown.ts';
+import { translatedTitle } from './titles.ts';
+
+export const GLOSSARY = 'glossary.md';
+
+function formsOf(heading: string): string[] {
+  const term = TERMS[heading.toLowerCase()]?.();
+  return (term?.forms ?? term?.labelForms)?.split('|') ?? [];
+}
+
+/** A translated term keeps its English name beside it, because papers and TiKV's code use that. */
+function headingFor(english: string): string {
+  const [name = english] = formsOf(english);
+  const kept = [english, ...inEnglish(() => formsOf(english))];
+  return kept.some((form) => form.toLowerCase() === name.toLowerCase())
+    ? english
+    : t('{name} ({english})', { name, english });
+}
+
+/** The Markdown of the translated page. */
+export function glossarySource({ title, sections }: Page): string {
+  const entries = sections.flatMap(({ heading }) => {
+    const term = TERMS[heading.toLowerCase()]?.();
+    return term === undefined ? [] : [`## ${headingFor(heading)}`, paragraph([term.is, term.why])];
+  });
+  return [`# ${translatedTitle(title)}`, ...entries].join('\n\n');
+}
+
+/** The names under which readers look up the term at this anchor, separated by commas. */
+export function namesAt(anchor: string): string {
+  const term = Object.keys(TERMS).find((each) => each.replaceAll(' ', '-') === anchor);
+  return term === undefined ? '' : [term, ...formsOf(term)].join();
+}

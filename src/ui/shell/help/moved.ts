@@ -1,0 +1,53 @@
+// Sections of the manual that have another address now. Links to them are in people's notes, so the old address stays.
+
+const MOVED: Readonly<Record<string, string>> = {
+  'teaching.md#the-road': 'lessons.md#the-road',
+  'teaching.md#leaders': 'lessons.md#leaders',
+  'teaching.md#the-log': 'lessons.md#the-log',
+  'teaching.md#majorities': 'lessons.md#majorities',
+  'teaching.md#keys-and-regions': 'lessons.md#keys-and-regions',
+  'teaching.md#a-growing-cluster': 'lessons.md#a-growing-cluster',
+  'teaching.md#transactions': 'lessons.md#transactions',
+  'teaching.md#operations': 'lessons.md#operations',
+  'teaching.md#true-stories': 'lessons.md#true-stories',
+  'teaching.md#challenges': 'lessons.md#challenges',
+  'recovery.md#differences-from-tikv': 'differences.md#unsafe-recovery',
+  'slow-disks.md#differences-from-tikv': 'differences.md#slow-disks',
+  'workbench.md#why': 'why.md',
+  'architecture.md#how-the-engine-works': 'engine.md',
+  'architecture.md#ready': 'engine.md#ready',
+  'architecture.md#splits-and-membership': 'engine.md#splits-and-membership',
+  'architecture.md#merges': 'engine.md#merges',
+  'architecture.md#unsafe-recovery': 'engine.md#unsafe-recovery',
+  'architecture.md#transaction-commands': 'engine.md#transaction-commands',
+  'architecture.md#clients': 'engine.md#clients',
+  'architecture.md#pd': 'engine.md#pd',
+  'architecture.md#pd-as-a-group': 'engine.md#pd-as-a-group',
+  'README.md#editing-the-manual': 'testing.md#editing-the-manual',
+  'teaching.md#hand-ins-from-a-workshop': 'grading.md#single-challenges',
+  'homework.md#collect-and-grade': 'grading.md#grade-an-assignment',
+  'homework.md#when-loom-changes-during-a-course': 'grading.md#when-loom-changes-during-a-course',
+  'homework.md#single-challenges': 'grading.md#single-challenges',
+  'homework.md#hand-ins-by-mail': 'grading.md#whose-hand-in-is-it',
+  'homework.md#what-a-hand-in-proves': 'grading.md#what-a-hand-in-proves',
+  'reading-files.md#rosters': 'grading.md#rosters',
+  'reading-files.md#hand-ins': 'grading.md#whose-hand-in-is-it',
+  'file-formats.md#scenes': 'writing-lessons.md',
+  'file-formats.md#rule-exercises': 'rules.md#write-your-own-exercise',
+  'file-formats.md#experiments': 'experiments.md',
+  'file-formats.md#assignments': 'file-formats.md#hand-ins',
+  'command-line.md#install': 'getting-started.md#install-and-start',
+  'command-line.md#playground': 'playground.md',
+  'command-line.md#scene-and-check': 'writing-lessons.md#try-it',
+  'command-line.md#grade': 'grading.md',
+  'command-line.md#rule': 'rules.md#on-the-command-line',
+  'command-line.md#experiment': 'experiments.md',
+  'command-line.md#shrink': 'storms.md#shrink-a-run-of-your-own',
+  'command-line.md#assign-and-scorm': 'homework.md#the-assignments-file',
+  'command-line.md#only-in-a-checkout': 'testing.md',
+};
+
+/** Where a place, such as `views.md#keyboard`, is today. */
+export const presentPlace = (place: string): string => MOVED[place] ?? place;
+
+export const movedPlaces = (): [from: string, to: string][] => Object.entries(MOVED);

@@ -1,0 +1,61 @@
+// The titles of the manual's groups and pages as messages, so that the contents are translated even where a page is not.
+
+import { inEnglish, perLanguage, t } from '../../../language/translate.ts';
+
+export const titles = (): string[] => [
+  t('The Loom manual'),
+  t('Learn'),
+  t('Getting started'),
+  t('The course'),
+  t('The workbench'),
+  t('Views'),
+  t('Figures'),
+  t('Histories'),
+  t('Why'),
+  t('What if'),
+  t('Experiments'),
+  t('When was it decided?'),
+  t('Storms and reproductions'),
+  t('Unsafe recovery'),
+  t('Slow and hung disks'),
+  t('How Loom differs from TiKV'),
+  t('Teach'),
+  t('Teaching'),
+  t('Homework'),
+  t('Grading'),
+  t('Write the rule'),
+  t('Writing lessons'),
+  t('Hosting'),
+  t('Program (context: verb)'),
+  t('Command line'),
+  t('Library'),
+  t('Playground'),
+  t('Demos and films'),
+  t('Exports'),
+  t('File formats'),
+  t('Reading files'),
+  t('Contribute'),
+  t('Architecture'),
+  t('Testing'),
+  t('The engine'),
+  t('Determinism'),
+  t('Messages (context: translation)'),
+  t('TiKV sources'),
+  t('Performance'),
+  t('Reference'),
+  t('Console'),
+  t('Conditions'),
+  t('Events'),
+  t('Settings'),
+  t('Limits'),
+  t('Invariants'),
+  t('Built-in lessons'),
+  t('Glossary'),
+];
+
+const byEnglish = perLanguage(() => {
+  const translated = titles();
+  return new Map(inEnglish(titles).map((english, i) => [english, translated[i]]));
+});
+
+export const translatedTitle = (english: string): string => byEnglish().get(english) ?? english;

@@ -1,0 +1,29 @@
+// The pages of the manual that a language has. Each takes the name and the anchors of the English one, so all links hold.
+
+import { readPage, type Page } from './markdown.ts';
+
+/** A link to a heading of the same page, or to a translated page such as `teaching.zh.md`. */
+const LINK = /\]\((?:([\w-]+)\.[\w-]+\.md)?(?:#([^)]*))?\)/g;
+
+/** `sources` are by the English page's name. A heading gets the anchor of the English one in the same position. */
+export function translatedPages(
+  sources: Readonly<Record<string, string>>,
+  english: (name: string) => Page,
+): Map<string, Page> {
+  const anchorsOf = ({ sections }: Page): string[] => sections.map(({ anchor }) => anchor);
+  const placeFor = (name: string, anchor: string | undefined): string => {
+    if (anchor === undefined) return name;
+    const position = anchorsOf(readPage(name, sources[name] ?? '')).indexOf(decodeURI(anchor));
+    return `${name}#${anchorsOf(english(name))[position] ?? anchor}`;
+  };
+  return new Map(
+    Object.entries(sources).map(([name, source]) => {
+      const relinked = source.replaceAll(
+        LINK,
+        (_, stem?: string, anchor?: string) =>
+          `](${placeFor(stem === undefined ? name : `${stem}.md`, anchor)})`,
+      );
+      return [name, readPage(name, relinked, anchorsOf(english(name)))];
+    }),
+  );
+}
