@@ -1,4 +1,4 @@
-// Runs every code block of the manual. README.md says what each language means.
+// Runs every code block of the manual. testing.md#editing-the-manual says what each language means.
 
 import {
   existsSync,
@@ -148,7 +148,8 @@ async function runExamples(page: string, examples: readonly Example[]): Promise<
   }
 }
 
-const pages = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.md'));
+/** A translated page, such as `teaching.zh.md`, repeats the examples of the English one. */
+const pages = readdirSync(import.meta.dirname).filter((name) => /^[\w-]+\.md$/.test(name));
 
 test.each(pages.filter((page) => examplesOf(page).length > 0))('the examples of %s run', (page) =>
   runExamples(page, examplesOf(page)),

@@ -33,7 +33,7 @@ test('relative links lead to files and headings that exist', () => {
       .map((href) => `${path}: ${href}`),
   );
   expect(broken).toEqual([]);
-  const hrefs = ['#limits', 'src/manual/views.md#keyboard', '#nowhere', 'nowhere.md'];
+  const hrefs = ['#manual', 'src/manual/views.md#keyboard', '#nowhere', 'nowhere.md'];
   expect(hrefs.map((href) => leadsSomewhere('README.md', href))).toEqual([
     true,
     true,
@@ -42,10 +42,10 @@ test('relative links lead to files and headings that exist', () => {
   ]);
 });
 
-test('both tables of pages list every page of the manual', () => {
-  const names = readdirSync(import.meta.dirname).filter((name) => /(?<!README)\.md$/.test(name));
-  const missing = (path: string, folder: string) =>
-    names.filter((name) => !pages.get(join(path))?.links.includes(`${folder}${name}`));
-  expect(missing('src/manual/README.md', '')).toEqual([]);
-  expect(missing('README.md', 'src/manual/')).toEqual([]);
+test('the manual’s index lists every page', () => {
+  const names = readdirSync(import.meta.dirname).filter((name) =>
+    /^[\w-]+(?<!README)\.md$/.test(name),
+  );
+  const listed = pages.get(join('src/manual/README.md'))?.links ?? [];
+  expect(names.filter((name) => !listed.includes(name))).toEqual([]);
 });
