@@ -1,35 +1,10 @@
 // The layout sweep of the workbench: small and large clusters, with every panel and view, at every size.
 
 import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
+import { openBench, SLOW_WRITE, splits } from './support/bench-runs.ts';
 import { layoutInspector } from './support/layout-faults.ts';
-import { openStopped, run, skipPainting } from './support/live-page.ts';
 import { faultsWith, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
-
-/** The leader dies, and a write has to wait for the next one. */
-const SLOW_WRITE = ['put ann 100', 'put bob 70', 'put joe 30', 'wait 1s', 'kill leader'].concat(
-  'wait 700ms',
-  'put a 1',
-  'wait 2s',
-);
-
-/** Each split goes to the last Region, so it has to wait for the one before. */
-const splits = (regions: number): string[] =>
-  Array.from({ length: regions - 1 }, (_, i) => [
-    `split k${10 + i}`,
-    `wait until {regions().length == ${i + 2} && regions().every(r => r.leader != null)}`,
-    'wait 300ms',
-  ]).flat();
-
-async function openBench(page: Page, stores: number, lines: readonly string[]): Promise<void> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openStopped(page, `?bench&host=one&seed=1&stores=${stores}`);
-  // Painting costs more than everything else, and nothing that is measured depends on it.
-  await page.addStyleTag({ content: 'html { opacity: 0 }' });
-  await skipPainting(page);
-  for (const line of ['wait 4s', ...lines]) await run(page, line);
-  await page.evaluate(() => document.body.style.removeProperty('content-visibility'));
-}
 
 interface State {
   readonly name: string;

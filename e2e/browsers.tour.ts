@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test as base } from 'playwright/test';
 import { firefox, webkit, type Driver, type Launch } from './support/drivers.ts';
-import { eventfulRecording } from './support/recordings.ts';
+import { complete, leaveBy, running, tourOf } from './support/tour.ts';
+import { tourOfSingleFile } from './support/single-file.ts';
 
 const test = base.extend<{ launch: (browser: Launch) => Promise<Driver> }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that one needs from this pattern.
@@ -30,79 +31,20 @@ function signalGroup(group: number, signal: string): void {
   }
 }
 
-/** An expression can throw while the page loads, so its errors only show if it never has the value. */
-const until = (page: Driver, expression: string, value: unknown = true): Promise<void> =>
-  expect
-    .poll(() => page.evaluate(expression).catch(String), { message: expression, timeout: 60_000 })
-    .toBe(value);
-
-/** `mark` is gone once another document has replaced the marked one. */
-const running = (page: Driver) =>
-  until(page, 'window.mark ?? window.lab.status().phase.name', 'running');
-
-const withText = (selector: string, text: string): string =>
-  `[...document.querySelectorAll('${selector}')].find((one) => one.textContent.includes('${text}'))`;
-
-const click = (page: Driver, text: string) =>
-  until(page, `(${withText('button', text)}.click(), true)`);
-
-async function leaveBy(page: Driver, navigation: string): Promise<void> {
-  await page.evaluate(`(window.mark = 'left', void setTimeout(() => ${navigation}, 100))`);
-  await running(page);
-}
-
-/** Runs a console line that gives an operation, and waits for its outcome. */
-const complete = (page: Driver, line: string): Promise<unknown> =>
-  page.evaluate(`(async () => {
-    const { op } = await window.lab.run('${line}');
-    await window.lab.until('op(' + op + ').ended', { within: '60s' });
-    const { clients } = await window.lab.state();
-    return JSON.parse(JSON.stringify(clients.c1.ended.find((one) => one.op === op).outcome));
-  })()`);
-
 for (const [name, browser, query] of [
   // Under a driver, Firefox can deadlock when a worker starts another.
   ['Firefox', firefox, '?seed=7&host=one'],
   ['WebKit', webkit, '?seed=7'],
-] as const)
+] as const) {
   test(`a tour in ${name}`, async ({ launch, baseURL }) => {
     const page = await launch(browser);
-    await test.step('a first visit', async () => {
-      await page.goto(`${baseURL}/${query}`);
-      await running(page);
-      await until(page, `${withText('h1', 'Three computers')} !== undefined`);
-    });
-    await test.step('killing the leader loses nothing', async () => {
-      await click(page, 'Kill the leader');
-      await until(
-        page,
-        `window.lab.hosts().then((all) => all.some((one) => one.status === 'down'))`,
-      );
-      await page.evaluate('window.lab.stop()');
-      expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '100' } });
-    });
-    await test.step('a write survives a reload', async () => {
-      expect(await complete(page, 'put tour 1')).toMatchObject({ status: 'ok' });
-      await leaveBy(page, 'location.reload()');
-      expect(await complete(page, 'get tour')).toMatchObject({ result: { value: '1' } });
-    });
-    await test.step('a recording has the hash that it has in Node', async () => {
-      const { recording, hash } = await eventfulRecording(1);
-      await page.evaluate('window.lab.stop()');
-      const text = JSON.stringify(JSON.stringify(recording));
-      expect(await page.evaluate(`window.lab.import(${text})`)).toMatchObject({ ok: true });
-      expect(await page.evaluate('window.lab.hash()')).toBe(hash);
-    });
-    await test.step('a lesson plays', async () => {
-      await page.goto(`${baseURL}/${query}&scene=who-can-win&step=4`);
-      await until(page, `document.body.textContent.includes('Who will be the next leader?')`);
-      await page.evaluate(
-        `void document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '3', bubbles: true }))`,
-      );
-      await page.evaluate(`window.lab.play('max')`);
-      await until(page, `document.body.textContent.includes('S2 is the next leader.')`);
-    });
+    await tourOf(page, `${baseURL}/${query}`);
   });
+
+  test(`a tour of the single file in ${name}`, async ({ launch }, { outputDir }) => {
+    await tourOfSingleFile(await launch(browser), outputDir, query);
+  });
+}
 
 test('in WebKit, a page in the back/forward cache frees its cluster, and works when you return', async ({
   launch,

@@ -1,4 +1,4 @@
-// Homework from the teacher's picker to the gradebook, on a phone, in the iframe of homework.md, and inside a learning platform.
+// Homework from the teacher's picker to the gradebook, on a phone, in the iframe of hosting.md, and inside a learning platform.
 
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -16,6 +16,7 @@ import {
   linkOf,
   RULES,
 } from '../src/testing/fixtures/class.ts';
+import { OWN_EXPERIMENT } from '../src/testing/fixtures/own-experiment.ts';
 import { examplesOf } from '../src/testing/manual.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
@@ -73,6 +74,88 @@ async function answerCase(within: Page | FrameLocator, option: RegExp): Promise<
   await button(within, 'All tasks').click();
 }
 
+async function guessAndRun(within: Page | FrameLocator): Promise<void> {
+  await button(within, /^Who votes/).click();
+  await expect(button(within, 'Run the experiment')).toBeDisabled();
+  await expect(button(within, 'Skip the guess')).toHaveCount(0);
+  for (const column of [0, 1]) await within.getByRole('slider').nth(column).press('ArrowUp');
+  await button(within, 'Run the experiment').click();
+  await expect(button(within, '<b>All</b>')).toBeVisible();
+  await expect(within.getByText('SECRET')).toHaveCount(0);
+  for (const key of ['ArrowRight', 'Enter']) await within.getByRole('application').press(key);
+  await button(within, 'Back to the chart').click();
+  await expect(button(within, '<b>All</b>')).toBeVisible();
+}
+
+test('an experiment is set, guessed and answered, and namesakes get their own grades for it', async ({
+  page,
+}) => {
+  test.slow();
+  const input = page.locator('main input[type=file]');
+  await page.goto(fast);
+  await openDoor(page, 'teachers');
+  await button(page, /^Assignments/).click();
+  await input.setInputFiles(fileOf('mine.json', JSON.stringify({ ...OWN_EXPERIMENT, ask: null })));
+  await expect(page.getByText(/has no `ask`/)).toBeVisible();
+  await input.setInputFiles(fileOf('mine.json', JSON.stringify(OWN_EXPERIMENT)));
+  await page.getByRole('checkbox', { name: 'Does every replica help?' }).check();
+  await page.getByRole('spinbutton', { name: /Who votes/ }).fill('3');
+  const link = await page.getByLabel('Link for the class').inputValue();
+  await expect(page.getByText('loom serve 0.0.0.0')).toBeVisible();
+  await look(page, 'experiment-set');
+
+  await page.goto(link);
+  await page.getByLabel('Your name').fill('Ann Lee');
+  await button(page, /^Start$/).click();
+  await guessAndRun(page);
+  await page.reload();
+  await button(page, '<b>All</b>').click();
+  await expect(page.getByText('Your answer is saved.')).toBeVisible();
+  await look(page, 'experiment-answered');
+  await button(page, 'All tasks').click();
+  await expect(button(page, /^Who votes\? 3 points .* Answered$/)).toBeVisible();
+  await look(page, 'experiment-tasks');
+  const work = (await download(page, 'Save a file to hand in')).toString();
+  await button(page, 'Change the name').click();
+  await button(page, 'Start as another person').click();
+  await page.getByLabel('Your name').fill('Bo Kim');
+  await button(page, /^Start$/).click();
+  await page.goBack();
+  await expect(button(page, 'Run the experiment')).toBeDisabled();
+
+  await page.goto(fast);
+  await openDoor(page, 'teachers');
+  await button(page, /^Gradebook/).click();
+  await button(page, 'Add the roster').click();
+  await page
+    .getByRole('dialog')
+    .getByRole('textbox')
+    .fill('Name,Email\nAnn Lee,al1@example.org\nAnn Lee,al2@example.org\nTotal,');
+  await expect(page.getByRole('dialog')).toContainText('Is “Total” a student?');
+  await button(page, 'Keep the roster').click();
+  await input.setInputFiles([
+    fileOf('a.json', work),
+    fileOf('b.json', work.replace('"all"', '"two"')),
+  ]);
+  await expect(page.getByRole('heading', { name: 'Three things need a look.' })).toBeVisible();
+  await look(page, 'namesakes');
+  await button(page, /^This is .*al2@/)
+    .first()
+    .click();
+  await button(page, /^This is .*al1@/).click();
+  expect((await download(page, 'Save as a table (CSV)')).toString()).toMatch(
+    /\nAnn Lee,0,0,.*'=1\+1,.*al1@.*\r\nAnn Lee \(2\),1,75,.*Stores = 3: .*<b>All<\/b>,.*al2@/,
+  );
+  await button(page, /wrong$/).click();
+  await expect(page.getByRole('dialog')).toContainText(
+    /The right answer: <b>All<\/b>.*Stores = 1: /,
+  );
+  await look(page, 'experiment-cell');
+  await page.keyboard.press('Escape');
+  await button(page, 'Who votes?').click();
+  await expect(page.getByRole('row', { name: '<b>All</b> (right) 1' })).toBeVisible();
+});
+
 test('a teacher picks tasks, a student does them, and the link that comes back opens the gradebook', async ({
   page,
   browser,
@@ -85,7 +168,7 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   for (const task of ['Two leaders at once', 'Who gets a vote?', 'The case of the missing write'])
     await page.getByLabel(task).check();
   await expect(page.getByText('Solved with each of 20 seeds.')).toBeVisible();
-  const link = await page.getByLabel('The link, without solutions').inputValue();
+  const link = await page.getByLabel('Link for the class').inputValue();
   await look(page, 'assignments');
 
   const student = await browser.newPage({ viewport: { width: 1440, height: 900 } });
@@ -159,9 +242,9 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   await button(page, /^Assignments/).click();
   await page.getByRole('checkbox', { name: 'Whom do I follow?' }).check();
   await expect(page.getByText('Your answer passes the referee.')).toBeVisible(LONG);
-  await expect(page.getByText(/^A determined student can work out/)).toBeVisible();
+  await expect(page.getByText(/A determined student can work out/)).toBeVisible();
   await look(page, 'own-rule');
-  const link = await page.getByLabel('The link, without solutions').inputValue();
+  const link = await page.getByLabel('Link for the class').inputValue();
   const kept = await download(page, 'Save your file');
   const packed = unzipSync(await download(page, 'Save a SCORM package'));
   expect(strFromU8(packed['index.html'] ?? new Uint8Array())).toContain(link.split('#a=')[1]);
@@ -303,9 +386,9 @@ test('an unsolved attempt is handed in, and an author who opens the class link k
 
 test('the manual’s iframe shows an assignment', async ({ page, baseURL }) => {
   const made = writeAssignmentLink(assignmentWith([{ challenge: 'two-leaders' }]));
-  const body = (examplesOf('homework.md').find(({ language }) => language === 'html')?.code ?? '')
-    .replaceAll('https://example.org/loom', `${baseURL}`)
-    .replaceAll('#a=1.…', made.ok ? made.fragment : '');
+  const iframe = examplesOf('hosting.md').find(({ language }) => language === 'html')?.code ?? '';
+  const link = `${baseURL}/?storage=memory${made.ok ? made.fragment : ''}`;
+  const body = iframe.replace(/src="[^"]*"/, `src="${link}"`);
   await page.route('**/course', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto('/course');
   const frame = page.frameLocator('iframe');
@@ -338,10 +421,12 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   baseURL,
 }) => {
   const title = '=1+1 <b> O\'Brien, "Bo" & Zoë 李';
-  const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }], {
-    title,
-    pass: 70,
-  });
+  const tasks = [
+    { challenge: 'two-leaders', points: 2 },
+    { lesson: 'case-lost-write' },
+    { experiment: OWN_EXPERIMENT },
+  ];
+  const week = assignmentWith(tasks, { title, pass: 70 });
   await page.goto(fast);
   await openDoor(page, 'teachers');
   await button(page, /^Assignments/).click();
@@ -400,6 +485,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
     await solveTwoLeaders(frame);
     await expect(frame.getByText('Your score is 50%.')).toBeVisible();
     await expect(frame.getByText('Your course has your score.')).toBeVisible();
+    await guessAndRun(frame);
   });
   expect(left.core).toMatchObject({
     lesson_status: 'incomplete',
@@ -411,6 +497,9 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
   const ended = await visit({ core, suspend_data: left.suspend_data }, async (frame) => {
     await expect(button(frame, /^Two leaders at once .* Solved$/)).toBeVisible();
     await answerCase(frame, /Write to disk before you answer/);
+    await button(frame, /^Who votes.* Not answered yet$/).click();
+    await button(frame, '<b>All</b>').click();
+    await button(frame, 'All tasks').click();
     await button(frame, 'Finish').click();
     await expect(frame.getByText('Finished.')).toBeVisible();
   });

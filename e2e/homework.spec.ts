@@ -35,6 +35,7 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save a file to hand in' }).click();
   const work = readFileSync(await (await saving).path(), 'utf8');
+  await expect(page.getByText(`Saved ${(await saving).suggestedFilename()}.`)).toBeVisible();
 
   await openDoor(page, 'teachers');
   await page.getByRole('button', { name: /^Gradebook/ }).click();
@@ -58,6 +59,35 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
     page.getByRole('row', { name: /^=1\+1 1 copied from <b>Zoë 李 missing 0% 0 solved$/ }),
   ).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
+});
+
+test('saving tells of hand-ins that wait, and a student’s dialog takes a pick back', async ({
+  page,
+}) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const add = (name: string, text: string) =>
+    page
+      .locator('main input[type=file]')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
+  const week = assignmentWith([{ rule: 'vote' }]);
+  await page.goto('/?host=one&storage=memory');
+  await openDoor(page, 'teachers');
+  await button(/^Gradebook/).click();
+  await add('week.yaml', writeAssignmentText(week));
+  await button('Add the roster').click();
+  await page.getByRole('dialog').getByRole('textbox').fill('Ann Lee\nAnn Lee');
+  await button('Keep the roster').click();
+  await add('a.txt', linkOf({ assignment: week.id, by: 'Ann Lee', tasks: {} }));
+  await add('week.yaml', writeAssignmentText(week));
+  await expect(page.getByLabel('Who sent week.yaml?')).toBeVisible();
+  expect(await savedTable(page)).toContain('waiting for a decision: a.txt.');
+  await expect(page.getByText('2 hand-ins still count for nobody.')).toBeVisible();
+  await shootThemes(page, 'gradebook-waiting');
+  await button('This is Ann Lee (2)').click();
+  await button('Ann Lee (2)').click();
+  await shootThemes(page, 'gradebook-pick');
+  await button('Undo my pick').click();
+  await expect(button('This is Ann Lee (2)')).toBeVisible();
 });
 
 test('an answer counts without its verdict, and a right rule leads back to the tasks', async ({
@@ -160,4 +190,48 @@ test('a classmate’s link in a student’s folder is a copy in Hand-ins and in 
   await expect(page.getByRole('row', { name: /^Bo Kim 1 copied from Ann 0%/ })).toBeVisible();
   expect(await savedTable(page)).toContain('Bo Kim,0,0,0,Copied: from Ann,');
   await shootThemes(page, 'gradebook-copied');
+});
+
+test('giving up a question is announced, and a corrected name keeps the work', async ({ page }) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name });
+  const made = writeAssignmentLink(assignmentWith([{ lesson: 'two-stores' }]));
+  await page.goto(`/?host=one&storage=memory${made.ok ? made.fragment : ''}`);
+  await page.getByLabel('Your name').fill('Maria Garcia');
+  await page.keyboard.press('Enter');
+  await button(/^Why are two stores/).click();
+  await expect(async () => {
+    if (await page.locator('.scene-next').isVisible())
+      await page.locator('.scene-next').click({ timeout: 1000 });
+    await expect(button('Show me the answer')).toBeVisible({ timeout: 500 });
+  }).toPass();
+  await expect(button('Show me the answer')).toHaveAccessibleDescription(/earns no points/);
+  await page.keyboard.press('ArrowRight');
+  await button(/^No/).click();
+  await button('Assignment').click();
+  await expect(button(/1 of 1 right$/)).toBeVisible();
+
+  await button('Change the name').click();
+  await page.getByLabel('Your name').fill('Maria Garcia 1001');
+  expect(await axeFindings(page)).toEqual([]);
+  await button('Correct my name').click();
+  await page.reload();
+  await expect(page.getByText('Maria Garcia 1001')).toBeVisible();
+  await expect(page.getByText('1 of 1 task done.')).toBeVisible();
+
+  await button('Change the name').click();
+  await button('Start as another person').click();
+  const known = page.getByRole('group', { name: 'Names with work in this browser' });
+  await expect(known.getByRole('button')).toHaveText(['Maria Garcia 1001']);
+  await known.getByRole('button').click();
+  await expect(page.getByText('1 of 1 task done.')).toBeVisible();
+});
+
+test('Assignments says that built-in answers are public, with the teacher’s file in sight', async ({
+  page,
+}) => {
+  await page.goto('/?host=one&storage=memory&teachers=assignments');
+  await page.getByRole('checkbox', { name: 'Why are two stores not enough?' }).check();
+  await expect(page.getByText(/^Students can look up the answers/)).toBeInViewport({ ratio: 1 });
+  await expect(page.getByText(/without (your )?solutions/)).toHaveCount(0);
+  await expect(page.getByText(/^Keep your file to yourself/)).toBeInViewport({ ratio: 1 });
 });

@@ -8,6 +8,7 @@ import { expect, test as base, type Page } from 'playwright/test';
 import { root } from '../src/scripts/house.mjs';
 import { complete, waitForPhase } from './support/live-page.ts';
 
+/** `LOOM_DIST` names another build to serve. */
 const DIST = process.env['LOOM_DIST'] ?? join(root, 'dist');
 const TYPES: Record<string, string> = {
   '.html': 'text/html',
@@ -108,6 +109,18 @@ for (const [host, refused, words] of [
 test('a tab works on when the next service worker activates under it', async ({ page, site }) => {
   await open(page, folderOf(site));
   await controlled(page);
+  // Stopping a service worker, as this test does below, aborts the requests that it is answering. So the page first loads
+  // what it would fetch in the background.
+  const files = JSON.parse(readFileSync(join(DIST, 'files.json'), 'utf8')) as string[];
+  const scripts = files
+    .filter((name) => /^assets\/.*\.js$/.test(name))
+    // A language is kept only for its readers.
+    .filter((name) => !name.includes('.language-'))
+    .map((name) => `${folderOf(site)}${name}`);
+  const parts = scripts.filter((address) => !address.includes('.worker-'));
+  await page.evaluate(
+    `Promise.all(${JSON.stringify(parts)}.map((part) => import(part))).then(() => null)`,
+  );
   site.deployed = true;
   const update = await page.evaluateHandle(async () => {
     const registration = await navigator.serviceWorker.ready;
@@ -126,6 +139,11 @@ test('a tab works on when the next service worker activates under it', async ({ 
   };
   await expect.poll(hasChanged, { timeout: 60_000 }).toBe(true);
   await controlled(page);
+  const statuses = await page.evaluate(
+    (all) => Promise.all(all.map(async (address) => (await fetch(address)).status)),
+    scripts,
+  );
+  expect(new Set(statuses)).toEqual(new Set([200]));
   await openLesson(page);
   await page.reload();
   await expect.poll(() => page.evaluate(() => caches.keys())).toHaveLength(1);

@@ -3,7 +3,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import { printCommand } from '../src/lab/commands/print-command.ts';
 import { fromPanels, statusLine, thingBar } from './support/bench.ts';
-import { card, commands, promptOf } from './support/gestures.ts';
+import { card, commands, pressWhileComposing, promptOf } from './support/gestures.ts';
 import { openLoom, openStopped } from './support/live-page.ts';
 
 const until = (page: Page, expression: string) =>
@@ -112,6 +112,7 @@ test('a run by keyboard alone', async ({ page }) => {
   // Back returns to the results, and Esc from there to the page.
   await page.keyboard.press('Backspace');
   await expect(page.getByRole('combobox', { name: 'Search the manual' })).toBeFocused();
+  await pressWhileComposing(page.getByRole('combobox', { name: 'Search the manual' }));
   await page.keyboard.press('Escape');
   await expect(heading('Keyboard')).toBeInViewport();
   // A result leads to the row that matched, however long its table is.

@@ -123,3 +123,34 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await expect(page.getByText('Rejected: older than the safe point.')).toBeVisible();
   expect(await scrolls(page)).toBe(false);
 });
+
+test('no view shows a control byte, and the scissors split at the whole key', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  const stem = String.raw`k\x01`.repeat(6);
+  const run = (...lines: string[]): Promise<void> =>
+    page.evaluate(async (all) => {
+      for (const line of all) {
+        await window.lab.run(line);
+        await window.lab.run('wait 2s');
+      }
+    }, lines);
+  const pair = (end: string): string => `'${stem}${end}' '${stem}'`;
+  await run('wait 2s', `batch-put a 1 ${pair('a')}`, 'split z');
+  await page.keyboard.press('Alt+2');
+  const strip = page.locator('.weave-strip');
+  const position = { x: 20, y: 8 };
+  await strip.hover({ position });
+  await expect(strip).toHaveAttribute('data-cutting', 'true');
+  await strip.click({ position });
+  await run('wait 1s');
+  expect(await page.evaluate((line) => window.lab.run(line), `split '${stem}a'`)).toMatchObject({
+    reason: expect.stringContaining('already begins'),
+  });
+
+  await run('begin', `put ${pair('b')}`, 'commit', 'begin pessimistic', `lock ${pair('b')}`);
+  for (const view of [1, 2, 3, 4, 5]) {
+    await page.keyboard.press(`Alt+${view}`);
+    await expect(page.locator('body')).toContainText(String.raw`k\x01`);
+    expect(await page.locator('body').textContent()).not.toContain('\x01');
+  }
+});

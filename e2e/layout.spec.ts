@@ -8,7 +8,7 @@ import { expect, test } from './support/test.ts';
 
 for (const moment of MOMENTS)
   test(`${moment.name} fits every size with every panel`, async ({ page }) => {
-    expect(await sweep(page, moment)).toEqual([]);
+    expect(await sweep(page, await openMoment(page, moment))).toEqual([]);
   });
 
 // The exercises share their screens, so the widest picture of logs and one of timestamps stand for all.

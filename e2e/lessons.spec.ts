@@ -286,3 +286,32 @@ test('a third of the lessons and challenges give the same journal here as in Nod
     expect(hash, source.id).toBe(lab.hash());
   }
 });
+
+test('beside the events, a rule shows whole, and an arrow says when words are hidden', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`/${fast}&scene=story-oracle&step=6&lang=zh`);
+  await page.getByRole('button', { name: '事件', exact: true }).click();
+  await page.locator('.learn-events').waitFor();
+  const turns = page.locator('.lesson-turns');
+  const top = async () => (await turns.boundingBox())?.y ?? 0;
+  const arrow = () => turns.evaluate((row) => getComputedStyle(row, '::before').content !== 'none');
+  const rule = await page.locator('.lesson-rule').last().boundingBox();
+  expect((rule?.y ?? Infinity) + (rule?.height ?? 0)).toBeLessThanOrEqual(await top());
+  expect(await arrow()).toBe(false);
+
+  await page.getByRole('button', { name: '时间线', exact: true }).click();
+  await expect.poll(arrow).toBe(true);
+  await page.locator('.lesson').evaluate((column) => column.scrollTo(0, column.scrollHeight));
+  await expect.poll(arrow).toBe(false);
+});
+
+test('the label of a split is whole in Chinese', async ({ page }) => {
+  await page.goto(`/${fast}&scene=client-map&step=6&lang=zh`);
+  const label = page.locator('.routes-region mark');
+  for (const width of [1280, 1100]) {
+    await page.setViewportSize({ width, height: 720 });
+    await expect.poll(() => label.evaluate((mark) => mark.scrollWidth - mark.clientWidth)).toBe(0);
+  }
+});

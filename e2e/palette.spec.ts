@@ -5,7 +5,14 @@ import { expect, test, type Page } from './support/test.ts';
 import { mutated } from '../src/testing/fixtures/mutated.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
 import { fromBar, nodeOf, sidePanel, statusLine } from './support/bench.ts';
-import { answers, commands, palette, promptOf, type } from './support/gestures.ts';
+import {
+  answers,
+  commands,
+  palette,
+  pressWhileComposing,
+  promptOf,
+  type,
+} from './support/gestures.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
@@ -37,6 +44,9 @@ test('a word lists actions, lessons and the manual; Tab completes; Enter runs an
   await expect(rowsOf(page, 'Cluster').first()).toBeVisible();
   await expect(highlighted(page)).toHaveCount(0);
   await page.keyboard.type('weave');
+  await expect(highlighted(page)).toContainText('All Regions');
+  await pressWhileComposing(promptOf(page));
+  await expect(promptOf(page)).toHaveValue('weave');
   await expect(highlighted(page)).toContainText('All Regions');
   await page.keyboard.press('Escape');
   await expect(field).toBeFocused();
@@ -262,4 +272,33 @@ test('damaged lines and links: the page stays, and says what is wrong', async ({
   }
   expect(await page.evaluate(() => window.lab.hash())).toBe(before);
   expect(await page.evaluate(() => window.lab.status().phase.name)).toBe('running');
+});
+
+test('the palette and the clients’ forms lead to a deadlock, without a console line', async ({
+  page,
+}) => {
+  await openBench(page);
+  await run(page, 'join c2');
+  const send = async (client: string, action: string, keys?: string): Promise<void> => {
+    await page.keyboard.press('Control+k');
+    await promptOf(page).fill('deadlock');
+    await palette(page)
+      .getByRole('group', { name: 'Do', exact: true })
+      .getByText(/^Show \d+ more$/)
+      .click();
+    await rowsOf(page, 'Do')
+      .filter({ hasText: `${action} with ${client}` })
+      .click();
+    const form = page.getByRole('form', { name: `Client ${client}` });
+    if (keys !== undefined) await form.getByRole('textbox', { name: 'keys' }).fill(keys);
+    await form.getByRole('button', { name: 'Send' }).click();
+    await run(page, 'wait 300ms');
+  };
+  await send('c1', 'Begin a pessimistic transaction');
+  await send('c2', 'Begin a pessimistic transaction');
+  await send('c1', 'Lock keys', 'ann');
+  await send('c2', 'Lock keys', 'bob');
+  await send('c1', 'Lock keys', 'bob');
+  await send('c2', 'Lock keys', 'ann');
+  await expect(statusLine(page)).toContainText('waiting for ann would be a deadlock');
 });

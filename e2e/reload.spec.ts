@@ -1,6 +1,6 @@
 // Nothing that was acknowledged is lost: over reloads at random moments under load, over workers that end unasked, over
 // kills and restarts. And each time the exported recording, run again in Node, ends with the disks that IndexedDB holds.
-// LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS say how many.
+// LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS say how many, and LOOM_SEED chooses the moments.
 
 // These tests count frames to pick their moments, so they need the browser's own frame rate.
 import { expect, freshTest as test, type Page } from './support/test.ts';

@@ -160,3 +160,36 @@ test('a lesson is written beside its cluster: completion, a mistake in its place
   await expect(page.getByRole('heading', { name: /^Make another store/ })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
+
+test('a copy of a built-in lesson is changed and saved, and the earlier draft stays', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const editor = page.getByRole('textbox', { name: 'Lesson' });
+  const addToTitle = async (words: string): Promise<void> => {
+    await editor.getByText(/^title: /).click();
+    await page.keyboard.press('End');
+    await page.keyboard.type(words);
+  };
+  await page.goto(`/${fast}`);
+  await openDoor(page, 'teachers');
+  await page.keyboard.press('/');
+  await page.getByRole('dialog').getByRole('combobox').fill('edit lesson');
+  await page.getByRole('option', { name: /^Write a lesson/ }).click();
+  await addToTitle(' First');
+  await button('Copy a built-in lesson').click();
+  await page.getByLabel('Lesson or challenge').selectOption('two-stores');
+  expect(await axeFindings(page)).toEqual([]);
+  await button('Edit a copy').click();
+  await expect(editor).toContainText('id: my-two-stores');
+  await addToTitle(' Second');
+  await button('Save').click();
+  await button('Close the editor').click();
+  await expect(button('Draft: Can a healthy leader lose its place? First')).toBeVisible();
+  await expect(button('Why are two stores not enough? Second')).toBeVisible();
+
+  await page.getByRole('button', { name: /^Copy a built-in lesson/ }).click();
+  await page.getByLabel('Lesson or challenge').selectOption('two-stores');
+  await button('Edit your copy').click();
+  await expect(editor).toContainText('enough? Second');
+});

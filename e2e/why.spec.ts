@@ -69,6 +69,14 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
 });
 
+async function survivesAnotherLanguage(page: Page): Promise<void> {
+  const before = await why(page).textContent();
+  await page.getByRole('button', { name: '中文', exact: true }).click();
+  await expect(page.locator('.why-sentence')).toHaveText(/\p{Script=Han}/u);
+  await page.getByRole('button', { name: 'English', exact: true }).click();
+  await expect(why(page)).toHaveText(before ?? '');
+}
+
 test('Why pauses time and clears the selection, and every way of closing it lets time run on', async ({
   page,
 }) => {
@@ -90,6 +98,7 @@ test('Why pauses time and clears the selection, and every way of closing it lets
     }
     await expect(why(page).getByRole('heading')).toHaveText(/^Why is S2 /);
     await expect(thingBar(page)).toBeHidden();
+    if (i === 0) await survivesAnotherLanguage(page);
     expect(await isPlaying(page)).toBe(false);
     await close();
     await expect(why(page)).toBeHidden();

@@ -2,3 +2,12 @@
 declare const __BUILD_ID__: string;
 /** The fingerprint of the sources whose state a checkpoint holds. */
 declare const __ENGINE_ID__: string;
+
+/** The languages besides English, from the files in `translations`; made by scripts/languages.mjs. */
+declare module 'virtual:languages' {
+  /** The name that each offered language has for itself, by its code. */
+  export const names: Readonly<Record<string, string>>;
+  // oxlint-disable-next-line typescript/consistent-type-imports -- An ambient module cannot import by a relative path.
+  type Language = import('./language/translate.ts').Language;
+  export const loaders: Readonly<Record<string, () => Promise<{ readonly language: Language }>>>;
+}

@@ -1,19 +1,11 @@
 // Every message follows the rules of messages.md, and the converted floors have no prose outside a message.
 
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkMessages } from './scripts/message-check.mjs';
-
-const CONVERTED = /^(language|projections|lab|scenes|storm|exercises|grading)[\\/]/;
+import { scanSources } from './scripts/message-scan.mjs';
 
 test('every message is whole and has its values', () => {
-  const checked = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.tsx?$/.test(path) && !/\.(test|d)\.tsx?$/.test(path))
-    .map((path) => {
-      const source = readFileSync(join(import.meta.dirname, path), 'utf8');
-      return { path, ...checkMessages(path, source, CONVERTED.test(path)) };
-    });
+  const checked = scanSources();
   const problems = checked.flatMap(({ path, problems }) =>
     problems.map(({ line, problem }) => `${path}:${line} ${problem}`),
   );
@@ -28,6 +20,7 @@ test.each([
   ['() => t("wrote \'{key}\'", { key })', 'does not use the value key'],
   ["() => t('{n, plural, one {#}}', { n })", 'not valid ICU'],
   ["() => rich('<bold>It leads.</bold>')", '{bold} is missing'],
+  ["() => phrase('{n, number} leads', { n })", 'only simple placeholders'],
   ['() => t(sentence)', 'must be a string literal'],
   ["() => t('{store} leads', { ...values })", 'object literal'],
   ["() => `${store} ${t('leads')}`", 'glues a message'],
@@ -35,7 +28,7 @@ test.each([
   ["t('It leads.')", 'at load time'],
   ['() => `${count} entries`', 'not a message'],
 ])('the check refuses %s', (code, problem) => {
-  const source = `import { rich, t } from './translate.ts';\nconst words = ${code};`;
+  const source = `import { rich, t } from './translate.ts'; import { phrase } from './phrase.ts';\nconst words = ${code};`;
   expect(checkMessages('a.ts', source, true).problems).toEqual([
     { line: 2, problem: expect.stringContaining(problem) },
   ]);

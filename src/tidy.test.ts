@@ -13,11 +13,11 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   base: { below: [], packages: ['sorted-btree'] },
   tikv: { below: ['base'], packages: [] },
   sim: { below: ['tikv', 'base'], packages: [] },
-  language: { below: [], packages: ['intl-messageformat', '@formatjs'] },
+  language: { below: ['base'], packages: ['intl-messageformat', '@formatjs'] },
   projections: { below: ['language', 'sim', 'tikv', 'base'], packages: [] },
   lab: {
     below: ['projections', 'language', 'sim', 'tikv', 'base'],
-    packages: ['fflate', 'valibot'],
+    packages: ['fflate', 'valibot', 'papaparse'],
   },
   scenes: {
     below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'],
@@ -28,14 +28,32 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: ['storm', 'scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['yaml', 'valibot'],
   },
+  experiments: {
+    below: ['scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
+    packages: ['yaml', 'valibot', 'd3'],
+  },
   grading: {
-    below: ['exercises', 'scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
+    below: [
+      'experiments',
+      'exercises',
+      'scenes',
+      'lab',
+      'projections',
+      'language',
+      'sim',
+      'tikv',
+      'base',
+    ],
     packages: ['yaml', 'valibot', 'fflate', 'papaparse', 'postal-mime', 'entities'],
   },
-  lessons: { below: ['grading', 'exercises', 'scenes', 'lab', 'language', 'base'], packages: [] },
+  lessons: {
+    below: ['grading', 'experiments', 'exercises', 'scenes', 'lab', 'language', 'base'],
+    packages: [],
+  },
   browser: {
     below: [
       'grading',
+      'experiments',
       'exercises',
       'storm',
       'scenes',
@@ -46,13 +64,14 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
       'tikv',
       'base',
     ],
-    packages: ['idb'],
+    packages: ['virtual:languages', 'idb', 'fflate'],
   },
   ui: {
     below: [
       'browser',
       'lessons',
       'grading',
+      'experiments',
       'exercises',
       'scenes',
       'lab',

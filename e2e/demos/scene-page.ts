@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { must } from '../../src/base/assert.ts';
 import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
-import { inLanguage } from '../../src/scenes/scene-format.ts';
 import { stretchesOf } from '../../src/scenes/scene-words.ts';
 import { SCENES } from '../../src/lessons/catalogue.ts';
 import { shoot, takesShots } from '../support/shots.ts';
 import { test as base, expect, type Locator, type Page } from '../support/test.ts';
+import { inLanguage } from '../../src/language/authored.ts';
 
 const GOLDEN = new URL('../../src/lessons/scenes/golden.json', import.meta.url);
 

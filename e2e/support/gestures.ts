@@ -1,6 +1,6 @@
 // What a person does by hand, such as opening a menu or pressing keys, and what the recording then holds.
 
-import { expect, type Page } from 'playwright/test';
+import { expect, type Locator, type Page } from 'playwright/test';
 import { printCommand } from '../../src/lab/commands/print-command.ts';
 import type { Command } from '../../src/sim/command.ts';
 import { menuEntry } from './bench.ts';
@@ -96,3 +96,17 @@ export const closeClipboard = (page: Page): Promise<unknown> =>
     const writeText = () => Promise.reject(new Error('closed'));
     Object.defineProperty(navigator, 'clipboard', { value: { writeText } });
   });
+
+/** The keys with which an input method chooses a word, as Chrome and as Safari report them. The page must take none. */
+export async function pressWhileComposing(field: Locator): Promise<void> {
+  const taken = await field.evaluate((element) =>
+    ['ArrowDown', 'Enter', 'Escape'].flatMap((key) =>
+      [{ isComposing: true }, { keyCode: 229 }].flatMap((mark) => {
+        const init = { key, bubbles: true, cancelable: true, ...mark };
+        return element.dispatchEvent(new KeyboardEvent('keydown', init)) ? [] : [key];
+      }),
+    ),
+  );
+  expect(taken).toEqual([]);
+  await expect(field).toBeFocused();
+}

@@ -134,12 +134,10 @@ export function layoutInspector(): () => Fault[] {
     return lines;
   }
 
-  /** Text may scroll under what sticks to the edge of its panel. */
-  function isSticky(element: Element | null): boolean {
-    return (
-      element !== null &&
-      (styleOf(element).position === 'sticky' || isSticky(element.parentElement))
-    );
+  /** Text may scroll under what sticks to more edges than it does, as a table's head does under its corner. */
+  function stickiness(element: Element | null): number {
+    if (element === null) return 0;
+    return Number(styleOf(element).position === 'sticky') + stickiness(element.parentElement);
   }
 
   function clippedText(): string[] {
@@ -158,7 +156,7 @@ export function layoutInspector(): () => Fault[] {
       .map((line) => ({ ...line, box: seenPart(line.box, line.owner) }))
       .filter(({ box }) => width(box) > 0 && height(box) > 0);
     const piled = pairs(seen)
-      .filter(([a, b]) => overlap(a.box, b.box) && isSticky(a.owner) === isSticky(b.owner))
+      .filter(([a, b]) => overlap(a.box, b.box) && stickiness(a.owner) === stickiness(b.owner))
       // A line that ends in an ellipsis is reported twice: whole, and as far as it shows.
       .filter(([a, b]) => a.owner !== b.owner || a.words !== b.words)
       .map(([a, b]) => `${a.words} runs into ${b.words}`);
@@ -166,7 +164,7 @@ export function layoutInspector(): () => Fault[] {
       const area = seenPart(boxOf(cover), cover.parentElement);
       return seen
         .filter(({ owner, box }) => overlap(box, area) && !cover.contains(owner))
-        .filter(({ owner }) => isSticky(owner) === isSticky(cover))
+        .filter(({ owner }) => stickiness(owner) === stickiness(cover))
         .map(({ words }) => `${words} runs into ${nameOf(cover)}`);
     });
     return [...cut, ...piled, ...covered];

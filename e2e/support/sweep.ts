@@ -60,7 +60,7 @@ interface Panel {
   readonly shows: string;
 }
 
-const PANELS: readonly Panel[] = [
+export const PANELS: readonly Panel[] = [
   { name: 'no panel', press: [], shows: '.learn .stage' },
   { name: 'Timeline', press: ['Timeline'], shows: '.deck' },
   { name: 'Events', press: ['Timeline', 'Events'], shows: '.learn-events section' },
@@ -79,9 +79,9 @@ export async function openMoment(page: Page, { query, isChallenge }: Moment): Pr
   return page.evaluateHandle(layoutInspector);
 }
 
-/** Presses the panel's buttons, waits until the page has stopped changing, and inspects it. */
-export function faultsWith(inspector: Inspector, panel: Panel = PANELS[0]!): Promise<Fault[]> {
-  return inspector.evaluate(async (inspect, { press, shows }) => {
+/** Presses the panel's buttons, and waits until the page has stopped changing. Any handle of the page will do. */
+export function settle(inPage: JSHandle<unknown>, panel: Omit<Panel, 'name'>): Promise<void> {
+  return inPage.evaluate(async (_, { press, shows }) => {
     let changed = false;
     // For a while after each change, the animation sets the same attributes again in every frame.
     const isNews = ({ target, attributeName, oldValue }: MutationRecord) =>
@@ -107,30 +107,37 @@ export function faultsWith(inspector: Inspector, panel: Panel = PANELS[0]!): Pro
       quiet = changed || !document.querySelector(shows)?.checkVisibility() ? 0 : quiet + 1;
     }
     observer.disconnect();
-    if (inspect().length === 0) return [];
-    // With reduced motion, the messages are drawn only four times a second.
-    await new Promise((done) => setTimeout(done, 300));
-    await frame();
-    return inspect();
   }, panel);
 }
 
-/** Every fault of this moment, each as one line that says where it is. */
+export async function faultsWith(
+  inspector: Inspector,
+  panel: Panel = PANELS[0]!,
+): Promise<Fault[]> {
+  await settle(inspector, panel);
+  return inspector.evaluate(async (inspect) => {
+    if (inspect().length === 0) return [];
+    // With reduced motion, the messages are drawn only four times a second.
+    await new Promise((done) => setTimeout(done, 300));
+    await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+    return inspect();
+  });
+}
+
+/** Every fault of the open moment, each as one line that says where it is. `say` gives a button's words in the page's language. */
 export async function sweep(
   page: Page,
-  moment: Moment,
-  onLayout?: (where: string, faults: readonly Fault[]) => Promise<void>,
+  inspector: Inspector,
+  say = (english: string): string => english,
 ): Promise<string[]> {
-  const inspector = await openMoment(page, moment);
   const found: string[] = [];
   for (const [i, size] of SIZES.entries()) {
     await page.setViewportSize(size);
     for (const panel of PANELS) {
       const press = i > 0 && panel === PANELS[0] ? ['Close the tools'] : panel.press;
-      const faults = await faultsWith(inspector, { ...panel, press });
+      const faults = await faultsWith(inspector, { ...panel, press: press.map(say) });
       const where = `${size.width}×${size.height} with ${panel.name}`;
       found.push(...faults.map(({ kind, what }) => `${where}: ${kind}: ${what}`));
-      await onLayout?.(where, faults);
     }
   }
   return found;

@@ -88,7 +88,7 @@ try {
       const read = (await readMermaid(text)).map(({ message }) => decoded(message));
       assert.deepEqual(read, written);
       for (const key of lines === EXPORT_FIXTURE ? AWKWARD_KEYS : [])
-        assert(read.includes(`put ${key.replace('\n', '\ufffd')}`), key);
+        assert(read.includes(`put ${key.replace('\n', '\\x0a')}`), key);
     });
 
     await check(`${name}: DevTools finds the send of every receive`, async () => {

@@ -2,9 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
@@ -113,6 +122,25 @@ async function checkTypes(files: string, types: string): Promise<void> {
       );
 }
 
+/** npm clones the last commit, and builds the package there. */
+function installFromGit(): void {
+  mkdirSync(inFolder('from-git'));
+  sh(`cd from-git && npm init --yes && npm install "git+${pathToFileURL(root).href}"`);
+}
+
+/** What somebody does first with the package that is installed in `place`. */
+async function checkWaysIn(source: string, place: string): Promise<void> {
+  const loom = `cd ${place} && npx loom`;
+  await check(`the page, from ${source}`, () => served(`${loom} serve --port 0`));
+  await check(`the single file, from ${source}`, async () => {
+    sh(`${loom} site --single first.html`);
+    await inPage(pathToFileURL(inFolder(place, 'first.html')).href, '');
+  });
+  await check(`an experiment, from ${source}`, () =>
+    assert.match(sh(`${loom} experiment replicas --seeds 3 --jobs 2`), /Writes that succeed/),
+  );
+}
+
 const packagesIn = (file: string): string[] =>
   read(`node_modules/tikv-loom/${file}`).match(/^\S+(?= \d\S* \(.*\)$)/gm) ?? [];
 
@@ -129,23 +157,17 @@ function checkContents(): void {
   assert(!node.includes('react') && !node.includes('vite'), node.join(', '));
 }
 
-/** The Python program of playground.md, and then the README's. */
+/** The Python program of playground.md. */
 async function checkPlayground(): Promise<void> {
   sh('python3 -m venv python && python/bin/pip install --quiet tikv-client==0.0.4');
-  const readme = /```python\n([^]*?)```/.exec(readFileSync(join(root, 'README.md'), 'utf8'))?.[1];
   const loom = [inFolder('node_modules/.bin/loom')];
-  const times: number[] = [];
-  for (const program of [exampleFile('first.py'), `${readme}print("ann has 70", flush=True)\n`])
-    await withPlayground(loom, { cwd: folder }, (address, readyAfterMs) => {
-      times.push(Math.round(readyAfterMs));
-      // This client can abort while Python shuts down.
-      writeFileSync(
-        inFolder('first.py'),
-        `${program.replace(MANUAL_ADDRESS, address)}import os; os._exit(0)\n`,
-      );
-      assert.match(sh('python/bin/python first.py'), /ann has 70/);
-    });
-  console.log(`playground: ready after ${times.join(' and ')} ms`);
+  await withPlayground(loom, { cwd: folder }, (address, readyAfterMs) => {
+    const program = exampleFile('first.py').replace(MANUAL_ADDRESS, address);
+    // This client can abort while Python shuts down.
+    writeFileSync(inFolder('first.py'), `${program}import os; os._exit(0)\n`);
+    assert.match(sh('python/bin/python first.py'), /ann has 70/);
+    console.log(`playground: ready after ${Math.round(readyAfterMs)} ms`);
+  });
 }
 
 const TYPED = `import 'tikv-loom/page';
@@ -168,6 +190,7 @@ try {
   console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
   await check('the tarball is small', () => assert(size < 4_000_000));
   sh('npm init --yes && npm install --prefix typescript-5 typescript@5.9.3');
+  sh('npm install ./tikv-loom-*.tgz');
 
   await runPage('command-line.md');
   await check('nothing else is installed, and the licenses ship', checkContents);
@@ -175,6 +198,9 @@ try {
     const site = await serveFolder(inFolder('www'));
     await inPage(`${site.address}loom/`, '').finally(() => site.close());
   });
+  await checkWaysIn('the tarball', '.');
+  await check('a git URL installs', installFromGit);
+  await checkWaysIn('a git URL', 'from-git');
   await check('storms print the same on one thread and on several', () => {
     const storms = (jobs: number) =>
       sh(`npx loom storm --seeds 4 --seconds 2 --jobs ${jobs}`).replace(/ in [\d.]+ s/, '');

@@ -3,13 +3,14 @@
 
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
 import { compareFields, readProtos } from './playground/field-numbers.ts';
+import { goClientModule } from './playground/go-client.ts';
 import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
 /** What the main branch of client-go uses. The release in the manual has an older one, which lacks some calls. */
@@ -32,13 +33,12 @@ try {
   });
 
   await check('the Go program survives a split, a merge and a new leader of PD', async () => {
-    const page = readFileSync(join(root, 'src/manual/playground.md'), 'utf8');
     // The address is set when the program is linked, so that it can be compiled before the playground starts.
     const program = exampleFile('main.go').replace(`"${MANUAL_ADDRESS}"`, 'address');
     writeFileSync(join(cwd, 'main.go'), `${program}\nvar address string\n`);
     writeFileSync(join(cwd, 'faults.loom'), exampleFile('faults.loom'));
     go('mod', 'init', 'first');
-    go('get', /`go get (\S+)`/.exec(page)?.[1] ?? '');
+    go('get', goClientModule(root));
     go('build', '-mod=mod', '-o', 'first', '.');
     const flags = ['--no-page', '--script', 'faults.loom'];
     const printed = await withPlayground(loom, { cwd, flags }, async (address) => {

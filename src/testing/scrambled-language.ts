@@ -1,10 +1,11 @@
 // A language in which no word or punctuation mark of the English survives. Code that reads a sentence fails under it.
 
 import { parse, TYPE, type MessageFormatElement } from '@formatjs/icu-messageformat-parser';
+import { CONTEXT } from '../base/phrase.ts';
 import { ENGLISH, setLanguage, type Language } from '../language/translate.ts';
 
 /** Each character moves to the block of Chinese characters, so different messages stay different. */
-const scramble = (text: string): string =>
+export const scramble = (text: string): string =>
   text.replace(/[^]/g, (char) => String.fromCharCode(0x4e00 + (char.charCodeAt(0) % 0x5000)));
 
 function scrambled(elements: MessageFormatElement[]): MessageFormatElement[] {
@@ -17,9 +18,21 @@ function scrambled(elements: MessageFormatElement[]): MessageFormatElement[] {
   return elements;
 }
 
-const SCRAMBLED: Language = {
+/** A lesson's expressions, code and the targets of its marks are not prose. */
+const NOT_PROSE = /(\{\{.*?\}\}|`[^`]*`|\]\((?:\{\{.*?\}\}|[^)])*\))/;
+
+const scrambleText = (text: string): string =>
+  text
+    .split(NOT_PROSE)
+    .map((piece, i) => (i % 2 === 0 ? piece.replace(/[a-z]+/gi, scramble) : piece))
+    .join('');
+
+/** The page speaks it with `?lang=scrambled`. */
+export const SCRAMBLED: Language = {
   locale: 'en-US',
-  translate: (message, hasTags) => scrambled(parse(message, { ignoreTag: !hasTags })),
+  translate: (message, hasTags) =>
+    scrambled(parse(message.replace(CONTEXT, ''), { ignoreTag: !hasTags })),
+  translateText: (_, english) => scrambleText(english),
 };
 
 /** Test files share their modules, so the language is restored even if `run` throws. */

@@ -1,215 +1,82 @@
-// What the playground's door costs, and whether a playground can be left running.
+// What TiKV's Go client costs a playground, and how that cost grows with the keys. Only the playground's time counts.
 
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { must } from '../../base/assert.ts';
-import { Judged } from '../../cli/judged.ts';
-import { PlaygroundSegments } from '../../cli/playground-segments.ts';
-import { GC_LIFE_TIME_MS, MIB, PLAYGROUND_SETTINGS } from '../../cli/playground/limits.ts';
-import { Playground } from '../../cli/playground/playground.ts';
-import { asOnlyField } from '../../cli/playground/wire/codec.ts';
-import { say } from '../../cli/program.ts';
-import { startInMemory } from '../../lab/in-memory.ts';
-import { DoorClient, type Route } from '../playground/door-client.ts';
-import { testPlayground } from '../playground/test-playground.ts';
-import { medians, percentile, timed, type Figure } from './figures.ts';
+import { SEGMENT_BYTES_MAX } from '../../cli/playground/limits.ts';
+import { mediansOfColdRounds, type Figure } from './figures.ts';
+import { buildWorkloads, MeasuredPlayground } from './measured-playground.ts';
 
-const CALLERS = 32;
-const PUTS = 6400;
-const VALUE = 'v'.repeat(100);
-const keyOf = (n: number): string => `key${n % 1000}`;
+/** Enough values of 256 KiB to end a segment. */
+const OVERWRITES = SEGMENT_BYTES_MAX / (256 * 1024) + 1;
+const IDLE_MS = 3000;
 
-/** Puts per processor second, by Loom's own client in memory, with the same settings and the same judges. */
-async function ownPuts(): Promise<number> {
-  const judged = new Judged();
-  const count = { given: 0, ended: 0 };
-  const lab = await startInMemory({
-    cluster: { settings: PLAYGROUND_SETTINGS },
-    onRecords: (records) => {
-      judged.take(records);
-      for (const { event } of records) if (event.type === 'client/op-ended') count.ended += 1;
+/** Processor seconds to write the keys, roll over, scan them and quit. */
+const costOf = (workload: string, keys: number): Promise<number> =>
+  MeasuredPlayground.runFor(async (playground) => {
+    const before = await playground.used();
+    await playground.run(workload, keys);
+    await playground.run('overwrite', OVERWRITES);
+    await playground.run('scan', keys);
+    const after = await playground.quit();
+    assert(playground.rollovers > 0, 'The recording did not roll over.');
+    return after - before;
+  });
+
+/** `fixed` is the cost without keys, which would flatter the ratio. */
+async function growthOf(workload: string, how: string, fixed: number): Promise<Figure[]> {
+  const few = await costOf(workload, 2000);
+  const many = await costOf(workload, 20_000);
+  return [
+    { name: `2,000 keys ${how}`, value: few, unit: 'processor s' },
+    { name: `20,000 keys ${how}`, value: many, unit: 'processor s' },
+    { name: `ten times the keys ${how}`, value: many / few, unit: '×' },
+    {
+      name: `ten times the keys ${how}, less the run without keys`,
+      value: (many - fixed) / (few - fixed),
+      unit: '×',
     },
-  });
-  await lab.pass(5_000_000);
-  const { thread } = await timed(async () => {
-    while (count.ended < PUTS) {
-      while (count.given < Math.min(PUTS, count.ended + CALLERS)) {
-        const request = { type: 'put', key: keyOf(count.given++), value: VALUE } as const;
-        await lab.give({ type: 'request', client: 'c1', request });
-      }
-      await lab.pass(1000);
-    }
-  });
-  return (1000 * PUTS) / thread;
+  ];
 }
 
-/** The same through the door, in batches as the Go client sends them. The callers' own time counts too. */
-async function outsidePuts(): Promise<{ rate: number; idle: number }> {
-  const running = await testPlayground();
-  const { client } = running;
-  const { codec } = client;
-  const { address, context } = await client.route('raw', keyOf(0));
-  const stream = client.batches(address);
-  let given = 0;
-  let ended = 0;
-  const send = (count: number): void => {
-    const requestIds = Array.from({ length: Math.min(count, PUTS - given) }, () => BigInt(given++));
-    const requests = requestIds.map((id) =>
-      asOnlyField(
-        15,
-        codec.encode('RawPutRequest', { context, key: keyOf(Number(id)), value: VALUE }),
-      ),
-    );
-    stream.write(codec.encode('tikvpb.BatchCommandsRequest', { requests, requestIds }));
-  };
-  stream.on('data', (bytes: Buffer) => {
-    const { responses } = codec.decode('tikvpb.BatchCommandsResponse', bytes);
-    // An answer without an error is an empty message behind its tag and length.
-    if (responses.some(({ length }) => length > 2)) stream.destroy(new Error('A put was refused.'));
-    ended += responses.length;
-    if (ended === PUTS) stream.end();
-    else send(responses.length);
-  });
-  try {
-    const { thread } = await timed(() => (send(CALLERS), once(stream, 'end')));
-    await sleep(1000);
-    const idle = await timed(() => sleep(3000));
-    return { rate: (1000 * PUTS) / thread, idle: (100 * idle.thread) / idle.wall };
-  } finally {
-    client.close();
-    await running.playground.close();
-  }
+const rateOf = (workload: string, count: number, checkout?: string): Promise<number> =>
+  MeasuredPlayground.runFor(async (playground) => {
+    const before = await playground.used();
+    await playground.run(workload, count);
+    return count / ((await playground.used()) - before);
+  }, checkout);
+
+async function ratesOf(workload: string, count: number): Promise<Figure[]> {
+  const checkout = process.env['LOOM_BASELINE'];
+  const unit = 'per processor s';
+  const own = { name: `${workload}, 32 callers`, value: await rateOf(workload, count), unit };
+  if (checkout === undefined) return [own];
+  const baseline = await rateOf(workload, count, checkout);
+  return [
+    own,
+    { name: `${workload} in the baseline`, value: baseline, unit },
+    { name: `${workload}, compared with the baseline`, value: own.value / baseline, unit: '×' },
+  ];
 }
 
-export const measurePlayground = (rounds: number): Promise<Figure[]> =>
-  medians(rounds, async () => {
-    const own = await ownPuts();
-    const { rate, idle } = await outsidePuts();
-    const unit = 'puts/processor s';
+async function idleShare(playground: MeasuredPlayground): Promise<Figure> {
+  await sleep(1000);
+  const before = await playground.used();
+  await sleep(IDLE_MS);
+  const usedMs = 1000 * ((await playground.used()) - before);
+  return { name: 'an idle playground', value: (100 * usedMs) / IDLE_MS, unit: '% of a core' };
+}
+
+export function measurePlayground(rounds: number): Promise<Figure[]> {
+  buildWorkloads();
+  return mediansOfColdRounds(rounds, async () => {
+    const fixed = await costOf('puts', 0);
     return [
-      { name: 'Loom’s own client in memory, 32 callers', value: own, unit },
-      { name: 'a program through gRPC, 32 callers', value: rate, unit },
-      { name: 'the second, of the first', value: (100 * rate) / own, unit: '%' },
-      { name: 'an idle playground', value: idle, unit: '% of a core' },
+      { name: 'a rollover and quit without keys', value: fixed, unit: 'processor s' },
+      ...(await growthOf('batch', 'in one batch', fixed)),
+      ...(await growthOf('puts', 'singly', fixed)),
+      ...(await ratesOf('puts', 16_000)),
+      ...(await ratesOf('transfers', 4000)),
+      await MeasuredPlayground.runFor(idleShare),
     ];
   });
-
-const ACCOUNTS = Array.from({ length: 60 }, (_, i) => `account${i}`);
-
-/** Moves one unit between two accounts, in two phases. Each key is sent by itself, because Regions split. */
-async function transfer(client: DoorClient, n: number): Promise<void> {
-  const keys = [n, 7 * n + 1].map((i) => ACCOUNTS[i % ACCOUNTS.length]!);
-  type Answer = {
-    regionError: { message: string };
-    errors?: readonly unknown[];
-    error?: { abort: string };
-  };
-  const routed = async <T extends Answer>(
-    key: string,
-    ask: (route: Route) => Promise<T>,
-  ): Promise<T> => {
-    for (let tries = 0; tries < 100; tries++) {
-      const answer = await ask(await client.route('txn', key));
-      if (answer.errors?.length || answer.error?.abort) throw new Error(JSON.stringify(answer));
-      if (answer.regionError.message === '') return answer;
-      await sleep(50);
-    }
-    throw new Error(`No leader answers for ${key}.`);
-  };
-  const startVersion = await client.timestamp();
-  for (const [i, key] of keys.entries()) {
-    const read = await routed(key, (route) =>
-      client.store(route, 'Get', { key, version: startVersion }),
-    );
-    const mutations = [{ key, value: `${Number(read.value) + 2 * i - 1}` }];
-    const asked = { mutations, primaryLock: keys[0]!, startVersion, lockTtl: 60_000 };
-    await routed(key, (route) => client.store(route, 'Prewrite', asked));
-  }
-  const commitVersion = await client.timestamp();
-  for (const key of keys)
-    await routed(key, (route) =>
-      client.store(route, 'Commit', { keys: [key], startVersion, commitVersion }),
-    );
-}
-
-/**
- * A bank, again and again. `LOOM_SOAK_MINUTES` (30) and `LOOM_SOAK_RATE` (transfers a second) size it.
- * `LOOM_SOAK_PROGRAM` is a shell line to run instead, with PD's address in `$PD`.
- */
-export async function soakPlayground(): Promise<Figure[]> {
-  const {
-    LOOM_SOAK_MINUTES = '30',
-    LOOM_SOAK_RATE = '1000',
-    LOOM_SOAK_PROGRAM: program,
-  } = process.env;
-  const segments = new PlaygroundSegments(undefined);
-  const count = { rounds: 0, failed: 0, refused: 0, segments: 1 };
-  const started = await Playground.start({
-    seed: 1,
-    host: '127.0.0.1',
-    port: 0,
-    gcLifeTime: 1000 * GC_LIFE_TIME_MS,
-    cluster: { stores: 3, clients: 2, settings: PLAYGROUND_SETTINGS },
-    say: (text) => {
-      if (!text.startsWith('A program disconnected')) count.refused += 1;
-      say(text);
-    },
-    onRecords: (records) => segments.take(records),
-    onSegmentEnd: (lab) => {
-      count.segments += 1;
-      segments.end(lab);
-    },
-  });
-  const playground = must(started, 'a playground');
-  const client = new DoorClient(playground.status());
-  const round = async (): Promise<unknown> => {
-    if (program === undefined)
-      return Promise.all([transfer(client, count.rounds), sleep(1000 / Number(LOOM_SOAK_RATE))]);
-    const env = { ...process.env, PD: playground.status().pd };
-    const [code] = await once(spawn(program, { shell: true, env, stdio: 'inherit' }), 'exit');
-    if (code !== 0) throw new Error(`The program ended with ${code}.`);
-    return code;
-  };
-  const memory: number[] = [];
-  const sampling = setInterval(() => {
-    memory.push(process.memoryUsage.rss() / MIB);
-    if (memory.length % 12 === 0) say(`${memory.at(-1)?.toFixed(0)} MiB, ${JSON.stringify(count)}`);
-  }, 5000);
-  for (
-    const end = Date.now() + 60_000 * Number(LOOM_SOAK_MINUTES);
-    Date.now() < end;
-    count.rounds++
-  )
-    await round().catch((error: Error) => {
-      count.failed += 1;
-      say(error.message);
-    });
-  clearInterval(sampling);
-  client.close();
-  await playground.close();
-  const isFine = segments.finish(playground.lab) === 0;
-  const quarter = (n: number): Figure => {
-    const samples = memory.slice(((n - 1) * memory.length) / 4, (n * memory.length) / 4);
-    return {
-      name: `resident memory in quarter ${n}, 95th percentile`,
-      value: percentile(samples, 95),
-      unit: 'MiB',
-    };
-  };
-  return [
-    {
-      name: program === undefined ? 'transfers' : 'runs of the program',
-      value: count.rounds,
-      unit: '',
-    },
-    { name: 'of them failed', value: count.failed, unit: '' },
-    { name: 'refusals that the playground reported', value: count.refused, unit: '' },
-    {
-      name: `segments, in which ${isFine ? 'every invariant held' : 'AN INVARIANT BROKE'}`,
-      value: count.segments,
-      unit: '',
-    },
-    ...[1, 2, 3, 4].map(quarter),
-  ];
 }

@@ -5,12 +5,16 @@ import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
 import { measureClass } from './bench-class.ts';
 import { measureCluster, measurePast, measureRegions } from './bench-cluster.ts';
+import { measureExperiments } from './bench-experiments.ts';
 import { measureFigures } from './bench-figures.ts';
+import { measureFirstScreen } from './bench-first-screen.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
 import { measureTxn } from './bench-txn.ts';
 import { measurePage, measureReload, measureWeave } from './bench-page.ts';
-import { measurePlayground, soakPlayground } from './bench-playground.ts';
+import { measureOverload } from './bench-overload.ts';
+import { measurePlayground } from './bench-playground.ts';
+import { soakPlayground } from './bench-soak.ts';
 import { compareRaft, measureRaft } from './bench-raft.ts';
 import { measureRules } from './bench-rules.ts';
 import type { Figure } from './figures.ts';
@@ -24,6 +28,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   raft: compareRaft,
   mvcc: measureMvcc,
   txn: measureTxn,
+  'first-screen': measureFirstScreen,
   reload: measureReload,
   weave: measureWeave,
   figures: measureFigures,
@@ -32,8 +37,10 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   histories: measureHistories,
   forks: measureHistoriesInPage,
   rules: measureRules,
+  experiments: measureExperiments,
   class: measureClass,
   playground: measurePlayground,
+  overload: measureOverload,
   soak: soakPlayground,
 };
 
@@ -46,6 +53,8 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   raft       the Raft core compared with another library, which is installed first
   mvcc       the transaction layer with more and more keys and versions
   txn        transfers between two accounts, committed in each way, beside what the protocol needs
+  first-screen
+             a first visit at 1.6 Mbit/s and 150 ms, in turns with the built page in LOOM_OLD_DIST if that is set
   reload     a reload after a busy virtual hour, and after an idle day
   weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions
   figures    how fast each lesson's figure follows a drag of its handle; once
@@ -54,9 +63,13 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   histories  acting in the past after ten busy minutes, and the memory of ten histories, in Node
   forks      the same actions in Chromium on IndexedDB
   rules      the referee of the rule exercises on right and wrong answers, in one round
+  experiments
+             short runs in turns with the checkout in LOOM_BASELINE; then each experiment and the odds in Chromium, once
   class      grading twelve tasks of 300 students, or of LOOM_STUDENTS, with faults planted; once
-  playground raw puts through gRPC beside Loom's own client, and an idle playground
-  soak       a bank against a playground for thirty minutes: refusals and memory
+  playground TiKV's Go client: ten times the keys, and puts and transactions in turns with the checkout in LOOM_BASELINE
+  overload   a playground under a transaction of 100,000 keys, suspended for 25 s, and filled up; once
+  soak       a bank against a playground for LOOM_SOAK_MINUTES (30) at LOOM_SOAK_RATE transfers a second (1000): refusals and memory
+             LOOM_SOAK_PROGRAM is a shell line to repeat instead, with PD's address in $PD
 
   --rounds N    measure N times and report the median (5)
   --json FILE   write the figures to FILE

@@ -19,10 +19,18 @@ export async function medians(
   rounds: number,
   round: (n: number) => Promise<readonly Figure[]>,
 ): Promise<Figure[]> {
-  const warming = await round(0);
+  await round(0);
+  return mediansOfColdRounds(rounds, round);
+}
+
+/** For rounds that start processes of their own, which nothing can warm up. */
+export async function mediansOfColdRounds(
+  rounds: number,
+  round: (n: number) => Promise<readonly Figure[]>,
+): Promise<Figure[]> {
   const runs: (readonly Figure[])[] = [];
   for (let n = 1; n <= rounds; n++) runs.push(await round(n));
-  return warming.map((figure, i) => {
+  return must(runs[0], 'a round').map((figure, i) => {
     const values = runs.map((run) => must(run[i], figure.name).value);
     return { ...figure, value: percentile(values, 50) };
   });

@@ -1,9 +1,12 @@
 // `startInMemory` with the defaults that most tests want, and ways to run lines on it.
 
 import { startInMemory, type InMemory } from '../../lab/in-memory.ts';
-import type { Lab } from '../../lab/lab.ts';
+import { Lab } from '../../lab/lab.ts';
+import { readRecording } from '../../lab/recording/recording-format.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import { replay } from '../../sim/replay.ts';
 
 export const labOf = (
   seed = 7,
@@ -37,4 +40,18 @@ export async function recorded(
     if (typeof step === 'string') await runAll(lab, [step]);
     else await lab.pass(step * 1_000_000 - lab.conductor.now);
   return records;
+}
+
+/** Replays the text of a recording to its end. */
+export async function labOfRecording(text: string): Promise<Lab> {
+  const read = readRecording(text);
+  if (!read.ok) throw new Error(read.reason);
+  const lab = new Lab({ loom: 'test', build: 'test' });
+  lab.attach(
+    await replay(read.recording, {
+      hosts: memoryHosts(),
+      onRecords: (records) => lab.take(records),
+    }),
+  );
+  return lab;
 }

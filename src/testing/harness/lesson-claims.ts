@@ -7,6 +7,7 @@ import { newestValue } from '../../projections/state/mvcc.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { termsIn } from '../../projections/wording/terms.ts';
+import { mainText } from '../../language/authored.ts';
 
 type Claim = readonly [RegExp, (world: World, ...parts: string[]) => boolean];
 
@@ -100,7 +101,7 @@ export function misreadTerms({ id, script }: Scene): string[] {
     ask?.rule ?? '',
     ...(ask?.options.map(({ why }) => why ?? '') ?? []),
   ]);
-  return texts.flatMap((text) =>
+  return texts.map(mainText).flatMap((text) =>
     termsIn(text).flatMap(({ text: word, term }) => {
       const isWrong =
         (term === 'version' && (!hasVersions || /of its Region/.test(text))) ||

@@ -16,9 +16,15 @@ interface SavedStore {
 }
 
 interface SavedSimulation {
-  readonly nodes: readonly (WorldNode & { readonly saved: { readonly node: SavedStore } | null })[];
+  readonly nodes: readonly {
+    readonly node: WorldNode;
+    readonly loop: { readonly node: SavedStore } | null;
+  }[];
   readonly network: { readonly receivers: readonly [NodeId, number, [NodeId, Link][]][] };
 }
+
+/** A store as the simulation knows it, with its memory if it has power. */
+type SeenStore = WorldNode & { readonly saved: { readonly node: SavedStore } | null };
 
 type Row = RegionLocalState & { readonly store: NodeId };
 
@@ -46,7 +52,7 @@ const isOffering = ({ meta = [] }: DiskImage): boolean =>
   meta.some(([name]) => name === 'prepareBootstrap');
 
 export class StatusOracle {
-  #stores: SavedSimulation['nodes'] = [];
+  #stores: readonly SeenStore[] = [];
   readonly #cuts = new Set<string>();
   /** The description with the highest epoch that any disk has of each Region, or a later version that a destroyed one had. */
   readonly #newest = new Map<RegionId, Region>();
@@ -59,7 +65,9 @@ export class StatusOracle {
    */
   async look(conductor: Conductor, disks: ReadonlyMap<NodeId, DiskImage>): Promise<void> {
     const { nodes, network } = (await conductor.save()) as unknown as SavedSimulation;
-    this.#stores = nodes.filter(({ id }) => id.startsWith('s'));
+    this.#stores = nodes
+      .filter(({ node }) => node.id.startsWith('s'))
+      .map(({ node, loop }) => ({ ...node, saved: loop }));
     this.#cuts.clear();
     for (const [to, , links] of network.receivers)
       for (const [from, { cut }] of links) if (cut) this.#cuts.add(`${from} ${to}`);

@@ -1,7 +1,7 @@
 // A node for tests of the simulator alone: it chats, sets timers and writes, at random, and remembers all of
 // it in a digest. Whatever the simulator gets wrong shows in the digest.
 
-import { below, between, newRng, type Rng } from '../../base/rng.ts';
+import { below, between, type Rng } from '../../base/rng.ts';
 import { digestOf } from '../../base/hash.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { createNode } from '../../tikv/node/create-node.ts';
@@ -24,10 +24,10 @@ const toyMessage = (id: number): Message => ({
   call: { type: 'alloc-id' },
 });
 
-export const createToyNode: typeof createNode = ({ id, seed, incarnation, saved }): Node => {
+export const createToyNode: typeof createNode = ({ id, streams, incarnation, saved }): Node => {
   const state: ToyState =
     saved === undefined
-      ? { rng: newRng(seed, `${id}#${incarnation}`), writes: 0, count: 0, digest: '' }
+      ? { rng: streams.open(`${id}#${incarnation}`), writes: 0, count: 0, digest: '' }
       : clonePlain(saved as unknown as ToyState);
   return {
     id,

@@ -3,6 +3,7 @@
 import { Client, credentials, type ClientDuplexStream } from '@grpc/grpc-js';
 import {
   Codec,
+  onlyField,
   type Decoded,
   type Encodable,
   type MessageName,
@@ -24,6 +25,12 @@ type Answer<Each extends Stem> = Decoded<`${Each}Response` & MessageName>;
 export interface Route {
   readonly address: string;
   readonly context: Encodable<'Context'>;
+}
+
+interface BatchAnswer {
+  /** Null if the answer names no command. */
+  readonly bytes: Uint8Array | null;
+  readonly healthFeedback: Decoded<'HealthFeedback'>;
 }
 
 const same = (bytes: Buffer): Buffer => bytes;
@@ -70,6 +77,23 @@ export class DoorClient {
 
   batches(address: string): ClientDuplexStream<Buffer, Buffer> {
     return this.#channel(address).makeBidiStreamRequest('/tikvpb.Tikv/BatchCommands', same, same);
+  }
+
+  /** Sends commands as one batch, with their positions as ids, and collects what comes until the stream ends. */
+  async batch(address: string, requests: readonly Uint8Array[]): Promise<BatchAnswer[]> {
+    const requestIds = requests.map((_, i) => BigInt(i));
+    const stream = this.batches(address);
+    stream.end(this.codec.encode('tikvpb.BatchCommandsRequest', { requests, requestIds }));
+    const answers: BatchAnswer[] = [];
+    for await (const bytes of stream) {
+      const batch = this.codec.decode('tikvpb.BatchCommandsResponse', bytes as Buffer);
+      for (const [i, response] of batch.responses.entries())
+        answers[Number(batch.requestIds[i])] = {
+          bytes: onlyField(response)?.bytes ?? null,
+          healthFeedback: batch.healthFeedback,
+        };
+    }
+    return answers;
   }
 
   async call<Each extends Stem>(

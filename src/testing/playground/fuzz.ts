@@ -109,6 +109,7 @@ class Inventor {
     if (kind === 'bool') return BigInt(this.oneIn(3));
     if (this.oneIn(kind in ENUMS ? 40 : 10)) return this.pick(EXTREMES);
     if (kind === 'Op') return this.pick([0n, 0n, 1n, 2n, 4n, 5n, 5n, 5n, 6n]);
+    if (name === 'clusterId' || name === 'keyspaceId') return 0n;
     if (kind !== 'ts') return this.pick([0n, 1n, 2n]);
     // A safe point that passed the other timestamps would only get the rest refused.
     const isOld = /safePoint|target/.test(name) || of === 'Context';

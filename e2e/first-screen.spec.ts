@@ -1,0 +1,151 @@
+// The first screen that is part of the HTML: who sees it, how the live page takes over, and what is downloaded until then.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { root } from '../src/scripts/house.mjs';
+import { waitForPhase } from './support/live-page.ts';
+import { expect, freshTest as test, type Locator, type Page } from './support/test.ts';
+
+/** If a change exceeds this, load its code later (src/manual/architecture.md#loading). */
+const BUDGET_KB = 500;
+
+test.use({ storageState: { cookies: [], origins: [] }, hasTouch: true });
+
+const killButton = (page: Page): Locator => page.getByRole('button', { name: /^Kill the leader/ });
+const headline = (page: Page): Locator => page.getByRole('heading', { level: 1 });
+
+/** These files do not arrive until the returned function is called. */
+async function hold(page: Page, files: RegExp): Promise<() => void> {
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.route(files, (route) => released.then(() => route.continue()));
+  return release;
+}
+
+async function openEarly(page: Page, address = '/'): Promise<() => void> {
+  const release = await hold(page, /\.js$/);
+  await page.goto(address, { waitUntil: 'commit' });
+  await expect(killButton(page)).toBeVisible();
+  return release;
+}
+
+const killsIn = (page: Page): Promise<number> =>
+  page.evaluate(async () => (await window.lab.export()).split('"kill"').length - 1);
+
+const PRESSES: Record<string, [address: string, press: (page: Page) => Promise<void>]> = {
+  'a double click': ['/', (page) => killButton(page).dblclick()],
+  'a tap': ['/?host=one', (page) => killButton(page).tap()],
+  'the key K': ['/?storage=memory', (page) => page.keyboard.press('k')],
+};
+
+for (const [name, [address, press]] of Object.entries(PRESSES))
+  test(`${name} before the scripts arrive kills the leader once`, async ({ page }) => {
+    const release = await openEarly(page, address);
+    await press(page);
+    await expect(page.getByText('The leader will be killed as soon as')).toBeVisible();
+    release();
+    await expect(headline(page)).toHaveText('Nothing is lost.');
+    expect(await killsIn(page)).toBe(1);
+  });
+
+test('a click that spans the start of the cluster is not lost', async ({ page }) => {
+  const release = await openEarly(page);
+  await killButton(page).hover();
+  await page.mouse.down();
+  release();
+  await waitForPhase(page, 'running');
+  await page.mouse.up();
+  await expect.poll(() => killsIn(page)).toBe(1);
+});
+
+async function looks(page: Page): Promise<unknown[]> {
+  await page.evaluate(() => document.fonts.load('1em "Inter Variable"').then(() => undefined));
+  return page
+    .locator('.top-name, h1, .big-next')
+    .evaluateAll((parts) =>
+      parts.map((part) => [
+        part.textContent,
+        getComputedStyle(part).color,
+        JSON.stringify(part.getBoundingClientRect()),
+      ]),
+    );
+}
+
+for (const [width, height, colorScheme] of [
+  [1240, 720, 'dark'],
+  [1239, 720, 'light'],
+  [390, 844, 'dark'],
+  [360, 640, 'light'],
+] as const)
+  test(`nothing jumps when the live page takes over at ${width}×${height}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme });
+    const release = await openEarly(page);
+    await killButton(page).focus();
+    const before = await looks(page);
+    release();
+    await expect(page.getByRole('group', { name: '3 stores' })).toBeVisible();
+    expect(await looks(page)).toEqual(before);
+    await expect(killButton(page)).toBeFocused();
+    expect(await killsIn(page)).toBe(0);
+  });
+
+test('it is not shown if the live page will be another', async ({ page }) => {
+  const expectNone = async (address: string): Promise<void> => {
+    await page.route(/\.js$/, (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: '' }),
+    );
+    await page.goto(address);
+    await expect(page.locator('.early')).toHaveCount(0);
+    await page.unrouteAll();
+  };
+  for (const address of ['/?scene=elect', '/#a=1', '/?seed=7&stores=5']) await expectNone(address);
+  await page.goto('/');
+  await waitForPhase(page, 'running');
+  await expectNone('/');
+});
+
+test('it gives way to advice if a script cannot be loaded', async ({ page }) => {
+  await page.route(/engine-.*\.js$/, (route) => route.abort());
+  await page.goto('/');
+  await expect(page.getByText('check the network')).toBeVisible();
+  await expect(killButton(page)).toHaveCount(0);
+});
+
+const stylesOf = (page: Page): Promise<string[]> =>
+  page.locator('.learn *').evaluateAll((parts) =>
+    parts.map((part) => {
+      const { display, position, font, fill, stroke, padding } = getComputedStyle(part);
+      return [part.getAttribute('class'), display, position, font, fill, stroke, padding].join(' ');
+    }),
+  );
+
+test('a kill needs only the first files, which stay within their budget', async ({ page }) => {
+  const asked = new Set<string>();
+  page.on('request', (request) => asked.add(new URL(request.url()).pathname));
+  // All later parts wait for these.
+  const next = /\.css$|\/soon-/;
+  const release = await hold(page, next);
+  await page.goto('/index.html');
+  await killButton(page).click();
+  await expect(headline(page)).toHaveText('Nothing is lost.');
+  const bytes = [...asked]
+    .filter((path) => !next.test(path))
+    .reduce((sum, path) => sum + gzipSync(readFileSync(join(root, 'dist', path))).length, 0);
+  expect(bytes / 1000, [...asked].join('\n')).toBeLessThan(BUDGET_KB);
+
+  await page.evaluate(() => window.lab.stop());
+  await expect(page.getByText('Time is stopped.')).toBeVisible();
+  release();
+  await page.waitForFunction(() => [...document.styleSheets].some(({ href }) => href !== null));
+  const stylesWith = async (isWhole: boolean): Promise<string[]> => {
+    await page.evaluate((on) => {
+      for (const sheet of document.styleSheets) if (sheet.href !== null) sheet.disabled = !on;
+    }, isWhole);
+    return stylesOf(page);
+  };
+  await expect(async () => {
+    expect(await stylesWith(false)).toEqual(await stylesWith(true));
+  }).toPass({ timeout: 30_000 });
+});

@@ -1,0 +1,130 @@
+// Loom as one file: a student's tour of it without a network, and a teacher's way to it.
+
+import { readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import { unzipSync } from 'fflate';
+import { examplesOf } from '../src/testing/manual.ts';
+import { chooseWith } from './support/files.ts';
+import { openDoor } from './support/road.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { shootThemes } from './support/shots.ts';
+import { tourOfSingleFile } from './support/single-file.ts';
+import { expect, freshTest as test, type Page } from './support/test.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+/** What a page must not do: fail, break its own policy, or ask for anything outside its file. */
+function troublesOf(page: Page): string[] {
+  const troubles: string[] = [];
+  page.on('pageerror', ({ message }) => troubles.push(message));
+  page.on('console', (message) => message.type() === 'error' && troubles.push(message.text()));
+  page.on('request', (request) => {
+    if (!/^(blob:|data:|file:.*\.html)/.test(request.url())) troubles.push(request.url());
+  });
+  return troubles;
+}
+
+async function saved(page: Page, name: string): Promise<string> {
+  const saving = page.waitForEvent('download');
+  await button(page, name).click();
+  const file = await saving;
+  const path = test.info().outputPath(file.suggestedFilename());
+  await file.saveAs(path);
+  return path;
+}
+
+test('a student’s tour, on real workers and without a network', async ({ page, context }, info) => {
+  await context.setOffline(true);
+  const troubles = troublesOf(page);
+  let workers = 0;
+  page.on('worker', () => (workers += 1));
+  await tourOfSingleFile(page, info.outputDir, '?seed=7');
+  expect(troubles).toEqual([]);
+  expect(workers).toBeGreaterThan(5);
+});
+
+test('a teacher saves a file with a lesson, and that file saves all the others', async ({
+  page,
+}) => {
+  const lesson = examplesOf('writing-lessons.md').find(({ language }) => language === 'yaml');
+  const title = '</script><!-- "$& <b>';
+  const yaml = lesson?.code.replace(/^title: .*/m, () => `title: '${title}'`) ?? '';
+  await page.goto('/?host=one&storage=memory');
+  await openDoor(page, 'teachers');
+  await chooseWith(page, button(page, 'Open a lesson from a file'), {
+    name: 'mine.yaml',
+    mimeType: 'text/plain',
+    buffer: Buffer.from(yaml),
+  });
+  await expect(page).toHaveTitle(`${title} · Loom`);
+  await page.goBack();
+  await shootThemes(page, 'teachers-door');
+  await button(page, 'Save for my class').click();
+  await expect(page.getByRole('checkbox', { name: title })).toBeChecked();
+  expect(await axeFindings(page)).toEqual([]);
+  await shootThemes(page, 'choose-lessons');
+  const file = pathToFileURL(await saved(page, 'Save the file')).href;
+
+  await page.goto('about:blank');
+  const troubles = troublesOf(page);
+  await page.goto(file);
+  await expect(page).toHaveTitle(`${title} · Loom`);
+  const stored = await page.evaluate(() => JSON.stringify(localStorage));
+  expect(stored).toContain('Make another store the leader');
+  expect(stored).not.toContain('isolate s1');
+  await expect.soft(page.locator('.learn-back')).toHaveText('Course');
+
+  await test.step('a link becomes a file that opens at its place', async () => {
+    await page.goto(`${file}?teachers=links`);
+    await page.getByLabel('Your sentence').fill('"><b>Talk $& think');
+    await expect(button(page, 'Copy the link')).toHaveCount(0);
+    await shootThemes(page, 'links-in-a-file');
+    await page.goto(pathToFileURL(await saved(page, 'Save a file instead')).href);
+    await expect(page.getByText('"><b>Talk $& think')).toBeVisible();
+    await page.goto(`${file}?rule=vote`);
+    await button(page, 'Share').click();
+    await expect(page.getByRole('dialog', { name: 'Share it as a file' })).toBeVisible();
+    await shootThemes(page, 'share-in-a-file');
+    await page.getByLabel('Address that others use').pressSequentially('https://example.org/loom');
+    await expect(page.getByLabel('The link')).toHaveValue(
+      /^https:\/\/example\.org\/loom\/\?rule=vote/,
+    );
+    await page.getByLabel('Address that others use').fill('');
+  });
+
+  await test.step('the course lists the lesson', async () => {
+    await page.goto(`${file}?course`);
+    await expect(page.getByRole('region', { name: 'From your teacher' })).toContainText(title);
+    await shootThemes(page, 'course-in-a-file');
+  });
+
+  await test.step('an assignment goes out as a file, or as a SCORM package', async () => {
+    await page.goto(`${file}?teachers=assignments`);
+    await page.getByLabel('Title').fill('Week 2');
+    await page.getByRole('checkbox', { name: 'Who gets a vote?' }).check();
+    const scorm = unzipSync(readFileSync(await saved(page, 'Save a SCORM package')));
+    expect(Object.keys(scorm)).toEqual(expect.arrayContaining(['imsmanifest.xml', 'index.html']));
+    const week = await saved(page, 'Save for my class');
+    await shootThemes(page, 'assignments-in-a-file');
+    await button(page, 'Open the gradebook').click();
+    await page.locator('input[type=file]').setInputFiles(week);
+    await expect(
+      page.getByRole('button', { name: /\.html cannot be graded .* work is not in it/ }),
+    ).toBeVisible();
+    await page.goto(pathToFileURL(week).href);
+    await expect(page.getByRole('heading', { name: 'Week 2' })).toBeVisible();
+
+    // Another browser grades with the class's file, whether it is chosen or is the page itself.
+    const asksForRoster = page.getByText('who is missing from “Week 2”');
+    await page.evaluate(() => localStorage.clear());
+    await page.goto(`${file}?teachers=gradebook`);
+    await page.locator('input[type=file]').setInputFiles(week);
+    await expect.soft(asksForRoster).toBeVisible();
+    await page.evaluate(() => localStorage.clear());
+    await page.goto(`${pathToFileURL(week).href}?teachers=gradebook`);
+    await expect(asksForRoster).toBeVisible();
+  });
+  expect(troubles).toEqual([]);
+});

@@ -1,0 +1,323 @@
+// Every screen outside the lessons, and the way to each of its states in any language.
+
+import type { Locator, Page } from 'playwright/test';
+import { writeAssignmentLink } from '../../src/grading/assignment-link.ts';
+import { writeAssignmentText } from '../../src/grading/assignment-text.ts';
+import { FIGURE_NAMES } from '../../src/projections/figures/names.ts';
+import { assignmentWith, generateClass, RULES } from '../../src/testing/fixtures/class.ts';
+import { played, S1_LEADS } from '../../src/testing/fixtures/odds-runs.ts';
+import { openBench, SLOW_WRITE, splits } from './bench-runs.ts';
+import { menuEntry, nodeOf } from './bench.ts';
+import { openStopped } from './live-page.ts';
+
+export interface Reader {
+  readonly page: Page;
+  readonly language: string;
+  /** Gives a message in that language. */
+  readonly say: (english: string) => string;
+  /** A state adds the names that it puts on the page, which no language changes. */
+  readonly names: string[];
+}
+
+export interface State {
+  readonly name: string;
+  /** It begins in the state before it, in a wide window. */
+  readonly open: (reader: Reader) => Promise<unknown>;
+  readonly shows: string;
+  /** A menu or a dialog is meant to cover the page. Escape closes it afterward. */
+  readonly covers?: boolean;
+  /** A phone lacks it, or closes it when the window becomes that small. */
+  readonly needsDesk?: boolean;
+}
+
+export interface Screen {
+  readonly name: string;
+  /** The first one loads the page. */
+  readonly states: readonly State[];
+}
+
+const button = ({ page, say }: Reader, english: string): Locator =>
+  page.getByRole('button', { name: say(english) }).first();
+
+const click =
+  (english: string) =>
+  (reader: Reader): Promise<void> =>
+    button(reader, english).click();
+
+const load =
+  (query: string, fragment = '') =>
+  ({ page, language }: Reader): Promise<unknown> =>
+    openStopped(page, `?host=one&storage=memory&lang=${language}&${query}${fragment}`);
+
+const FIRST_SCREEN: readonly State[] = [
+  { name: 'at rest', open: load('seed=1'), shows: '.learn .stage' },
+  {
+    name: 'after a kill',
+    async open(reader) {
+      await button(reader, 'Kill the leader').click();
+      await reader.page.evaluate(() => window.lab.play('max'));
+      await reader.page.getByRole('heading', { name: reader.say('Nothing is lost.') }).waitFor();
+    },
+    shows: '.learn .stage',
+  },
+];
+
+const teachersPage = (name: string): State => ({
+  name,
+  async open(reader) {
+    await button(reader, 'For teachers').click();
+    await button(reader, name).click();
+  },
+  shows: '.teach, .desk-split',
+});
+
+const ROAD: readonly State[] = [
+  { name: 'a sheet', open: load('course=transactions'), shows: '.road-item' },
+  {
+    name: 'For operators',
+    async open(reader) {
+      await reader.page.keyboard.press('Escape');
+      await button(reader, 'For operators').click();
+    },
+    shows: '.door',
+  },
+];
+
+const TEACHERS: readonly State[] = [
+  { name: 'the door', open: load('teachers'), shows: '.door' },
+  { ...teachersPage('Handouts'), open: click('Handouts') },
+  ...['Class links', 'Hand-ins', 'Assignments', 'Gradebook'].map(teachersPage),
+  { ...teachersPage('Write a lesson'), shows: '.editor', needsDesk: true },
+  {
+    name: 'a copy of a lesson',
+    open: click('Copy a built-in lesson'),
+    shows: '.dialog',
+    covers: true,
+    needsDesk: true,
+  },
+];
+
+const WEEK = assignmentWith(
+  [{ challenge: 'two-leaders' }, { lesson: 'write-done' }, { experiment: 'replicas' }],
+  { title: '第一周' },
+);
+
+const addFiles = (page: Page, files: readonly { name: string; bytes: Uint8Array }[]) =>
+  page.locator('input[type=file]').setInputFiles(
+    files.map(({ name, bytes }) => ({
+      name,
+      mimeType: 'text/plain',
+      buffer: Buffer.from(bytes),
+    })),
+  );
+
+const HOMEWORK: readonly State[] = [
+  {
+    name: 'the name',
+    open(reader) {
+      const link = writeAssignmentLink(WEEK);
+      return load('', link.ok ? link.fragment : '')(reader);
+    },
+    shows: '.result-name',
+  },
+  {
+    name: 'the tasks',
+    async open({ page }) {
+      await page.getByRole('textbox').fill('李明');
+      await page.keyboard.press('Enter');
+    },
+    shows: '.tasks',
+  },
+  {
+    name: 'a new name',
+    async open(reader) {
+      await click('Change the name')(reader);
+      await reader.page.getByRole('textbox').fill('李明 1001');
+    },
+    shows: '.result-name',
+  },
+  {
+    name: 'the gradebook',
+    async open(reader) {
+      // Of these six, one hands in a classmate's file and one puts their name on it.
+      const students = await generateClass(WEEK, { size: 6, every: 1 });
+      reader.names.push(...students.map(({ name }) => name));
+      await load('teachers=gradebook')(reader);
+      await addFiles(reader.page, [
+        { name: '1.yaml', bytes: Buffer.from(writeAssignmentText(WEEK)) },
+      ]);
+      await reader.page
+        .getByRole('heading', { name: reader.say('Who is in your class?') })
+        .waitFor();
+      await addFiles(
+        reader.page,
+        students.flatMap(({ file }) => file ?? []),
+      );
+      await reader.page.locator('.look-number').first().waitFor({ timeout: 120_000 });
+    },
+    shows: '.marks, .marks-list',
+  },
+];
+
+const EXPERIMENT: readonly State[] = [
+  { name: 'the guess', open: load('experiment=distance'), shows: '.plot-area' },
+  {
+    name: 'the result',
+    async open(reader) {
+      await button(reader, 'Skip the guess').click();
+      await reader.page.locator('[data-stage=result]').waitFor({ timeout: 120_000 });
+    },
+    shows: '.plot-area',
+  },
+  { name: 'the setup', open: click('Change the setup'), shows: '[role=dialog]', covers: true },
+];
+
+const ODDS: readonly State[] = [
+  {
+    name: 'the answer',
+    async open(reader) {
+      const link = (await played(S1_LEADS)).link();
+      await load('odds', link.ok ? link.fragment : '')(reader);
+      await reader.page.locator('[data-stage=done]').waitFor({ timeout: 120_000 });
+    },
+    shows: '[data-stage=done]',
+  },
+  { name: 'the table', open: click('Show as a table'), shows: '.plot-table', needsDesk: true },
+];
+
+const RULE: readonly State[] = [
+  { name: 'the editor', open: load('rule=vote'), shows: '.rules[data-screen=write]' },
+  {
+    name: 'a refutation',
+    async open(reader) {
+      const editor = reader.page.locator('.rule-editor').getByRole('textbox');
+      await editor.fill(RULES['vote']?.[1] ?? '');
+      await button(reader, 'Test my rule').click();
+      await reader.page.locator('.rules[data-screen=refuted]').waitFor({ timeout: 120_000 });
+    },
+    shows: '.rules[data-screen=refuted]',
+  },
+];
+
+const STAGE = '.bench .stage';
+const PANELS_MENU = '.picture-tools [aria-haspopup=menu]';
+
+const bench = (lines: readonly string[]): State => ({
+  name: 'nothing selected',
+  open: ({ page, language }) => openBench(page, 3, lines, language),
+  shows: STAGE,
+});
+
+async function choose({ page, say }: Reader, menu: string, entry: string): Promise<void> {
+  await page.locator(menu).click();
+  await menuEntry(page, say(entry)).click();
+}
+
+const panel = (name: string): State => ({
+  name,
+  open: (reader) => choose(reader, PANELS_MENU, name),
+  shows: STAGE,
+});
+
+const view = (name: string): State => ({
+  name,
+  // The pseudo-language is so wide that the tabs lie under their neighbors.
+  open: ({ page, say }) =>
+    page
+      .locator('.view-tabs')
+      .getByRole('button', { name: say(name), exact: true })
+      .dispatchEvent('click'),
+  shows: STAGE,
+});
+
+const figure = (name: string, place: number): State => ({
+  name: `the figure ${name}`,
+  async open({ page, say }) {
+    await page.locator(PANELS_MENU).click();
+    const figures = page.getByRole('group', { name: say('A figure from the lessons') });
+    await figures.getByRole('menuitemcheckbox').nth(place).click();
+  },
+  shows: '.figure',
+});
+
+const menu = (name: string, open: State['open']): State => ({
+  name,
+  open,
+  shows: '[role=menu]',
+  needsDesk: true,
+  covers: true,
+});
+
+const menuAt = (name: string, opener: string): State =>
+  menu(name, ({ page }) => page.locator(opener).first().click());
+
+const dialog = (name: string, open?: State['open']): State => ({
+  name,
+  open: open ?? ((reader) => choose(reader, '.cluster-trigger', name)),
+  shows: '[role=dialog]',
+  covers: true,
+});
+
+const PANELS: readonly State[] = [
+  bench(SLOW_WRITE),
+  { name: 'a store selected', open: ({ page }) => nodeOf(page, 's3').click(), shows: STAGE },
+  ...[
+    'Details of the selection',
+    'What happened',
+    'Messages in flight',
+    'PD’s stores and moves',
+  ].map(panel),
+  { name: 'Legend', open: click('Legend'), shows: STAGE },
+  { name: 'Rules', open: ({ page }) => page.locator('.invariants-chip').click(), shows: STAGE },
+  {
+    name: 'Events, Links and Logs',
+    async open(reader) {
+      await reader.page.keyboard.press('Escape');
+      for (const name of ['Events', 'Links', 'Logs and Raft numbers'])
+        await choose(reader, PANELS_MENU, name);
+    },
+    shows: STAGE,
+  },
+  {
+    name: 'Why',
+    async open(reader) {
+      await choose(reader, PANELS_MENU, 'Close all panels');
+      await button(reader, 'Why so slow?').click();
+    },
+    shows: '.bench-side[data-job=why]',
+  },
+];
+
+const VIEWS: readonly State[] = [
+  bench([...splits(3), 'begin', 'put eve 1', 'commit', 'wait 1s', ...SLOW_WRITE]),
+  ...['Keys', 'Versions', 'Messages', 'All Regions', 'One Region'].map(view),
+  ...FIGURE_NAMES.map(figure),
+];
+
+const OVERLAYS: readonly State[] = [
+  bench(SLOW_WRITE),
+  menuAt('the cluster’s menu', '.cluster-trigger'),
+  menuAt('the Panels menu', PANELS_MENU),
+  menuAt('the speed menu', '.speed-button'),
+  menu('a store’s menu', ({ page }) => nodeOf(page, 's3').click({ button: 'right' })),
+  menu('a client’s menu', ({ page }) => nodeOf(page, 'c1').click({ button: 'right' })),
+  ...['New cluster', 'All clusters and recordings', 'Settings', 'Export…'].map((name) =>
+    dialog(name),
+  ),
+  dialog('the palette', ({ page }) => page.keyboard.press('Control+k')),
+  dialog('What if', ({ page }) => page.keyboard.press('i')),
+  dialog('Help', click('Help')),
+];
+
+export const SCREENS: readonly Screen[] = [
+  { name: 'the first screen', states: FIRST_SCREEN },
+  { name: 'the road', states: ROAD },
+  { name: 'the teachers’ pages', states: TEACHERS },
+  { name: 'homework', states: HOMEWORK },
+  { name: 'an experiment', states: EXPERIMENT },
+  { name: 'the odds', states: ODDS },
+  { name: 'a rule exercise', states: RULE },
+  { name: 'the workbench’s panels', states: PANELS },
+  { name: 'the workbench’s views', states: VIEWS },
+  { name: 'the workbench’s menus and dialogs', states: OVERLAYS },
+];

@@ -1,0 +1,91 @@
+// The single file under `file:`, as a student uses it in any browser.
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test } from 'playwright/test';
+import { experimentFragment } from '../../src/experiments/experiment-link.ts';
+import { classContent, classFile, type ClassContent } from '../../src/grading/class-file.ts';
+import { solvedIn } from '../../src/grading/gradebook.ts';
+import { root } from '../../src/scripts/house.mjs';
+import { assignmentWith } from '../../src/testing/fixtures/class.ts';
+import { experimentWith } from '../../src/testing/fixtures/experiment-fields.ts';
+import { graded, markerOf } from '../../src/testing/fixtures/graded.ts';
+import { mainText } from '../../src/language/authored.ts';
+import type { Driver } from './drivers.ts';
+import { click, tourOf, until } from './tour.ts';
+
+// The grader asks for it, and only a build defines it.
+Object.assign(globalThis, { __BUILD_ID__: 'test' });
+
+/** Returns the file's address. */
+async function written(folder: string, name: string, content: ClassContent): Promise<string> {
+  const made = await classFile(content, (path) => readFileSync(join(root, 'dist', path)));
+  if (!made.ok) throw new Error(made.reason);
+  expect(made.html.length).toBeLessThan(6e6);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, name), made.html);
+  return pathToFileURL(join(folder, name)).href;
+}
+
+const shows = (page: Driver, text: string): Promise<void> =>
+  until(page, `document.body.innerText.includes(${JSON.stringify(text)})`);
+
+/** React hears of a value only through the element's own setter and an event. */
+const fill = (page: Driver, text: string): Promise<void> =>
+  until(
+    page,
+    `(Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set.call(document.querySelector('input'), ${JSON.stringify(text)}),
+      document.querySelector('input').dispatchEvent(new Event('input', { bubbles: true })))`,
+  );
+
+/** Presses a button that saves a file, and returns that file's text. No driver has to manage a download this way. */
+async function savedBy(page: Driver, button: string): Promise<string> {
+  await page.evaluate(`(() => {
+    const create = URL.createObjectURL;
+    URL.createObjectURL = (blob) => (blob.type.endsWith('json') && (window.saved = blob), create(blob));
+    HTMLAnchorElement.prototype.click = () => undefined;
+  })()`);
+  await click(page, button);
+  return String(await page.evaluate('window.saved.text()'));
+}
+
+export async function tourOfSingleFile(page: Driver, folder: string, query: string): Promise<void> {
+  const plain = await written(folder, 'loom (1) 李.html', classContent(null, []));
+  await tourOf(page, plain + query);
+  await test.step('the lesson ends', async () => {
+    await until(
+      page,
+      `(document.querySelector('.scene-next, .answer')?.click(), void window.lab.play('max'), /Next lesson|Pick the next lesson/.test(document.body.innerText))`,
+    );
+  });
+  await test.step('an experiment runs', async () => {
+    await page.goto(plain + query + experimentFragment(experimentWith({ seeds: 3 })));
+    await click(page, 'Skip');
+    await until(page, `document.querySelector('[data-stage=result]') !== null`);
+    expect(
+      Number(await page.evaluate(`document.querySelector('[data-dots]').dataset.dots`)),
+    ).toBeGreaterThan(2);
+  });
+  await test.step('an assignment is solved, and handed in as a file', async () => {
+    const week = assignmentWith([{ challenge: 'two-leaders' }], { title: '</script><b>$& Week' });
+    await page.goto((await written(folder, 'week.html', classContent(week, []))) + query);
+    await shows(page, mainText(week.title));
+    await fill(page, 'Zoë 李');
+    await click(page, 'Start');
+    await click(page, 'Two leaders at once');
+    await shows(page, '0 of 4 actions');
+    await page.evaluate(`(async () => {
+      await window.lab.run('pause s1');
+      await window.lab.run('campaign s2');
+      await window.lab.play('max');
+    })()`);
+    await click(page, 'All tasks');
+    await shows(page, '1 of 1 task done.');
+    expect(await page.evaluate('document.body.innerText')).not.toContain('Copy the link');
+    const text = await savedBy(page, 'Save a file to hand in');
+    await shows(page, 'not the HTML file');
+    const [row] = (await graded(markerOf(week), { 'work.json': text })).rows;
+    expect(row && [row.name, solvedIn(row)]).toEqual(['Zoë 李', 1]);
+  });
+}

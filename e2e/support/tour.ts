@@ -1,0 +1,71 @@
+// A short tour of the page that needs only `goto` and `evaluate`, so that every browser's driver can take it.
+
+import { expect, test } from 'playwright/test';
+import type { Driver } from './drivers.ts';
+import { eventfulRecording } from './recordings.ts';
+
+/** An expression can throw while the page loads, so its errors only show if it never has the value. */
+export const until = (page: Driver, expression: string, value: unknown = true): Promise<void> =>
+  expect
+    .poll(() => page.evaluate(expression).catch(String), { message: expression, timeout: 60_000 })
+    .toBe(value);
+
+/** `mark` is gone once another document has replaced the marked one. */
+export const running = (page: Driver) =>
+  until(page, 'window.mark ?? window.lab.status().phase.name', 'running');
+
+export const withText = (selector: string, text: string): string =>
+  `[...document.querySelectorAll('${selector}')].find((one) => one.textContent.includes('${text}'))`;
+
+export const click = (page: Driver, text: string) =>
+  until(page, `(${withText('button', text)}.click(), true)`);
+
+export async function leaveBy(page: Driver, navigation: string): Promise<void> {
+  await page.evaluate(`(window.mark = 'left', void setTimeout(() => ${navigation}, 100))`);
+  await running(page);
+}
+
+/** Runs a console line that gives an operation, and waits for its outcome. */
+export const complete = (page: Driver, line: string): Promise<unknown> =>
+  page.evaluate(`(async () => {
+    const { op } = await window.lab.run('${line}');
+    await window.lab.until('op(' + op + ').ended', { within: '60s' });
+    const { clients } = await window.lab.state();
+    return JSON.parse(JSON.stringify(clients.c1.ended.find((one) => one.op === op).outcome));
+  })()`);
+
+/** `address` ends with a query. */
+export async function tourOf(page: Driver, address: string): Promise<void> {
+  await test.step('a first visit', async () => {
+    await page.goto(address);
+    await running(page);
+    await until(page, `${withText('h1', 'Three computers')} !== undefined`);
+  });
+  await test.step('killing the leader loses nothing', async () => {
+    await click(page, 'Kill the leader');
+    await until(page, `window.lab.hosts().then((all) => all.some((one) => one.status === 'down'))`);
+    await page.evaluate('window.lab.stop()');
+    expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '100' } });
+  });
+  await test.step('a write survives a reload', async () => {
+    expect(await complete(page, 'put tour 1')).toMatchObject({ status: 'ok' });
+    await leaveBy(page, 'location.reload()');
+    expect(await complete(page, 'get tour')).toMatchObject({ result: { value: '1' } });
+  });
+  await test.step('a recording has the hash that it has in Node', async () => {
+    const { recording, hash } = await eventfulRecording(1);
+    await page.evaluate('window.lab.stop()');
+    const text = JSON.stringify(JSON.stringify(recording));
+    expect(await page.evaluate(`window.lab.import(${text})`)).toMatchObject({ ok: true });
+    expect(await page.evaluate('window.lab.hash()')).toBe(hash);
+  });
+  await test.step('a lesson plays', async () => {
+    await page.goto(`${address}&scene=who-can-win&step=4`);
+    await until(page, `document.body.textContent.includes('Who will be the next leader?')`);
+    await page.evaluate(
+      `void document.body.dispatchEvent(new KeyboardEvent('keydown', { key: '3', bubbles: true }))`,
+    );
+    await page.evaluate(`window.lab.play('max')`);
+    await until(page, `document.body.textContent.includes('S2 is the next leader.')`);
+  });
+}

@@ -1,0 +1,87 @@
+// A process that plays short runs on request: three stores, two elections and a write. Each contender of the benchmark
+// gets its own, so that none pays for another's garbage or compilation.
+
+import { assert } from '../../base/assert.ts';
+import { readExperiment } from '../../experiments/experiment-file.ts';
+import { THIS_THREAD } from '../../experiments/jobs.ts';
+import { runExperiment } from '../../experiments/run-experiment.ts';
+import type * as Library from '../../package/library.ts';
+import { timed } from './figures.ts';
+
+export interface Turn {
+  /** The URL of a library's bundle. Null plays the runs as an experiment. */
+  readonly library: string | null;
+  readonly seeds: number;
+  /** Weighing collects all garbage, so turns that are compared do without. */
+  readonly isWeighed?: boolean;
+}
+
+export interface TurnCost {
+  readonly seconds: number;
+  /** The heap grew by `kept` for each run, and a copy of one result takes `row`. Null unless the turn was weighed. */
+  readonly bytes: { readonly kept: number; readonly row: number } | null;
+}
+
+const LED = "leader('r1') != null";
+const SCRIPT = [
+  { do: [], until: LED },
+  { do: ['put ann 1'], until: 'op(1).ended' },
+  { do: ["kill {leader('r1')}"], until: LED },
+];
+
+async function throughLibrary(url: string, seeds: number): Promise<unknown[]> {
+  const { startInMemory } = (await import(/* @vite-ignore */ url)) as typeof Library;
+  const times: number[] = [];
+  for (let seed = 1; seed <= seeds; seed++) {
+    const lab = await startInMemory({ seed });
+    for (const step of SCRIPT) {
+      for (const line of step.do) assert((await lab.run(line)).ok, line);
+      assert((await lab.until(step.until)).met, step.until);
+    }
+    times.push(lab.now());
+  }
+  return times;
+}
+
+async function throughRunner(seeds: number): Promise<unknown[]> {
+  const read = readExperiment({
+    format: 'loom-experiment/1',
+    id: 'short-runs',
+    title: 'Short runs',
+    question: 'When is the second leader elected?',
+    cluster: { stores: '{{$stores}}' },
+    vary: { $stores: [3] },
+    seeds,
+    script: SCRIPT,
+    measure: { time: 'now' },
+  });
+  if (!read.ok) throw new Error(read.reason);
+  const runs = await runExperiment(read.experiment, { threads: THIS_THREAD });
+  assert(
+    runs.every(({ ok }) => ok),
+    'every run succeeds',
+  );
+  return runs;
+}
+
+function liveBytes(): number {
+  globalThis.gc?.();
+  return process.memoryUsage().heapUsed;
+}
+
+async function play({ library, seeds, isWeighed = false }: Turn): Promise<TurnCost> {
+  const before = isWeighed ? liveBytes() : 0;
+  let results: unknown[] = [];
+  const { thread } = await timed(async () => {
+    results = await (library === null ? throughRunner(seeds) : throughLibrary(library, seeds));
+  });
+  const seconds = thread / 1000;
+  if (!isWeighed) return { seconds, bytes: null };
+  const after = liveBytes();
+  // One copy would weigh little more than what the compiler allocates meanwhile.
+  const copies = Array.from({ length: 20 }, () => structuredClone(results));
+  const row = (liveBytes() - after) / (copies.length * results.length);
+  return { seconds, bytes: { kept: (after - before) / results.length, row } };
+}
+
+process.on('message', (turn: Turn) => void play(turn).then((cost) => process.send?.(cost)));

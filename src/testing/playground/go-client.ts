@@ -1,0 +1,11 @@
+// The Go client that checks and benchmarks use.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { must } from '../../base/assert.ts';
+
+/** The release of client-go that the manual tells people to get. */
+export function goClientModule(root: string): string {
+  const page = readFileSync(join(root, 'src/manual/playground.md'), 'utf8');
+  return must(/`go get (\S+)`/.exec(page)?.[1], 'a line with go get');
+}
