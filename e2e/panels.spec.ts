@@ -149,6 +149,15 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   await logs.getByRole('button', { name: 'Close the logs' }).click();
   await expect(logs).toBeHidden();
 
+  // The first split changes the view although nobody chose another, so the open panels stay.
+  await openStopped(page, '?bench&seed=7&host=one&storage=memory');
+  const current = page.getByRole('navigation', { name: 'Views' }).locator('[aria-current]');
+  await expect(current).toHaveText('One Region');
+  for (const line of ['wait 3s', 'split m', 'wait 1s']) await run(page, line);
+  await expect(current).toHaveText('All Regions');
+  await expect(part(page, 'Events')).toBeVisible();
+  await expect(part(page, 'Links')).toBeVisible();
+
   await page.goto('/?scene=elect&tools&host=one');
   await expect(sidePanel(page)).toHaveAttribute('data-job', 'lesson');
   await expect(edge).toBeHidden();

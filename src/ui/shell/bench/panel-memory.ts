@@ -4,7 +4,15 @@ import { useLayoutEffect, useRef } from 'react';
 import { languageNow } from '../../../language/translate.ts';
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import { isRecord, recall, remember } from '../../platform/memory.ts';
-import { CALM, DRAWER_PARTS, usePanels, type Panels, type SideJob } from '../../viewer/panels.ts';
+import {
+  CALM,
+  DRAWER_PARTS,
+  openCount,
+  usePanels,
+  type Panels,
+  type SideJob,
+} from '../../viewer/panels.ts';
+import { useViewer } from '../../viewer/viewer-store.ts';
 import { useInScene } from '../../world/scene-store.ts';
 import { useView } from '../../world/use-view.ts';
 
@@ -38,17 +46,24 @@ export function usePanelMemory(): void {
   const isInScene = useInScene();
   const shown = useView();
   const view = isKeyPicture(shown) ? 'map' : shown;
-  const hasShown = useRef(false);
+  const isChosen = useViewer((viewer) => viewer.view !== null);
+  const before = useRef<{ view: string; isChosen: boolean } | null>(null);
   useLayoutEffect(() => {
+    const last = before.current;
+    before.current = isInScene ? null : { view, isChosen };
     if (isInScene) return undefined;
-    const kept = keptPanels(view);
-    const { side } = usePanels.getState();
-    // A job that was asked for on the way here, as Why is by an address, wins over the stored one.
-    const stays = hasShown.current ? !LASTING_JOBS.includes(side) : side !== 'now';
-    hasShown.current = true;
-    usePanels.setState(stays ? { ...kept, side } : kept);
+    const open = usePanels.getState();
+    const { side } = open;
+    // The first split changes the view by itself, and must not close what somebody is reading.
+    const isUnasked = last !== null && !last.isChosen && !isChosen;
+    if (last?.view === view || (isUnasked && openCount(open) > 0)) keepPanels(view, open);
+    else {
+      // A job that was asked for on the way here, as Why is by an address, wins over the stored one.
+      const stays = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);
+      usePanels.setState({ ...keptPanels(view), ...(stays && { side }) });
+    }
     return usePanels.subscribe((panels) => keepPanels(view, panels));
-  }, [isInScene, view]);
+  }, [isInScene, view, isChosen]);
   // React runs this cleanup after the one above, so the calm that it restores is not stored.
   useLayoutEffect(() => {
     const language = languageNow();
