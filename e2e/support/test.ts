@@ -52,6 +52,8 @@ async function clearTab({ context, page, devtools }: Tab): Promise<void> {
   const { origin } = new URL(page.url());
   await Promise.all([
     devtools.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' }),
+    // Chromium keeps only 50 entries, so a full history would hide the ones that a test counts.
+    devtools.send('Page.resetNavigationHistory'),
     page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: 'no-preference' }),
     page.mouse.move(-1, -1),
   ]);
