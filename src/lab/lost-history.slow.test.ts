@@ -89,6 +89,14 @@ test('a surviving learner refuses that removal too', async () => {
   ]);
 });
 
+test('a forced learner asks for votes above the term of a voter that campaigned alone', async () => {
+  // Without pre-vote, each campaign raises S3's term, and a learner gets no vote request that would tell it so.
+  const alone = ['isolate s3', 'add-learner r1 s4', 1, ...ANN, 40];
+  const steps = [...alone, ...destroy(1, 2), 'heal', 3.5, recover(1, 2), 8];
+  const settings = { ...BY_HAND, stores: 4, 'raftstore.prevote': false };
+  expect((await compare('pd/force-above-terms', steps, settings)).without).toBe('no answer');
+});
+
 /** S2 and S3 store the promotion of S4, and hear of no commit. */
 const PROMOTION_IN_TAIL = [
   ...ANN,

@@ -64,6 +64,7 @@ const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
 /** Their harm needs one exact order of events, which a true story or a test plays. */
 const SHOWN_BY_SCRIPTS = [
+  'pd/force-above-terms',
   'pd/forget-unheld-regions',
   'client/commit-record-decides',
   'raftstore/merge-rollback-quorum',

@@ -35,6 +35,7 @@ const ADDED = {
     'pd/forget-unheld-regions',
     'pd/salvage-keys',
     'pd/name-holdup',
+    'pd/force-above-terms',
     'client/commit-record-decides',
   ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;

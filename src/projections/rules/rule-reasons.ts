@@ -92,6 +92,7 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'pd/salvage-keys': () => t('An outdated copy is better than none.'),
   'pd/name-holdup': () =>
     t('The forced leader cannot report until every other survivor has answered it.'),
+  'pd/force-above-terms': () => t('A voter ignores a vote request from a term below its own.'),
   'pd/liveness-by-heartbeat': () =>
     t(
       'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',

@@ -205,6 +205,12 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
       ),
     found: (_, holds) => (holds ? t('PD names those stores') : t('PD names the forced leader')),
   },
+  'pd/force-above-terms': {
+    rule: () =>
+      t('A survivor that is forced to lead asks for votes in a term above those of all survivors.'),
+    found: (_, holds) =>
+      holds ? t('it starts above their terms') : t('it starts from its own term'),
+  },
   'pd/liveness-by-heartbeat': {
     rule: () =>
       t('PD tells whether a store is alive by its heartbeats, even after the store was deleted.'),

@@ -22,6 +22,7 @@ import {
   isLost,
   lostRegions,
   newestRegions,
+  termAbove,
   type Reports,
   type Survivor,
   type Tombstone,
@@ -77,11 +78,19 @@ export function nextStage(planning: Planning): Planned | string {
   const forcing =
     (chosen: readonly Survivor[]) =>
     (store: StoreId): RecoveryPlan => {
-      const removed = chosen
-        .filter((one) => one.store === store)
+      const own = chosen.filter((one) => one.store === store);
+      const removed = own
         .map((one) => [one.region.id, absentFor(one, planning)] as const)
         .filter(([, gone]) => gone.length > 0);
-      return { force: idsOn(store, chosen), ...(removed.length > 0 && { removed }) };
+      const terms = own.flatMap((one) => {
+        const term = termAbove(one, planning);
+        return term === null ? [] : [[one.region.id, term] as const];
+      });
+      return {
+        force: idsOn(store, chosen),
+        ...(removed.length > 0 && { removed }),
+        ...(terms.length > 0 && { terms }),
+      };
     };
   const lost = lostRegions(planning);
   const forced = survivors.filter(({ isForced }) => isForced);

@@ -1,7 +1,11 @@
 // Reads the stores' reports for an unsafe recovery: which Regions have lost their majority, and which survivor leads each.
 
 import type { RegionId, StoreId } from '../ids.ts';
-import { cancelsOwnRemoval, countsComingVoters } from '../raftstore/recovery-rules.ts';
+import {
+  cancelsOwnRemoval,
+  countsComingVoters,
+  forcesAboveTerms,
+} from '../raftstore/recovery-rules.ts';
 import { canElect, type PeerReport } from '../raftstore/recovery.ts';
 import { peerOn, regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
@@ -151,4 +155,16 @@ export function absentFor({ region, ahead, store }: Survivor, reports: Reports):
   const ended = [region, ahead ?? region].flatMap((each) => endedPeers(each, reports.tombstones));
   const gone = replaced.concat(ended).map(({ storeId }) => storeId);
   return [...new Set(withoutReplica(region.id, awaited, reports).concat(gone))];
+}
+
+/**
+ * The highest term among the survivors of this one's Region, or null if it has that term itself. Without pre-vote, a voter
+ * raises its term with every hopeless campaign, and a learner never hears of it.
+ */
+export function termAbove(chosen: Survivor, { survivors, broken = [] }: Reports): number | null {
+  const terms = survivors
+    .filter((one) => one.region.id === chosen.region.id)
+    .map(({ term }) => term);
+  const highest = Math.max(...terms);
+  return highest > chosen.term && forcesAboveTerms(broken) ? highest : null;
 }

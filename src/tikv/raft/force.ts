@@ -14,9 +14,10 @@ export function restoreByForce(raft: Raft, snapshot: Snapshot): void {
   restore(raft, snapshot);
 }
 
-/** Asks for votes in a new term. A pre-vote could never succeed, and even a learner may ask. */
-export function campaignByForce(raft: Raft): void {
-  if (raft.role === 'Leader') becomeFollower(raft, raft.term, 0);
+/** Asks for votes in a new term that is higher than `above`. A pre-vote could never succeed, and even a learner may ask. */
+export function campaignByForce(raft: Raft, above: number): void {
+  if (raft.role === 'Leader' || raft.term < above)
+    becomeFollower(raft, Math.max(raft.term, above), 0);
   campaign(raft, 'election');
 }
 

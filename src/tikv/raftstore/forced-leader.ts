@@ -114,7 +114,7 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
     peer.wake('request');
     if (peer.applied > raft.log.lastIndex() && forcesFromApplied(broken.rules))
       return replaceLog(peer, parts);
-    campaignByForce(raft);
+    campaignByForce(raft, force.above);
     force.asked = { term: raft.term, at: sink.now };
     peer.handleReady();
   }

@@ -38,5 +38,9 @@ export const forgetsUnheldRegions = (broken: Broken): boolean =>
 /** Whether keys that only an outdated replica holds become a new Region with its data, rather than an empty one. */
 export const salvagesKeys = (broken: Broken): boolean => inForce('pd/salvage-keys', broken);
 
+/** Whether PD tells a chosen survivor the highest term that another has reported. Otherwise that one may ignore its vote requests. */
+export const forcesAboveTerms = (broken: Broken): boolean =>
+  inForce('pd/force-above-terms', broken);
+
 /** Whether a store tells PD whom its forced leaders wait for, so that a timeout names those stores. */
 export const namesHoldup = (broken: Broken): boolean => inForce('pd/name-holdup', broken);

@@ -47,6 +47,8 @@ export interface RecoveryPlan {
   readonly force?: readonly RegionId[];
   /** For a Region in `force`: running stores that it lists as voters, but that have no replica of it. */
   readonly removed?: readonly (readonly [RegionId, readonly StoreId[]])[];
+  /** For a Region in `force`: the highest term among its survivors, if that is above the chosen one's. */
+  readonly terms?: readonly (readonly [RegionId, number])[];
   /** Regions in which the forced leader turns the failed voters into learners. */
   readonly demote?: readonly RegionId[];
   readonly amends?: readonly Amendment[];
@@ -65,6 +67,8 @@ export interface RecoveryOrder extends RecoveryPlan {
 /** A replica that is a forced leader, or tries to be one. */
 export interface Force {
   readonly failed: readonly StoreId[];
+  /** It asks for votes only in terms above this one. */
+  readonly above: number;
   /** When PD last gave the store a plan. */
   orderedAt: Micros;
   /** The term in which it asks for votes, and since when. Null: it has not asked yet. */

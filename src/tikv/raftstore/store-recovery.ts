@@ -156,8 +156,10 @@ export class StoreRecovery {
       peer.wake('doubt');
       if (order.force?.includes(peer.regionId) !== true || peer.force !== null) continue;
       if (!recoversThroughLog(broken.rules)) continue;
+      const [, above = 0] = order.terms?.find(([id]) => id === peer.regionId) ?? [];
       peer.force = {
         failed,
+        above,
         orderedAt: now,
         asked: null,
         isLeading: false,
