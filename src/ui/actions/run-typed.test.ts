@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { labOf } from '../../testing/harness/lab-of.ts';
 import { useNavigation } from '../navigation/navigate.ts';
 import { noticesNow, useNotices } from '../platform/notices.ts';
@@ -15,7 +15,13 @@ const live = { session, source: new WorldSource(session) };
 const warnings = (): string[] =>
   noticesNow().flatMap(({ topic, text }) => (topic === undefined ? [] : text));
 
-afterEach(() => useNotices.setState({ notices: [] }));
+// Test files share these stores, so each test starts clean and leaves them clean.
+function reset(): void {
+  useNotices.setState({ notices: [] });
+  useNavigation.setState(useNavigation.getInitialState());
+}
+beforeEach(reset);
+afterEach(reset);
 
 test('a warning about a typed line goes with the next line', async () => {
   await runTyped(live, 'put a “你好”');

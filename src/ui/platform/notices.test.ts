@@ -1,9 +1,11 @@
-import { beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { closeNotice, showNotice, updateNotice, useNotices } from './notices.ts';
 
 const texts = (): string[] => useNotices.getState().notices.map(({ text }) => text);
 
-beforeEach(() => useNotices.setState({ notices: [] }));
+const reset = (): void => useNotices.setState({ notices: [] });
+beforeEach(reset);
+afterEach(reset);
 
 test('the next notice replaces a passing one, and a lasting one stays until it is closed', () => {
   showNotice({ text: 'killed' });
