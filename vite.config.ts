@@ -20,7 +20,7 @@ const OWN_WORLD = [
   'cli/playground/*',
   'manual/examples',
   'ui/platform/public-address',
-  'ui/world/{event-lines,look-back,world-source}',
+  'ui/state/cluster/{event-lines,look-back,world-source}',
   'ui/two-tabs',
   'ui/actions/{bank-pace,open-bank}',
 ].map((stem) => `${stem}{,.slow}.test.ts`);

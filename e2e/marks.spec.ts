@@ -2,7 +2,7 @@
 // mark, and a verdict is below the picture except while a question is open.
 
 import { ITEMS } from '../src/lessons/road.ts';
-import { selectorOf } from '../src/ui/player/mark-places.ts';
+import { selectorOf } from '../src/ui/views/highlights/mark-places.ts';
 import { expect, test, type Page } from './support/test.ts';
 
 const STOPS = ITEMS.filter(({ stop }) => stop !== null).map(({ id }) => id);

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from 'playwright/test';
 import { placeOf, type Family } from '../../src/lessons/road.ts';
-import { titleOf } from '../../src/ui/lessons/road/items.ts';
+import { titleOf } from '../../src/ui/screens/course/items.ts';
 import { menuEntry } from './bench.ts';
 
 /** It works from any screen that has a way there, and on the road itself. */

@@ -1,5 +1,5 @@
 // The guide over a real cluster: what it leads with, and what its activity lists. How the sentences read is in
-// projections/testdata, and ui/panel/now.test.ts checks them in free play.
+// projections/testdata, and ui/panels/now/now.test.ts checks them in free play.
 
 import { expect, test } from 'vitest';
 import { narrate } from '../projections/events/narrate.ts';

@@ -136,7 +136,7 @@ export function rich(
   return partsIn(parsed(message, true).format({ ...values, ...TAGS }) as Chunk, 'plain');
 }
 
-/** The pieces of a message whose values and tags need not be text. `ui/kit/sentence.tsx` makes elements of them. */
+/** The pieces of a message whose values and tags need not be text. `ui/components/sentence.tsx` makes elements of them. */
 export function formatChunks<Piece>(
   message: string,
   values: Readonly<Record<string, Piece | ((chunks: (string | Piece)[]) => Piece)>>,

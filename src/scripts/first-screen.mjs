@@ -58,7 +58,7 @@ let imported;
 
 /** @returns {Promise<Renderer>} */
 async function screenRenderer() {
-  imported ??= runnerImport(join(root, 'src/ui/shell/early/early-screen.tsx'), {
+  imported ??= runnerImport(join(root, 'src/ui/screens/first-visit/early/early-screen.tsx'), {
     oxc: { jsx: { development: false } },
   });
   return (await imported).module.earlyWords;

@@ -7,17 +7,17 @@ const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
 
 /** Each part has these modules with all that they import, unless an earlier part has it. A click then waits for few requests. */
 const PARTS = {
-  boot: /\/ui\/boot\.ts$/,
+  boot: /\/ui\/app\/boot\.ts$/,
   engine: /\/browser\/(?:hosts\/idb-node|protocol\/rpc|storage\/locks)\.ts$/,
   session: /\/browser\/page\/session\.ts$/,
-  first: /\/ui\/main\.tsx$/,
+  first: /\/ui\/app\/main\.tsx$/,
   judges: /\/soon-code\.ts$/,
   soon: /\/(?:tooltip|scene-picture|around-cluster|copy-dialog|cluster-list|new-cluster)\.tsx$|\/event-list\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,
   second: /\/(?:open-address|scene-address|activity-list)\.tsx?$/,
   tools: /\/(?:bench|thing-bar|link-editor|chosen-thing)\.tsx$/,
   lessons:
-    /\/ui\/(?:lessons\/(?:learn|course)|views\/cards|player\/(?:known|open|own|page|read|scene|stored|referee))|scene-(?:session|run)\.ts$/,
+    /\/ui\/(?:screens\/(?:lesson|challenge|bars)|views\/cards|actions\/lesson\/(?:open|scene)|state\/library)|scene-(?:session|run)\.ts$/,
 };
 
 /**

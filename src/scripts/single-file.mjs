@@ -23,7 +23,11 @@ export const singleFile = () => ({
       if (page?.type !== 'asset' || styles === undefined)
         throw new Error('The build has no page or no style sheet.');
       const worker = await classicScript('browser/single/loader.worker.ts');
-      const html = shell(String(page.source), styles, await classicScript('ui/single-loader.ts'));
+      const html = shell(
+        String(page.source),
+        styles,
+        await classicScript('ui/app/single-loader.ts'),
+      );
       this.emitFile({ type: 'asset', name: 'loader.worker.js', source: worker });
       this.emitFile({ type: 'asset', name: 'single-file.html', source: html });
     },

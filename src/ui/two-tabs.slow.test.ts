@@ -5,20 +5,20 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { mainText } from '../language/authored.ts';
-import type { Progress } from './lessons/learn/progress.ts';
+import type { Progress } from './state/library/progress.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
 
 const loadPage = async () => ({
-  ...(await import('./player/own-scenes.ts')),
-  ...(await import('./player/stored-scenes.ts')),
-  ...(await import('./player/own-exercises.ts')),
-  ...(await import('./player/rule-work.ts')),
-  ...(await import('./lessons/learn/progress.ts')),
-  ...(await import('./lessons/teach/editor-store.ts')),
-  ...(await import('./shell/palette/recall.ts')),
+  ...(await import('./state/library/own-scenes.ts')),
+  ...(await import('./state/library/stored-scenes.ts')),
+  ...(await import('./state/library/own-exercises.ts')),
+  ...(await import('./state/library/rule-work.ts')),
+  ...(await import('./state/library/progress.ts')),
+  ...(await import('./screens/authoring/editor-store.ts')),
+  ...(await import('./app/palette/recall.ts')),
   ...(await import('./platform/notices.ts')),
-  ...(await import('./viewer/viewer-store.ts')),
+  ...(await import('./state/selection/viewer-store.ts')),
 });
 type Page = Awaited<ReturnType<typeof loadPage>>;
 

@@ -1,6 +1,6 @@
 // The console's commands, as `help` knows them.
 
-import { KINDS } from '../../lab/commands/network-verbs.ts';
+import { KINDS } from '../../lab/verbs/network.ts';
 import { GROUPS, type NamedVerb } from '../../lab/console/all.ts';
 import { blocks, codes, fenced, type Parts } from './markup.ts';
 

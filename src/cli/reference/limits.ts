@@ -4,7 +4,7 @@ import { BUDGET } from '../../base/expression-interpreter.ts';
 import { LONGEST as CONDITION_MAX } from '../../base/expression-parser.ts';
 import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
 import * as experiment from '../../experiments/limits.ts';
-import { SCAN_LIMIT_MAX } from '../../lab/commands/client-verbs.ts';
+import { SCAN_LIMIT_MAX } from '../../lab/verbs/clients.ts';
 import { KEPT_BY_TYPE } from '../../lab/conditions/journal-tail.ts';
 import { LONGEST as LINE_MAX } from '../../lab/console/console.ts';
 import { ROOM } from '../../lab/recording/gate.ts';

@@ -8,8 +8,6 @@ import type { Command } from '../../sim/command.ts';
 import type { OutsideMessage, OutsidePdCall } from '../../tikv/client/outside.ts';
 import type { RawRequest } from '../../tikv/raftstore/message.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
-import { LineProblem } from '../syntax/line-tokens.ts';
-import { does, type Verb } from '../verbs/verb.ts';
 import { bytes, count, node, oneOf, whole } from './atoms.ts';
 import { by } from './clients.ts';
 import { describe, entry, type Table } from './table.ts';
@@ -189,25 +187,4 @@ export const outside: Table<Command, 'outside'> = {
     (command) =>
       `${by(command.client)}outside ${command.to} ${command.rpc} ${wordOf(JSON.stringify(command.message))}`,
   ),
-};
-
-export const OUTSIDE: Verb = {
-  usage: 'outside NODE METHOD MESSAGE',
-  what: () =>
-    t(
-      'Sends one request, written as JSON, with no routing and no retry. This is how the playground records the requests of your own programs.',
-    ),
-  example: `outside pd1 Tso '{"type":"pd-request","call":{"type":"tso","count":1}}'`,
-  read(args, client) {
-    const to = args.node(['store', 'pd'], 'store-or-pd');
-    const { text: method } = args.take('grpc-method');
-    const json = args.take('message');
-    try {
-      // The gate checks its shape, as it does for every command.
-      const parsed = JSON.parse(json.bytes) as OutsideMessage;
-      return does({ type: 'outside', client, to, rpc: method, message: parsed });
-    } catch {
-      throw new LineProblem(t('The message must be JSON, in single quotes.'), json);
-    }
-  },
 };

@@ -23,7 +23,7 @@ import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import { EndOfLine, type Want } from '../syntax/line-wants.ts';
 import { VERBS, verbOf } from './all.ts';
 import { namesIn } from './world-names.ts';
-import { KINDS } from '../commands/network-verbs.ts';
+import { KINDS } from '../verbs/network.ts';
 import { WORD_MEANINGS } from './word-meanings.ts';
 
 export interface Completion {

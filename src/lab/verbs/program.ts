@@ -1,10 +1,12 @@
-// The console's list of the calls that outside programs have made.
+// The verbs for outside programs: one sends such a request, and one lists the calls that were made.
 
 import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { CALL_EVENTS } from '../../projections/programs/program-calls.ts';
 import { callsText } from '../../projections/programs/program-words.ts';
-import { key, type Verb } from './verb.ts';
+import type { OutsideMessage } from '../../tikv/client/outside.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { does, key, type Verb } from './verb.ts';
 
 export const CALLS: Verb = {
   usage: 'calls [KEY] [--slow] [--errors]',
@@ -26,5 +28,26 @@ export const CALLS: Verb = {
           filter,
         ),
     };
+  },
+};
+
+export const OUTSIDE: Verb = {
+  usage: 'outside NODE METHOD MESSAGE',
+  what: () =>
+    t(
+      'Sends one request, written as JSON, with no routing and no retry. This is how the playground records the requests of your own programs.',
+    ),
+  example: `outside pd1 Tso '{"type":"pd-request","call":{"type":"tso","count":1}}'`,
+  read(args, client) {
+    const to = args.node(['store', 'pd'], 'store-or-pd');
+    const { text: method } = args.take('grpc-method');
+    const json = args.take('message');
+    try {
+      // The gate checks its shape, as it does for every command.
+      const parsed = JSON.parse(json.bytes) as OutsideMessage;
+      return does({ type: 'outside', client, to, rpc: method, message: parsed });
+    } catch {
+      throw new LineProblem(t('The message must be JSON, in single quotes.'), json);
+    }
   },
 };

@@ -7,7 +7,7 @@ import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { Cut } from '../../sim/replay.ts';
 import { noteSwitch } from './history-note.ts';
 import { isFollowing } from './playground.ts';
-import type { WorldSource } from '../world/world-source.ts';
+import type { WorldSource } from '../state/cluster/world-source.ts';
 
 /** A playground's answer, and the record of the command with it, comes within this time. */
 const ANSWER_MS = 5000;

@@ -3,8 +3,8 @@ import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session, Speed } from '../../browser/protocol/session-types.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
-const { setViewer, useViewer } = await import('../viewer/viewer-store.ts');
-const { withPins } = await import('../world/pins.ts');
+const { setViewer, useViewer } = await import('../state/selection/viewer-store.ts');
+const { withPins } = await import('../state/view/pins.ts');
 const { useRunOn } = await import('./run-on.ts');
 const { followBankPace, takeBankPace } = await import('./bank-pace.ts');
 

@@ -2,7 +2,7 @@
 
 import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
-import { setViewer, useViewer } from '../viewer/viewer-store.ts';
+import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
 import { useRunOn } from './run-on.ts';
 
 /** A transfer takes about ten real seconds, which is slow enough to read what happens. */

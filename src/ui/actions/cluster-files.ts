@@ -4,7 +4,7 @@ import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
 import { chooseFile } from '../platform/choose-file.ts';
 import { showNotice } from '../platform/notices.ts';
-import type { Live } from '../world/live.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { offerFile, say, undoStartOver } from './say-done.ts';
 
 export async function saveRecording(session: Session): Promise<void> {

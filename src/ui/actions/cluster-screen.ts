@@ -16,9 +16,14 @@ import {
   type ClusterScreen,
   type Route,
 } from '../navigation/route.ts';
-import { whenRunning } from '../world/live.ts';
+import { whenRunning } from '../state/cluster/live.ts';
 import { recall, remember } from '../platform/memory.ts';
-import { setViewer, showStatus, useViewer, type StageView } from '../viewer/viewer-store.ts';
+import {
+  setViewer,
+  showStatus,
+  useViewer,
+  type StageView,
+} from '../state/selection/viewer-store.ts';
 
 let last: ClusterScreen = {
   screen: recall('localStorage', 'tools')?.['all'] === true ? 'bench' : 'first',

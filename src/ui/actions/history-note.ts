@@ -7,8 +7,8 @@ import type { Read } from '../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { shortClock } from '../../projections/state/format.ts';
 import { showNotice } from '../platform/notices.ts';
-import { REFUSED } from '../viewer/viewer-store.ts';
-import { isCaseOpen, useScene } from '../world/scene-store.ts';
+import { REFUSED } from '../state/selection/viewer-store.ts';
+import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 
 type How = 'begun' | 'opened' | 'undone';
 

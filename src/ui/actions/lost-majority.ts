@@ -5,7 +5,7 @@ import type { Command } from '../../sim/command.ts';
 import type { StoreId } from '../../tikv/ids.ts';
 import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
-import type { ViewerState } from '../viewer/viewer-store.ts';
+import type { ViewerState } from '../state/selection/viewer-store.ts';
 
 export type RecoveryRequest = NonNullable<ViewerState['recovery']>;
 

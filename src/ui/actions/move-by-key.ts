@@ -1,7 +1,7 @@
 // The keys that move the playhead. They work before the timeline and its drawing code are loaded.
 
 import type { Micros } from '../../tikv/ids.ts';
-import type { WorldSource } from '../world/world-source.ts';
+import type { WorldSource } from '../state/cluster/world-source.ts';
 
 const TENTH: Micros = 100_000;
 const SECOND: Micros = 1_000_000;

@@ -5,10 +5,10 @@ import { by } from '../../lab/commands/clients.ts';
 import { bankOf } from '../../projections/bank/bank.ts';
 import { wordOf } from '../../projections/wording/line-word.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Live } from '../world/live.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';
-import { pinsNow } from '../world/use-view.ts';
-import { AMOUNT, bankModel, wayOf } from '../world/bank-model.ts';
+import { pinsNow } from '../state/view/use-view.ts';
+import { AMOUNT, bankModel, wayOf } from '../state/cluster/bank-model.ts';
 
 /** The label of a button that starts it. */
 export const moveWords = ({ back }: { readonly back: boolean }): string =>

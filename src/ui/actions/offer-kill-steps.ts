@@ -3,9 +3,9 @@
 import type { NodeId } from '../../tikv/ids.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
-import { showSide } from '../viewer/panels.ts';
-import { select } from '../viewer/viewer-store.ts';
-import { useScene } from '../world/scene-store.ts';
+import { showSide } from '../state/selection/panels.ts';
+import { select } from '../state/selection/viewer-store.ts';
+import { useScene } from '../state/lesson/scene-store.ts';
 
 export function offerKillSteps(client: NodeId): void {
   select({ type: 'dying', client });

@@ -6,11 +6,11 @@ import { bankOf } from '../../projections/bank/bank.ts';
 import { leaderOfKey } from '../../projections/transactions/key-home.ts';
 import { bytesOf } from '../../base/bytes.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
-import type { Live } from '../world/live.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { useNotices } from '../platform/notices.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
-const { useViewer } = await import('../viewer/viewer-store.ts');
+const { useViewer } = await import('../state/selection/viewer-store.ts');
 const { openBank } = await import('./open-bank.ts');
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(

@@ -4,9 +4,9 @@ import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Actor } from '../../projections/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { isCurrent, navigate, useNavigation, type Navigation } from '../navigation/navigate.ts';
-import { reportFailure, showStatus } from '../viewer/viewer-store.ts';
-import { isCaseOpen, useScene, type SceneState } from '../world/scene-store.ts';
-import { voiceAt } from '../world/scene-voice.ts';
+import { reportFailure, showStatus } from '../state/selection/viewer-store.ts';
+import { isCaseOpen, useScene, type SceneState } from '../state/lesson/scene-store.ts';
+import { voiceAt } from '../state/lesson/scene-voice.ts';
 
 export interface AskedRun {
   readonly recording: Recording;

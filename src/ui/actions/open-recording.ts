@@ -4,12 +4,12 @@ import { t } from '../../language/translate.ts';
 import type { Done } from '../../browser/protocol/session-types.ts';
 import { isExperimentText } from '../../experiments/experiment-text.ts';
 import { readChosen } from '../platform/file-text.ts';
-import type { Live } from '../world/live.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { noticesNow, showNotice, type Notice } from '../platform/notices.ts';
 import { openExperimentFile } from './open-experiment.ts';
 import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
 import { say } from './say-done.ts';
-import { setViewer, showStatus } from '../viewer/viewer-store.ts';
+import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 
 export async function openRecording(live: Live, file: File): Promise<void> {
   const { name } = file;

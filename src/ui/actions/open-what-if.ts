@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { isCurrent, openLayer, useNavigation } from '../navigation/navigate.ts';
-import { reportFailure } from '../viewer/viewer-store.ts';
+import { reportFailure } from '../state/selection/viewer-store.ts';
 import type { WhatIfSubject } from './what-if-command.ts';
 
 interface Asked {

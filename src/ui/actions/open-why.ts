@@ -13,11 +13,16 @@ import {
   useNavigation,
 } from '../navigation/navigate.ts';
 import { isOnBench, kindOf } from '../navigation/route.ts';
-import { closeSide, showSide, usePanels } from '../viewer/panels.ts';
-import { setViewer, showStatus, useViewer, type Selection } from '../viewer/viewer-store.ts';
-import { useShownStep, useWhyMarks } from '../viewer/why-marks.ts';
-import { useWhy } from '../viewer/why-store.ts';
-import type { Live } from '../world/live.ts';
+import { closeSide, showSide, usePanels } from '../state/selection/panels.ts';
+import {
+  setViewer,
+  showStatus,
+  useViewer,
+  type Selection,
+} from '../state/selection/viewer-store.ts';
+import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
+import { useWhy } from '../state/selection/why-store.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { answerAbout, operationIn } from './why-answer.ts';
 
 /** What closing Why has to put back. It lasts from the first question through any that follow. */

@@ -2,13 +2,9 @@
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
-import { whenRunning } from '../world/live.ts';
+import { whenRunning } from '../state/cluster/live.ts';
 import { showCallsIfAny } from './program-run.ts';
-import { linkBase } from '../platform/public-address.ts';
-import type { WorldSource } from '../world/world-source.ts';
-
-/** A whole link for other people, from its query and fragment. */
-export const addressOf = (rest: string): string => linkBase() + rest;
+import type { WorldSource } from '../state/cluster/world-source.ts';
 
 /** The `#m=` link in the address, or nothing. */
 export function linkToOpen(): string {

@@ -3,7 +3,7 @@
 
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
 import { runLine } from './tools.ts';
-import type { WorldSource } from '../world/world-source.ts';
+import type { WorldSource } from '../state/cluster/world-source.ts';
 
 export const isFollowing = ({ playground }: SessionState): boolean =>
   playground?.link === 'following';

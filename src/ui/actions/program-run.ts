@@ -5,8 +5,8 @@ import type { World } from '../../projections/state/world.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { replaceRoute, routeNow } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
-import type { WorldSource } from '../world/world-source.ts';
-import { setViewer } from '../viewer/viewer-store.ts';
+import type { WorldSource } from '../state/cluster/world-source.ts';
+import { setViewer } from '../state/selection/viewer-store.ts';
 
 /** Whether this text claims to be a playground's run. Opening it checks the rest. */
 export function isPlaygroundRun(text: string): boolean {

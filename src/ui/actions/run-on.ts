@@ -10,8 +10,8 @@ import {
 } from '../../projections/cluster/interest.ts';
 import { listed, duration } from '../../projections/state/format.ts';
 import { interestName } from '../../projections/cluster/interest-words.ts';
-import type { Live } from '../world/live.ts';
-import { showStatus } from '../viewer/viewer-store.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { showStatus } from '../state/selection/viewer-store.ts';
 import { t } from '../../language/translate.ts';
 import { closeNotice, showNotice } from '../platform/notices.ts';
 

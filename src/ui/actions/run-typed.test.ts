@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { labOf } from '../../testing/harness/lab-of.ts';
 import { useNavigation } from '../navigation/navigate.ts';
 import { noticesNow, useNotices } from '../platform/notices.ts';
-import { staticSession } from '../static-page/static-page.ts';
-import { WorldSource } from '../world/world-source.ts';
+import { staticSession } from '../app/static-page.ts';
+import { WorldSource } from '../state/cluster/world-source.ts';
 import { runTyped } from './run-typed.ts';
 
 const lab = await labOf();

@@ -10,9 +10,9 @@ import type { World } from '../../projections/state/world.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import { useNavigation } from '../navigation/navigate.ts';
 import { closeNotice, showNotice } from '../platform/notices.ts';
-import { closePalette } from '../viewer/palette-store.ts';
-import { setViewer, type ViewerState } from '../viewer/viewer-store.ts';
-import type { Live } from '../world/live.ts';
+import { closePalette } from '../state/selection/palette-store.ts';
+import { setViewer, type ViewerState } from '../state/selection/viewer-store.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';
 
 const WARNING = 'typed';

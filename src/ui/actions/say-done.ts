@@ -4,7 +4,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import { copy } from '../platform/copy.ts';
 import { needs, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
-import { setViewer, showStatus } from '../viewer/viewer-store.ts';
+import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 
 /** Says in the status line what came of it. */
 export function say(line: string, done: Done, words: string): void {

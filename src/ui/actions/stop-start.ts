@@ -4,7 +4,7 @@ import { leaderOf, replicasOf } from '../../projections/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { statusOf } from '../world/readings.ts';
+import { statusOf } from '../state/cluster/readings.ts';
 
 /**
  * What R is now. The chosen node is killed, or started where it is down. Without one: of the Region's stores the one that

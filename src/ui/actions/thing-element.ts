@@ -1,7 +1,7 @@
 // Things carry their identity in the document, so one listener serves every view, and a bar can find its thing.
 
-import { isSameThing } from '../viewer/things.ts';
-import type { Target } from '../viewer/viewer-store.ts';
+import { isSameThing } from '../state/selection/things.ts';
+import type { Target } from '../state/selection/viewer-store.ts';
 
 export const THINGS =
   '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node], [data-region]';

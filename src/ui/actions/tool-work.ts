@@ -10,9 +10,9 @@ import { linkKey, type StableWorld, type World } from '../../projections/state/w
 import type { Command } from '../../sim/command.ts';
 import { costWords, type Cost, type Loss } from '../../projections/status/cost-words.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
-import type { IconName } from '../kit/icon.tsx';
-import { isCut, isIsolated, statusOf } from '../world/readings.ts';
-import type { Target, Tool } from '../viewer/viewer-store.ts';
+import type { IconName } from '../components/icon.tsx';
+import { isCut, isIsolated, statusOf } from '../state/cluster/readings.ts';
+import type { Target, Tool } from '../state/selection/viewer-store.ts';
 
 type ToolTarget = 'store' | 'link' | 'message';
 

@@ -9,12 +9,11 @@ import { paragraph, t } from '../../language/translate.ts';
 import { asSentence } from '../../projections/wording/line.ts';
 import { givesAway, type Voice } from '../../projections/wording/voice.ts';
 import { clock } from '../../projections/state/format.ts';
-import { isCaseOpen, useScene } from '../world/scene-store.ts';
-import { secondWords } from '../viewer/speed.ts';
-import { showSnapshot } from '../viewer/chronicle-store.ts';
-import { showComparison } from '../viewer/compare-store.ts';
+import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
+import { secondWords } from '../state/selection/speed.ts';
+import { showSnapshot } from '../state/selection/versions-store.ts';
+import { showComparison } from '../state/selection/compare-store.ts';
 import { logGiven, logLine } from './command-log.ts';
-import { addressOf } from './page-link.ts';
 import { asOneAction } from './one-action.ts';
 import {
   select,
@@ -22,12 +21,13 @@ import {
   showAnswer,
   showStatus,
   type SaidLine,
-} from '../viewer/viewer-store.ts';
+} from '../state/selection/viewer-store.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { lengthInLetters } from '../../language/text-width.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
-import { showSide } from '../viewer/panels.ts';
+import { showSide } from '../state/selection/panels.ts';
+import { addressOf } from '../platform/public-address.ts';
 
 /** The visitor's own voice, which must still keep a true story's secret. */
 const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });

@@ -4,11 +4,17 @@ import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { routeNow } from '../navigation/navigate.ts';
-import { aimAt, useAim } from '../viewer/aim-store.ts';
-import { closeSheet, closeSide, showSide, usePanels } from '../viewer/panels.ts';
-import { isSameThing } from '../viewer/things.ts';
-import { select, setViewer, useViewer, type Target, type Tool } from '../viewer/viewer-store.ts';
-import type { Live } from '../world/live.ts';
+import { aimAt, useAim } from '../state/selection/aim-store.ts';
+import { closeSheet, closeSide, showSide, usePanels } from '../state/selection/panels.ts';
+import { isSameThing } from '../state/selection/things.ts';
+import {
+  select,
+  setViewer,
+  useViewer,
+  type Target,
+  type Tool,
+} from '../state/selection/viewer-store.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { commandsOf, costOf, toolTargets } from './tool-work.ts';
 import { actAll } from './tools.ts';
 

@@ -4,7 +4,7 @@ import type { Session } from '../../browser/protocol/session-types.ts';
 import type { GivenAt, Switched } from '../../lab/histories/histories.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import { closeNotice, passingNotice } from '../platform/notices.ts';
-import type { Live } from '../world/live.ts';
+import type { Live } from '../state/cluster/live.ts';
 import { noteDone, noteSwitch } from './history-note.ts';
 import { isFollowing } from './playground.ts';
 import { undoStartOver } from './say-done.ts';

@@ -7,9 +7,9 @@ import { recordsOf } from '../../projections/why/search.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
 import { why, type WhyAnswer } from '../../projections/why/why.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import type { Selection } from '../viewer/viewer-store.ts';
-import type { Live } from '../world/live.ts';
-import { regionNow } from '../world/use-view.ts';
+import type { Selection } from '../state/selection/viewer-store.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { regionNow } from '../state/view/use-view.ts';
 
 function subjectOf(selection: Selection, world: World, region: RegionId): WhySubject {
   if (selection.via !== undefined) return { type: 'event', n: selection.via.n };

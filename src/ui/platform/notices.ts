@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import type { Micros } from '../../tikv/ids.ts';
-import type { IconName } from '../kit/icon.tsx';
+import type { IconName } from '../components/icon.tsx';
 
 export interface NoticeButton {
   readonly label: string;

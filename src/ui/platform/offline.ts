@@ -9,7 +9,7 @@ import {
 } from '../../browser/protocol/languages.ts';
 import { singleFile } from '../../browser/protocol/single-file.ts';
 import { onLanguageChange } from '../../language/translate.ts';
-import { fetchTheRest } from '../kit/later.ts';
+import { fetchTheRest } from '../components/later.ts';
 import { ownFiles } from './updates.ts';
 
 interface Offline {

@@ -91,3 +91,6 @@ export function linkBase(): string {
 
 /** A link to a file on this computer is of no use to anybody, so Loom offers a file in its place. */
 export const linksLeadNowhere = (): boolean => isFile() && !enteredAddress().ok;
+
+/** A whole link for other people, from its query and fragment. */
+export const addressOf = (rest: string): string => linkBase() + rest;

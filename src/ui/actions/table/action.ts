@@ -2,9 +2,9 @@
 
 import type { Cost } from '../../../projections/status/cost-words.ts';
 import type { Command } from '../../../sim/command.ts';
-import type { IconName } from '../../kit/icon.tsx';
-import { showStatus, type Target, type Tool } from '../../viewer/viewer-store.ts';
-import type { Live } from '../../world/live.ts';
+import type { IconName } from '../../components/icon.tsx';
+import { showStatus, type Target, type Tool } from '../../state/selection/viewer-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
 
 /** The menus that belong to no thing. `page` holds what has a button of its own in a wide window. */
 export type MenuName = 'cluster' | 'panels' | 'speed' | 'views' | 'page';

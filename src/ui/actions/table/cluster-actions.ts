@@ -1,11 +1,11 @@
 // The cluster's menu: showing this cluster to others, changing it, and going to another one.
 
 import { t } from '../../../language/translate.ts';
-import { share } from '../../player/share.ts';
-import { beginTalk } from '../../player/talk.ts';
-import { openDialog } from '../../viewer/dialogs.ts';
-import type { Live } from '../../world/live.ts';
-import { useScene } from '../../world/scene-store.ts';
+import { share } from '../lesson/share.ts';
+import { beginTalk } from '../lesson/talk.ts';
+import { openDialog } from '../../state/selection/dialogs.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 import { chooseRecording, saveRecording, startOver } from '../cluster-files.ts';
 import { undoStartOver } from '../say-done.ts';
 import type { Action } from './action.ts';

@@ -12,7 +12,7 @@ import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { storeNode, type NodeId } from '../../../tikv/ids.ts';
-import { statusOf } from '../../world/readings.ts';
+import { statusOf } from '../../state/cluster/readings.ts';
 import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
 import { give } from '../touch.ts';

@@ -2,8 +2,8 @@
 
 import { historyName } from '../../../lab/histories/history.ts';
 import { t } from '../../../language/translate.ts';
-import { openDialog } from '../../viewer/dialogs.ts';
-import type { Live } from '../../world/live.ts';
+import { openDialog } from '../../state/selection/dialogs.ts';
+import type { Live } from '../../state/cluster/live.ts';
 import { openHistory } from '../history-note.ts';
 import type { Action } from './action.ts';
 

@@ -3,10 +3,10 @@
 import { t } from '../../../language/translate.ts';
 import { isTornInTwo } from '../../../projections/cluster/region-map.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { useSidesChoice } from '../../viewer/sides-store.ts';
-import { setViewer } from '../../viewer/viewer-store.ts';
-import type { Live } from '../../world/live.ts';
-import { useScene } from '../../world/scene-store.ts';
+import { useSidesChoice } from '../../state/selection/sides-store.ts';
+import { setViewer } from '../../state/selection/viewer-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 import type { Action } from './action.ts';
 
 export const showRegion = (region: RegionId): void =>

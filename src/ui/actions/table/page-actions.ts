@@ -12,7 +12,7 @@ import {
 } from '../../navigation/navigate.ts';
 import { isOnBench, kindOf, type Route } from '../../navigation/route.ts';
 import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
-import { setTheme, useViewer } from '../../viewer/viewer-store.ts';
+import { setTheme, useViewer } from '../../state/selection/viewer-store.ts';
 import { chooseScreen, openWorkbench } from '../cluster-screen.ts';
 import type { Action } from './action.ts';
 

@@ -1,8 +1,8 @@
 // The actions that open and close the workbench's panels.
 
 import { t } from '../../../language/translate.ts';
-import type { IconName } from '../../kit/icon.tsx';
-import { isPhoneNow } from '../../kit/use-size.ts';
+import type { IconName } from '../../components/icon.tsx';
+import { isPhoneNow } from '../../components/use-size.ts';
 import {
   closeAllPanels,
   showSide,
@@ -13,7 +13,7 @@ import {
   type DrawerPart,
   type Panels,
   type SideJob,
-} from '../../viewer/panels.ts';
+} from '../../state/selection/panels.ts';
 import type { Action } from './action.ts';
 
 export function panelActions(panels: Panels): Action[] {

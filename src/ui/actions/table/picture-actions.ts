@@ -4,19 +4,19 @@ import { t } from '../../../language/translate.ts';
 import type { TransferToCompare } from '../../../lab/compare/compare.ts';
 import { wordOf } from '../../../projections/wording/line-word.ts';
 import { shown } from '../../../projections/state/format.ts';
-import type { IconName } from '../../kit/icon.tsx';
-import { setChronicle, useChronicle, type Zoom } from '../../viewer/chronicle-store.ts';
-import { closeComparison, playAgain, useCompare } from '../../viewer/compare-store.ts';
-import { useMessagesView, type MessagesRequest } from '../../viewer/messages-store.ts';
+import type { IconName } from '../../components/icon.tsx';
+import { setVersions, useVersions, type Zoom } from '../../state/selection/versions-store.ts';
+import { closeComparison, playAgain, useCompare } from '../../state/selection/compare-store.ts';
+import { useMessagesView, type MessagesRequest } from '../../state/selection/messages-store.ts';
 import {
   select,
   setViewer,
   useViewer,
   type StageView,
   type WeaveShows,
-} from '../../viewer/viewer-store.ts';
-import type { Live } from '../../world/live.ts';
-import { viewNow } from '../../world/use-view.ts';
+} from '../../state/selection/viewer-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { viewNow } from '../../state/view/use-view.ts';
 import { runLine } from '../tools.ts';
 import type { Action } from './action.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -98,7 +98,7 @@ function zoomActions(view: string, name: string, run: (zoom: Zoom) => void): Rec
 }
 
 export const versionsZoom = (): Record<Zoom, Action> =>
-  zoomActions('versions', t('Versions'), (zoom) => setChronicle({ zoom }));
+  zoomActions('versions', t('Versions'), (zoom) => setVersions({ zoom }));
 
 export const hiddenRowsAction = (count: number): Action =>
   own({
@@ -106,14 +106,14 @@ export const hiddenRowsAction = (count: number): Action =>
     label: t('Show {count} hidden', { count }),
     title: t('Show the hidden rows of Versions'),
     icon: 'eye',
-    run: () => setChronicle({ hidden: [] }),
+    run: () => setVersions({ hidden: [] }),
   });
 
 /** The transaction whose version the read line finds in this key. */
 function writerOf(world: World, key: Bytes): number | null {
   const { transactions } = world;
   const versions = versionsOfKey(world, key);
-  const place = useChronicle.getState().read ?? transactions.given.at(-1)?.n ?? 0;
+  const place = useVersions.getState().read ?? transactions.given.at(-1)?.n ?? 0;
   if (versions === null) return null;
   const { commitTs } = settledRead(world, versions, timestampAt(transactions, place) ?? 0);
   const write = versions.writes.find((each) => each.commitTs === commitTs);
@@ -132,7 +132,7 @@ export function rowActions(live: Live, key: Bytes): Action[] {
     title: t('Hide the row of {key}', { key: shown(key) }),
     icon: 'close',
     run: () => {
-      setChronicle(({ hidden }) => ({ hidden: [...hidden, key] }));
+      setVersions(({ hidden }) => ({ hidden: [...hidden, key] }));
       select(null);
     },
   };
@@ -218,7 +218,7 @@ export const leaveBankAction = (): Action =>
   });
 
 function actionsOfView(view: StageView): Action[] {
-  const { hidden } = useChronicle.getState();
+  const { hidden } = useVersions.getState();
   const { comparison } = useCompare.getState();
   const { region } = useViewer.getState();
   if (view === 'weave') return region === null ? [] : [unfocusAction(region)];

@@ -8,8 +8,8 @@ import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { openPalette } from '../../viewer/palette-store.ts';
-import { setViewer } from '../../viewer/viewer-store.ts';
+import { openPalette } from '../../state/selection/palette-store.ts';
+import { setViewer } from '../../state/selection/viewer-store.ts';
 import { runLine } from '../tools.ts';
 import type { Action } from './action.ts';
 import {

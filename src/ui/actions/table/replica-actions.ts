@@ -9,7 +9,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
-import { setViewer } from '../../viewer/viewer-store.ts';
+import { setViewer } from '../../state/selection/viewer-store.ts';
 import { recoveryWithout } from '../lost-majority.ts';
 import type { Entries, Entry } from './thing-action.ts';
 

@@ -3,8 +3,8 @@
 import { t } from '../../../language/translate.ts';
 import { brokenWords } from '../../../projections/rules/mutation-words.ts';
 import type { Command } from '../../../sim/command.ts';
-import { showSide } from '../../viewer/panels.ts';
-import { useRuleTools } from '../../viewer/rule-tools.ts';
+import { showSide } from '../../state/selection/panels.ts';
+import { useRuleTools } from '../../state/selection/rule-tools.ts';
 import { act } from '../tools.ts';
 import type { Action } from './action.ts';
 

@@ -6,17 +6,17 @@ import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
-import { useChronicle } from '../../viewer/chronicle-store.ts';
-import { useMessagesView } from '../../viewer/messages-store.ts';
-import { usePanels } from '../../viewer/panels.ts';
-import { useSidesChoice } from '../../viewer/sides-store.ts';
-import { thingId, thingOf, thingWithBar } from '../../viewer/things.ts';
-import { useViewer, type Target } from '../../viewer/viewer-store.ts';
-import type { Live } from '../../world/live.ts';
-import { hasCalls } from '../../world/program.ts';
-import { nodesOf } from '../../world/readings.ts';
-import { isCaseOpen, useScene } from '../../world/scene-store.ts';
-import { pinsNow, regionNow, viewNow } from '../../world/use-view.ts';
+import { useVersions } from '../../state/selection/versions-store.ts';
+import { useMessagesView } from '../../state/selection/messages-store.ts';
+import { usePanels } from '../../state/selection/panels.ts';
+import { useSidesChoice } from '../../state/selection/sides-store.ts';
+import { thingId, thingOf, thingWithBar } from '../../state/selection/things.ts';
+import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { hasCalls } from '../../state/cluster/program.ts';
+import { nodesOf } from '../../state/cluster/readings.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { pinsNow, regionNow, viewNow } from '../../state/view/use-view.ts';
 import { useRunOn } from '../run-on.ts';
 import type { Action, MenuName } from './action.ts';
 import { keyActions, transactionActions } from './client-actions.ts';
@@ -67,7 +67,7 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
     session.subscribe(changed),
     useViewer.subscribe(changed),
     usePanels.subscribe(changed),
-    useChronicle.subscribe(changed),
+    useVersions.subscribe(changed),
     useMessagesView.subscribe(changed),
     useRunOn.subscribe(changed),
     useSidesChoice.subscribe(changed),

@@ -2,8 +2,8 @@
 
 import { t } from '../../../language/translate.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { thingId } from '../../viewer/things.ts';
-import type { Target, Tool } from '../../viewer/viewer-store.ts';
+import { thingId } from '../../state/selection/things.ts';
+import type { Target, Tool } from '../../state/selection/viewer-store.ts';
 import { askWhy } from '../open-why.ts';
 import { commandsOf, costOf, toolKind } from '../tool-work.ts';
 import { give, selectThing, showDetails } from '../touch.ts';

@@ -6,7 +6,7 @@ import { flightById } from '../../../projections/state/flights.ts';
 import { nameIn, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { txnLabel } from '../../../projections/transactions/txn-words.ts';
-import type { Target } from '../../viewer/viewer-store.ts';
+import type { Target } from '../../state/selection/viewer-store.ts';
 
 /** A name or a noun phrase, such as “S3” or “the link between S1 and S2”. */
 export function thingName(world: World, thing: Target): string {

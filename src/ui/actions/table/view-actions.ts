@@ -3,9 +3,9 @@
 import { t } from '../../../language/translate.ts';
 import { FIGURE_NAMES, type FigureName } from '../../../projections/figures/names.ts';
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
-import type { IconName } from '../../kit/icon.tsx';
-import { setViewer, type StageView } from '../../viewer/viewer-store.ts';
-import { mapViewNow } from '../../world/use-view.ts';
+import type { IconName } from '../../components/icon.tsx';
+import { setViewer, type StageView } from '../../state/selection/viewer-store.ts';
+import { mapViewNow } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 
 interface ViewEntry {

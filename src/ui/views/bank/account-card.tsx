@@ -3,12 +3,12 @@
 
 import { memo, useRef, type PointerEvent } from 'react';
 import { lengthInLetters } from '../../../language/text-width.ts';
-import { placeOf } from '../../kit/place.ts';
-import type { Box } from '../../kit/geometry.ts';
-import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { placeOf } from '../../drawing/place.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { BankLook } from './bank-layout.ts';
-import type { AccountModel } from '../../world/bank-model.ts';
-import { useIsAhead } from '../../world/scene-store.ts';
+import type { AccountModel } from '../../state/cluster/bank-model.ts';
+import { useIsAhead } from '../../state/lesson/scene-store.ts';
 
 interface AccountProps {
   readonly account: AccountModel;

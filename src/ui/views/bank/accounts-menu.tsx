@@ -1,15 +1,15 @@
 // Which keys hang over the stage as accounts.
 
 import { t } from '../../../language/translate.ts';
-import { Button } from '../../kit/button.tsx';
-import { Icon } from '../../kit/icon.tsx';
-import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { shown, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { txnKeys } from '../mvcc/mvcc-model.ts';
-import { useLive, useModel } from '../../world/live.ts';
-import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
-import { PINS_MAX, withoutPin, withPins } from '../../world/pins.ts';
+import { txnKeys } from '../transactions/mvcc-model.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
 import { leaveBankAction } from '../../actions/table/picture-actions.ts';
 
 const KEYS_SHOWN = 16;

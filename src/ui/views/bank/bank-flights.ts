@@ -15,8 +15,8 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
-import { progressOf } from '../../kit/message-path.ts';
-import type { AccountModel } from '../../world/bank-model.ts';
+import { progressOf } from '../../drawing/message-path.ts';
+import type { AccountModel } from '../../state/cluster/bank-model.ts';
 
 export interface BankMessage {
   readonly id: string;

@@ -1,8 +1,8 @@
 // Where accounts, clients, threads and replicas stand. Two accounts hang left and right of their clients; three or four hang
 // in a row above them; on a phone they stand above and below. Pure.
 
-import { centreOf, type Box, type Point } from '../../kit/geometry.ts';
-import type { Lane } from '../../kit/lane-route.ts';
+import { centreOf, type Box, type Point } from '../../drawing/geometry.ts';
+import type { Lane } from '../../drawing/lane-route.ts';
 
 export type BankLook = 'large' | 'small' | 'phone';
 

@@ -8,11 +8,11 @@ import { commitOf, isAlive, leaderOf, replicasOf } from '../../../projections/cl
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import type { Box } from '../../kit/geometry.ts';
-import { placeOf } from '../../kit/place.ts';
-import { sentence } from '../../kit/sentence.tsx';
-import { useStageModel } from '../../world/live.ts';
-import { select } from '../../viewer/viewer-store.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { placeOf } from '../../drawing/place.ts';
+import { sentence } from '../../components/sentence.tsx';
+import { useStageModel } from '../../state/cluster/live.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import { entryKind, wordOfEntry } from './bank-cells.ts';
 
 const COLUMNS = 5;

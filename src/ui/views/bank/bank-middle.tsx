@@ -2,15 +2,15 @@
 
 import { useEffect } from 'react';
 import { t } from '../../../language/translate.ts';
-import { Button } from '../../kit/button.tsx';
-import { placeOf } from '../../kit/place.ts';
+import { Button } from '../../components/button.tsx';
+import { placeOf } from '../../drawing/place.ts';
 import { clock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useInScene, useIsAhead, useScene } from '../../world/scene-store.ts';
-import { useLive, useSessionState, type Live } from '../../world/live.ts';
+import { useInScene, useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
+import { useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { runLine } from '../../actions/tools.ts';
 import type { BankLayout } from './bank-layout.ts';
-import type { BankModel } from '../../world/bank-model.ts';
+import type { BankModel } from '../../state/cluster/bank-model.ts';
 import { moveTogether, readAccounts, startTransfer } from '../../actions/move-money.ts';
 import { openBank, useOpening } from '../../actions/open-bank.ts';
 

@@ -3,18 +3,18 @@
 import { useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { Box } from '../../kit/geometry.ts';
-import { placeOf, px } from '../../kit/place.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
-import type { Lane, Lanes } from '../../kit/lane-route.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { placeOf, px } from '../../drawing/place.ts';
+import { useTouch } from '../controls/use-touch.ts';
+import type { Lane, Lanes } from '../../drawing/lane-route.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { TOO_FAST, useTempo } from '../ring/tempo.ts';
-import { useStageModel } from '../../world/live.ts';
-import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { useStageModel } from '../../state/cluster/live.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { bankRegions, type RegionModel, type ReplicaCell } from './bank-cells.ts';
 import type { BankLayout } from './bank-layout.ts';
-import { NodeName, RegionName } from '../../controls/named-thing.tsx';
+import { NodeName, RegionName } from '../controls/named-thing.tsx';
 
 interface ColumnsProps {
   readonly keys: readonly Bytes[];

@@ -1,16 +1,16 @@
 // The threads between clients and accounts, and the knots at their ends: a lock, a commit, a rollback. A dead client has let
 // go of its thread; the knot stays until somebody undoes it.
 
-import type { Point } from '../../kit/geometry.ts';
-import { button } from '../../kit/press.ts';
+import type { Point } from '../../drawing/geometry.ts';
+import { button } from '../../drawing/press.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
-import type { Lane } from '../../kit/lane-route.ts';
-import { spotOn } from '../../kit/message-path.ts';
-import { select } from '../../viewer/viewer-store.ts';
+import type { Lane } from '../../drawing/lane-route.ts';
+import { spotOn } from '../../drawing/message-path.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import type { BankMessage } from './bank-flights.ts';
 import type { BankLayout } from './bank-layout.ts';
-import type { BankModel, ThreadModel } from '../../world/bank-model.ts';
+import type { BankModel, ThreadModel } from '../../state/cluster/bank-model.ts';
 
 export interface ThreadsProps {
   readonly model: BankModel;

@@ -8,11 +8,11 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { isAlive } from '../../../projections/cluster/questions.ts';
 import { wordOf } from '../../../projections/wording/line-word.ts';
-import type { Live } from '../../world/live.ts';
+import type { Live } from '../../state/cluster/live.ts';
 import { runLine } from '../../actions/tools.ts';
-import { pinsNow } from '../../world/use-view.ts';
-import { setViewer, showStatus } from '../../viewer/viewer-store.ts';
-import { isChallengeOpen, useScene } from '../../world/scene-store.ts';
+import { pinsNow } from '../../state/view/use-view.ts';
+import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
+import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { startTransfer } from '../../actions/move-money.ts';
 
 export async function killAt(live: Live, client: NodeId, step: CommitStep): Promise<void> {

@@ -12,17 +12,17 @@ import { keysWord } from '../../../projections/transactions/txn-words.ts';
 import { stepUnder, stepWords, transferWords } from '../../../projections/bank/transfer-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { Button } from '../../kit/button.tsx';
-import { CloseButton } from '../../kit/close-button.tsx';
-import { focusByArrows } from '../../kit/arrow-focus.ts';
-import { Icon } from '../../kit/icon.tsx';
-import { useLive, useModel } from '../../world/live.ts';
+import { Button } from '../../components/button.tsx';
+import { CloseButton } from '../../components/close-button.tsx';
+import { focusByArrows } from '../../components/arrow-focus.ts';
+import { Icon } from '../../components/icon.tsx';
+import { useLive, useModel } from '../../state/cluster/live.ts';
 import { askWhy } from '../../actions/open-why.ts';
-import { select } from '../../viewer/viewer-store.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import { PLACES } from './dying.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { killAt } from './kill-at.ts';
-import { usePinned } from '../../world/pins.ts';
+import { usePinned } from '../../state/view/pins.ts';
 
 /** `startTs` null: the transfer that the stage is about, or the one that could begin. */
 function panelModel(

@@ -1,7 +1,7 @@
 // A card of any size accounts for every key, and a sentence of any length stays in its box.
 
 import { expect, test } from 'vitest';
-import { within } from '../../kit/geometry.ts';
+import { within } from '../../drawing/geometry.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { cardFace, shortKey } from './card-face.ts';
 import type { LearnCard } from './card-model.ts';

@@ -3,9 +3,9 @@
 import { cutsAround } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { votersWho } from '../../../projections/raft/vote.ts';
-import type { Box } from '../../kit/geometry.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import { codeWidth, fittingLength, textWidth } from '../../../language/text-width.ts';
-import type { Size } from '../../kit/use-size.ts';
+import type { Size } from '../../components/use-size.ts';
 import { dialWordings } from '../ring/dial-words.ts';
 import { moreKeysWords, type LearnCard, type WriteBox } from './card-model.ts';
 

@@ -12,7 +12,7 @@ import { series, shown } from '../../../projections/state/format.ts';
 import { linkKey, type World } from '../../../projections/state/world.ts';
 import { plainMoment } from '../../../projections/status/plain-moment.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { isCut } from '../../world/readings.ts';
+import { isCut } from '../../state/cluster/readings.ts';
 import type { MemberModel } from '../pd/member-model.ts';
 import type { DialModel } from '../ring/dial-words.ts';
 import {

@@ -3,15 +3,15 @@
 import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { RefusedVote } from '../../../projections/raft/refused-vote.ts';
-import { useToolTargets } from '../../controls/faults/use-touch.ts';
-import { typeScale, useScreenKind, useSize, type Size } from '../../kit/use-size.ts';
-import { useSessionState, useStageModel } from '../../world/live.ts';
-import { isChallengeOpen, useInScene, useScene } from '../../world/scene-store.ts';
+import { useToolTargets } from '../controls/use-touch.ts';
+import { typeScale, useScreenKind, useSize, type Size } from '../../components/use-size.ts';
+import { useSessionState, useStageModel } from '../../state/cluster/live.ts';
+import { isChallengeOpen, useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { layoutCluster } from '../ring/cluster-layout.ts';
 import { cardsModel, sceneCardsModel } from './card-model.ts';
 import { CardsPicture, useNodes, type QuestionProps } from './cards-picture.tsx';
 import { Refusal } from './refusal.tsx';
-import { useHasVerdict } from '../../viewer/picture-verdict.tsx';
+import { useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 
 interface Props extends QuestionProps {
   /** Two arrows tell of it, in place of the messages. */

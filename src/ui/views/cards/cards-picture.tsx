@@ -2,10 +2,10 @@
 
 import { useMemo, type ReactNode } from 'react';
 import { NONE } from '../../../base/lists.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
-import { Patterns } from '../../kit/patterns.tsx';
-import type { Size } from '../../kit/use-size.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
+import { useTouch } from '../controls/use-touch.ts';
+import { Patterns } from '../../drawing/patterns.tsx';
+import type { Size } from '../../components/use-size.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import { MemberCard } from '../pd/member-card.tsx';
 import { everyPlace, type ClusterNodes } from '../ring/arrangements.ts';
 import { obstaclesOf, type ClusterLayout } from '../ring/cluster-layout.ts';
@@ -18,7 +18,7 @@ import type { CardPart } from './large-card.tsx';
 import { LearnStoreCard } from './learn-card.tsx';
 import { Middle } from './middle.tsx';
 import { verdictOf } from './middle-words.ts';
-import { PictureVerdict } from '../../viewer/picture-verdict.tsx';
+import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 /** How the stores stand to a question, by their names. */
 export type Parts = Readonly<

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import type { HasWrite } from '../../../projections/raft/writes.ts';
-import { grown, type Box } from '../../kit/geometry.ts';
-import { button } from '../../kit/press.ts';
+import { grown, type Box } from '../../drawing/geometry.ts';
+import { button } from '../../drawing/press.ts';
 
 /** How the card stands to a lesson's question: it can be clicked, was chosen, or is the right answer. */
 export type CardPart = 'option' | 'chosen' | 'right' | null;

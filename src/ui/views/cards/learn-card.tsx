@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { Vote } from '../../../projections/raft/vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM } from '../../../tikv/raftstore/bootstrap.ts';
-import type { Box } from '../../kit/geometry.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { dialWordings } from '../ring/dial-words.ts';
 import { Dial, WritingMark } from '../ring/dial.tsx';

@@ -3,8 +3,8 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { textWidth, wrapped } from '../../../language/text-width.ts';
-import type { Size } from '../../kit/use-size.ts';
-import { unbroken } from '../../kit/words.ts';
+import type { Size } from '../../components/use-size.ts';
+import { unbroken } from '../../drawing/words.ts';
 
 export interface Said {
   readonly title: string;

@@ -3,8 +3,8 @@
 import { t } from '../../../language/translate.ts';
 import type { RefusedVote } from '../../../projections/raft/refused-vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
-import type { Lane, Lanes } from '../../kit/lane-route.ts';
-import { spotOn } from '../../kit/message-path.ts';
+import type { Lane, Lanes } from '../../drawing/lane-route.ts';
+import { spotOn } from '../../drawing/message-path.ts';
 import { LaneArrow } from '../ring/lanes-view.tsx';
 
 export function Refusal({ candidate, voter, lanes }: RefusedVote & { readonly lanes: Lanes }) {

@@ -7,12 +7,12 @@ import { mapped, mapRegions, type MappedRegion } from '../../../projections/clus
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { showRegion } from '../../actions/table/one-region-actions.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
-import { Button } from '../../kit/button.tsx';
-import { Menu, MenuItem } from '../../kit/menu.tsx';
-import { PictureHead } from '../../kit/picture-head.tsx';
-import { useViewer } from '../../viewer/viewer-store.ts';
-import { useModel } from '../../world/live.ts';
+import { useTouch } from '../controls/use-touch.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu, MenuItem } from '../../components/menu.tsx';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useModel } from '../../state/cluster/live.ts';
 import { replicasWords, voterSets } from '../ring/ring-model.ts';
 
 function keysWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { CLIENTS_MAX } from '../../../sim/cluster-config.ts';
-import { crosses, overlaps, within } from '../../kit/geometry.ts';
+import { crosses, overlaps, within } from '../../drawing/geometry.ts';
 import { everyPlace } from '../ring/arrangements.ts';
 import { layoutRegion, withoutOffers } from './region-layout.ts';
 

@@ -1,6 +1,6 @@
 // The layout of One Region in a picture of a given size. It leaves room below the cards for the bar of actions.
 
-import type { Size } from '../../kit/use-size.ts';
+import type { Size } from '../../components/use-size.ts';
 import { CLIENT_HEIGHT, type ClusterNodes } from '../ring/arrangements.ts';
 import { layoutCluster, withLanes, type ClusterLayout } from '../ring/cluster-layout.ts';
 

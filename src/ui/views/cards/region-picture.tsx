@@ -2,17 +2,17 @@
 
 import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Size } from '../../kit/use-size.ts';
-import { useShownStep } from '../../viewer/why-marks.ts';
-import { useStageModel } from '../../world/live.ts';
-import { useInScene } from '../../world/scene-store.ts';
+import type { Size } from '../../components/use-size.ts';
+import { useShownStep } from '../../state/selection/why-marks.ts';
+import { useStageModel } from '../../state/cluster/live.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
 import { JointSets } from '../ring/joint-sets.tsx';
 import { tooFastWords, useTempo } from '../ring/tempo.ts';
 import { CardsPicture, useNodes } from './cards-picture.tsx';
 import { layoutRegion, withoutOffers, type RegionWishes } from './region-layout.ts';
 import { regionModel, type RegionOptions } from './region-model.ts';
 import { WhyStep } from './why-step.tsx';
-import { useHasVerdict } from '../../viewer/picture-verdict.tsx';
+import { useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 
 /** Its size is in the units of the drawing. */
 type Props = Size & RegionWishes & Pick<RegionOptions, 'cast'>;

@@ -15,8 +15,8 @@ import { endedHeadline } from '../../../projections/clients/outcome-words.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { sentence } from '../../kit/sentence.tsx';
-import type { TellerModel } from '../../world/bank-model.ts';
+import { sentence } from '../../components/sentence.tsx';
+import type { TellerModel } from '../../state/cluster/bank-model.ts';
 import { cardsModel, isOpen, type CardsModel, type EntryRow } from './card-model.ts';
 
 /** More are counted. */

@@ -1,10 +1,10 @@
 // The step of Why that the picture shows: its number, and the request and reply that it is about.
 
-import { grown, type Box } from '../../kit/geometry.ts';
-import { movedRight, type Lane } from '../../kit/lane-route.ts';
-import { spotOn } from '../../kit/message-path.ts';
+import { grown, type Box } from '../../drawing/geometry.ts';
+import { movedRight, type Lane } from '../../drawing/lane-route.ts';
+import { spotOn } from '../../drawing/message-path.ts';
 import { textWidth } from '../../../language/text-width.ts';
-import type { ShownStep } from '../../viewer/why-marks.ts';
+import type { ShownStep } from '../../state/selection/why-marks.ts';
 import { everyPlace } from '../ring/arrangements.ts';
 import { obstaclesOf, type ClusterLayout } from '../ring/cluster-layout.ts';
 import { placeLabels } from '../ring/label-layout.ts';

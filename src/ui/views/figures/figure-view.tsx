@@ -11,17 +11,17 @@ import { FIGURES } from '../../../projections/figures/all.ts';
 import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
 import type { FigureName } from '../../../projections/figures/names.ts';
 import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
-import { VerdictLine } from '../../kit/verdict-line.tsx';
-import { expectHandle, prepareHandles } from '../../player/scene-moves.ts';
-import { useMarks } from '../../viewer/marks-store.ts';
+import { VerdictLine } from '../../drawing/verdict-line.tsx';
+import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
+import { useMarks } from '../../state/selection/marks-store.ts';
 import {
   isPremisePlaying,
   isQuestionOpen,
   pictureShown,
   stepShown,
   useScene,
-} from '../../world/scene-store.ts';
-import { useRegionShown } from '../../world/use-view.ts';
+} from '../../state/lesson/scene-store.ts';
+import { useRegionShown } from '../../state/view/use-view.ts';
 import { ElectionDrawing } from './election/election-drawing.tsx';
 import type { DrawingProps } from './kit/drawing.ts';
 import { Track, TRACK } from './kit/handle.tsx';

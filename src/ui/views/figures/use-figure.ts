@@ -8,9 +8,9 @@ import { forkOf } from '../../../scenes/scene-try.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
 import { hasLabelList } from '../../../scenes/scene-texts.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { moveHandle } from '../../player/scene-moves.ts';
-import { useIsPast, useLive, useStageModel, type Live } from '../../world/live.ts';
-import { tryShown, useScene, type SceneState } from '../../world/scene-store.ts';
+import { moveHandle } from '../../actions/lesson/scene-moves.ts';
+import { useIsPast, useLive, useStageModel, type Live } from '../../state/cluster/live.ts';
+import { tryShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import type { Held } from './kit/drawing.ts';
 
 /** Follows a session's journal, and reads each record only once. */

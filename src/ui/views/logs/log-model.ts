@@ -18,11 +18,11 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { neededWords } from '../../../projections/raft/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
-import { entryWord } from '../../kit/words.ts';
+import { entryWord } from '../../drawing/words.ts';
 import { standingOf } from '../../../projections/raft/replica-status.ts';
 import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
-import { progressWords } from '../../controls/raft/progress-words.ts';
-import { lastLeaderOf } from '../../world/readings.ts';
+import { progressWords } from '../../drawing/progress-words.ts';
+import { lastLeaderOf } from '../../state/cluster/readings.ts';
 
 export interface LogCell {
   readonly index: number;

@@ -6,12 +6,12 @@ import { t } from '../../../language/translate.ts';
 import type { EntryState } from '../../../projections/raft/entry.ts';
 import { STATE_WORDS } from '../../../projections/raft/entry-words.ts';
 import { commas } from '../../../projections/state/format.ts';
-import { Icon } from '../../kit/icon.tsx';
-import { Window } from '../../kit/window.tsx';
-import { useRowWindow } from '../../kit/row-window.ts';
-import { useModel } from '../../world/live.ts';
-import { Hint } from '../../kit/hint.tsx';
-import { select } from '../../viewer/viewer-store.ts';
+import { Icon } from '../../components/icon.tsx';
+import { Window } from '../../components/window.tsx';
+import { useRowWindow } from '../../components/row-window.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { Hint } from '../../components/hint.tsx';
+import { select } from '../../state/selection/viewer-store.ts';
 import { logBounds, logModel, type LogRow } from './log-model.ts';
 
 /** Of the drawing: a row is so high. */

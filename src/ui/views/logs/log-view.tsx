@@ -4,10 +4,10 @@
 import { memo, useLayoutEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { Patterns } from '../../kit/patterns.tsx';
-import { typeScale } from '../../kit/use-size.ts';
-import { useStageModel } from '../../world/live.ts';
-import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { Patterns } from '../../drawing/patterns.tsx';
+import { typeScale } from '../../components/use-size.ts';
+import { useStageModel } from '../../state/cluster/live.ts';
+import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { layoutLogs, type LogLayout } from './log-layout.ts';
 import { logBounds, logModel } from './log-model.ts';
 import { Row } from './log-row.tsx';

@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { MergePhase } from '../../../projections/pd/merge-words.ts';
 import { leadTo } from '../../actions/lead-to.ts';
-import { useLive } from '../../world/live.ts';
+import { useLive } from '../../state/cluster/live.ts';
 
 export function MergePhases({ phases }: { readonly phases: readonly MergePhase[] }) {
   const live = useLive();

@@ -1,8 +1,8 @@
 // A member of a PD group as a small card in the corner of a ring.
 
 import { memo } from 'react';
-import type { Box } from '../../kit/geometry.ts';
-import { button } from '../../kit/press.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { button } from '../../drawing/press.ts';
 import type { MemberModel } from './member-model.ts';
 
 interface MemberCardProps {

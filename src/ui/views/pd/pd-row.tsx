@@ -6,9 +6,9 @@ import { pdLeader } from '../../../projections/cluster/pd-group.ts';
 import { canTalk } from '../../../projections/cluster/reach.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { groupWords } from '../../../projections/pd/pd-group-words.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
-import { useModel } from '../../world/live.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
+import { useTouch } from '../controls/use-touch.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import { memberModels } from './member-model.ts';
 
 /** In the units of the drawing. */

@@ -1,9 +1,9 @@
 // The ways in which the cards of a cluster can share an area, best first. Stores stand in rows that form a ring, clockwise
 // from the top. Clients and PD stand in the upper corners, or in a band above the stores.
 
-import { grown, overlaps, within, type Box } from '../../kit/geometry.ts';
-import type { Place } from '../../kit/lane-route.ts';
-import type { Size } from '../../kit/use-size.ts';
+import { grown, overlaps, within, type Box } from '../../drawing/geometry.ts';
+import type { Place } from '../../drawing/lane-route.ts';
+import type { Size } from '../../components/use-size.ts';
 
 export interface ClusterNodes {
   readonly stores: readonly string[];

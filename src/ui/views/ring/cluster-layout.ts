@@ -10,8 +10,8 @@ import {
   within,
   type Box,
   type Segment,
-} from '../../kit/geometry.ts';
-import { routeLanes, type Lanes, type Place } from '../../kit/lane-route.ts';
+} from '../../drawing/geometry.ts';
+import { routeLanes, type Lanes, type Place } from '../../drawing/lane-route.ts';
 import {
   arrangements,
   everyPlace,

@@ -3,7 +3,7 @@
 
 import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
-import { useFrameAndLayout } from '../../world/live.ts';
+import { useFrameAndLayout } from '../../state/cluster/live.ts';
 import { dialWordings, type DialKind, type DialModel } from './dial-words.ts';
 
 const SOON: Micros = 300_000;

@@ -2,8 +2,8 @@
 // overlap stand the voters of both; every decision needs a majority of each.
 
 import { polygonHull } from 'd3';
-import type { Box } from '../../kit/geometry.ts';
-import type { Place } from '../../kit/lane-route.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import type { Place } from '../../drawing/lane-route.ts';
 import type { VoterSet } from './ring-model.ts';
 
 /** How far the lines stay off the cards: never on one another. */

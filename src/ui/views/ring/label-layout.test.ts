@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { overlaps } from '../../kit/geometry.ts';
+import { overlaps } from '../../drawing/geometry.ts';
 import { placeLabels, type LabelWish } from './label-layout.ts';
 
 const area = { x: 0, y: 0, width: 400, height: 300 };

@@ -1,7 +1,7 @@
 // Where the words beside flying messages stand: on the side of the lane where they hide nothing, the same side for the
 // whole flight where that can be. Words that find no room are left out; the mark, the list and the inspector have them.
 
-import { overlaps, within, type Box, type Point } from '../../kit/geometry.ts';
+import { overlaps, within, type Box, type Point } from '../../drawing/geometry.ts';
 
 export interface LabelWish {
   readonly id: string;

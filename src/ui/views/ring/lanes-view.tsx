@@ -2,11 +2,11 @@
 // cross where a link is cut. A click selects a link, or uses the tool in hand on it.
 
 import { memo } from 'react';
-import type { AtPoint } from '../../controls/faults/use-touch.ts';
-import { along, headingOf, lengthOf, type Point, type Segment } from '../../kit/geometry.ts';
-import type { Lane, Lanes } from '../../kit/lane-route.ts';
+import type { AtPoint } from '../controls/use-touch.ts';
+import { along, headingOf, lengthOf, type Point, type Segment } from '../../drawing/geometry.ts';
+import type { Lane, Lanes } from '../../drawing/lane-route.ts';
 import type { LinkModel } from './ring-model.ts';
-import { laneLength, spotOn } from '../../kit/message-path.ts';
+import { laneLength, spotOn } from '../../drawing/message-path.ts';
 
 export interface LanesViewProps {
   readonly lanes: Lanes;

@@ -8,23 +8,28 @@ import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { messageLabel } from '../../../projections/network/message-label.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import type { Box, Point } from '../../kit/geometry.ts';
-import { button } from '../../kit/press.ts';
+import type { Box, Point } from '../../drawing/geometry.ts';
+import { button } from '../../drawing/press.ts';
 import { textWidth } from '../../../language/text-width.ts';
-import { useReducedMotion } from '../../kit/use-size.ts';
-import { useMessageAnimator, useParts, useVisible, type Parts } from '../../world/animation.ts';
-import { useLive } from '../../world/live.ts';
+import { useReducedMotion } from '../../components/use-size.ts';
+import {
+  useMessageAnimator,
+  useParts,
+  useVisible,
+  type Parts,
+} from '../../state/cluster/animation.ts';
+import { useLive } from '../../state/cluster/live.ts';
 import { chooseMessage, touch } from '../../actions/touch.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import { placeLabels, type LabelWish } from './label-layout.ts';
 import { Cross, pathOf } from './lanes-view.tsx';
-import type { Lane, Lanes } from '../../kit/lane-route.ts';
-import { lookOf } from '../../kit/message-look.ts';
+import type { Lane, Lanes } from '../../drawing/lane-route.ts';
+import { lookOf } from '../../drawing/message-look.ts';
 import { MessageMark } from './message-mark.tsx';
 import { ChosenWay, drawTwins, TwinLine } from './moved-messages.tsx';
 import { aside, parkedParts } from './parked.ts';
-import { endOf, lostPart, progressOf, spotOn, type Spot } from '../../kit/message-path.ts';
-import { fateLine, plainLabel, shortLabel } from '../../kit/message-words.ts';
+import { endOf, lostPart, progressOf, spotOn, type Spot } from '../../drawing/message-path.ts';
+import { fateLine, plainLabel, shortLabel } from '../../drawing/message-words.ts';
 
 export interface MessageLayerProps {
   readonly lanes: Lanes;

@@ -1,8 +1,8 @@
 // The mark of a message on a drawing.
 
 import { memo } from 'react';
-import { markParts } from '../../kit/mark-shapes.ts';
-import type { MessageLook } from '../../kit/message-look.ts';
+import { markParts } from '../../drawing/mark-shapes.ts';
+import type { MessageLook } from '../../drawing/message-look.ts';
 
 export interface MessageMarkProps {
   readonly look: MessageLook;

@@ -4,10 +4,10 @@
 import { flightById } from '../../../projections/state/flights.ts';
 import { useState } from 'react';
 import type { Flight } from '../../../projections/state/messages.ts';
-import type { Parts } from '../../world/animation.ts';
-import { useLive } from '../../world/live.ts';
-import type { Point } from '../../kit/geometry.ts';
-import type { Lanes } from '../../kit/lane-route.ts';
+import type { Parts } from '../../state/cluster/animation.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import type { Point } from '../../drawing/geometry.ts';
+import type { Lanes } from '../../drawing/lane-route.ts';
 import { pathOf } from './lanes-view.tsx';
 
 /** The hairline between a duplicate and its original. */

@@ -1,9 +1,9 @@
 // Where held messages stand: beside their lane, about where they were stopped, one behind the other.
 
 import type { Flight } from '../../../projections/state/messages.ts';
-import type { Point } from '../../kit/geometry.ts';
-import type { Lanes } from '../../kit/lane-route.ts';
-import { laneLength } from '../../kit/message-path.ts';
+import type { Point } from '../../drawing/geometry.ts';
+import type { Lanes } from '../../drawing/lane-route.ts';
+import { laneLength } from '../../drawing/message-path.ts';
 
 /** Parked messages of a lane stand so far apart, where there is room, and off its ends. */
 const PITCH = 30;

@@ -30,10 +30,10 @@ import { lagOf, roleOf } from '../../../projections/raft/replica-status.ts';
 import { operationStatus } from '../../../projections/clients/operation-status.ts';
 import { storeStatus, type StoreStatus } from '../../../projections/cluster/store-status.ts';
 import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
-import { installWords } from '../../controls/raft/progress-words.ts';
-import { outcomeWord, servedWord } from '../../kit/words.ts';
+import { installWords } from '../../drawing/progress-words.ts';
+import { outcomeWord, servedWord } from '../../drawing/words.ts';
 import { memberModels } from '../pd/member-model.ts';
-import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../world/readings.ts';
+import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../state/cluster/readings.ts';
 import type { DialModel } from './dial-words.ts';
 
 /** What a card looks like. `starting`: it runs and has no replica. */

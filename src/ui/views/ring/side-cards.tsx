@@ -2,8 +2,8 @@
 
 import { memo, type PropsWithChildren } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { Box } from '../../kit/geometry.ts';
-import { button } from '../../kit/press.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import { button } from '../../drawing/press.ts';
 import { clippedTo, clippedToLetters, codeWidth, textWidth } from '../../../language/text-width.ts';
 import { CLIENT_HEIGHT } from './arrangements.ts';
 import type { ClientCardModel, PdCardModel } from './ring-model.ts';

@@ -3,7 +3,7 @@
 import { clipped } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
-import type { Box } from '../../kit/geometry.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { CardBox, LargeCard } from '../cards/large-card.tsx';
 import { isRow } from './sides-layout.ts';

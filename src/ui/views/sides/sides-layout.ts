@@ -1,8 +1,8 @@
 // Where the two sides of a partition stand: beside each other with a vertical gap, or in a narrow picture one above the other.
 // It takes the largest cards that fit.
 
-import type { Box, Point } from '../../kit/geometry.ts';
-import type { Lane, Lanes } from '../../kit/lane-route.ts';
+import type { Box, Point } from '../../drawing/geometry.ts';
+import type { Lane, Lanes } from '../../drawing/lane-route.ts';
 
 export interface SideNodes {
   readonly clients: readonly string[];

@@ -26,8 +26,8 @@ import type { World } from '../../../projections/state/world.ts';
 import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { isCut, statusOf } from '../../world/readings.ts';
-import { nodeStatusWord } from '../node-status.ts';
+import { isCut, statusOf } from '../../state/cluster/readings.ts';
+import { nodeStatusWord } from '../../drawing/node-status.ts';
 
 export interface EntryBox {
   readonly index: number;

@@ -3,16 +3,16 @@
 import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
-import type { Box } from '../../kit/geometry.ts';
-import type { Lane } from '../../kit/lane-route.ts';
-import { spotOn } from '../../kit/message-path.ts';
+import { useTouch } from '../controls/use-touch.ts';
+import type { Box } from '../../drawing/geometry.ts';
+import type { Lane } from '../../drawing/lane-route.ts';
+import { spotOn } from '../../drawing/message-path.ts';
 import { textWidth } from '../../../language/text-width.ts';
-import { typeScale, useSize } from '../../kit/use-size.ts';
-import { useStageModel } from '../../world/live.ts';
-import { useScene, type SceneState } from '../../world/scene-store.ts';
-import { useRegionShown } from '../../world/use-view.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
+import { typeScale, useSize } from '../../components/use-size.ts';
+import { useStageModel } from '../../state/cluster/live.ts';
+import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { useRegionShown } from '../../state/view/use-view.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import { Cross, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { useTempo } from '../ring/tempo.ts';
@@ -26,7 +26,7 @@ import {
 } from './sides-layout.ts';
 import { sidesModel, type Side, type SidesModel } from './sides-model.ts';
 import { sidesVerdict } from './sides-verdict.ts';
-import { PictureVerdict, useHasVerdict } from '../../viewer/picture-verdict.tsx';
+import { PictureVerdict, useHasVerdict } from '../../state/selection/picture-verdict.tsx';
 
 /** What each side can do would give away the answer to a question that is still to come. */
 const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>

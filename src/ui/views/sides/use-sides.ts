@@ -3,9 +3,9 @@
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { isTornInTwo } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { useModel } from '../../world/live.ts';
-import { hasCuts } from '../../world/readings.ts';
-import { pictureShown, useScene } from '../../world/scene-store.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { hasCuts } from '../../state/cluster/readings.ts';
+import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 
 const suitsSides = (world: World): boolean =>
   isTornInTwo(world) || (!hasCuts(world) && storesOf(world).length > 1);

@@ -7,13 +7,13 @@ import { equalPlain } from '../../../base/plain.ts';
 import { series } from '../../../projections/state/format.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { placeOf } from '../../kit/place.ts';
-import { useLive, useModel } from '../../world/live.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
-import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { placeOf } from '../../drawing/place.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useTouch } from '../controls/use-touch.ts';
+import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Column } from './columns.ts';
-import { NodeName, RegionName } from '../../controls/named-thing.tsx';
-import { focusByArrows } from '../../kit/arrow-focus.ts';
+import { NodeName, RegionName } from '../controls/named-thing.tsx';
+import { focusByArrows } from '../../components/arrow-focus.ts';
 import {
   isArrow,
   stepFrom,

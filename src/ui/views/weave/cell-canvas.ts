@@ -13,7 +13,7 @@ import { holdsUnsplit, mapped } from '../../../projections/cluster/region-map.ts
 import { changeMark } from '../../../projections/state/until-change.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Box } from '../../kit/geometry.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import { cellModel, sightOf, type CellModel, type RegionSight } from './cell-model.ts';
 import { signColumn, storeSight, type StoreSight } from './cell-sign.ts';
 import type { Column } from './columns.ts';

@@ -4,9 +4,9 @@
 import type { MouseEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { placeOf, px } from '../../kit/place.ts';
-import { typeScale } from '../../kit/use-size.ts';
-import { select, setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { placeOf, px } from '../../drawing/place.ts';
+import { typeScale } from '../../components/use-size.ts';
+import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { keyPlaces } from './key-places.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import { Label } from './weave-breaks.tsx';

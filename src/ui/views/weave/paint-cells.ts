@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { asksForVotes } from '../../../projections/raft/replica-status.ts';
-import type { Box } from '../../kit/geometry.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import type { EntryState } from '../../../projections/raft/entry.ts';
 import type { Vote } from '../../../projections/raft/vote.ts';

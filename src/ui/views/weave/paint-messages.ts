@@ -1,10 +1,10 @@
 // Threads and messages on the canvas. A thread is a hairline that takes the colour of what travels on it; a message is
 // the same mark as in the ring, smaller.
 
-import { markParts, type MarkPart } from '../../kit/mark-shapes.ts';
-import type { MessageLook, Tone } from '../../kit/message-look.ts';
+import { markParts, type MarkPart } from '../../drawing/mark-shapes.ts';
+import type { MessageLook, Tone } from '../../drawing/message-look.ts';
 import { cross, type Pen, type Token } from './pen.ts';
-import { spotOn, type Spot } from '../../kit/message-path.ts';
+import { spotOn, type Spot } from '../../drawing/message-path.ts';
 import type { Way } from './weave-layout.ts';
 
 export type ThreadLook = 'idle' | 'down' | 'cut' | Tone;

@@ -1,7 +1,7 @@
 // All Regions on a phone, turned: stores are columns, because they are few, and Regions are rows that scroll; Raft runs
 // sideways, in a lane under the cells. Pure: numbers in, numbers out.
 
-import type { Box } from '../../kit/geometry.ts';
+import type { Box } from '../../drawing/geometry.ts';
 import type { Way } from './weave-layout.ts';
 
 export interface PhoneLayout {

@@ -4,8 +4,8 @@
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { px } from '../../kit/place.ts';
-import { select } from '../../viewer/viewer-store.ts';
+import { px } from '../../drawing/place.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import { diamond, letterOf } from './knot.ts';
 import { LANE_WIDTH, ROW } from './phone-layout.ts';
 import { threadSays, type Knot, type Thread } from './thread-model.ts';

@@ -3,7 +3,7 @@
 
 import { useLayoutEffect, useRef } from 'react';
 import { nodeName } from '../../../projections/state/format.ts';
-import type { StageView } from '../../viewer/viewer-store.ts';
+import type { StageView } from '../../state/selection/viewer-store.ts';
 
 const UNROLLS_MS = 400;
 const CURVE = 'cubic-bezier(.2, 0, 0, 1)';

@@ -8,8 +8,8 @@ import { commas, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { clientCard, type ClientCardModel } from '../ring/ring-model.ts';
-import { nodesOf } from '../../world/readings.ts';
-import { nodeStatusWord } from '../node-status.ts';
+import { nodesOf } from '../../state/cluster/readings.ts';
+import { nodeStatusWord } from '../../drawing/node-status.ts';
 import { evictedStores } from './weave-shape.ts';
 
 interface Side {

@@ -17,7 +17,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { encodeKey } from '../../../tikv/mvcc/key.ts';
-import { toneOf, type TxnTone } from '../mvcc/txn-tone.ts';
+import { toneOf, type TxnTone } from '../transactions/txn-tone.ts';
 
 export interface Thread {
   readonly startTs: number;

@@ -6,7 +6,7 @@ import { txnSpans } from '../../../projections/transactions/txn-spans.ts';
 import { txnSpanWords } from '../../../projections/transactions/txn-span-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { deadlockFixture, txnFixture } from '../../../testing/fixtures/weave-fixtures.ts';
-import { txnTimes, waitChains } from '../mvcc/txn-times-model.ts';
+import { txnTimes, waitChains } from '../transactions/txn-times-model.ts';
 import { threadFlights } from './thread-flights.ts';
 import { placeThreads } from './thread-layout.ts';
 import { rowsOf, threadSays } from './thread-model.ts';

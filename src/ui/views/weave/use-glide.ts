@@ -3,8 +3,8 @@
 
 import { useEffect, useRef, useState } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { useReducedMotion } from '../../kit/use-size.ts';
-import { useFrame, useLive } from '../../world/live.ts';
+import { useReducedMotion } from '../../components/use-size.ts';
+import { useFrame, useLive } from '../../state/cluster/live.ts';
 import { between, easing } from './glide.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 

@@ -8,9 +8,9 @@ import { storesOf } from '../../../projections/cluster/questions.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { useAimedLoss } from '../../controls/faults/aim.ts';
+import { useAimedLoss } from '../controls/aim.ts';
 import { lossOf } from '../../actions/tool-work.ts';
-import { useModel } from '../../world/live.ts';
+import { useModel } from '../../state/cluster/live.ts';
 import { cellBox, type WeaveLayout } from './weave-layout.ts';
 
 type OutageTool = 'kill' | 'pause' | 'cut';

@@ -4,11 +4,11 @@
 import { useRef, useState, type DragEvent, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { RegionId, NodeId } from '../../../tikv/ids.ts';
-import { placeOf } from '../../kit/place.ts';
-import { typeScale } from '../../kit/use-size.ts';
-import { useLive, useModel, type Live } from '../../world/live.ts';
+import { placeOf } from '../../drawing/place.ts';
+import { typeScale } from '../../components/use-size.ts';
+import { useLive, useModel, type Live } from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
-import { showStatus } from '../../viewer/viewer-store.ts';
+import { showStatus } from '../../state/selection/viewer-store.ts';
 import { columnAt } from './columns.ts';
 import type { Place } from './accessible-grid-model.ts';
 import { cellBox, rowAt, type WeaveLayout } from './weave-layout.ts';

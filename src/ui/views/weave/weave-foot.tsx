@@ -6,9 +6,9 @@ import { isHeartbeat } from '../../../projections/network/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { tooFastWords, useTempo } from '../ring/tempo.ts';
-import { NodeName } from '../../controls/named-thing.tsx';
-import { px } from '../../kit/place.ts';
-import { useModel } from '../../world/live.ts';
+import { NodeName } from '../controls/named-thing.tsx';
+import { px } from '../../drawing/place.ts';
+import { useModel } from '../../state/cluster/live.ts';
 import { sidesOf } from './sides.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 

@@ -2,15 +2,15 @@
 
 import { t } from '../../../language/translate.ts';
 import { regionsSwitch, unfocusAction } from '../../actions/table/picture-actions.ts';
-import { ActionButton } from '../../controls/action-button.tsx';
-import { PictureSwitch } from '../../controls/picture-switch.tsx';
-import { PictureHead } from '../../kit/picture-head.tsx';
-import { useSaying } from '../../viewer/view-words.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
-import { useInScene } from '../../world/scene-store.ts';
+import { ActionButton } from '../controls/action-button.tsx';
+import { PictureSwitch } from '../controls/picture-switch.tsx';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import { useSaying } from '../../state/selection/view-words.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
 import type { WeaveShape } from './weave-shape.ts';
-import { PictureVerdict, useHasVerdict } from '../../viewer/picture-verdict.tsx';
-import { useModel } from '../../world/live.ts';
+import { PictureVerdict, useHasVerdict } from '../../state/selection/picture-verdict.tsx';
+import { useModel } from '../../state/cluster/live.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
 import { weaveSentence } from '../../../projections/status/alarm-words.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { overlaps, within } from '../../kit/geometry.ts';
+import { overlaps, within } from '../../drawing/geometry.ts';
 import { cellBox, laneOf, layoutWeave } from './weave-layout.ts';
 
 const names = (count: number) => Array.from({ length: count }, (_, i) => `s${i + 1}`);

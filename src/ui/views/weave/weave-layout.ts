@@ -1,7 +1,7 @@
 // Where everything of All Regions stands: stores as rows, Regions as columns, the lane beside the cells, the links at the
 // end of each row, the band where the network is torn. Pure: numbers in, numbers out.
 
-import type { Box, Point } from '../../kit/geometry.ts';
+import type { Box, Point } from '../../drawing/geometry.ts';
 import { layoutColumns, type Column, type ColumnWish } from './columns.ts';
 import { levelAt, type Level } from './detail-levels.ts';
 

@@ -7,11 +7,11 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import type { LinkSquare } from '../../../projections/network/link.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
 import { squareName, squareWords } from '../../../projections/network/link-words.ts';
-import { focusByArrows } from '../../kit/arrow-focus.ts';
-import { placeOf, px } from '../../kit/place.ts';
+import { focusByArrows } from '../../components/arrow-focus.ts';
+import { placeOf, px } from '../../drawing/place.ts';
 import { choose } from '../../actions/touch.ts';
-import { useLive } from '../../world/live.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import type { WeaveShape } from './weave-shape.ts';
 

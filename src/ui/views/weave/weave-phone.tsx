@@ -11,12 +11,12 @@ import {
 import { mapped } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import { placeOf, px } from '../../kit/place.ts';
-import { typeScale } from '../../kit/use-size.ts';
-import { useFrameAndLayout, useLive, useModel } from '../../world/live.ts';
-import { setViewer, useViewer } from '../../viewer/viewer-store.ts';
+import { placeOf, px } from '../../drawing/place.ts';
+import { typeScale } from '../../components/use-size.ts';
+import { useFrameAndLayout, useLive, useModel } from '../../state/cluster/live.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useTempo } from '../ring/tempo.ts';
-import { endOf } from '../../kit/message-path.ts';
+import { endOf } from '../../drawing/message-path.ts';
 import { cellModel, cellSays, sightOf } from './cell-model.ts';
 import { paintCell } from './paint-cells.ts';
 import { paintEnd, paintMessage, paintThread } from './paint-messages.ts';
@@ -31,11 +31,11 @@ import {
   ROW,
   type PhoneLayout,
 } from './phone-layout.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
+import { useTouch } from '../controls/use-touch.ts';
 import { PhoneLanes, PhoneStates } from './phone-threads.tsx';
 import { laneModel, trafficOf } from './traffic.ts';
 import { lockShape, weaveShape, type LockedKey } from './weave-shape.ts';
-import { NodeName, RegionName } from '../../controls/named-thing.tsx';
+import { NodeName, RegionName } from '../controls/named-thing.tsx';
 import { Sides } from './weave-foot.tsx';
 import { WeaveHead } from './weave-head.tsx';
 

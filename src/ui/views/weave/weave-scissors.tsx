@@ -3,14 +3,14 @@
 
 import { useRef, useState, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
-import { useLive } from '../../world/live.ts';
+import { useLive } from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
 import { cutAt, type CutAt } from './drag-to-pd.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import type { WeaveShape } from './weave-shape.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { placeOf, px } from '../../kit/place.ts';
-import { Icon } from '../../kit/icon.tsx';
+import { placeOf, px } from '../../drawing/place.ts';
+import { Icon } from '../../components/icon.tsx';
 
 export interface ScissorsProps {
   readonly shape: WeaveShape;

@@ -2,12 +2,12 @@
 // moves are canvases; heads, flags and links stand over them; a grid over the cells serves keyboard and screen reader.
 
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { useMotion } from '../../world/animation.ts';
-import { useLive, useModel } from '../../world/live.ts';
-import { useViewer } from '../../viewer/viewer-store.ts';
-import { typeScale } from '../../kit/use-size.ts';
+import { useMotion } from '../../state/cluster/animation.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { typeScale } from '../../components/use-size.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { TxnTimes } from '../mvcc/txn-times.tsx';
+import { TxnTimes } from '../transactions/txn-times.tsx';
 import { useTempo } from '../ring/tempo.ts';
 import { Cloth } from './cell-canvas.ts';
 import type { ColumnWish } from './columns.ts';
@@ -28,7 +28,7 @@ import { SeamGround } from './weave-seams.tsx';
 import { WeaveHead } from './weave-head.tsx';
 import { WeaveThreads } from './weave-threads.tsx';
 import { WeaveTwin } from './accessible-grid.tsx';
-import { useAimedLoss } from '../../controls/faults/aim.ts';
+import { useAimedLoss } from '../controls/aim.ts';
 
 export interface WeaveViewProps {
   /** In the units of the drawing. */

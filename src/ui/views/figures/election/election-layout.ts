@@ -12,7 +12,7 @@ import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
 import { axisEnd, layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
 import { AXIS } from '../kit/lanes.tsx';

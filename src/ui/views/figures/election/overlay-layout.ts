@@ -4,7 +4,7 @@ import { t } from '../../../../language/translate.ts';
 import { duration, nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import type { Box, Point, Segment } from '../../../kit/geometry.ts';
+import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';

@@ -19,7 +19,7 @@ import {
   type Vote,
 } from '../../../../projections/figures/election/vote-rounds.ts';
 import { nodeName, nodeNames } from '../../../../projections/state/format.ts';
-import { overlaps, type Box, type Point } from '../../../kit/geometry.ts';
+import { overlaps, type Box, type Point } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import type { ElectionProps } from './election-bars.ts';

@@ -2,7 +2,7 @@
 
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Size } from '../../../kit/use-size.ts';
+import type { Size } from '../../../components/use-size.ts';
 
 export interface Held {
   readonly name: string;

@@ -4,8 +4,8 @@
 import { least } from 'd3';
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Point } from '../../../kit/geometry.ts';
-import { GRIP_PATH } from '../../../kit/icon.tsx';
+import type { Point } from '../../../drawing/geometry.ts';
+import { GRIP_PATH } from '../../../components/icon.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type Held } from './drawing.ts';
 import { Label } from './sheet.tsx';

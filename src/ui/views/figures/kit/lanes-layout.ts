@@ -3,7 +3,7 @@
 import { scaleLinear, tickStep, type ScaleLinear } from 'd3';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from './drawing.ts';
 import type { Named } from './name-card.tsx';

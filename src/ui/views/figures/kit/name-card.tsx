@@ -1,6 +1,6 @@
 // The card of a store, a member of PD, a client or a key. It looks like the cards of the first screen.
 
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { clippedTo, textWidth } from '../../../../language/text-width.ts';
 import { leastType } from './drawing.ts';
 import { Label, Thing } from './sheet.tsx';

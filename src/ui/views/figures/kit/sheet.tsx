@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import type { Box, Point } from '../../../kit/geometry.ts';
-import { PATHS, type IconName } from '../../../kit/icon.tsx';
-import { Patterns } from '../../../kit/patterns.tsx';
+import type { Box, Point } from '../../../drawing/geometry.ts';
+import { PATHS, type IconName } from '../../../components/icon.tsx';
+import { Patterns } from '../../../drawing/patterns.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { Size } from '../../../kit/use-size.ts';
-import { lighting, useMarks } from '../../../viewer/marks-store.ts';
+import type { Size } from '../../../components/use-size.ts';
+import { lighting, useMarks } from '../../../state/selection/marks-store.ts';
 
 interface SheetProps extends Size {
   /** Screen readers get the figure's text form in place of the drawing. */

@@ -11,7 +11,7 @@ import {
   termHue,
 } from '../../../../projections/figures/logs/logs-labels.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
 import { Label, Thing, Tile, type Look } from '../kit/sheet.tsx';

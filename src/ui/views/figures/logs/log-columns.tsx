@@ -4,7 +4,7 @@ import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { Fate } from '../../../../projections/figures/logs/entry-fate.ts';
 import { entryName, fateLabel } from '../../../../projections/figures/logs/logs-labels.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import { Label, Thing, Tile } from '../kit/sheet.tsx';

@@ -5,7 +5,7 @@ import type { Column } from '../../../../projections/figures/logs/logs-columns.t
 import type { LogsFacts } from '../../../../projections/figures/logs/logs-facts.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Box, Point } from '../../../kit/geometry.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';
 import { Arrow, Label, Tile } from '../kit/sheet.tsx';

@@ -1,9 +1,9 @@
 // Where the rows, the columns and the side panel of the figure Logs go in a given room.
 
 import { cumsum, scaleBand, sum } from 'd3';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { clippedTo, textWidth } from '../../../../language/text-width.ts';
-import type { Size } from '../../../kit/use-size.ts';
+import type { Size } from '../../../components/use-size.ts';
 import { leastType } from '../kit/drawing.ts';
 
 /** What stands to the right of the logs. */

@@ -6,7 +6,7 @@ import { rivalsIn } from '../../../../projections/figures/logs/logs-facts.ts';
 import { entryName } from '../../../../projections/figures/logs/logs-labels.ts';
 import type { Prospect } from '../../../../projections/figures/logs/next-winners.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
 import { Ballot, Label, Thing, Tile } from '../kit/sheet.tsx';
 import { fitted, grown } from './logs-layout.ts';

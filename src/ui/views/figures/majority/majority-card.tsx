@@ -13,8 +13,8 @@ import {
 } from '../../../../projections/figures/majority/majority-words.ts';
 import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { nodeName, shown } from '../../../../projections/state/format.ts';
-import type { Box } from '../../../kit/geometry.ts';
-import { PATHS } from '../../../kit/icon.tsx';
+import type { Box } from '../../../drawing/geometry.ts';
+import { PATHS } from '../../../components/icon.tsx';
 import { clippedTo, textWidth, wrapped } from '../../../../language/text-width.ts';
 import type { Held } from '../kit/drawing.ts';
 import { Label, Thing } from '../kit/sheet.tsx';

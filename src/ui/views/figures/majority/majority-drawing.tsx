@@ -18,7 +18,7 @@ import {
 } from '../../../../projections/figures/majority/majority-words.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { clippedTo, textWidth } from '../../../../language/text-width.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';

@@ -1,8 +1,8 @@
 // Where the cards, outlines, remarks and stacks of the figure Majority go.
 
 import { path, scaleBand } from 'd3';
-import type { Box, Point } from '../../../kit/geometry.ts';
-import type { Size } from '../../../kit/use-size.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
+import type { Size } from '../../../components/use-size.ts';
 import { leastType } from '../kit/drawing.ts';
 
 export interface Contents {

@@ -6,7 +6,7 @@ import { t } from '../../../../language/translate.ts';
 import type { MajorityFacts } from '../../../../projections/figures/majority/majority-facts.ts';
 import { spareOf, stackSizes } from '../../../../projections/figures/majority/majority-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';

@@ -3,7 +3,7 @@
 import { t } from '../../../../language/translate.ts';
 import { MERGE } from '../../../../projections/figures/merge/merge-figure.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
-import { grown } from '../../../kit/geometry.ts';
+import { grown } from '../../../drawing/geometry.ts';
 import { Handle } from '../kit/handle.tsx';
 import { Lanes } from '../kit/lanes.tsx';
 import { Arrow, Badge, Ballot, Label, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';

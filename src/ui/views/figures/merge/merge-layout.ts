@@ -5,7 +5,7 @@ import type { KeyRow, RegionBox } from '../../../../projections/figures/merge/me
 import type { MergeFacts } from '../../../../projections/figures/merge/merge-facts.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Box, Point } from '../../../kit/geometry.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';

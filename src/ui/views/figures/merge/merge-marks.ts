@@ -6,8 +6,8 @@ import type { Attempt, Errand } from '../../../../projections/figures/merge/merg
 import { showsLease } from '../../../../projections/figures/merge/merge-sentences.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../../tikv/ids.ts';
-import { centreOf, type Box, type Point, type Segment } from '../../../kit/geometry.ts';
-import type { IconName } from '../../../kit/icon.tsx';
+import { centreOf, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import type { IconName } from '../../../components/icon.tsx';
 import { endingRadius, type MergeLayout, type MergeProps, type PlacedBox } from './merge-layout.ts';
 
 export interface Stroke extends Segment {

@@ -1,9 +1,16 @@
 // Finds room for words in the figure Merge, whose boxes can have any size and are crossed by arrows.
 
 import type { Hue } from '../../../../projections/figures/kit/figure.ts';
-import { centreOf, grown, overlaps, within, type Box, type Point } from '../../../kit/geometry.ts';
+import {
+  centreOf,
+  grown,
+  overlaps,
+  within,
+  type Box,
+  type Point,
+} from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { Size } from '../../../kit/use-size.ts';
+import type { Size } from '../../../components/use-size.ts';
 
 export interface Words {
   readonly text: string;

@@ -8,7 +8,7 @@ import {
 } from '../../../../projections/figures/merge/merge-facts.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { centreOf, grown, type Box, type Point } from '../../../kit/geometry.ts';
+import { centreOf, grown, type Box, type Point } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';
 import { boxStacks, epochStacks, sizesOf } from './merge-box-words.ts';

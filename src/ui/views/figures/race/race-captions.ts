@@ -5,7 +5,7 @@ import type { Hue } from '../../../../projections/figures/kit/figure.ts';
 import type { KeyLane } from '../../../../projections/figures/race/rounds.ts';
 import { valueWords } from '../../../../projections/figures/race/stage-words.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import type { PlacedBar, PlacedLane } from '../kit/lanes-layout.ts';

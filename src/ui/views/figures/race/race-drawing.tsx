@@ -6,7 +6,7 @@ import type { RaceFacts } from '../../../../projections/figures/race/race-facts.
 import { wayWords } from '../../../../projections/figures/race/stage-words.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import { PATHS } from '../../../kit/icon.tsx';
+import { PATHS } from '../../../components/icon.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType, type DrawingProps, type Held } from '../kit/drawing.ts';
 import { Handle, handleSize } from '../kit/handle.tsx';

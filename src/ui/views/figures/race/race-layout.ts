@@ -6,7 +6,7 @@ import type { RaceFacts, RaceRound } from '../../../../projections/figures/race/
 import type { ClientLane, KeyLane } from '../../../../projections/figures/race/rounds.ts';
 import { shown } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Point } from '../../../kit/geometry.ts';
+import type { Point } from '../../../drawing/geometry.ts';
 import { leastType, type DrawingProps } from '../kit/drawing.ts';
 import {
   axisEnd,

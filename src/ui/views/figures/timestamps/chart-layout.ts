@@ -9,7 +9,7 @@ import type {
 } from '../../../../projections/figures/timestamps/oracle.ts';
 import type { TimestampsFacts } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Box, Point, Segment } from '../../../kit/geometry.ts';
+import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import type { Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';
 

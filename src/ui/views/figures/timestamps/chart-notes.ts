@@ -5,7 +5,7 @@ import { nameOf } from '../../../../projections/figures/timestamps/lane-words.ts
 import { hasJumped } from '../../../../projections/figures/timestamps/oracle.ts';
 import { commas, duration, nodeName } from '../../../../projections/state/format.ts';
 import { parseNodeId } from '../../../../tikv/ids.ts';
-import type { Box } from '../../../kit/geometry.ts';
+import type { Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
 import { linesOf, type Chart, type ChartAsk, type Dot, type Start } from './chart-layout.ts';
 import { around, beside, placeNotes, type Note, type Spots, type Wish } from './notes-layout.ts';

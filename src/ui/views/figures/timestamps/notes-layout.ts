@@ -9,9 +9,9 @@ import {
   type Box,
   type Point,
   type Segment,
-} from '../../../kit/geometry.ts';
+} from '../../../drawing/geometry.ts';
 import { textWidth } from '../../../../language/text-width.ts';
-import type { Size } from '../../../kit/use-size.ts';
+import type { Size } from '../../../components/use-size.ts';
 
 /** The top left corners at which a label of this size may stand, the best first. */
 export type Spots = (size: Size) => Point[];

@@ -2,7 +2,7 @@
 
 import { area, line } from 'd3';
 import { hasJumped } from '../../../../projections/figures/timestamps/oracle.ts';
-import type { Point, Segment } from '../../../kit/geometry.ts';
+import type { Point, Segment } from '../../../drawing/geometry.ts';
 import { Arrow, Thing, Tile } from '../kit/sheet.tsx';
 import type { Chart, Start } from './chart-layout.ts';
 import type { Note } from './notes-layout.ts';

@@ -19,8 +19,8 @@ import type {
   TimestampsFacts,
 } from '../../../../projections/figures/timestamps/timestamps-facts.ts';
 import { isPdNode, type Micros } from '../../../../tikv/ids.ts';
-import { overlaps, type Box, type Point, type Segment } from '../../../kit/geometry.ts';
-import type { IconName } from '../../../kit/icon.tsx';
+import { overlaps, type Box, type Point, type Segment } from '../../../drawing/geometry.ts';
+import type { IconName } from '../../../components/icon.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from '../kit/drawing.ts';
 import {

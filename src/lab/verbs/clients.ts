@@ -1,0 +1,304 @@
+// The console's verbs for reads, writes and transactions.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
+import { snapshotText } from '../../projections/clients/versions-text.ts';
+import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
+import { parseNodeId } from '../../tikv/ids.ts';
+import { type Args, nodeOf } from '../syntax/line-args.ts';
+import { durationOf } from '../syntax/read-duration.ts';
+import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
+import { LineProblem, type Token } from '../syntax/line-tokens.ts';
+import { does, type Verb, looks, key } from './verb.ts';
+import { asks, BATCH_VERBS } from './batches.ts';
+
+const SCAN_LIMIT = 100;
+export const SCAN_LIMIT_MAX = 10_000;
+
+/** Null if the line names no read path. */
+function readPath(args: Args): ReadPath | null {
+  const path = args.option('path', { type: 'words', words: ['lease', 'read-index', 'replica'] });
+  const store = args.option('store', { type: 'node', kinds: ['store'] });
+  const word = path?.text.toLowerCase() ?? (store === null ? null : 'replica');
+  if (word === 'replica') {
+    if (store === null)
+      throw new LineProblem(
+        t('A replica read needs a store: --path replica --store s2'),
+        path ?? args.place(),
+      );
+    const node = nodeOf(store, ['store'], args.names);
+    return { type: 'replica', store: parseNodeId(node)?.number ?? 0 };
+  }
+  if (store !== null)
+    throw new LineProblem(t('Only a replica read has a store: --path replica --store s2'), store);
+  if (word === null) return null;
+  if (word === 'lease' || word === 'local') return { type: 'lease' };
+  if (word === 'read-index') return { type: 'read-index' };
+  throw new LineProblem(
+    t('`{word}` is not a read path. Use one of: lease, read-index, replica.', { word }),
+    path ?? args.place(),
+  );
+}
+
+function pathOf(args: Args): { readonly read?: ReadPath } {
+  // In edition 1 these words were keys, because a transaction could not choose its read path.
+  const read = args.isFirstEdition ? null : readPath(args);
+  return read === null ? {} : { read };
+}
+
+// Untranslated: This is a part of a console line.
+const PATH_USAGE = '[--path lease|read-index|replica] [--store STORE]';
+
+export const DATA_VERBS: readonly Verb[] = [
+  {
+    aliases: ['set'],
+    usage: 'put KEY VALUE',
+    what: () =>
+      t(
+        'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first.',
+      ),
+    example: 'put ann 43',
+    read: asks((args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
+  },
+  {
+    usage: 'get KEY [--path lease|read-index|replica] [--store STORE]',
+    what: () =>
+      t(
+        'Reads a key. The leader first makes sure that it is still the leader, by asking a majority or by its lease. A lease read can be stale if a clock jumps, or if an abandoned leadership transfer takes effect late.',
+      ),
+    example: 'get ann',
+    read: asks((args) => {
+      const read = readPath(args);
+      return { type: 'get', key: key(args), ...(read === null ? {} : { read }) };
+    }),
+  },
+  {
+    aliases: ['del'],
+    usage: 'delete KEY',
+    what: () => t('Deletes a key and its value.'),
+    example: 'delete ann',
+    read: asks((args) => ({ type: 'delete', key: key(args) })),
+  },
+  {
+    usage:
+      'scan FROM [TO] [limit N] [--reverse] [--keys-only] [--path lease|read-index|replica] [--store STORE]',
+    what: () =>
+      t(
+        "Reads keys and values from one key up to another, which is not included. '''' is the first key; without a limit it returns at most {limit} pairs. --reverse reads the same range from its end. Both flags are for raw keys only.",
+        { limit: SCAN_LIMIT },
+      ),
+    example: 'scan a z limit 10',
+    read: asks((args) => {
+      const read = readPath(args);
+      // In edition 1 these two words were keys.
+      const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
+      const reverse = has('reverse') && { reverse: true as const };
+      const keyOnly = has('keys-only') && { keyOnly: true as const };
+      return {
+        ...scanOf(args),
+        type: 'scan',
+        ...(read === null ? {} : { read }),
+        ...reverse,
+        ...keyOnly,
+      };
+    }),
+  },
+  ...BATCH_VERBS,
+  {
+    usage: 'cas KEY OLD|--absent NEW',
+    what: () =>
+      t(
+        'Compare and swap: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
+      ),
+    example: 'cas ann --absent 43',
+    read: asks((args) => {
+      const absent = args.flag('absent');
+      const name = key(args);
+      const previous = absent ? null : args.bytes('old-value');
+      return { type: 'cas', key: name, previous, value: args.bytes('new-value') };
+    }),
+  },
+];
+
+/** How a transaction is to be committed. */
+const modeOf = (args: Args): Omit<TxnMode, 'at'> => ({
+  ...(args.has('pessimistic') && { pessimistic: true }),
+  ...(args.has('async') && { asyncCommit: true }),
+  ...(args.has('1pc') && { onePc: true }),
+});
+
+/** As the line says, or the next free letter. */
+function named(args: Args): { readonly name?: string } {
+  const name = args.has('as') ? args.transaction() : args.names.nextTransaction?.();
+  return name === undefined ? {} : { name };
+}
+
+const nameOf = (args: Args): string | null => (args.done ? null : args.transaction());
+
+/** Turns a verb for raw keys into one that works only in an open transaction. */
+const inTxn = (
+  raw: Pick<Verb, 'usage' | 'example'>,
+  request: (args: Args) => ClientRequest,
+): Verb => ({
+  usage: `txn-${raw.usage}`,
+  what: () =>
+    t('Like {word}, but fails if no transaction is open.', { word: raw.usage.split(' ')[0] ?? '' }),
+  example: `txn-${raw.example}`,
+  before: ['begin as t1'],
+  read: asks(request),
+});
+
+/** What belongs to the client's open transaction; put, get, delete and scan mean the same while one is open. */
+export const TXN_VERBS: readonly Verb[] = [
+  {
+    usage: 'move AMOUNT FROM TO [pessimistic] [async] [1pc] [as NAME]',
+    what: () =>
+      t(
+        'Moves money between two accounts in one transaction, which starts over if another one changed an account first. Accounts are keys that transactions write.',
+      ),
+    example: 'move 30 ann bob',
+    before: ['begin as t1', 'put ann 100', 'put bob 100', 'commit t1'],
+    read: asks((args) => ({
+      type: 'move',
+      amount: args.count('amount', AMOUNT_MAX),
+      from: key(args, 'payer'),
+      to: key(args, 'payee'),
+      ...modeOf(args),
+      ...named(args),
+    })),
+  },
+  {
+    usage: 'begin [pessimistic] [async] [1pc] [at TIMESTAMP] [as NAME]',
+    what: () =>
+      t(
+        'Begins a transaction. Until commit or rollback, this client’s put, get, delete and scan belong to it. There, too, get and scan take --path and --store; if that store cannot answer, the leader does.',
+      ),
+    example: 'begin as t1',
+    read: asks((args) => {
+      const mode = { ...modeOf(args), ...(args.has('at') && { at: args.timestamp() }) };
+      return { type: 'begin', name: null, ...mode, ...named(args) };
+    }),
+  },
+  {
+    usage: 'lock KEY… [--nowait] [--wait DURATION] [--if-exists]',
+    what: () =>
+      t(
+        'Locks keys for a pessimistic transaction and reads their newest values. An optimistic transaction locks them when it commits, and refuses --if-exists.',
+      ),
+    example: 'lock ann bob',
+    before: ['begin pessimistic as t1'],
+    read: asks((args) => {
+      const nowait = args.flag('nowait');
+      const limit = args.option('wait', { type: 'duration' });
+      const only = args.flag('if-exists') && { onlyIfExists: true as const };
+      if (nowait && limit !== null)
+        args.refuseMisleading(t('Use either --nowait or --wait, not both.'), limit);
+      args.refuseOptions(['path', 'store'], t('Only a leader can lock keys.'));
+      const wait = nowait ? 0 : limit === null ? null : waitOf(limit);
+      return { type: 'lock', keys: args.keys(), wait, ...only };
+    }),
+  },
+  {
+    usage: 'insert KEY VALUE',
+    what: () =>
+      t(
+        'Like put, but fails if the key exists: at once in a pessimistic transaction, at the commit in an optimistic one.',
+      ),
+    example: 'insert ann 43',
+    before: ['begin as t1'],
+    read: asks((args) => ({ type: 'insert', key: key(args), value: args.bytes('value') })),
+  },
+  {
+    usage: 'read [KEY…] [at TIMESTAMP]',
+    what: () =>
+      t(
+        'Reads keys that transactions write, all as of one timestamp: the open transaction’s, the newest, or an earlier one. Without keys, `read at 12` shows what a read at that timestamp finds in every key, and sends nothing.',
+      ),
+    example: 'read ann bob',
+    read: (args, client) => {
+      args.refuseOptions(
+        ['path', 'store'],
+        t('To choose a read path, use get or scan in a transaction.'),
+      );
+      if (args.has('at')) {
+        const timestamp = args.timestamp();
+        return looks(snapshotText, timestamp, { type: 'snapshot', timestamp });
+      }
+      const keys = args.keys('at');
+      const at = args.has('at') ? args.timestamp() : null;
+      return does({ type: 'request', client, request: { type: 'read', keys, at } });
+    },
+  },
+  {
+    usage: 'gc [to TIMESTAMP]',
+    what: () =>
+      t(
+        'Deletes old versions that no transaction needs. Without a timestamp it keeps the last 20 s and whatever an open transaction can still read.',
+      ),
+    example: 'gc',
+    read: asks((args) => ({ type: 'gc', safePoint: args.has('to') ? args.timestamp() : null })),
+  },
+  {
+    usage: 'commit [NAME]',
+    what: () =>
+      t(
+        'Commits the open transaction: in two phases, prewrite and commit, unless it began with async or 1pc.',
+      ),
+    example: 'commit t1',
+    before: ['begin as t1'],
+    read: asks((args) => ({ type: 'commit', name: nameOf(args) })),
+  },
+  {
+    usage: 'rollback [NAME]',
+    what: () => t('Rolls back the open transaction.'),
+    example: 'rollback t1',
+    before: ['begin as t1'],
+    read: asks((args) => ({ type: 'rollback', name: nameOf(args) })),
+  },
+  inTxn({ usage: 'put KEY VALUE', example: 'put ann 43' }, (args) => ({
+    type: 'txn-put',
+    key: key(args),
+    value: args.bytes('value'),
+  })),
+  inTxn({ usage: `get KEY ${PATH_USAGE}`, example: 'get ann' }, (args) => ({
+    ...pathOf(args),
+    type: 'txn-get',
+    key: key(args),
+  })),
+  inTxn({ usage: 'delete KEY', example: 'delete ann' }, (args) => ({
+    type: 'txn-delete',
+    key: key(args),
+  })),
+  inTxn(
+    { usage: `scan FROM [TO] [limit N] ${PATH_USAGE}`, example: 'scan a z limit 10' },
+    (args) => ({
+      ...pathOf(args),
+      ...scanOf(args),
+      type: 'txn-scan',
+    }),
+  ),
+];
+
+/** Milliseconds. */
+function waitOf(token: Token): number {
+  const micros = durationOf(token.text);
+  if (micros !== null && micros >= 1000 && micros <= 3_600_000_000)
+    return Math.round(micros / 1000);
+  throw new LineProblem(
+    t('`{word}` is not a time to wait. Use 1ms to 60m, such as 200ms, or --nowait.', {
+      word: token.text,
+    }),
+    token,
+  );
+}
+
+function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
+  const from = args.key('first-key').bytes;
+  args.has('to');
+  let to = '';
+  let limit: number | null = null;
+  if (args.has('limit')) limit = args.count('limit', SCAN_LIMIT_MAX);
+  else if (!args.done) to = args.optionalKey('last-key').bytes;
+  if (limit === null && args.has('limit')) limit = args.count('limit', SCAN_LIMIT_MAX);
+  return { from, to, limit: limit ?? SCAN_LIMIT };
+}

@@ -1,0 +1,258 @@
+// The console's verbs for links, and for messages in flight.
+
+import { paragraph, t } from '../../language/translate.ts';
+import { refusalWords } from '../../projections/commands/refusal-words.ts';
+import { suggestion } from '../../projections/state/format.ts';
+import type { Hold } from '../../sim/network.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { nodeOf, regionOf, type Args } from '../syntax/line-args.ts';
+import { LineProblem, type Token } from '../syntax/line-tokens.ts';
+import { anyNode, does, type Action, type Verb } from './verb.ts';
+
+export const NETWORK_VERBS: readonly Verb[] = [
+  {
+    usage: 'partition NODE,NODE|NODE,NODE [--oneway]',
+    what: () =>
+      t('Cuts all links between the sides. With --oneway, only what the first side sends is lost.'),
+    example: 'partition s1|s2,s3',
+    read: partition,
+  },
+  {
+    usage: 'isolate NODE',
+    what: () => t('Cuts a node off from all other nodes, including clients and PD.'),
+    example: 'isolate s1',
+    read: (args) => does({ type: 'isolate', node: anyNode(args) }),
+  },
+  {
+    usage: 'heal [NODE]',
+    what: () => t('Repairs all cut links, or those of one node.'),
+    example: 'heal',
+    read: (args) => does({ type: 'heal', node: args.done ? null : anyNode(args) }),
+  },
+  {
+    usage: 'cut FROM TO',
+    what: () => t('Cuts one direction of a link.'),
+    example: 'cut s1 s2',
+    read: (args) => does({ type: 'cut', from: anyNode(args), to: anyNode(args) }),
+  },
+  {
+    usage: 'mend FROM TO',
+    what: () => t('Repairs one direction of a link.'),
+    example: 'mend s1 s2',
+    before: ['cut s1 s2'],
+    read: (args) => does({ type: 'mend', from: anyNode(args), to: anyNode(args) }),
+  },
+  {
+    usage: 'latency NODE NODE DURATION [jitter DURATION]',
+    what: () =>
+      t(
+        'Sets how long messages take on a link, in both directions. Jitter makes them up to that much faster or slower.',
+      ),
+    example: 'latency s1 s2 40ms jitter 5ms',
+    read: (args) => {
+      const a = anyNode(args);
+      const b = anyNode(args);
+      const latency = args.duration();
+      return does({
+        type: 'latency',
+        a,
+        b,
+        latency,
+        jitter: args.has('jitter') ? args.duration() : 0,
+      });
+    },
+  },
+  {
+    usage: 'lag NODE DURATION',
+    what: () =>
+      t(
+        'Sets the latency of all links of a node. A client that is far away holds its locks longer.',
+      ),
+    example: 'lag c1 200ms',
+    read: (args) => does({ type: 'lag', node: anyNode(args), latency: args.duration() }),
+  },
+  {
+    usage: 'loss NODE NODE SHARE%',
+    what: () => t('Sets how many messages a link loses, in both directions.'),
+    example: 'loss s1 s2 10%',
+    read: (args) =>
+      does({ type: 'loss', a: anyNode(args), b: anyNode(args), perMillion: args.share() }),
+  },
+  {
+    usage:
+      'link FROM TO DURATION [jitter DURATION] [loss SHARE%] [duplicate SHARE%] [reorder SHARE%]',
+    what: () =>
+      t(
+        'Sets everything about one direction of a link; what you leave out is off. Alone, it makes a link to this moment, like share.',
+      ),
+    example: 'link s1 s2 40ms jitter 5ms loss 10%',
+    read: link,
+  },
+];
+
+function partition(args: Args): Action {
+  const oneWay = args.flag('oneway');
+  const rest = args.rest({ type: 'node', kinds: ['store', 'pd', 'client'], many: true });
+  const first = rest[0];
+  if (first === undefined) args.take('sides');
+  const groups: NodeId[][] = [[]];
+  const left = rest.flatMap(pieces);
+  for (let piece = left.shift(); piece !== undefined; piece = left.shift()) {
+    if (piece.text === '|') groups.push([]);
+    else if (piece.text !== ',') {
+      // `leader of r2`
+      const [, of] = left[0]?.text === 'of' ? left.splice(0, 2) : [];
+      const region = of === undefined ? 1 : regionOf(of, args.names);
+      groups.at(-1)?.push(nodeOf(piece, ['store', 'pd', 'client'], args.names, region));
+    }
+  }
+  if (groups.length < 2 || groups.some((group) => group.length === 0))
+    throw new LineProblem(refusalWords({ kind: 'too-few-sides' }), first ?? null);
+  return does({ type: 'partition', groups, oneWay });
+}
+
+/** `s1,s2|s3` in its parts, each with its place. */
+function pieces(token: Token): Token[] {
+  return [...token.text.matchAll(/[|,]|[^|,]+/g)].map((match) => {
+    const from = token.from + match.index;
+    return { ...token, text: match[0], from, to: from + match[0].length };
+  });
+}
+
+function link(args: Args): Action {
+  if (args.done) return { type: 'link', at: null };
+  const from = anyNode(args);
+  const to = anyNode(args);
+  const latency = args.duration();
+  const set = { jitter: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
+  while (!args.done) {
+    const word = args.oneOf(['jitter', 'loss', 'duplicate', 'reorder'], 'link-property');
+    if (word === 'jitter') set.jitter = args.duration();
+    else set[`${word}PerMillion`] = args.share();
+  }
+  return does({ type: 'link', from, to, latency, ...set });
+}
+
+type MessageVerb = 'drop' | 'duplicate' | 'deliver';
+
+const messageVerb = (word: MessageVerb, what: () => string): Verb => ({
+  usage: `${word} MESSAGE`,
+  what,
+  example: `${word} s1#42`,
+  read: (args) => does({ type: word, message: args.message() }),
+});
+
+export const MESSAGE_VERBS: readonly Verb[] = [
+  messageVerb('drop', () => t('Drops a message in flight.')),
+  {
+    usage: 'discard all|KIND [from NODE] [to NODE]',
+    what: () =>
+      t(
+        'Drops every message of a kind that is in flight or held now. To lose the next one, hold its kind first.',
+      ),
+    example: 'discard kv-commit from c1',
+    read: (args) => {
+      const what = args.take('message-kind', { type: 'words', words: ['all', ...KINDS] });
+      return does({ type: 'drop-kind', ...kindAndEnds(what, args) });
+    },
+  },
+  messageVerb('duplicate', () => t('Sends a second copy of a Raft message in flight.')),
+  messageVerb('deliver', () => t('Delivers a message in flight now.')),
+  {
+    usage: 'delay MESSAGE DURATION',
+    what: () => t('Makes a message in flight arrive later.'),
+    example: 'delay s1#42 50ms',
+    read: (args) => does({ type: 'delay', message: args.message(), by: args.duration() }),
+  },
+  {
+    usage: 'hold MESSAGE | hold all|KIND [from NODE] [to NODE]',
+    what: () => t('Holds one message in flight, or every message of a kind from now on.'),
+    example: 'hold MsgAppend from s1',
+    read: hold,
+  },
+  {
+    usage: 'release MESSAGE | release all | release all|KIND [from NODE] [to NODE]',
+    what: () => t('Releases one held message, all of them, or those of a kind.'),
+    example: 'release all',
+    before: ['hold all'],
+    read: release,
+  },
+];
+
+function hold(args: Args): Action {
+  const what = args.take('message-or-kind', { type: 'message-kind' });
+  if (isMessage(what)) return does({ type: 'hold', message: args.messageOf(what) });
+  return does({ type: 'hold-kind', ...kindAndEnds(what, args) });
+}
+
+/** A message by its number, or an expression that names one. */
+const isMessage = ({ type, text }: Token): boolean => type === 'braces' || text.includes('#');
+
+function release(args: Args): Action {
+  const what = args.take('message-or-kind', { type: 'message-kind' });
+  if (isMessage(what)) return does({ type: 'release', message: args.messageOf(what) });
+  const rule = kindAndEnds(what, args);
+  const whole = rule.kind === null && rule.from === null && rule.to === null;
+  return whole ? does({ type: 'release', message: null }) : does({ type: 'release-kind', ...rule });
+}
+
+function kindAndEnds(what: Token, args: Args): Hold {
+  const kind = what.text.toLowerCase() === 'all' ? null : messageKind(what);
+  const from = args.has('from') ? anyNode(args) : null;
+  const to = args.has('to') ? anyNode(args) : null;
+  return { kind, from, to };
+}
+
+function messageKind(token: Token): string {
+  const plain = (text: string): string => text.toLowerCase().replaceAll('-', '');
+  const known = KINDS.find((kind) => plain(kind) === plain(token.text));
+  if (known !== undefined) return known;
+  const unknown = t('Unknown message kind `{word}`.', { word: token.text });
+  throw new LineProblem(paragraph([unknown, suggestion(null, KINDS)]), token);
+}
+
+/** raft-rs's names, the calls of clients and of PD, and their answers. */
+export const KINDS: readonly string[] = [
+  'MsgAppend',
+  'MsgAppendResponse',
+  'MsgHeartbeat',
+  'MsgHeartbeatResponse',
+  'MsgRequestVote',
+  'MsgRequestVoteResponse',
+  'MsgRequestPreVote',
+  'MsgRequestPreVoteResponse',
+  'snapshot-chunk',
+  'snapshot-answer',
+  'MsgTimeoutNow',
+  'MsgReadIndex',
+  'MsgReadIndexResp',
+  'raw-get',
+  'raw-put',
+  'raw-delete',
+  'raw-scan',
+  'raw-cas',
+  'raw-batch-get',
+  'raw-batch-put',
+  'raw-batch-delete',
+  'raw-delete-range',
+  'raw-checksum',
+  'kv-response',
+  'kv-get',
+  'kv-scan',
+  'kv-prewrite',
+  'kv-commit',
+  'kv-rollback',
+  'kv-check-txn-status',
+  'kv-resolve-lock',
+  'kv-resolve-lock-lite',
+  'kv-acquire-pessimistic-lock',
+  'kv-pessimistic-rollback',
+  'kv-unsafe-destroy-range',
+  'txn-response',
+  'get-region',
+  'region-heartbeat',
+  'store-heartbeat',
+  'tso',
+  'pd-response',
+  'pd-raft',
+];

@@ -1,0 +1,96 @@
+// The console's verbs for nodes, their disks and their clocks.
+
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
+import { commitStepMeaning } from '../../projections/transactions/commit-step-words.ts';
+import type { DiskFault } from '../../sim/disk.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { anyNode, does, type Action, type Verb } from './verb.ts';
+
+type Simple = 'restart' | 'pause' | 'resume' | 'destroy';
+
+/** What has to have happened to s1 before it can be brought back. */
+// Untranslated: These are console lines.
+const BEFORE: Partial<Readonly<Record<Simple, readonly string[]>>> = {
+  restart: ['kill s1'],
+  resume: ['pause s1'],
+};
+
+const simple = (word: Simple, what: () => string, aliases: readonly string[] = []): Verb => ({
+  aliases,
+  before: BEFORE[word] ?? [],
+  usage: `${word} NODE`,
+  what,
+  example: `${word} s1`,
+  read: (args) => does({ type: word, node: anyNode(args) }),
+});
+
+const CLIENT = ['client'] as const;
+
+export const NODE_VERBS: readonly Verb[] = [
+  {
+    usage: 'kill NODE [at STEP]',
+    what: () =>
+      t(
+        'Cuts a node’s power. Its memory is gone, and so are writes that were not synced; the rest of its disk stays. With a step, a client dies when its next commit comes there. Steps: {steps}.',
+        { steps: series(COMMIT_STEPS) },
+      ),
+    example: 'kill s1',
+    read: (args) => {
+      const node = anyNode(args);
+      if (!args.has('at', t('a client, at a step of its next commit')))
+        return does({ type: 'kill', node });
+      const step = args.oneOf(COMMIT_STEPS, 'commit-step', commitStepMeaning);
+      return does({ type: 'kill-at', node, step });
+    },
+  },
+  {
+    usage: 'disarm CLIENT',
+    what: () => t('Spares a client that was to be killed at a step of its next commit.'),
+    example: 'disarm c1',
+    before: ['kill c1 at before-answer'],
+    read: (args) => does({ type: 'kill-at', node: args.node(CLIENT, 'client'), step: null }),
+  },
+  simple('restart', () => t('Starts a node from its disk.'), ['start']),
+  simple(
+    'pause',
+    () => t('Freezes a node. It processes nothing while its clock runs on, but it loses nothing.'),
+    ['freeze'],
+  ),
+  simple('resume', () =>
+    t('Resumes a paused node. It gets everything that waited for it at once.'),
+  ),
+  simple('destroy', () => t('Cuts a node’s power and destroys its disk.')),
+  {
+    usage: 'disk NODE ok | slow DURATION | almost-full | full | stuck | lying',
+    what: () =>
+      t(
+        'Makes a disk slow, almost full, full, stuck or lying: it reports writes as durable before they are. With ok it works normally again.',
+      ),
+    example: 'disk s2 slow 200ms',
+    read: (args) => does({ type: 'disk', node: anyNode(args), fault: diskFault(args) }),
+  },
+  {
+    usage: 'skew NODE DURATION|-DURATION [drift N]',
+    what: () =>
+      t(
+        'Moves a node’s clock away from virtual time. Drift makes it run faster or slower, in millionths.',
+      ),
+    example: 'skew s3 250ms',
+    read: skew,
+  },
+];
+
+function diskFault(args: Args): DiskFault {
+  const word = args.oneOf(['ok', 'slow', 'almost-full', 'full', 'stuck', 'lying'], 'disk-state');
+  if (word === 'slow') return { type: 'slow', by: args.duration() };
+  return { type: word === 'ok' ? 'none' : word };
+}
+
+function skew(args: Args): Action {
+  const node = anyNode(args);
+  const offset = args.signedDuration();
+  const ppm = args.has('drift') ? args.count('drift', 100_000, -100_000) : 0;
+  return does({ type: 'skew', node, offset, ppm });
+}

@@ -1,0 +1,158 @@
+// The console's verbs for settings, the seed, and rules that are switched off or written.
+
+import { closestWord } from '../../base/closest-word.ts';
+import { oneLine } from '../../base/flat-rule.ts';
+import { mistakeWords } from '../../projections/wording/expression-mistake-words.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { series, suggestion } from '../../projections/state/format.ts';
+import { SEED_MAX } from '../../sim/recording.ts';
+import { changeableSettings } from '../../tikv/changeable-settings.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
+import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
+import { compileWritten } from '../../tikv/written-rules.ts';
+import { type Args } from '../syntax/line-args.ts';
+import { durationOf } from '../syntax/read-duration.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { configJson } from '../pd-ctl/pd-config-json.ts';
+import { settingsText } from '../pd-ctl/pd-text.ts';
+import { pdConfig, placementRules, regionLabel } from './pd-config.ts';
+import { wholeName } from './pd.ts';
+import { ruleNamed } from './raft-looks.ts';
+import { does, looks, type Action, type Verb } from './verb.ts';
+
+export const SETTING_VERBS: readonly Verb[] = [
+  {
+    usage: 'mutate RULE on|off',
+    what: () =>
+      t(
+        'Breaks a rule on every node, or makes nodes follow it again. Name it M03 or raft/vote-log.',
+      ),
+    example: 'mutate M03 on',
+    read(args) {
+      const rule = ruleNamed(args);
+      return does({ type: 'mutate', rule, on: args.oneOf(['on', 'off'], 'on-or-off') === 'on' });
+    },
+  },
+  {
+    usage: 'rule NAME {EXPRESSION} | rule NAME off',
+    what: () =>
+      t(
+        'Makes every node decide by your expression in place of one of TiKV’s rules. With off, TiKV’s rule decides again.',
+      ),
+    example: 'rule vote {index >= myIndex}',
+    read: writeRule,
+  },
+  {
+    usage:
+      'config set NAME VALUE | config show [NAME] | config placement-rules show | config placement-rules set GROUP ROLE=COUNT [NAME=VALUE]… [--from KEY] [--to KEY] | config placement-rules delete GROUP | config region-label show | config region-label set NAME schedule=deny [--from KEY] [--to KEY] | config region-label delete NAME',
+    what: () =>
+      t('Changes a setting on every running node, or lists all settings with TiKV’s defaults.'),
+    example: 'config set client.lease-reads true',
+    read: config,
+  },
+  {
+    usage: 'reseed SEED',
+    what: () =>
+      t(
+        'Draws all further random numbers from a new seed, so the same past gets another future. Timeouts and delays that were already drawn stay.',
+      ),
+    example: 'reseed 42',
+    read: (args) => does({ type: 'reseed', seed: args.count('seed', SEED_MAX, 0) }),
+  },
+];
+
+function writeRule(args: Args): Action {
+  const names = [...WRITABLE_RULES.keys()];
+  const named = args.take('rule', { type: 'words', words: names });
+  const rule = named.text.toLowerCase();
+  const facts = WRITABLE_RULES.get(rule);
+  if (facts === undefined) {
+    const near = closestWord(rule, names);
+    const short = names.filter((name) => !name.includes('/'));
+    const unknown = t('There is no rule `{word}` that you can write.', { word: named.text });
+    throw new LineProblem(paragraph([unknown, suggestion(near, short)]), named);
+  }
+  if (args.has('off')) return does({ type: 'write-rule', rule, text: null });
+  const token = args.take('expression');
+  if (token.type !== 'braces') {
+    const known = series(Object.keys(facts));
+    throw new LineProblem(
+      t('Put the expression in braces. Its facts are {facts}.', { facts: known }),
+      token,
+    );
+  }
+  const compiled = compileWritten(rule, token.text);
+  if (compiled.ok) return does({ type: 'write-rule', rule, text: oneLine(token.text) });
+  const { from, to, mistake } = compiled.problem;
+  throw new LineProblem(mistakeWords(mistake), {
+    from: token.from + 1 + from,
+    to: token.from + 1 + to,
+  });
+}
+
+function config(args: Args): Action {
+  const word = args.oneOf(['set', 'show', 'placement-rules', 'region-label'], 'config-command');
+  if (word === 'region-label') return regionLabel(args);
+  if (word === 'placement-rules') return placementRules(args);
+  const ofPd = pdConfig(args, word);
+  if (ofPd !== null) return ofPd;
+  if (word === 'show') return shown(args);
+  const place = args.place();
+  const name = settingName(args);
+  if (!changeableSettings.includes(name))
+    throw new LineProblem(
+      t('{name} cannot change while the cluster runs. These settings can: {settings}.', {
+        name,
+        settings: series(changeableSettings),
+      }),
+      place,
+    );
+  const words =
+    SETTINGS[name].tikv === true || SETTINGS[name].tikv === false ? ['true', 'false'] : [];
+  const token = args.withUnit(args.take('value', { type: 'words', words }));
+  const value = valueOf(token.text, SETTINGS[name]);
+  if (value === null)
+    throw new LineProblem(
+      paragraph([
+        t('`{word}` is not a value of {name}.', { word: token.text, name }),
+        VALUE_ADVICE[SETTINGS[name].unit](),
+      ]),
+      token,
+    );
+  return does({ type: 'config-set', name, value });
+}
+
+/** A part as PD divides its settings, all of them, or one. */
+function shown(args: Args): Action {
+  const part = (['replication', 'schedule'] as const).find((each) => args.has(each)) ?? null;
+  const isAll = part === null && (args.has('all') || args.done);
+  if (args.isPdCtl && (part !== null || isAll))
+    return looks((world) => configJson(world, part), null);
+  return looks(settingsText, part ?? (isAll ? null : settingName(args)));
+}
+
+const VALUE_ADVICE = {
+  ms: () => t('Use a duration such as 40ms, 1.5s or 2m, or a number of milliseconds.'),
+  bytes: () => t('Use a number of bytes.'),
+  count: () => t('Use a whole number.'),
+  switch: () => t('Use true or false.'),
+};
+
+/** Milliseconds, as settings hold them, of `15000` and of `15s`. */
+function valueOf(text: string, { unit }: Setting): number | boolean | null {
+  if (unit === 'switch') return /^true$/i.test(text) ? true : /^false$/i.test(text) ? false : null;
+  const time = unit === 'ms' ? durationOf(text) : null;
+  if (time !== null) return time / 1000;
+  return text === '' || Number.isNaN(Number(text)) ? null : Number(text);
+}
+
+function settingName(args: Args): SettingName {
+  const token = args.take('setting', { type: 'setting' });
+  const names = Object.keys(SETTINGS) as SettingName[];
+  const found = names.find((name) => name === wholeName(token.text));
+  if (found !== undefined) return found;
+  const near = closestWord(token.text, names);
+  const unknown = t('There is no setting `{word}`.', { word: token.text });
+  const advice = near === null ? t('Type `config show` to see them all.') : suggestion(near, names);
+  throw new LineProblem(paragraph([unknown, advice]), token);
+}

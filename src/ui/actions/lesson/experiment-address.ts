@@ -1,0 +1,87 @@
+// Finds the experiment that an address names, and gives an experiment its address.
+
+import { readExperiment } from '../../../experiments/experiment-file.ts';
+import {
+  EXPERIMENT_MARK,
+  readExperimentLink,
+  writeExperimentLink,
+} from '../../../experiments/experiment-link.ts';
+import type { Experiment } from '../../../experiments/experiment.ts';
+import { reworded } from '../../../experiments/experiment-file.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import { t } from '../../../language/translate.ts';
+import { builtInExperiment, EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
+import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
+import { series } from '../../../projections/state/format.ts';
+import { offerFile } from '../say-done.ts';
+import { print } from '../../navigation/address.ts';
+import { useNavigation } from '../../navigation/navigate.ts';
+import { copy } from '../../platform/copy.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { fetchBeside } from '../../platform/read-body.ts';
+import { addressOf } from '../../platform/public-address.ts';
+
+export type FoundExperiment = Read<{ readonly experiment: Experiment }>;
+
+/** A changed copy may have the same id, so the id alone does not decide. */
+export const isBuiltIn = (experiment: Experiment): boolean =>
+  builtInExperiment(experiment.id)?.file === experiment.file;
+
+function experimentNamed(name: string): FoundExperiment {
+  if (name === newExperiment.id) return readExperiment(newExperiment);
+  const experiment = builtInExperiment(name);
+  if (experiment !== null) return { ok: true, experiment };
+  return refuse(
+    t('There is no experiment “{name}.” Use one of: {names}.', {
+      name: name.slice(0, 40),
+      names: series(EXPERIMENT_IDS),
+    }),
+  );
+}
+
+async function find(source: string): Promise<FoundExperiment> {
+  if (source.startsWith(EXPERIMENT_MARK)) return readExperimentLink(source);
+  if (!/[/.]/.test(source)) return experimentNamed(source);
+  const file = await fetchBeside(source, 'experiment');
+  if (!file.ok) return file;
+  const { readExperimentText } = await import('../../../experiments/experiment-text.ts');
+  const read = readExperimentText(file.text);
+  return read.ok ? read : refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
+}
+
+/** The page and the tab's title both ask, and a file is fetched only once for them. */
+let last: { readonly key: string; readonly found: Promise<FoundExperiment> } | null = null;
+
+export function experimentAt(source: string): Promise<FoundExperiment> {
+  const key = `${useNavigation.getState().visit}/${source}`;
+  if (last?.key !== key) last = { key, found: find(source) };
+  // The language may have changed since the experiment was found.
+  return last.found.then((found) =>
+    found.ok ? { ok: true, experiment: reworded(found.experiment) } : found,
+  );
+}
+
+/** A `typed` script is saved as it is, with its comments. */
+export async function saveExperiment(experiment: Experiment, typed?: string): Promise<void> {
+  const { writeExperimentText } = await import('../../../experiments/experiment-text.ts');
+  offerFile(typed ?? writeExperimentText(experiment), `${experiment.id}.yaml`, 'application/yaml');
+}
+
+export function shareExperiment(experiment: Experiment): void {
+  const save = (): void => void saveExperiment(experiment);
+  const copyAddress = (source: string): void =>
+    void copy({
+      text: addressOf(print({ screen: 'experiment', source })),
+      title: t('Link to this experiment'),
+      about: t('This link opens the experiment at its guess. Everyone gets the same runs.'),
+      link: { save },
+    });
+  if (isBuiltIn(experiment)) return copyAddress(experiment.id);
+  const link = writeExperimentLink(experiment);
+  if (link.ok) return copyAddress(link.fragment);
+  showNotice({
+    topic: 'copy',
+    text: link.reason,
+    buttons: [{ label: t('Save as a file'), run: save }],
+  });
+}

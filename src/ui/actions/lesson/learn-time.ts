@@ -1,0 +1,69 @@
+// Time that people can follow: slow enough to watch a message, and never slow for long. Whoever chooses a speed keeps it.
+
+import { useEffect, useRef } from 'react';
+import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
+import type { Speed } from '../../../browser/protocol/session-types.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { useSession, useSessionState } from '../../state/cluster/live.ts';
+
+/** Virtual time in a second: a message takes a little less than one to arrive. */
+const LEARN_SPEED: Micros = 36_000;
+/** What has been waited for so long, in milliseconds, comes so much faster: nothing takes ten seconds. */
+const HASTE = [
+  [3500, 2],
+  [5500, 6],
+  [7000, 30],
+] as const;
+
+/** After Speed up, a wait of five seconds takes about one. */
+const HURRIED: Micros = 4_500_000;
+
+const isOwn = (speed: unknown): boolean =>
+  speed === LEARN_SPEED || HASTE.some(([, times]) => speed === LEARN_SPEED * times);
+
+/** `waits`: somebody waits for what comes next. */
+export function useLearnTime(waits: boolean): void {
+  const session = useSession();
+  useEffect(() => {
+    if (session.state().speed === OPENING_SPEED) session.setSpeed(LEARN_SPEED);
+    return () => {
+      if (isOwn(session.state().speed)) session.setSpeed(OPENING_SPEED);
+    };
+  }, [session]);
+  useHaste(waits);
+}
+
+function useHaste(waits: boolean): void {
+  const session = useSession();
+  useEffect(() => {
+    if (!waits) return undefined;
+    const timers = HASTE.map(([after, times]) =>
+      setTimeout(() => {
+        if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED * times);
+      }, after),
+    );
+    return () => {
+      timers.forEach(clearTimeout);
+      if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED);
+    };
+  }, [waits, session]);
+}
+
+/** Time gets faster for as long as the caller is shown. It returns what Speed up does. */
+export function useHurry(): () => void {
+  const session = useSession();
+  const before = useRef<Speed>(LEARN_SPEED);
+  useHaste(useSessionState().playing);
+  useEffect(
+    () => () => {
+      if (session.state().speed === HURRIED) session.setSpeed(before.current);
+    },
+    [session],
+  );
+  return () => {
+    const { speed } = session.state();
+    if (speed !== HURRIED) before.current = isOwn(speed) ? LEARN_SPEED : speed;
+    session.setSpeed(HURRIED);
+    session.play();
+  };
+}

@@ -1,0 +1,74 @@
+// Finds the scene that a route names: a lesson by its name, from a file on the same server or from the link itself, or a
+// run that was handed in.
+
+import { readHandIn, type HandIn } from '../../../grading/hand-in.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { carriedScene, isSceneLink, readSceneLink } from '../../../scenes/scene-link.ts';
+import { isCurrent, type Navigation } from '../../navigation/navigate.ts';
+import { refuseAddress } from '../cluster-screen.ts';
+import { t } from '../../../language/translate.ts';
+import { sceneNamed } from '../../state/library/known-scenes.ts';
+import { keepScene, wouldReplace } from '../../state/library/own-scenes.ts';
+import { fetchBeside } from '../../platform/read-body.ts';
+import { playScene, showHandIn } from './scene-player.ts';
+import { hasThread } from './scene-threads.ts';
+
+type Found = Read<{ readonly scene: Scene }>;
+
+/** Starts the scene or hand-in of this visit, unless it is running already. */
+export async function openAddress({ route, visit, by }: Navigation): Promise<void> {
+  const isWanted = (): boolean => isCurrent(visit) && !hasThread(visit);
+  if (!isWanted()) return;
+  if (route.screen === 'hand-in') {
+    const run = readRun(`?${route.query}${route.link}`);
+    if (run.ok) await showHandIn(run.scene, run.handIn);
+    else refuseAddress(t('this address'), run.reason);
+  } else if (route.screen === 'scene') {
+    const found = await sceneAt(route.source, by === 'return');
+    if (!isWanted()) return;
+    if (found.ok) await playScene(found.scene, route.place ?? {});
+    else refuseAddress(t('this address'), found.reason);
+  }
+}
+
+/** A run that was handed in, from its address or its file. */
+export function readRun(text: string): Read<{ readonly scene: Scene; readonly handIn: HandIn }> {
+  const found = readHandIn(text);
+  if (!found.ok) return refuse(found.reason());
+  const id = found.handIn.challenge ?? '';
+  const known = sceneNamed(id);
+  // The learner may have changed the challenge in the link, so it comes second and is not kept.
+  const read = known.ok ? known : carriedScene(text);
+  if (read.ok && read.scene.id === id && read.scene.challenge !== null)
+    return { ok: true, scene: read.scene, handIn: found.handIn };
+  return refuse(
+    t(
+      'This is a run of the challenge {id}, which this browser does not know. Open the challenge’s own link or file first.',
+      { id: id.slice(0, 40) },
+    ),
+  );
+}
+
+/** Reads a scene's file and stores it. Any mistake refuses the whole file. */
+export async function keepSceneText(text: string): Promise<Found> {
+  const { readSceneText } = await import('../../../scenes/scene-text.ts');
+  const read = readSceneText(text);
+  return read.ok ? { ok: true, scene: keepScene(read.scene) } : read;
+}
+
+async function sceneAt(source: string, isReturn: boolean): Promise<Found> {
+  if (isSceneLink(source)) return linkedScene(source, isReturn);
+  if (!/[/.]/.test(source)) return sceneNamed(source);
+  const file = await fetchBeside(source, 'lesson');
+  if (!file.ok) return file;
+  const kept = await keepSceneText(file.text);
+  return kept.ok ? kept : refuse(t('{name}: {reason}', { name: file.shown, reason: kept.reason }));
+}
+
+function linkedScene(link: string, isReturn: boolean): Found {
+  const read = readSceneLink(link);
+  // Reloading an old tab must not undo a change that another tab made to the lesson.
+  if (!read.ok || (isReturn && wouldReplace(read.scene))) return read;
+  return { ok: true, scene: keepScene(read.scene) };
+}

@@ -1,0 +1,105 @@
+// What a talk says at each moment of a lesson: one idea at a time. First what happened, then the question, then its answer.
+
+import type { Ask, Step } from '../../../scenes/scene-format.ts';
+import type { StepDone } from '../../../scenes/scene-run.ts';
+import {
+  markedText,
+  sayerOf,
+  sceneText,
+  sceneTitle,
+  stepWords,
+} from '../../../scenes/scene-words.ts';
+import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { t } from '../../../language/translate.ts';
+import { inLanguage, type Text } from '../../../language/authored.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { series } from '../../../projections/state/format.ts';
+import type { Saying } from './present-layout.ts';
+
+const SHORT = 30;
+
+const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
+
+/** The key of each answer: 2 for S2, and 0, 9, 8 for what is beside stores; else they are counted. */
+export function optionKeys({ options }: Pick<Ask, 'options'>): string[] {
+  const others = options.filter(({ id }) => storeNumber(id) === undefined);
+  if (others.length === options.length) return options.map((_, i) => `${i + 1}`);
+  return options.map((option) => storeNumber(option.id) ?? '098'.charAt(others.indexOf(option)));
+}
+
+/** `S2, S3 or neither?` where that is short and the cards show the choice, else each answer on a line with its key. */
+export function optionLines(
+  { options }: Pick<Ask, 'options'>,
+  say: (text: Text) => string = inLanguage,
+  chosen: string | null = null,
+): string[] {
+  const texts = options.map(({ text }) => say(text));
+  const [first = '', ...others] = texts.map((text, i) =>
+    i === 0 || /^\w\d/.test(text) ? text : text.charAt(0).toLowerCase() + text.slice(1),
+  );
+  const last = others.pop() ?? '';
+  const joined = t('{others} or {last}?', { others: series([first, ...others]), last });
+  const keys = optionKeys({ options });
+  const onCards = storeNumber(chosen ?? options[0]?.id ?? '') !== undefined;
+  return onCards && lengthInLetters(joined) <= SHORT
+    ? [joined]
+    : texts.map((text, i) => `[${keys[i]}] ${text}`);
+}
+
+/** The question is what stands on the wall: what led to it has been read. */
+export const isQuestionShown = ({ asking, phase, scene, steps, heard }: SceneState): boolean => {
+  const next = scene?.script[steps.length];
+  if (!next?.ask || (!asking && phase !== 'running')) return false;
+  return phase === 'running' || hasNothingToHear(steps.at(-1)) || heard === steps.length;
+};
+
+const hasNothingToHear = (step: StepDone | undefined): boolean =>
+  step === undefined || step.answer !== null;
+
+export function sayingOf(state: SceneState, chosen: string | null, live: Saying): Saying {
+  const { scene, steps, phase, failure, touched, world, answers } = state;
+  const step = steps.at(-1);
+  if (scene === null) return live;
+  if (failure !== null)
+    return {
+      head: t('This lesson cannot go on.'),
+      lines: [t('Page Up goes back to the last step.')],
+    };
+  if (touched)
+    return { head: t('You are exploring.'), lines: [t('Page Down goes back to the lesson.')] };
+  if (world !== null) {
+    if (world.step === null) return { head: t('What if?'), lines: [] };
+    const { title, say } = stepWords(scene, world.step);
+    return { head: title, lines: [say] };
+  }
+  if (step === undefined) return { head: sceneTitle(scene), lines: [] };
+  const say = sayerOf(scene, step.bound);
+  const next = scene.script[steps.length];
+  // The teacher's own sentence, of a class link.
+  const noted = state.note !== null && steps.length <= state.note.until ? [state.note.text] : [];
+  if (next?.ask && isQuestionShown(state)) {
+    const saying = questionOf(next.ask, say, markedOf(state, chosen));
+    return { ...saying, lines: [...saying.lines, ...noted] };
+  }
+  const own = answerTo(scene.script[steps.length - 1], answers[step.id] ?? null);
+  const isWrong = own !== null && own.id !== step.answer && own.why !== null;
+  if (phase === 'coming' && steps.length === 0) return { head: sceneTitle(scene), lines: [] };
+  const text = (isWrong ? own.why : scene.script[steps.length - 1]?.say) ?? '';
+  const stretches = markedText(sceneText(scene, text), step.bound);
+  return { head: stepWords(scene, step).title, lines: [say(text)], stretches };
+}
+
+/** What the class chose stays marked while the answer plays. */
+export const markedOf = (
+  { asking, answers, scene, steps }: SceneState,
+  chosen: string | null,
+): string | null => (asking ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null));
+
+function questionOf(ask: Ask, say: (text: Text) => string, chosen: string | null): Saying {
+  const lines = optionLines(ask, say, chosen);
+  const marked = lines.length > 1 ? ask.options.findIndex(({ id }) => id === chosen) : -1;
+  return { head: say(ask.question), lines, marked };
+}
+
+const answerTo = (step: Step | undefined, id: string | null) =>
+  step?.ask?.options.find((option) => option.id === id) ?? null;

@@ -1,0 +1,302 @@
+// Plays a scene on the page: takes its steps, and goes back by playing it again. It does one thing at a time, and another
+// request meanwhile only speeds that up.
+
+import { must } from '../../../base/assert.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import type { HandIn } from '../../../grading/hand-in.ts';
+import { lineRefused } from '../../../lab/verbs/refusals.ts';
+import type { Scene, Step } from '../../../scenes/scene-format.ts';
+import type { SceneRun, StepDone, StepFailed } from '../../../scenes/scene-run.ts';
+import type { Place } from '../../navigation/route.ts';
+import { navigate, routeNow } from '../../navigation/navigate.ts';
+import {
+  inTurn,
+  setDrawn,
+  shownThread,
+  startThread,
+  stateOf,
+  update,
+  type Thread,
+} from './scene-threads.ts';
+import { challengeRefusal, showReferee, watchChallenge } from '../../state/lesson/referee-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { actingInPast } from '../act-in-past.ts';
+import { reportFailure, setViewer } from '../../state/selection/viewer-store.ts';
+import { stepsAt } from '../../state/lesson/scene-places.ts';
+import {
+  isChallengeOpen,
+  NO_MOVES,
+  NO_SCENE,
+  setScene,
+  useScene,
+} from '../../state/lesson/scene-store.ts';
+
+/** Wall time. A step that takes longer may be hurried. */
+const LONG_MS = 1000;
+const PAUSE_MS = 350;
+
+/** Opens the scene as a new screen. */
+export function openScene(scene: Scene, place: Place = {}): void {
+  navigate({ screen: 'scene', source: scene.id, place });
+  playScene(scene, place).catch(reportFailure);
+}
+
+/** Opens a learner's run of this scene's challenge as a new screen, which leads back to the current table. */
+export function openHandIn(scene: Scene, handIn: HandIn): void {
+  const route = routeNow();
+  const page = route.screen === 'work' ? 'gradebook' : route.screen === 'teachers' && route.page;
+  navigate({
+    screen: 'run',
+    table: page === 'gradebook' || page === 'hand-ins' ? page : undefined,
+  });
+  showHandIn(scene, handIn).catch(reportFailure);
+}
+
+/** Plays the scene on the current screen, up to one of its steps or questions. */
+export async function playScene(scene: Scene, place: Place): Promise<void> {
+  const steps = stepsAt(scene, place);
+  const note = place.say === undefined ? null : { text: place.say, until: steps };
+  const state = { ...NO_SCENE, scene, note, heard: place.question === undefined ? null : steps };
+  const { live, phase } = useScene.getState();
+  // The editor plays one lesson again and again, and need not wait for a new thread each time.
+  const idle = phase === 'standing' || phase === 'failed' ? shownThread() : null;
+  if (idle !== null) setScene({ ...state, live });
+  const now = idle ?? (await startThread((thread) => ({ ...state, live: liveOf(thread) })));
+  if (now === null) return;
+  await inTurn(now, async () => {
+    now.referee?.stop();
+    now.referee = await watchChallenge(scene, now.on.session);
+    if (now === shownThread()) showReferee(now.referee);
+    // The question comes at once, also where the step before it has answered another.
+    now.steppedBack = place.question !== undefined;
+    await playTo(now, scene, steps);
+  });
+}
+
+/** Shows the end of a learner's run on the current screen. Nothing of it appears before `window.lab` is its thread's. */
+export async function showHandIn(scene: Scene, handIn: HandIn): Promise<void> {
+  const now = await startThread((thread) => ({ ...NO_SCENE, scene, handIn, live: liveOf(thread) }));
+  if (now === null) return;
+  await inTurn(now, async () => {
+    const shown = await now.on.show(handIn.moment.recording);
+    update(now, { phase: shown.ok ? 'standing' : 'failed' });
+  });
+}
+
+const runOf = ({ run }: Thread): SceneRun => must(run, 'a scene that has begun');
+
+/** The live that views get: what the visitor does there is noted. Time may pass: that changes nothing of the scene. */
+function liveOf(now: Thread): Live {
+  const { source } = now;
+  const { session } = now.on;
+  let acts = 0;
+  session.onRecords({
+    reset: () => undefined,
+    rewind: () => touch(now),
+    records(batch) {
+      const given = acts === 0 ? [] : batch.filter(({ event }) => event.type === 'command/given');
+      if (given.length > 0)
+        update(now, { ownAt: [...stateOf(now).ownAt, ...given.slice(-1).map(({ at }) => at)] });
+    },
+  });
+  /** A command's record arrives before its answer, so the newest one that arrives meanwhile is the visitor's. */
+  const asVisitor = <T>(acting: Promise<T>): Promise<T> => {
+    acts += 1;
+    return acting.finally(() => (acts -= 1));
+  };
+  const watched: Session = {
+    ...session,
+    give: async (command) => {
+      const reason = challengeRefusal(command);
+      if (reason !== null) return { ok: false, kind: 'challenge-forbids', reason };
+      const given = await asVisitor(session.give(command));
+      if (given.ok) touch(now);
+      return given;
+    },
+    run: async (line) => {
+      const answer = (await asVisitor(session.run(line))) as RunAnswer;
+      if (answer.ok && answer.kind === 'command') touch(now);
+      return answer;
+    },
+    histories: {
+      ...session.histories,
+      actAt: async (cut, act) => {
+        const reason = 'command' in act ? challengeRefusal(act.command, cut.records) : null;
+        if (reason !== null)
+          return { answer: lineRefused({ kind: 'challenge-forbids', reason }, 0), switched: null };
+        await finishStep(now);
+        return asVisitor(session.histories.actAt(cut, act));
+      },
+      undo: (which) => finishStep(now).then(() => session.histories.undo(which)),
+    },
+  };
+  return { session: actingInPast(watched, source), source };
+}
+
+/** A step that is running would fail if its history were left. */
+async function finishStep(now: Thread): Promise<void> {
+  if (stateOf(now).phase !== 'running') return;
+  now.on.pace = 'fast';
+  await now.on.hurry();
+  await now.turn;
+}
+
+function touch(now: Thread): void {
+  const { scene, phase, touched } = stateOf(now);
+  // In a challenge the visitor is meant to act.
+  if (isChallengeOpen(stateOf(now))) return;
+  if (scene === null || phase === 'coming' || touched) return;
+  update(now, { touched: true });
+  // Time was paused for reading. A visitor who acts wants to see the effect.
+  now.on.session.play();
+}
+
+/** Plays so many steps from the scene's first instant, as fast as possible. */
+async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
+  update(now, { scene, phase: 'coming', failure: null, touched: false, ownAt: [], ...NO_MOVES });
+  setViewer({ said: null });
+  // What is drawn stands still until the cluster is where it should be.
+  setDrawn(now, false);
+  const { run, done, failure } = await replay(now, scene, steps);
+  now.run = run;
+  await stand(now, done, failure);
+  setDrawn(now, true);
+}
+
+/** Brings the thread's cluster to the end of so many steps. It changes nothing that the page knows of the scene. */
+export async function replay(now: Thread, scene: Scene, steps: number) {
+  now.source.lookBack.backToNow();
+  const begun = await now.on.begin(scene);
+  if (!begun.ok) throw new Error(begun.reason);
+  now.on.pace = 'fast';
+  const { SceneRun: Run } = await import('../../../scenes/scene-run.ts');
+  const run = new Run(scene, now.on.lab);
+  const done: StepDone[] = [];
+  let failure = await run.begin();
+  while (failure === null && run.done < steps) {
+    const answer = await run.next();
+    if (answer.ok) done.push(answer);
+    else failure = answer;
+  }
+  return { run, done, failure };
+}
+
+async function stand(
+  now: Thread,
+  steps: readonly StepDone[],
+  failure: StepFailed | null,
+): Promise<void> {
+  now.left = await now.on.standing();
+  const { script, challenge } = runOf(now).scene;
+  if (challenge !== null) await now.on.fence();
+  // What was just answered is read first; then Next leads to the next question.
+  const isRead = (steps.at(-1)?.answer ?? null) === null || now.steppedBack;
+  update(now, {
+    steps,
+    failure,
+    phase: failure === null ? 'standing' : 'failed',
+    asking: isRead && isAsked(script[runOf(now).done]),
+    world: null,
+  });
+  now.steppedBack = false;
+}
+
+const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== null;
+
+/**
+ * The next step, so that one can watch it; where one is running, the rest of it at once. Where the visitor has acted, the
+ * scene first comes back to where it stood.
+ */
+export function nextStep(): void {
+  const { scene, handIn, phase, steps, touched, hastens, asking, world } = useScene.getState();
+  const now = shownThread();
+  if (scene === null || now === null || hastens || handIn !== null) return;
+  if (touched) return backTo(steps.length);
+  if (phase === 'running') return void now.on.hurry();
+  if (phase !== 'standing' || runOf(now).done >= scene.script.length) return;
+  if (asking) return answer(null);
+  if (world !== null || useScene.getState().tried !== null)
+    return backTo(steps.length, () => nextStep());
+  if (isAsked(scene.script[runOf(now).done])) return setScene({ asking: true });
+  play(now);
+}
+
+/** An option of the question that is shown, by its id; null: "I don't know". The step that answers it is played. */
+export function answer(option: string | null): void {
+  const { scene, steps, answers, asking } = useScene.getState();
+  const now = shownThread();
+  const step = scene?.script[steps.length];
+  if (!asking || now === null || step === undefined) return;
+  setScene({ asking: false, answers: { ...answers, [step.id]: option } });
+  play(now);
+}
+
+/** Plays the last question's step again, in the world in which this option is the right answer. */
+export function playWorld(option: string): void {
+  const { scene, steps, phase } = useScene.getState();
+  const now = shownThread();
+  const last = steps.length - 1;
+  const world = scene?.script[last]?.ask?.options.find(({ id }) => id === option)?.world ?? null;
+  if (scene === null || now === null || world === null || phase !== 'standing') return;
+  void inTurn(now, async () => {
+    await playTo(now, scene, last);
+    update(now, { steps, asking: false, world: { option, step: null }, phase: 'running' });
+    now.on.pace = 'shown';
+    const shown = await runOf(now).other(world);
+    now.left = await now.on.standing();
+    update(now, {
+      phase: shown.ok ? 'standing' : 'failed',
+      world: { option, step: shown.ok ? shown : null },
+      failure: shown.ok ? null : shown,
+    });
+  });
+}
+
+function play(now: Thread): void {
+  const scene = runOf(now).scene;
+  setScene({ phase: 'running' });
+  const began = performance.now();
+  void inTurn(now, async () => {
+    const { at, commands } = await now.on.standing();
+    // A command that came through window.lab has bypassed the views.
+    if (commands !== now.left.commands) return update(now, { phase: 'standing', touched: true });
+    if (at !== now.left.at) await playTo(now, scene, runOf(now).done);
+    update(now, { phase: 'running' });
+    now.source.lookBack.backToNow();
+    now.on.pace = 'shown';
+    const { steps } = stateOf(now);
+    const answer = await runOf(now).next();
+    // A press that comes as the step ends was meant for it, not for the step after it.
+    update(now, { hastens: performance.now() - began > LONG_MS });
+    setTimeout(() => update(now, { hastens: false }), PAUSE_MS);
+    await stand(now, answer.ok ? [...steps, answer] : steps, answer.ok ? null : answer);
+    // The step stops time at its end, but whoever has acted meanwhile is still watching.
+    if (stateOf(now).touched) now.on.session.play();
+  });
+}
+
+/** To the end of a step that was, counted from 1: the scene is played again up to there. */
+export function backTo(step: number, then: () => void = () => undefined): void {
+  const { scene, handIn, phase } = useScene.getState();
+  const now = shownThread();
+  if (scene === null || now === null || phase === 'coming' || handIn !== null) return;
+  if (phase === 'running') void now.on.hurry();
+  const to = Math.min(Math.max(1, step), scene.script.length);
+  void inTurn(now, () => playTo(now, scene, to)).then(() => now === shownThread() && then());
+}
+
+/**
+ * To the end of the step before; where one did not come about, to the last that did. An answered question is asked again.
+ */
+export function previousStep(): void {
+  const { scene, phase, steps, failure, asking, world } = useScene.getState();
+  const now = shownThread();
+  if (phase === 'running' && world === null && isAsked(scene?.script[steps.length]))
+    return backTo(steps.length, () => setScene({ asking: true, heard: steps.length }));
+  const isRead = (steps.at(-1)?.answer ?? null) !== null;
+  if (asking && isRead) return setScene({ asking: false });
+  if (world !== null) return backTo(steps.length);
+  if (isRead && now !== null) now.steppedBack = true;
+  return backTo(steps.length - (failure === null ? 1 : 0));
+}

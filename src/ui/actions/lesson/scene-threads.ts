@@ -1,0 +1,186 @@
+// The threads that scenes run in. Each belongs to a visit (navigation/navigate.ts). Leaving the visit only pauses its thread,
+// so Back and Forward find the scene as it was. While a scene is shown, the visitor's own cluster is paused in the same way.
+
+import type { SceneSession, Standing } from '../../../browser/page/scene-session.ts';
+import { openSceneSession } from '../../../browser/page/session.ts';
+import type { SceneRun } from '../../../scenes/scene-run.ts';
+import { isCurrent, onVisit, routeNow, useNavigation } from '../../navigation/navigate.ts';
+import { kindOf } from '../../navigation/route.ts';
+import { startFrames } from '../../state/cluster/frame-loop.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { NO_SCENE, setScene, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { reportFailure, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { WorldSource } from '../../state/cluster/world-source.ts';
+import { showReferee, type Watch } from '../../state/lesson/referee-store.ts';
+import { closeSheet } from '../../state/selection/panels.ts';
+
+export interface Thread {
+  readonly visit: string;
+  readonly on: SceneSession;
+  readonly source: WorldSource;
+  /** Makes `window.lab` this thread's, until the returned function is called. */
+  readonly takeLab: () => () => void;
+  /** The scene's state while the thread is paused. While it is shown, `useScene` has it. */
+  paused: SceneState;
+  /** Null until the script has begun, and for a hand-in. */
+  run: SceneRun | null;
+  /** Where the scene left its cluster. */
+  left: Standing;
+  /** The visitor went back to a question. */
+  steppedBack: boolean;
+  referee: Watch | null;
+  /** The work in progress. The next piece waits for it. */
+  turn: Promise<unknown>;
+}
+
+/** Each thread holds a whole cluster in memory. Beyond this many, one ends, and its scene opens again from its address. */
+const PAUSED_MAX = 5;
+
+/** By visit, the one that was shown longest ago first. */
+const threads = new Map<string, Thread>();
+let shown: Thread | null = null;
+let home: Live | null = null;
+let isHomeDrawn = false;
+let stopFrames = (): void => undefined;
+let giveLabBack = (): void => undefined;
+/** The newest request for a thread, while that thread starts. */
+let starting: { readonly visit: string } | null = null;
+
+export const shownThread = (): Thread | null => shown;
+
+export const hasThread = (visit: string): boolean =>
+  threads.has(visit) || starting?.visit === visit;
+
+export const stateOf = (thread: Thread): SceneState =>
+  thread === shown ? useScene.getState() : thread.paused;
+
+/** Work that ends after the visitor has left must not change the scene that is shown by then. */
+export function update(thread: Thread, change: Partial<SceneState>): void {
+  if (thread === shown) setScene(change);
+  else thread.paused = { ...thread.paused, ...change };
+}
+
+export function inTurn(thread: Thread, work: () => Promise<void>): Promise<void> {
+  const next = thread.turn.then(work).catch((error: unknown) => {
+    if (thread === shown) reportFailure(error);
+    else end(thread);
+  });
+  thread.turn = next;
+  return next;
+}
+
+/** Stops or resumes drawing the thread's cluster, if it is the one on screen. */
+export function setDrawn(thread: Thread, isDrawn: boolean): void {
+  if (thread !== shown) return;
+  stopFrames();
+  if (isDrawn) stopFrames = startFrames(thread.on.session, thread.source);
+}
+
+function resume({ session, source }: Live): void {
+  session.setVisible(true);
+  // Time stood still, but the tab was not hidden.
+  for (const notice of session.state().notices)
+    if (notice.kind === 'tab-was-hidden') session.dismiss(notice.id);
+  stopFrames = startFrames(session, source);
+}
+
+/** Pauses whichever cluster is drawn. */
+function pause(): void {
+  stopFrames();
+  if (isHomeDrawn) home?.session.setVisible(false);
+  isHomeDrawn = false;
+  const thread = shown;
+  if (thread === null) return;
+  thread.paused = useScene.getState();
+  shown = null;
+  giveLabBack();
+  showReferee(null);
+  setScene(NO_SCENE);
+  const hasFailed = useViewer.getState().failure !== null;
+  setViewer({ selection: null, tool: null, opened: null, region: null, said: null, failure: null });
+  // A scene that is still on its way to a step holds nothing of the visitor's, and may be busy for a long time.
+  const isLost = hasFailed || thread.on.session.state().phase.name === 'failed';
+  if (isLost || thread.paused.phase === 'coming') end(thread);
+  else thread.on.session.setVisible(false);
+}
+
+function show(thread: Thread): void {
+  threads.delete(thread.visit);
+  threads.set(thread.visit, thread);
+  shown = thread;
+  giveLabBack = thread.takeLab();
+  setViewer({ selection: null, tool: null, region: null, view: null, said: null });
+  setViewer({ panelOpen: false });
+  closeSheet();
+  setScene(thread.paused);
+  showReferee(thread.referee);
+  resume({ session: thread.on.session, source: thread.source });
+}
+
+/** Ends a thread, however busy it is. */
+function end(thread: Thread): void {
+  if (threads.get(thread.visit) === thread) threads.delete(thread.visit);
+  thread.referee?.stop();
+  thread.on.close();
+}
+
+/** A lesson that the visitor only watched replays to the same state, and a hand-in is in its table, so those end first. */
+function makeRoom(): void {
+  const paused = [...threads.values()];
+  const holdsWork = ({ paused: { touched, handIn }, referee }: Thread): boolean =>
+    handIn === null && (touched || referee?.hasActions() === true);
+  const spare = paused.find((thread) => !holdsWork(thread)) ?? paused[0];
+  if (paused.length > PAUSED_MAX && spare !== undefined) end(spare);
+}
+
+/**
+ * Starts a thread for the current visit, in place of any that it has, and shows it with the state that `first` gives.
+ * Returns null if the visitor went elsewhere meanwhile.
+ */
+export async function startThread(first: (thread: Thread) => SceneState): Promise<Thread | null> {
+  const { visit } = useNavigation.getState();
+  const request = { visit };
+  starting = request;
+  const { on, takeLab } = await openSceneSession();
+  const isWanted = starting === request && isCurrent(visit);
+  if (starting === request) starting = null;
+  if (!isWanted) {
+    on.close();
+    return null;
+  }
+  pause();
+  const replaced = threads.get(visit);
+  if (replaced !== undefined) end(replaced);
+  makeRoom();
+  const thread: Thread = {
+    visit,
+    on,
+    source: new WorldSource(on.session),
+    takeLab,
+    paused: NO_SCENE,
+    run: null,
+    left: { at: 0, commands: 0 },
+    steppedBack: false,
+    referee: null,
+    turn: Promise.resolve(),
+  };
+  thread.paused = first(thread);
+  show(thread);
+  return thread;
+}
+
+/** From now on the page draws the thread of the current visit, or else the visitor's cluster. */
+export function drawClusters(own: Live): void {
+  home = own;
+  stopFrames = startFrames(own.session, own.source);
+  isHomeDrawn = true;
+  onVisit(({ visit }) => {
+    const thread = threads.get(visit);
+    const isHome = thread === undefined && kindOf(routeNow()) !== 'scene';
+    if (isHome && isHomeDrawn) return;
+    pause();
+    if (thread !== undefined) show(thread);
+    else if (isHome) resume(own);
+    isHomeDrawn = isHome;
+  });
+}

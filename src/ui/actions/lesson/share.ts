@@ -1,0 +1,105 @@
+// Copies a link to the open lesson, or to the moment on the screen. A history that is too long for a link is offered as a file.
+
+import { create } from 'zustand';
+import { forClass } from '../../../scenes/for-students.ts';
+import { isOnBench } from '../../navigation/route.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { clock } from '../../../projections/state/format.ts';
+import { offerFile } from '../say-done.ts';
+import { saveScene } from './scene-file.ts';
+import { placeNow } from '../../state/lesson/scene-places.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { copy } from '../../platform/copy.ts';
+import { showStatus } from '../../state/selection/viewer-store.ts';
+import { t } from '../../../language/translate.ts';
+import { noticesNow, updateNotice } from '../../platform/notices.ts';
+import { addressOf } from '../../platform/public-address.ts';
+
+export interface TooLongProps {
+  readonly reason: string;
+  readonly recording: string;
+}
+
+export const useTooLong = create<{ tooLong: TooLongProps | null }>()(() => ({ tooLong: null }));
+
+export const RECORDING_FILE = 'moment.loom.json';
+
+export function showLessonLink(scene: Scene, address: string): void {
+  void copy({
+    text: address,
+    title: t('Link to this lesson'),
+    about: t('This link opens the lesson where it is now.'),
+    link: { save: () => saveScene(forClass(scene)) },
+    feedback: 'dialog',
+  });
+}
+
+/** Copies a link to a moment. Its file is the recording in the link, however far the cluster has run since. */
+export function copyMoment(
+  fragment: string,
+  at: number,
+  feedback: 'note' | 'caller',
+  warning: string | null = null,
+): Promise<boolean> {
+  const save = async () => {
+    const [{ readLink }, { writeRecording }] = await Promise.all([
+      import('../../../lab/recording/moment-link.ts'),
+      import('../../../lab/recording/recording-format.ts'),
+    ]);
+    const read = readLink(fragment);
+    if (read.ok) offerFile(writeRecording(read.moment.recording, read.moment.hash), RECORDING_FILE);
+    else showStatus('share', read.reason, true);
+  };
+  return copy({
+    text: addressOf(fragment),
+    title: t('Link to {time}\u00a0s', { time: clock(at) }),
+    about: t('This link opens the cluster at {time}\u00a0s.', { time: clock(at) }),
+    link: { save: () => void save(), warning },
+    feedback,
+  });
+}
+
+/** Copies a link to the open lesson, unless the visitor has changed its cluster; otherwise to the moment that is shown. */
+export async function share(session: Session): Promise<void> {
+  const state = useScene.getState();
+  const hasActed = state.touched || (useAttempt.getState().attempt?.actions ?? 0) > 0;
+  if (state.scene !== null && !hasActed && state.handIn === null) {
+    const { sceneAddress } = await import('./scene-address.ts');
+    const lesson = sceneAddress(state.scene, placeNow(state));
+    if (lesson.ok) return showLessonLink(state.scene, lesson.address);
+  }
+  const made = await session.link();
+  if (!made.ok) {
+    const { reason, recording } = made;
+    if (recording === null) return showStatus('share', reason, true);
+    return useTooLong.setState({ tooLong: { reason, recording } });
+  }
+  const { at, fragment } = made;
+  const hasStatusLine = isOnBench(routeNow());
+  const feedback = hasStatusLine ? 'caller' : 'note';
+  const isCopied = await copyMoment(fragment, at, feedback, lastingWarning(session));
+  if (!isCopied || !hasStatusLine) return;
+  const time = clock(at);
+  const warning = noticesNow().find(({ topic }) => topic === 'copy');
+  // A warning about the link must stay in front.
+  if (warning !== undefined)
+    return updateNotice({ ...warning, head: t('Copied a link to {time}\u00a0s.', { time }) });
+  showStatus(
+    'share',
+    t(
+      'Copied a link to {time}\u00a0s ({length} characters). It opens this cluster at that moment.',
+      { time, length: addressOf(fragment).length },
+    ),
+  );
+}
+
+/** The run is in the link, but the page that opens it comes from the playground. */
+function lastingWarning(session: Session): string | null {
+  const isServed = (session.state().playground?.link ?? 'absent') !== 'absent';
+  return isServed && new URL(addressOf('')).origin === location.origin
+    ? t('It needs this playground’s page, which ends with the playground.')
+    : null;
+}

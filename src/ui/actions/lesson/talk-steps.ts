@@ -1,0 +1,31 @@
+// How a talk goes on and back.
+
+import { lookAtPrevious, runToNext } from '../run-on.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { setScene, useScene } from '../../state/lesson/scene-store.ts';
+import { isQuestionShown } from './sayings.ts';
+import { answer, nextStep, previousStep } from './scene-player.ts';
+import { useTalk } from './talk.ts';
+
+/** One idea further: what happened, the question, its answer. The plain cluster runs to the next notable event. */
+export function onward(live: Live): void {
+  const scene = useScene.getState();
+  if (scene.scene === null) return void runToNext(live);
+  const { chosen } = useTalk.getState();
+  if (!scene.asking || scene.touched) return nextStep();
+  useTalk.setState({ chosen: null });
+  if (!isQuestionShown(scene)) return setScene({ heard: scene.steps.length });
+  answer(chosen);
+}
+
+export function back(live: Live): void {
+  const scene = useScene.getState();
+  if (scene.scene === null) return lookAtPrevious(live);
+  useTalk.setState({ chosen: null });
+  const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
+  if (scene.asking && scene.heard === scene.steps.length && !wasRead)
+    return setScene({ heard: null });
+  // Behind an answer is its question.
+  if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });
+  previousStep();
+}

@@ -1,0 +1,100 @@
+// Opens one run of a chart in the workbench. Like a scene, it has a thread of its own and lives in memory, so the visitor's
+// clusters stay as they are.
+
+import { endingOf } from '../../../experiments/run-ending.ts';
+import { paragraph } from '../../../language/translate.ts';
+import type { Actor } from '../../../projections/wording/voice.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { actingInPast } from '../act-in-past.ts';
+import { isCurrent, navigate, revisit, useNavigation } from '../../navigation/navigate.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { showSide } from '../../state/selection/panels.ts';
+import { SPEEDS, stopOf } from '../../state/selection/speed.ts';
+import type { Selection } from '../../state/selection/viewer-store.ts';
+import { NO_SCENE, type RunNote, type Watched } from '../../state/lesson/scene-store.ts';
+import { inTurn, startThread, update, type Thread } from './scene-threads.ts';
+
+interface RunToWatch {
+  readonly recording: Recording;
+  /** This short name takes the place of a cluster's. */
+  readonly name: string;
+  /** The side panel says this, under the title, or else under the name. */
+  readonly about: string;
+  readonly title?: string;
+  /** The side panel also says what came of the commands at `at`. */
+  readonly tellsEnding?: boolean;
+  /** The run's commands are told as this actor's. */
+  readonly actor: Actor;
+  /** The playhead waits at this moment, or else at the run's end. */
+  readonly at?: Micros | undefined;
+}
+
+/** Playing the rest of a run takes at least about this long, so that a write of 50 ms can be followed. */
+const PLAY_SECONDS = 4;
+
+/** The timeline's labels are a tenth of a second apart at least, so a shorter stretch would have too few. */
+const SPAN_MIN: Micros = 500_000;
+
+/** The timeline keeps the present in its right half, so twice the rest of the run includes the playhead. */
+const spanFor = ({ recording: { end }, at }: RunToWatch): Micros =>
+  at === undefined || !end ? Infinity : Math.ceil((2 * (end.at - at) + 1) / SPAN_MIN) * SPAN_MIN;
+
+function noteOn({ on: { session } }: Thread, run: RunToWatch): Omit<RunNote, 'close'> {
+  const { name, title = name, about, tellsEnding = false, at } = run;
+  const ending = tellsEnding && at !== undefined ? endingOf(session.kept(), at) : null;
+  if (ending === null) return { title, text: about, subject: null, outcome: null };
+  const { sentence, subject: asked, outcome } = ending;
+  const subject: Selection = asked.type === 'event' ? { type: 'event', key: `${asked.n}` } : asked;
+  return { title, text: paragraph([about, sentence]), subject, outcome };
+}
+
+/** The note goes once the visitor starts another history, of which it may be false. */
+function showNote(thread: Thread, watched: Watched, run: RunToWatch): void {
+  const { source } = thread;
+  const { history } = source;
+  const close = (): void => {
+    stop();
+    update(thread, { watched });
+  };
+  const stop = source.subscribeStage(() => source.history !== history && close());
+  update(thread, { watched: { ...watched, note: { ...noteOn(thread, run), close } } });
+}
+
+function cue({ on: { session }, source }: Thread, at: Micros): void {
+  const { speed } = session.state();
+  const rest = source.liveAt() - at;
+  const stop = Math.min(stopOf(rest / PLAY_SECONDS), stopOf(speed));
+  if (rest > 0) session.setSpeed(SPEEDS[stop] ?? speed);
+  source.lookBack.to(at);
+}
+
+/** Back, and the button in the workbench's bar, return to the current visit. */
+export async function watchRun(run: RunToWatch): Promise<void> {
+  const { recording, name, actor, at } = run;
+  const chart = useNavigation.getState();
+  const watched: Watched = { name, span: spanFor(run), note: null, leave: () => revisit(chart) };
+  navigate({ screen: 'watch', from: chart.route });
+  const thread = await startThread(({ on, source }) => ({
+    ...NO_SCENE,
+    live: { session: actingInPast(on.session, source), source },
+    watched,
+    staged: { actor, at: recording.commands.map((command) => command.at) },
+  }));
+  if (thread === null) return;
+  await inTurn(thread, async () => {
+    const shown = await thread.on.show(recording);
+    // The page has all the records only after an answer from this cluster.
+    if (shown.ok) await thread.on.standing();
+    if (!isCurrent(thread.visit)) return;
+    if (!shown.ok) {
+      revisit(chart);
+      showNotice({ topic: 'file', text: shown.reason });
+      return;
+    }
+    update(thread, { phase: 'standing' });
+    if (at !== undefined) cue(thread, at);
+    showNote(thread, watched, run);
+    showSide('now');
+  });
+}

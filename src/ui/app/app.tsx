@@ -1,0 +1,58 @@
+// The page: the screen, or what stands in its place, in the theme that was chosen.
+
+import { Fragment, useEffect } from 'react';
+import { kindOf } from '../navigation/route.ts';
+import { useNavigation } from '../navigation/navigate.ts';
+import { useLanguage } from '../platform/language.ts';
+import { Failed, PhasePage } from '../panels/clusters/pages.tsx';
+import { ErrorBoundary } from './error-boundary.tsx';
+import { PageOverlays } from './page-overlays.tsx';
+import { Screen, ScreenWithoutCluster } from './screen.tsx';
+import { LiveContext, useSessionState, type Live } from '../state/cluster/live.ts';
+import { useScene } from '../state/lesson/scene-store.ts';
+import { useViewer } from '../state/selection/viewer-store.ts';
+
+export function App({ live }: { live: Live }) {
+  const theme = useViewer((viewer) => viewer.theme);
+  useEffect(() => {
+    document.documentElement.dataset['theme'] = theme;
+  }, [theme]);
+  // Components keep sentences in their memos and state, so another language draws the page from scratch.
+  const language = useLanguage(({ code }) => code);
+  return (
+    <Fragment key={language}>
+      <Drawn live={live} />
+      <PageOverlays />
+    </Fragment>
+  );
+}
+
+/** The scene that is open, or else the visitor's cluster. */
+function Drawn({ live }: { live: Live }) {
+  const scene = useScene((state) => state.live);
+  const { route, visit } = useNavigation();
+  const failure = useViewer((viewer) => viewer.failure);
+  // Until a scene has its thread, the visitor's cluster must not stand in for it.
+  if (scene === null && kindOf(route) === 'scene' && failure === null)
+    return <PhasePage phase={{ name: 'starting' }} />;
+  return (
+    <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>
+      <ErrorBoundary>
+        <Phases />
+      </ErrorBoundary>
+    </LiveContext>
+  );
+}
+
+function Phases() {
+  const { phase } = useSessionState();
+  const failure = useViewer((viewer) => viewer.failure);
+  if (failure !== null) return <Failed reason={failure} />;
+  if (phase.name === 'running' || phase.name === 'rerunning') return <Screen />;
+  if (phase.name === 'starting') return <PhasePage phase={phase} />;
+  return (
+    <ScreenWithoutCluster>
+      <PhasePage phase={phase} />
+    </ScreenWithoutCluster>
+  );
+}

@@ -1,0 +1,49 @@
+// The page's entry, which is small enough to arrive at once. Behind the first screen of the HTML, it starts the cluster while
+// the code that draws it is still on its way.
+
+import type { OpenedSession } from '../../browser/page/session.ts';
+import { openingQuery } from '../navigation/opening-query.ts';
+import { hasEarlyScreen, removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
+
+/** The script in index.html has chosen the language. If it cannot be loaded, the page is English, and says so. */
+async function loadLanguage(): Promise<void> {
+  const { language = 'en' } = document.documentElement.dataset;
+  if (language === 'en') return;
+  const { speak } = await import('../../browser/protocol/languages.ts');
+  await speak(language);
+}
+
+/** Null unless the page is known to open a first cluster. */
+async function headStart(language: Promise<void>): Promise<OpenedSession | null> {
+  const { openSession } = await import('../../browser/page/session.ts');
+  await language;
+  return hasEarlyScreen() ? openSession(openingQuery(), '', { filled: true }) : null;
+}
+
+/** A font that hangs must not hold up the page. */
+const FONT_WITHIN_MS = 1500;
+
+const fontLoaded = (): Promise<unknown> =>
+  new Promise((resolve) => {
+    // Untranslated: it names a font.
+    document.fonts.load('1em "Inter Variable"').then(resolve, resolve);
+    setTimeout(resolve, FONT_WITHIN_MS);
+  });
+
+async function boot(): Promise<void> {
+  const language = loadLanguage().catch(() => undefined);
+  const opening = headStart(language);
+  // The font and the engine get the link first, so the words settle sooner and the engine is complete before the views.
+  if (document.querySelector('.early') !== null) await fontLoaded();
+  const { startPage } = await import('./main.tsx');
+  await language;
+  startPage(opening);
+}
+
+// The check in index.html sets this in a browser that is too old.
+if (document.documentElement.dataset['unusable'] === undefined)
+  boot().catch((error: unknown) => {
+    // The advice of index.html is behind that screen.
+    removeEarlyScreen();
+    reportError(error);
+  });

@@ -1,0 +1,87 @@
+// Shows a text that could not be copied, selected, or a link with its advice.
+
+import { useEffect, useRef, useState } from 'react';
+import { paragraph, t } from '../../language/translate.ts';
+import { Button } from '../components/button.tsx';
+import { Window } from '../components/window.tsx';
+import { isEmbedded } from '../navigation/navigate.ts';
+import { useCopyDialog, writeClipboard, type Copy } from '../platform/copy.ts';
+import { needs } from '../platform/embedding.ts';
+import { addressOf, linksLeadNowhere, usePublicAddress } from '../platform/public-address.ts';
+import { LinkAdvice } from '../panels/share/link-advice.tsx';
+
+const close = () => useCopyDialog.setState({ shown: null });
+
+export function CopyDialog() {
+  const { shown } = useCopyDialog();
+  usePublicAddress();
+  const isFileOnly = shown?.link !== undefined && linksLeadNowhere();
+  return (
+    <Window
+      className="dialog-narrow"
+      title={isFileOnly ? t('Share it as a file') : (shown?.title ?? '')}
+      closes={t('Close')}
+      open={shown !== null}
+      onClose={close}
+    >
+      {shown !== null && <Content {...shown} isFileOnly={isFileOnly} />}
+    </Window>
+  );
+}
+
+function whyBlocked(): string {
+  if (!isSecureContext) return t('Browsers allow the clipboard only over https.');
+  return isEmbedded()
+    ? needs('allow="clipboard-write"')
+    : t('The browser does not let Loom use the clipboard.');
+}
+
+interface ContentProps extends Copy {
+  readonly copied: boolean;
+  readonly isFileOnly: boolean;
+}
+
+function Content({ text: given, about, link, copied, isFileOnly }: ContentProps) {
+  const text = link === undefined ? given : addressOf(given.replace(/^[^?#]*/, ''));
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [onClipboard, setOnClipboard] = useState(copied ? given : null);
+  useEffect(() => field.current?.select(), []);
+  const copySelection = async () => {
+    field.current?.focus();
+    field.current?.select();
+    // The older command copies a selection even where there is no Clipboard API.
+    if (document.execCommand('copy') || (await writeClipboard(text))) setOnClipboard(text);
+  };
+  const notCopied =
+    onClipboard === null && text === given
+      ? paragraph([t('Nothing was copied yet. Copy this by hand.'), whyBlocked()])
+      : t('The address has changed, so copy the link again.');
+  // The advice keeps its place while an address is typed into it, so that its field keeps the focus.
+  return (
+    <>
+      {!isFileOnly && (
+        <>
+          <p className="dialog-text" role="status">
+            {paragraph([about ?? null, onClipboard === text ? t('It is copied.') : notCopied])}
+          </p>
+          <textarea
+            className="input share-address"
+            aria-label={link === undefined ? t('The text') : t('The link')}
+            readOnly
+            rows={5}
+            value={text}
+            ref={field}
+          />
+        </>
+      )}
+      {link !== undefined && <LinkAdvice link={text} save={link.save} />}
+      {!isFileOnly && (
+        <div className="dialog-actions">
+          <Button look="primary" onClick={() => void copySelection()}>
+            {t('Copy')}
+          </Button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,105 @@
+// The screen's end of the demo kit: chooses the view and steps through a scene, with no clicks for the camera to see.
+// Untranslated file: only programs get these answers.
+
+import { bytesOf, type Bytes } from '../../base/bytes.ts';
+import type { Remote, ScenePlace, View } from '../../browser/protocol/remote.ts';
+import { isFigure } from '../../projections/figures/names.ts';
+import { heldLocks } from '../../projections/transactions/transaction.ts';
+import type { World } from '../../projections/state/world.ts';
+import { failureWords } from '../../scenes/scene-run.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { replaceRoute, routeNow, setMode } from '../navigation/navigate.ts';
+import { kindOf } from '../navigation/route.ts';
+import { onward } from '../actions/lesson/talk-steps.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { PINS_MAX } from '../state/view/pins.ts';
+import { useScene } from '../state/lesson/scene-store.ts';
+import { setViewer, useViewer, type ViewerState } from '../state/selection/viewer-store.ts';
+
+/** The views that need the workbench. The others are a talk, in large type. */
+const WITH_TOOLS: Partial<Record<View, Partial<ViewerState>>> = {
+  ring: { view: 'ring' },
+  weave: { view: 'weave', weaveShows: 'stores' },
+  transactions: { view: 'weave', weaveShows: 'transactions' },
+  bank: { view: null },
+  chronicle: { view: 'chronicle' },
+  spacetime: { view: 'spacetime' },
+};
+
+const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
+
+/** Also while the scene's thread starts. */
+const isInScene = (): boolean =>
+  kindOf(routeNow()) === 'scene' || useScene.getState().scene !== null;
+
+let stopFollowing: (() => void) | null = null;
+
+export const remoteOf = (live: Live): Remote => ({
+  view: (view, keys) => show(live, view, keys.map(bytesOf)),
+  scene: scenePlace,
+  onward: () => onward(useScene.getState().live ?? live),
+});
+
+function show(live: Live, view: View, keys: readonly Bytes[]): string | null {
+  const needsKeys = view === 'keys' || view === 'bank';
+  if (!needsKeys && keys.length > 0) return `The view ${view} takes no keys.`;
+  if (needsKeys && isInScene()) return 'A scene chooses its own keys, with `accounts`.';
+  if (needsKeys && (keys.length === 0 || keys.length > PINS_MAX))
+    return `The view ${view} needs 1 to ${PINS_MAX} keys, such as view('${view}', 'ann', 'bob').`;
+  stopFollowing?.();
+  const tools = WITH_TOOLS[view];
+  if (tools === undefined) setMode({ present: true });
+  else if (isInScene()) setMode({ present: false, tools: true });
+  else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
+  else setMode({ present: false });
+  if (view !== 'auto') pin(keys);
+  setViewer(tools ?? { view: isFigure(view) ? view : null });
+  stopFollowing = view === 'auto' ? followTransactions(live) : null;
+  return null;
+}
+
+const pin = (keys: readonly Bytes[]): void => setViewer({ pinned: [...new Set(keys)].toSorted() });
+
+/** Shows the keys that transactions write or lock, and the cards again once the script turns to something else. */
+function followTransactions({ session, source }: Live): () => void {
+  const chosen = useViewer.getState().pinned;
+  let shown: readonly Bytes[] = [];
+  return session.onRecords({
+    reset: () => undefined,
+    records(batch) {
+      // The source listened first, so its world already has this batch.
+      const used = keysInUse(source.live);
+      const before = shown;
+      if (used.length === 0 && shown.length > 0 && batch.some(turnsAway)) shown = [];
+      if (used.some((key) => !shown.includes(key)))
+        shown = [...new Set([...used, ...shown])].slice(0, PINS_MAX);
+      // Keys that the page has pinned itself, as for the bank, stay.
+      if (chosen.length === 0 && shown.join() !== before.join()) pin(shown);
+    },
+  });
+}
+
+/** The keys that are locked, or that an open transaction is about to write. */
+function keysInUse(world: World): Bytes[] {
+  const open = world.transactions.list.filter(({ endedAt }) => endedAt === null);
+  const written = open.flatMap(({ buffer }) => buffer.map(([key]) => key));
+  return [...new Set([...heldLocks(world).map(({ key }) => key), ...written])].slice(0, PINS_MAX);
+}
+
+/** Whether the record is a command that has nothing to do with transactions. */
+const turnsAway = ({ event }: JournalRecord): boolean =>
+  event.type === 'command/given' &&
+  (event.command.type !== 'request' || isRaw(event.command.request));
+
+function scenePlace(): ScenePlace | null {
+  const { scene, steps, phase, hastens, asking, failure } = useScene.getState();
+  if (scene === null) return isInScene() ? STARTING : null;
+  return {
+    done: steps.length,
+    steps: scene.script.length,
+    busy: hastens || phase === 'coming' || phase === 'running',
+    asking,
+    failure: failure === null ? null : failureWords(failure),
+  };
+}

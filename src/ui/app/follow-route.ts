@@ -1,0 +1,41 @@
+// Opens what a route names but does not hold: a scene, an assignment, or work that was handed in. Each loads its own code.
+
+import { isCurrent, onVisit, redirect, type Navigation } from '../navigation/navigate.ts';
+import { hasThread } from '../actions/lesson/scene-threads.ts';
+import { reportFailure } from '../state/selection/viewer-store.ts';
+
+/** The visits whose link the gradebook has. Back must not add the same work again. */
+const graded = new Set<string>();
+
+async function open(navigation: Navigation): Promise<void> {
+  const { route, visit, by } = navigation;
+  switch (route.screen) {
+    case 'scene':
+    case 'hand-in':
+      return (await import('../actions/lesson/open-address.ts')).openAddress(navigation);
+    case 'assignment':
+    case 'task': {
+      const { followHomework } = await import('../screens/homework/open-task.ts');
+      return isCurrent(visit) ? followHomework(route, visit) : undefined;
+    }
+    case 'work': {
+      if (graded.has(visit)) return undefined;
+      graded.add(visit);
+      const { addLink } = await import('../screens/gradebook/gradebook-store.ts');
+      return addLink(`?${route.query}`, route.link);
+    }
+    case 'run':
+      // Its address does not hold the run, so without its thread only the table is left.
+      if (by !== 'control' && !hasThread(visit))
+        redirect({ screen: 'teachers', page: route.table });
+      return undefined;
+    case 'watch':
+      if (by !== 'control' && !hasThread(visit)) redirect(route.from);
+      return undefined;
+    default:
+      return undefined;
+  }
+}
+
+export const followRoute = (): void =>
+  onVisit((navigation) => void open(navigation).catch(reportFailure));

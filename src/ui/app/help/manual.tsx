@@ -1,0 +1,241 @@
+// The manual inside Help: the contents, one page, and the search.
+
+import {
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  type KeyboardEvent,
+  type MouseEvent,
+  type ReactNode,
+} from 'react';
+import { ENGLISH, languageNow, t } from '../../../language/translate.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import { LOOM_VERSION } from '../../../browser/protocol/version.ts';
+import { placeOf } from '../../../lessons/road.ts';
+import { Button } from '../../components/button.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { openHelp, routeNow } from '../../navigation/navigate.ts';
+import { useOffline } from '../../platform/offline.ts';
+import { ownTextAddress } from '../../platform/own-files.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useWhy } from '../../state/selection/why-store.ts';
+import { useSession } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { idOf, type Page } from './markdown.ts';
+import { presentPlace } from './moved.ts';
+import { allPages, groupName, groups, INDEX, isOnlyInEnglish } from './pages.ts';
+import { arrive, goBack, goTo, noteScroll, useReader, type Visit } from './reader-store.ts';
+import { placeFor, type Shown } from './screen-place.ts';
+import { Search } from './search-field.tsx';
+import { bestOf } from './search.ts';
+
+/** Links in pages, the contents and the results all say where they lead in `data-place`. */
+function follow(event: MouseEvent): void {
+  const link = event.target instanceof Element ? event.target.closest('[data-place]') : null;
+  if (link === null) return;
+  event.preventDefault();
+  goTo(link.getAttribute('data-place') ?? INDEX);
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  if (event.target instanceof HTMLInputElement || !['/', 'Backspace'].includes(event.key)) return;
+  event.preventDefault();
+  if (event.key === '/') document.getElementById('manual-search')?.focus();
+  else goBack();
+}
+
+function sceneKind(): Shown['scene'] {
+  const { scene } = useScene.getState();
+  if (scene === null) return null;
+  const kind = placeOf(scene.id)?.kind;
+  if (kind === 'story' || kind === 'drill') return kind;
+  return scene.challenge === null ? 'lesson' : 'challenge';
+}
+
+const shownNow = (session: Session): Shown => ({
+  route: routeNow(),
+  view: useViewer.getState().view,
+  scene: sceneKind(),
+  isWhyOpen: useWhy.getState().open !== null,
+  isPlayground: session.state().playground !== null,
+});
+
+export function Manual() {
+  const { visit, earlier, query, contentsOpen } = useReader();
+  const session = useSession();
+  useLayoutEffect(() => {
+    arrive(presentPlace(routeNow().help ?? ''), placeFor(shownNow(session)));
+    // The reader has a Back button of its own, so its pages share one entry in the browser's history.
+    const showPlace = (): void => {
+      if (routeNow().help !== undefined) openHelp(useReader.getState().visit.place);
+    };
+    showPlace();
+    return useReader.subscribe(showPlace);
+  }, [session]);
+  const [name] = visit.place.split('#');
+  const page = allPages().find((each) => each.name === name) ?? allPages()[0];
+  const searching = query.trim() !== '';
+  return (
+    <div
+      className="help-manual"
+      data-contents={contentsOpen}
+      onClick={follow}
+      onKeyDown={onKeyDown}
+    >
+      <div className="help-buttons">
+        <Button look="plain" icon="left" disabled={earlier.length === 0} onClick={goBack}>
+          {t('Back')}
+        </Button>
+        <Button
+          look="plain"
+          icon="list"
+          className="help-contents-button"
+          aria-expanded={contentsOpen}
+          onClick={() => useReader.setState({ contentsOpen: !contentsOpen })}
+        >
+          {t('Contents')}
+        </Button>
+      </div>
+      <Search />
+      <Contents shown={page} />
+      {page && visit.place !== '' && <Article page={page} visit={visit} hidden={searching} />}
+    </div>
+  );
+}
+
+const langOf = (page: Page): string | undefined => (isOnlyInEnglish(page) ? 'en' : undefined);
+
+function Contents({ shown }: { shown: Page | undefined }) {
+  const link = (place: string, text: string, current = false) => (
+    <a href={`#/${place}`} data-place={place} aria-current={current ? 'page' : undefined}>
+      {text}
+    </a>
+  );
+  const sectionsOf = ({ name, sections }: Page) =>
+    sections
+      .filter(({ level }) => level === 2)
+      .map(({ anchor, heading }) => <li key={anchor}>{link(`${name}#${anchor}`, heading)}</li>);
+  return (
+    <nav className="help-contents" aria-label={t('Contents')}>
+      {groups().map(({ title, pages }) => (
+        <div key={title}>
+          {title !== '' && <p>{groupName(title)}</p>}
+          <ul aria-label={groupName(title) || undefined}>
+            {pages.map((page) => (
+              <li key={page.name}>
+                {link(page.name, page.title, page === shown)}
+                {page === shown && page.name !== INDEX && (
+                  <ul lang={langOf(page)}>{sectionsOf(page)}</ul>
+                )}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </nav>
+  );
+}
+
+/** A section can be a long table, so this marks the row or paragraph that matched and scrolls to it. */
+function showMatch(heading: Element, sought: string, article: HTMLElement): void {
+  const parts = [heading];
+  // Only headings have an id.
+  for (let block = heading.nextElementSibling; block?.id === ''; block = block.nextElementSibling)
+    parts.push(...(block.matches('table, ul, ol') ? block.querySelectorAll('tr, li') : [block]));
+  const match =
+    parts[
+      bestOf(
+        parts.map((part) => part.textContent),
+        sought,
+      )
+    ];
+  if (match === undefined || match === heading) return;
+  match.classList.add('help-found');
+  const box = match.getBoundingClientRect();
+  const view = article.getBoundingClientRect();
+  if (box.bottom > view.bottom) article.scrollTop += box.top - view.top - view.height / 4;
+}
+
+function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: boolean }) {
+  const article = useRef<HTMLElement>(null);
+  const html = useMemo(() => ({ __html: page.html() }), [page]);
+  useLayoutEffect(() => {
+    const element = article.current;
+    if (element === null) return;
+    const [, anchor] = visit.place.split('#');
+    const heading = anchor === undefined ? null : document.getElementById(idOf(anchor));
+    const covered = element.querySelector('.help-only-english')?.clientHeight ?? 0;
+    element.scrollTop = visit.scrollTop ?? (heading?.offsetTop ?? 0) - covered;
+    element.querySelector('.help-found')?.classList.remove('help-found');
+    if (heading && visit.sought && visit.scrollTop === null)
+      showMatch(heading, visit.sought, element);
+    noteScroll(element.scrollTop);
+    // The keyboard and a screen reader go on from the heading. After Back to a search, they go on in its field.
+    heading?.setAttribute('tabindex', '-1');
+    const searching = useReader.getState().query !== '';
+    const target = searching ? document.getElementById('manual-search') : (heading ?? element);
+    target?.focus({ preventScroll: true });
+  }, [visit]);
+  return (
+    <article
+      className="help-page markdown"
+      aria-label={page.title}
+      data-hidden={hidden}
+      tabIndex={0}
+      ref={article}
+      onScroll={(event) => noteScroll(event.currentTarget.scrollTop)}
+    >
+      {isOnlyInEnglish(page) && (
+        <p className="help-only-english">{t('This part of the manual is only in English.')}</p>
+      )}
+      {/* The pages are Loom's own, and markdown-it escapes all of their text. */}
+      <div lang={langOf(page)} dangerouslySetInnerHTML={html} />
+      <Colophon />
+    </article>
+  );
+}
+
+const offlineWords = () => ({
+  'not-yet': t('Loom is still loading what it needs to work without a network.'),
+  'until-reload': t(
+    'Every lesson works without a network until you load the page again. Over https or on localhost it would also work after that.',
+  ),
+  always: t('Every lesson works without a network, also when you load the page again.'),
+});
+
+const CORRECTING = 'messages.md#correcting-a-translation';
+
+const linkToCorrecting = (words: ReactNode): ReactNode => (
+  <a href={`#/${CORRECTING}`} data-place={CORRECTING}>
+    {words}
+  </a>
+);
+
+const AboutTranslation = () => (
+  <p>
+    {sentence(
+      'A language model made this translation, and <link>you can correct it</link>. Most of the manual is only in English.',
+      { link: linkToCorrecting },
+    )}
+  </p>
+);
+
+/** What works without a network, and which Loom this is. */
+function Colophon() {
+  const works = useOffline((offline) => offline.works);
+  return (
+    <div className="help-colophon">
+      {languageNow() !== ENGLISH && <AboutTranslation />}
+      <p>{offlineWords()[works]}</p>
+      <p>
+        {t('Loom {version}, revision {revision}. Apache License 2.0.', {
+          version: LOOM_VERSION,
+          revision: __BUILD_ID__,
+        })}{' '}
+        <a href={ownTextAddress('licenses.txt')} target="_blank">
+          {t('Licenses of the packages in it')}
+        </a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,92 @@
+// The place in the manual that is about what is on the screen.
+
+import { isFigure } from '../../../projections/figures/names.ts';
+import { isKeyPicture } from '../../../scenes/scene-format.ts';
+import { isOnBench, type Route, type TeachersPage } from '../../navigation/route.ts';
+import type { StageView } from '../../state/selection/viewer-store.ts';
+
+export interface Shown {
+  readonly route: Route;
+  /** The workbench's view, or null if the visitor has not chosen one. */
+  readonly view: StageView | null;
+  readonly scene: 'lesson' | 'challenge' | 'story' | 'drill' | null;
+  readonly isWhyOpen: boolean;
+  /** An outside program is the client. */
+  readonly isPlayground: boolean;
+}
+
+const TEACHERS: Readonly<Record<TeachersPage, string>> = {
+  handouts: 'teaching.md#hand-out-lessons',
+  links: 'teaching.md#hand-out-lessons',
+  'hand-ins': 'grading.md#single-challenges',
+  assignments: 'homework.md#set-an-assignment',
+  gradebook: 'grading.md#grade-an-assignment',
+};
+
+const SCENES: Readonly<Record<NonNullable<Shown['scene']>, string>> = {
+  lesson: 'course.md#lessons',
+  challenge: 'course.md#challenges',
+  story: 'course.md#true-stories',
+  drill: 'course.md#drills',
+};
+
+function viewPlace(view: StageView | null): string {
+  if (isKeyPicture(view)) return 'views.md#keys';
+  if (isFigure(view)) return `figures.md#${view}`;
+  switch (view) {
+    case null:
+      return 'workbench.md';
+    case 'ring':
+      return 'views.md#one-region';
+    case 'weave':
+      return 'views.md#all-regions';
+    case 'chronicle':
+      return 'views.md#versions';
+    case 'spacetime':
+      return 'views.md#messages';
+    case 'calls':
+      return 'views.md#calls';
+    case 'compare':
+      return 'console.md#compare';
+  }
+}
+
+export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown): string {
+  if (route.whatIf !== undefined) return 'what-if.md';
+  if (route.why !== undefined || isWhyOpen) return 'why.md';
+  if (route.present === true && scene !== 'challenge') return 'teaching.md#presenting';
+  switch (route.screen) {
+    case 'first':
+      return 'getting-started.md#break-a-cluster';
+    case 'bench':
+      return viewPlace(isPlayground ? (view ?? 'calls') : view);
+    case 'watch':
+      return viewPlace(view);
+    case 'bank':
+      return 'views.md#bank';
+    case 'course':
+      return 'course.md';
+    case 'operators':
+      return SCENES.drill;
+    case 'teachers':
+      return route.page === undefined ? 'teaching.md' : TEACHERS[route.page];
+    case 'editor':
+      return 'writing-lessons.md';
+    case 'scene':
+      return isOnBench(route) ? 'workbench.md' : SCENES[scene ?? 'lesson'];
+    case 'rule':
+      return 'rules.md#on-the-page';
+    case 'experiment':
+      return 'experiments.md';
+    case 'assignment':
+    case 'task':
+      return 'homework.md#what-a-student-does';
+    case 'hand-in':
+    case 'run':
+      return TEACHERS['hand-ins'];
+    case 'odds':
+      return 'odds.md';
+    case 'work':
+      return TEACHERS.gradebook;
+  }
+}

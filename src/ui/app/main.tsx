@@ -1,0 +1,168 @@
+// Opens the session, unless boot.ts already has, and begins to draw.
+
+import { createRoot, type Root } from 'react-dom/client';
+import { openSession, type OpenedSession } from '../../browser/page/session.ts';
+import type { Remote } from '../../browser/protocol/remote.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { clusterScreen, followClusterScreen, followViews } from '../actions/cluster-screen.ts';
+import { startKeys } from '../navigation/keys.ts';
+import { openingAddress, packagedAssignment } from '../navigation/page-meta.ts';
+import {
+  isPackaged,
+  pageSearch,
+  routeNow,
+  startNavigation,
+  useNavigation,
+  replaceRoute,
+} from '../navigation/navigate.ts';
+import { followRoute } from './follow-route.ts';
+import { drawClusters } from '../actions/lesson/scene-threads.ts';
+import { isOnBench } from '../navigation/route.ts';
+import { App } from './app.tsx';
+import { keepPins } from '../state/view/pins.ts';
+import { holdLaterParts } from '../components/later.ts';
+import { loadSoonParts } from '../components/soon.ts';
+import { hasEarlyScreen, removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
+import { takeOver } from '../screens/first-visit/early/take-over.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { enlargeType } from '../components/use-size.ts';
+import { Failed } from '../panels/clusters/pages.tsx';
+import { checkEmbedding } from '../platform/embedding.ts';
+import { followLanguage } from '../platform/language.ts';
+import { showNotice } from '../platform/notices.ts';
+import { persistOnUse } from '../platform/persistence.ts';
+import { followBankPace } from '../actions/bank-pace.ts';
+import { holdWhileLooking } from '../actions/playground.ts';
+import { followPublicAddress } from '../platform/public-address.ts';
+import { PageOverlays } from './page-overlays.tsx';
+import { actingInPast } from '../actions/act-in-past.ts';
+import { keepPage } from '../platform/offline.ts';
+import { endWhenCached } from '../platform/page-cache.ts';
+import { keepClock, keepView } from '../state/view/page-memory.ts';
+import { followLinks, linkToOpen } from '../actions/page-link.ts';
+import { watchForUpdates } from '../platform/updates.ts';
+import { WorldSource } from '../state/cluster/world-source.ts';
+import { followStaged } from '../state/lesson/staged.ts';
+
+declare global {
+  interface Window {
+    /** For the demo kit, which ships with the page. */
+    loomRemote?: () => Promise<Remote>;
+  }
+}
+
+/** `?type=1.25`: larger type everywhere, from 1 to 2. */
+const typeOf = (query: URLSearchParams): number =>
+  Math.min(2, Math.max(1, Number(query.get('type') ?? 1) || 1));
+
+/** Such a page always opens live, and is not kept offline, because it must be the build that its server has. */
+const isPlayground = (): boolean => new URLSearchParams(pageSearch()).has('playground');
+
+type HeadStart = Promise<OpenedSession | null>;
+
+async function openPage(headStart: HeadStart): Promise<Session> {
+  const query = new URLSearchParams(pageSearch());
+  if (query.has('type')) enlargeType(typeOf(query));
+  if (query.has('still')) {
+    const { waitForStaticPage } = await import('./static-page.ts');
+    return waitForStaticPage();
+  }
+  // All packages of a platform share one origin, and would compete for the stored cluster.
+  const search = isPackaged() ? '?storage=memory' : pageSearch();
+  const filled = clusterScreen().screen === 'first';
+  const { session, showLab, end } =
+    (await headStart) ?? (await openSession(search, linkToOpen(), { filled }));
+  showLab();
+  endWhenCached(session, end);
+  return session;
+}
+
+let common: Promise<unknown> | undefined;
+/** Every screen but the early one waits for these. */
+const loadCommon = (): Promise<unknown> =>
+  (common ??= Promise.all([import('../styles.ts'), loadSoonParts()]));
+
+/** A page that animates on a slow machine may never be idle. */
+const IDLE_WITHIN_MS = 300;
+
+/** Safari has no idle callbacks. */
+const idle = (): Promise<unknown> =>
+  new Promise((resolve) => {
+    if ('requestIdleCallback' in window) requestIdleCallback(resolve, { timeout: IDLE_WITHIN_MS });
+    else setTimeout(resolve, IDLE_WITHIN_MS);
+  });
+
+/** Draws the page, and resolves once the rest of it may be loaded. */
+async function draw(root: Root, live: Live): Promise<void> {
+  const render = (): void => root.render(<App live={live} />);
+  if (hasEarlyScreen()) {
+    const complete = takeOver(live, render).then(idle).then(loadCommon);
+    holdLaterParts(complete);
+    await complete;
+  } else {
+    await loadCommon();
+    render();
+  }
+}
+
+async function start(root: Root, headStart: HeadStart): Promise<void> {
+  watchForUpdates();
+  try {
+    startNavigation(packagedAssignment(), openingAddress());
+    startKeys();
+    followClusterScreen();
+    if (isPlayground() && routeNow().screen === 'first')
+      replaceRoute({ ...routeNow(), screen: 'bench' });
+    if (!hasEarlyScreen()) {
+      removeEarlyScreen();
+      // `draw` reports it if this fails.
+      loadCommon().catch(() => undefined);
+    }
+    // The tools load while the cluster starts.
+    if (isOnBench(routeNow())) void import('../screens/workbench/bench.tsx');
+    const session = await openPage(headStart);
+    if (!isPlayground()) keepClock(session);
+    const source = new WorldSource(session);
+    const live = { session: actingInPast(persistOnUse(session), source), source };
+    holdWhileLooking(session, source);
+    keepPins(session);
+    followBankPace(session);
+    followStaged(session);
+    keepView(session);
+    drawClusters({ session, source });
+    followViews(session);
+    followLinks(session, source);
+    followPublicAddress();
+    checkEmbedding();
+    window.loomRemote = async () => (await import('./demo-remote.ts')).remoteOf(live);
+    followRoute();
+    await draw(root, live);
+    session.loadRest();
+    if (!isPackaged() && !isPlayground()) keepPage();
+    const { route, by } = useNavigation.getState();
+    if (route.screen === 'bank' && by === 'address')
+      void import('../actions/open-bank.ts').then((bank) => bank.openBankAddress(live));
+    void import('./tab-title.ts').then(({ followTitle }) => followTitle());
+    void import('../screens/lesson/follow-runs.ts').then(({ followRuns }) => followRuns());
+    const { keepAddress } = await import('../actions/lesson/scene-address.ts');
+    keepAddress();
+  } catch (error) {
+    const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    removeEarlyScreen();
+    root.render(
+      <>
+        <Failed reason={reason} />
+        <PageOverlays />
+      </>,
+    );
+  }
+}
+
+export function startPage(headStart: HeadStart): void {
+  const root = document.getElementById('root');
+  // The check in index.html sets this in an old browser.
+  const { outdated } = document.documentElement.dataset;
+  if (outdated !== undefined) showNotice({ topic: 'browser', text: outdated });
+  followLanguage();
+  if (root !== null) void start(createRoot(root), headStart);
+}

@@ -1,0 +1,99 @@
+// “Your last commands”, above the prompt: three short lines, an answer that has to be read, or the whole log.
+
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { clearCommandLog, useCommandLog, type LogEntry } from '../../actions/command-log.ts';
+import { Ticked } from '../../components/ticked.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { copy } from '../../platform/copy.ts';
+import { Answer, useBrief, type Fill } from './answer.tsx';
+import { PROMPT_ID } from './early-line.ts';
+import { needsReading } from './use-line.ts';
+
+const focusPrompt = (): void => document.getElementById(PROMPT_ID)?.focus();
+
+export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
+  const entries = useCommandLog((log) => log.entries);
+  const { phone } = useScreenKind();
+  const [showsAll, setShowsAll] = useState(false);
+  const newest = entries.at(-1);
+  // An answer from before the palette opened has been read.
+  const [read] = useState(newest?.answer === null ? undefined : newest?.id);
+  const answer = newest?.id === read ? null : (newest?.answer ?? null);
+  const isUnread = answer !== null && needsReading(answer);
+  const log = useRef<HTMLDivElement>(null);
+  const reached = [newest?.id, isUnread, showsAll, newest?.caused?.lines.length].join();
+  useEffect(() => {
+    const last = log.current?.lastElementChild;
+    // A long answer is read from its beginning.
+    if (reached !== '' && last instanceof HTMLElement) log.current?.scrollTo(0, last.offsetTop);
+  }, [reached]);
+  if (newest === undefined) return null;
+  const isWhole = showsAll || isUnread;
+  const shown = showsAll ? entries : entries.slice(isUnread || phone ? -1 : -3);
+  const fill: Fill = (line) => {
+    onFill(line);
+    focusPrompt();
+  };
+  const clear = (): void => {
+    clearCommandLog();
+    setShowsAll(false);
+    focusPrompt();
+  };
+  const copyAll = (): void =>
+    void copy({ text: log.current?.innerText ?? '', title: t('Your commands and their answers') });
+  return (
+    <section className="palette-past" aria-label={t('Your last commands')} data-all={showsAll}>
+      <div className="palette-past-head">
+        <h2>{t('Your last commands')}</h2>
+        {isWhole && (
+          <button type="button" onClick={copyAll}>
+            {t('Copy')}
+          </button>
+        )}
+        {showsAll && (
+          <button type="button" onClick={clear}>
+            {t('Clear')}
+          </button>
+        )}
+        <button
+          type="button"
+          onClick={() => {
+            setShowsAll(!showsAll);
+            if (!phone) focusPrompt();
+          }}
+        >
+          {showsAll ? t('Show fewer') : t('Show all')}
+        </button>
+      </div>
+      <div
+        className="palette-log"
+        role="log"
+        aria-label={t('Answers')}
+        data-whole={isWhole}
+        tabIndex={isWhole ? 0 : undefined}
+        ref={log}
+      >
+        {shown.map((entry) =>
+          isWhole ? (
+            <Answer key={entry.id} entry={entry} onFill={fill} />
+          ) : (
+            <Brief key={entry.id} entry={entry} />
+          ),
+        )}
+      </div>
+    </section>
+  );
+}
+
+function Brief({ entry }: { readonly entry: LogEntry }): ReactNode {
+  const words = useBrief(entry);
+  return (
+    <p className="palette-brief">
+      <code className="ellipsis">{entry.line}</code>{' '}
+      <span className="ellipsis" data-refused={entry.answer?.ok === false}>
+        <Ticked>{words}</Ticked>
+      </span>
+    </p>
+  );
+}

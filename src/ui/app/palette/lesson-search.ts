@@ -1,0 +1,123 @@
+// Finds lessons, challenges, stories, drills, experiments and rule exercises by any word in them.
+
+import { findExercise } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import { isText, ownedText, type Text } from '../../../language/authored.ts';
+import { ENGLISH, inEnglish, languageNow, paragraph, t } from '../../../language/translate.ts';
+import { keywordsOf } from '../../../lessons/keywords.ts';
+import {
+  familyOf,
+  ITEMS,
+  placeLabel,
+  type ItemKind,
+  type ItemPlace,
+} from '../../../lessons/road.ts';
+import type { Scene, SceneSource } from '../../../scenes/scene-format.ts';
+import { sceneText, sceneTitle } from '../../../scenes/scene-words.ts';
+import { experimentOf, sceneOf, titleOf } from '../../screens/course/items.ts';
+import type { Searchable } from '../search/text-search.ts';
+
+export interface Lesson extends Searchable {
+  readonly id: string;
+  readonly kind: ItemKind;
+  /** It is null for one’s own. */
+  readonly place: ItemPlace | null;
+  /** Such as “Stop 2” or “Challenge”. */
+  readonly label: string;
+}
+
+type Words = Pick<Searchable, 'title' | 'text'>;
+
+/** The fields of a scene that people read. All others hold ids, expressions and console lines. */
+// Untranslated: these are names of fields.
+const READ = new Set(
+  'title say question text note why rule tag name task solved because hints'.split(' '),
+);
+
+function textsIn(value: unknown, isRead: boolean): Text[] {
+  if (typeof value === 'string') return isRead ? [value] : [];
+  if (typeof value !== 'object' || value === null) return [];
+  if (Array.isArray(value)) return value.flatMap((each) => textsIn(each, isRead));
+  if (isRead && isText(value) && !('text' in value)) return [value];
+  return Object.entries(value).flatMap(([field, each]) => textsIn(each, READ.has(field)));
+}
+
+const readText = (fields: unknown, say: (text: Text) => string): string =>
+  paragraph(textsIn(fields, false).map(say)).replace(/\{\{.*?\}\}/g, '');
+
+const sceneWords = (scene: Scene | SceneSource): Words => ({
+  title: sceneTitle(scene),
+  text: readText([scene.script, scene.challenge], (text) => sceneText(scene, text)),
+});
+
+const exerciseWords = ({ title, intro, prompt, facts, hints, mistakes }: Exercise): Words => ({
+  title,
+  text: paragraph([
+    intro,
+    prompt,
+    ...facts.map(({ about }) => about),
+    ...hints,
+    ...mistakes.flatMap(({ cost, think }) => [cost, think]),
+  ]),
+});
+
+function wordsAt(place: ItemPlace): Words {
+  const scene = sceneOf(place);
+  if (scene !== null) return sceneWords(scene);
+  const exercise = familyOf(place) === 'rule' ? findExercise(place.id) : null;
+  return exercise === null
+    ? {
+        title: titleOf(place),
+        text: readText(experimentOf(place), (text) => ownedText('experiment', place.id, text)),
+      }
+    : exerciseWords(exercise);
+}
+
+/** A lesson explains a word, and a challenge or an exercise only uses it. */
+const weightOf = ({ stop, kind }: ItemPlace): number =>
+  stop !== null ? 2 : kind === 'lesson' ? 1.5 : 1;
+
+function lessonAt(place: ItemPlace): Lesson {
+  const { id, kind } = place;
+  const words = wordsAt(place);
+  const label = placeLabel(place);
+  const keywords = [keywordsOf(place), label, id].join();
+  const context = place.chapter?.title() ?? '';
+  return { ...words, id, kind, place, label, keywords, context, weight: weightOf(place) };
+}
+
+/** Readers of every language know terms from English papers and from TiKV's code. */
+function withEnglish(place: ItemPlace): Lesson {
+  const lesson = lessonAt(place);
+  const english = inEnglish(() => lessonAt(place));
+  return {
+    ...lesson,
+    keywords: [lesson.keywords, english.keywords, english.title].join('\n'),
+    text: [lesson.text, english.text].join('\n'),
+  };
+}
+
+/** In the order of the road. */
+export const builtInLessons = (): Lesson[] =>
+  ITEMS.map(languageNow() === ENGLISH ? lessonAt : withEnglish);
+
+export function ownLessons(scenes: readonly Scene[], exercises: readonly Exercise[]): Lesson[] {
+  const own = (id: string, kind: ItemKind, label: string, words: Words): Lesson => ({
+    ...words,
+    id,
+    kind,
+    place: null,
+    label,
+    keywords: [label, id].join(),
+    context: '',
+    weight: 2,
+  });
+  return [
+    ...scenes.map((scene) =>
+      scene.challenge === null
+        ? own(scene.id, 'lesson', t('Your lesson'), sceneWords(scene))
+        : own(scene.id, 'challenge', t('Your challenge'), sceneWords(scene)),
+    ),
+    ...exercises.map((each) => own(each.name, 'rule', t('Your exercise'), exerciseWords(each))),
+  ];
+}

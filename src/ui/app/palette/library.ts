@@ -1,0 +1,38 @@
+// What the palette finds besides actions: the lessons and the manual. Their texts are large, so they load after the palette.
+
+import { onLanguageChange } from '../../../language/translate.ts';
+import { storedExercises } from '../../state/library/own-exercises.ts';
+import { useOwnScenes } from '../../state/library/own-scenes.ts';
+import { manualIndex, searchManual } from '../help/search.ts';
+import { TextIndex } from '../search/text-search.ts';
+import { exerciseIn } from '../../../exercises/exercise-file.ts';
+import { builtInLessons, ownLessons } from './lesson-search.ts';
+import type { Library } from './rows.ts';
+
+let kept: Promise<Library> | null = null;
+
+const forget = (): void => void (kept = null);
+onLanguageChange(forget);
+useOwnScenes.subscribe(forget);
+storedExercises.use.subscribe(forget);
+
+async function build(): Promise<Library> {
+  const exercises = storedExercises.use
+    .getState()
+    .entries.map(({ value }) => exerciseIn(value.file));
+  const lessons = [...builtInLessons(), ...ownLessons(useOwnScenes.getState().scenes, exercises)];
+  const index = new TextIndex(lessons);
+  await index.prepare();
+  return { lessons, searchLessons: (query) => index.search(query), searchManual: null };
+}
+
+/** `onLessons` gets the library as soon as it has the lessons. */
+export async function openLibrary(onLessons?: (library: Library) => void): Promise<Library> {
+  kept ??= build();
+  const library = await kept;
+  onLessons?.(library);
+  // The lessons are drawn before the manual is parsed.
+  await new Promise((resolve) => setTimeout(resolve));
+  await manualIndex().prepare();
+  return { ...library, searchManual };
+}

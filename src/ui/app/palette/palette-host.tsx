@@ -1,0 +1,96 @@
+// Opens and closes the palette on every screen: its keys, the way to the workbench, and the focus.
+
+import { Suspense, useEffect, type ReactNode } from 'react';
+import { openWorkbench } from '../../actions/cluster-screen.ts';
+import { later } from '../../components/later.ts';
+import { FIELDS, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { routeNow, setMode, useNavigation, useRoute } from '../../navigation/navigate.ts';
+import {
+  closePalette,
+  openPalette,
+  usePalette,
+  type Opening,
+} from '../../state/selection/palette-store.ts';
+import { usePanels } from '../../state/selection/panels.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { hasEarlyLines, PROMPT_ID, startEarlyLine, takeEarlyLine } from './early-line.ts';
+import { homeOf, type Home } from './home.ts';
+
+const PagePalette = later(() => import('./palette.tsx'), 'PagePalette');
+
+/** The workbench draws its own palette. This one draws it on the course and the landing pages. */
+export function PaletteHost({ hasCluster }: { readonly hasCluster: boolean }): ReactNode {
+  const isOpen = usePalette(({ opened }) => opened !== null);
+  const isPage = useRoute((route) => homeOf(route, { hasCluster, isChallenge: false }) === 'page');
+  useEffect(() => hostPalette(hasCluster), [hasCluster]);
+  return <Suspense>{isOpen && isPage && <PagePalette hasCluster={hasCluster} />}</Suspense>;
+}
+
+const isInPalette = (): boolean =>
+  document.activeElement?.matches('.palette *, .palette-early') ?? false;
+
+function hostPalette(hasCluster: boolean): () => void {
+  const home = (): Home => {
+    const isChallenge = (useScene.getState().scene?.challenge ?? null) !== null;
+    return homeOf(routeNow(), { hasCluster, isChallenge });
+  };
+  let opener: Element | null = null;
+  let isLeading = false;
+  const show = ({ text, chosen }: Opening): void => {
+    const where = home();
+    if (where === null) return closePalette();
+    if (!isInPalette()) opener = document.activeElement;
+    if (document.getElementById(PROMPT_ID) === null) startEarlyLine(text);
+    if (where !== 'away' && chosen === undefined) return undefined;
+    isLeading = true;
+    if (routeNow().screen === 'scene') setMode({ tools: true });
+    else openWorkbench();
+    isLeading = false;
+    return undefined;
+  };
+  const stops = [
+    listenToKeys('palette', (event) => (home() === null ? null : keyAction(event))),
+    usePalette.subscribe(({ opened }, before) => {
+      if (opened !== null) show(opened);
+      else if (before.opened !== null) returnFocus(opener);
+    }),
+    useNavigation.subscribe(({ visit }, before) => {
+      const where = home();
+      if (!isLeading && (visit !== before.visit || where === null || where === 'away'))
+        closePalette();
+    }),
+    // A job that was chosen with the pointer needs the palette's place. One that comes unasked must not end the typing.
+    usePanels.subscribe((now, before) => {
+      if (now.side !== before.side && !isInPalette()) closePalette();
+    }),
+  ];
+  return () => {
+    closePalette();
+    for (const stop of stops) stop();
+  };
+}
+
+function keyAction(event: KeyboardEvent): (() => void) | null {
+  const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
+  if (isInside(event, '[role="dialog"]:not(.palette), [role="menu"]')) return null;
+  const isOpen = usePalette.getState().opened !== null;
+  const prompt = document.getElementById(PROMPT_ID);
+  const open = (): void => (prompt === null ? openPalette() : prompt.focus());
+  // Closing would drop a line that has not run yet.
+  if (key === 'Escape') return hasEarlyLines() ? () => undefined : isOpen ? closePalette : null;
+  if (key.toLowerCase() === 'k' && (ctrlKey || metaKey) && !altKey && !shiftKey)
+    return isOpen && isInPalette() ? closePalette : open;
+  const isText = isInside(event, FIELDS) && (!isInPalette() || isInside(event, 'input'));
+  // Some keyboards need Shift or AltGr for the slash, and Windows reports AltGr as Ctrl and Alt.
+  return key === '/' && !isText && !metaKey && ctrlKey === altKey ? open : null;
+}
+
+/** The opener may be hidden until the palette has gone, and whatever the palette has opened keeps the focus. */
+function returnFocus(opener: Element | null): void {
+  takeEarlyLine();
+  queueMicrotask(() => {
+    const isFree = document.activeElement === document.body;
+    if (isFree && (opener instanceof HTMLElement || opener instanceof SVGElement))
+      opener.focus({ preventScroll: true });
+  });
+}

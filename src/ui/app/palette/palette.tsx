@@ -1,0 +1,203 @@
+// The palette: search, menu and console in one. On the workbench it has the side panel's place, and elsewhere it is a panel.
+
+import { useCombobox } from 'downshift';
+import { useEffect, useMemo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { typeScale } from '../../components/use-size.ts';
+import { aimAt } from '../../state/selection/aim-store.ts';
+import { closePalette } from '../../state/selection/palette-store.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { PROMPT_ID } from './early-line.ts';
+import { LastCommands } from './last-commands.tsx';
+import { Prompt } from './prompt.tsx';
+import { RowList } from './row-list.tsx';
+import { linesOfAction, type Row } from './row.ts';
+import { completionRows } from './rows.ts';
+import { useLine, type Line, type LineState } from './use-line.ts';
+import { useListing, type Place } from './use-listing.ts';
+
+export function Palette(): ReactNode {
+  const live = useLive();
+  const place = useMemo(() => ({ live, isSearch: false, hasCluster: true }), [live]);
+  return <Panel place={place} />;
+}
+
+const WIDTH = 600;
+const MARGIN = 4;
+
+/** Its prompt covers the search field, if the page has one. */
+function boxAtField(): { top: number; left: number; width: number } {
+  const field = document.querySelector('.palette-field')?.getBoundingClientRect();
+  const width = Math.min(WIDTH * typeScale(), innerWidth - 2 * MARGIN);
+  const middle = field === undefined ? innerWidth / 2 : field.left + field.width / 2;
+  const left = Math.max(MARGIN, Math.min(middle - width / 2, innerWidth - MARGIN - width));
+  return { top: MARGIN, left, width };
+}
+
+export function PagePalette({ hasCluster }: { readonly hasCluster: boolean }): ReactNode {
+  const live = useLive();
+  const place = useMemo(() => ({ live, isSearch: true, hasCluster }), [live, hasCluster]);
+  const [box, setBox] = useState(boxAtField);
+  useEffect(() => {
+    const measure = (): void => setBox(boxAtField());
+    addEventListener('resize', measure);
+    return () => removeEventListener('resize', measure);
+  }, []);
+  return (
+    <>
+      <div className="palette-outside" onClick={closePalette} />
+      <div className="palette-at-field" style={box}>
+        <Panel place={place} />
+      </div>
+    </>
+  );
+}
+
+const { stateChangeTypes: BY } = useCombobox;
+
+/** Downshift also reports a new highlight when the text or the focus changes, and then the lead has to keep it. */
+const MOVES: ReadonlySet<string> = new Set([
+  BY.InputKeyDownArrowDown,
+  BY.InputKeyDownArrowUp,
+  BY.InputKeyDownPageDown,
+  BY.InputKeyDownPageUp,
+  BY.ItemMouseMove,
+]);
+
+/** A row that was chosen by an arrow or the pointer. It holds until the text changes. */
+interface Choice {
+  readonly id: string;
+  readonly text: LineState['text'];
+}
+
+function Panel({ place }: { readonly place: Place }): ReactNode {
+  const line = useLine(place);
+  const { state } = line;
+  const { sections, lead, isLoading } = useListing(place, state);
+  const rows = useMemo(() => sections.flatMap((section) => section.rows), [sections]);
+  const [choice, setChoice] = useState<Choice | null>(null);
+  if (choice !== null && choice.text !== state.text) setChoice(null);
+  const index = rows.findIndex(({ id }) => id === (choice?.id ?? lead));
+  const row = rows[index];
+  const choose = (chosen: Row | undefined): void =>
+    setChoice(chosen === undefined ? null : { id: chosen.id, text: state.text });
+  const combobox = useCombobox({
+    items: rows,
+    isOpen: true,
+    inputId: PROMPT_ID,
+    inputValue: state.text,
+    selectedItem: null,
+    highlightedIndex: index,
+    itemToString: (item) => item?.title ?? '',
+    scrollIntoView: (node: HTMLElement | undefined) => node?.scrollIntoView({ block: 'nearest' }),
+    onHighlightedIndexChange({ type, highlightedIndex }) {
+      if (MOVES.has(type)) choose(rows[highlightedIndex]);
+      if (type === BY.MenuMouseLeave) choose(undefined);
+    },
+  });
+  const aimed = place.isSearch ? undefined : row?.action;
+  useEffect(() => {
+    if (aimed === undefined || aimed.unavailable !== undefined) return undefined;
+    aimAt(aimed);
+    return () => aimAt(null);
+  }, [aimed]);
+  const take = ({ deed }: Row, stays: boolean): void => {
+    // The first of the rows that unfold takes the place of the row that stood for them.
+    if (deed.type === 'more') setChoice({ id: deed.next, text: state.text });
+    void line.take(deed, stays);
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>): void => {
+    const act = keyAction(event, { place, line, row, index, isChosen: choice !== null, take });
+    if (act === null) return;
+    Object.assign(event.nativeEvent, { preventDownshiftDefault: true });
+    if (act === 'native') return;
+    event.preventDefault();
+    act();
+  };
+  return (
+    <div className="palette" role="dialog" aria-label={t('Palette')}>
+      {!place.isSearch && <LastCommands onFill={line.write} />}
+      <Prompt line={line} isSearch={place.isSearch} combobox={combobox} onKeyDown={onKeyDown} />
+      <RowList
+        sections={sections}
+        text={state.text}
+        isLoading={isLoading}
+        combobox={combobox}
+        onChoose={choose}
+        onTake={take}
+      />
+      <KeyHints isSearch={place.isSearch} />
+    </div>
+  );
+}
+
+interface AtKey {
+  readonly place: Place;
+  readonly line: Line;
+  readonly row: Row | undefined;
+  readonly index: number;
+  readonly isChosen: boolean;
+  readonly take: (row: Row, stays: boolean) => void;
+}
+
+/** Null leaves the key to Downshift, and `native` to the field. */
+function keyAction(event: KeyboardEvent, at: AtKey): (() => void) | 'native' | null {
+  const { key, shiftKey } = event;
+  const { place, line, row, index } = at;
+  const { text, recalled } = line.state;
+  switch (key) {
+    case 'Enter':
+      return () => {
+        if (row !== undefined) at.take(row, shiftKey);
+        else if (!at.isChosen) void line.enter(text, shiftKey);
+      };
+    case 'Tab':
+      return shiftKey ? null : completion(at);
+    case 'ArrowUp':
+      return !place.isSearch && (index <= 0 || recalled !== null) ? () => line.recall(1) : null;
+    case 'ArrowDown':
+      return recalled === null ? null : () => line.recall(-1);
+    case 'Home':
+    case 'End':
+      return 'native';
+    // The key that opens the palette is no part of a line.
+    case '/':
+      return text === '' ? () => undefined : null;
+    default:
+      return null;
+  }
+}
+
+/** Tab takes the chosen row's words, or else the first completion. If there is none, the focus moves on as everywhere. */
+function completion({ place, line, row, isChosen }: AtKey): (() => void) | null {
+  const { text, cursor } = line.state;
+  const [own, ...others] = isChosen && row?.action ? linesOfAction(row.action) : [];
+  if (own !== undefined && others.length === 0 && own !== text) return () => line.write(own);
+  if (place.isSearch) return null;
+  const [first] = completionRows(text, cursor, place.live.source.world);
+  const deed = row?.deed.type === 'complete' ? row.deed : first?.deed;
+  return deed?.type === 'complete' && deed.text !== text ? () => void line.take(deed, true) : null;
+}
+
+function KeyHints({ isSearch }: { readonly isSearch: boolean }): ReactNode {
+  const hints = isSearch
+    ? [
+        [t('Enter'), t('Open')],
+        [t('Up Down'), t('Choose')],
+      ]
+    : [
+        [t('Enter'), t('Run')],
+        [t('Shift Enter'), t('Run and stay')],
+        [t('Tab'), t('Complete')],
+        [t('Up'), t('Earlier (context: command)')],
+      ];
+  return (
+    <p className="palette-keys">
+      {hints.map(([keys, does]) => (
+        <span key={keys}>
+          <kbd className="key">{keys}</kbd> {does}
+        </span>
+      ))}
+    </p>
+  );
+}

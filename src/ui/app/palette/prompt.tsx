@@ -1,0 +1,85 @@
+// The palette's field. Behind it lies a copy of its text, which carries the mark of an error and the rest of the verb's usage.
+
+import type { UseComboboxReturnValue } from 'downshift';
+import { useRef, type ClipboardEvent, type KeyboardEventHandler, type ReactNode } from 'react';
+import { usageLeft, verbIn } from '../../../lab/console/line-verb.ts';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { closePalette } from '../../state/selection/palette-store.ts';
+import type { Row } from './row.ts';
+import type { Line } from './use-line.ts';
+
+interface Props {
+  readonly line: Line;
+  readonly isSearch: boolean;
+  readonly combobox: UseComboboxReturnValue<Row>;
+  readonly onKeyDown: KeyboardEventHandler<HTMLInputElement>;
+}
+
+export function Prompt({ line, isSearch, combobox, onKeyDown }: Props): ReactNode {
+  const { text, cursor, wrong } = line.state;
+  const copy = useRef<HTMLDivElement>(null);
+  const verb = isSearch ? null : verbIn(text);
+  const read = ({ value, selectionEnd }: HTMLInputElement): void =>
+    line.write(value, selectionEnd ?? value.length);
+  // A command that was broken over several lines is one line here.
+  const onPaste = (event: ClipboardEvent<HTMLInputElement>): void => {
+    const pasted = event.clipboardData.getData('text');
+    if (!pasted.includes('\n')) return;
+    event.preventDefault();
+    const field = event.currentTarget;
+    const joined = pasted.split('\n').map((part) => part.trim());
+    field.setRangeText(joined.join(' '), field.selectionStart ?? 0, field.selectionEnd ?? 0, 'end');
+    read(field);
+  };
+  return (
+    <div className="palette-prompt" data-search={isSearch || undefined}>
+      <Icon name={isSearch ? 'search' : 'console'} />
+      <div className="palette-line">
+        <div className="palette-copy" aria-hidden="true" ref={copy}>
+          {wrong === null ? text : text.slice(0, wrong.from)}
+          {wrong !== null && (
+            <>
+              <span className={wrong.from < wrong.to ? 'palette-wrong' : 'palette-missing'}>
+                {text.slice(wrong.from, wrong.to)}
+              </span>
+              {text.slice(wrong.to)}
+            </>
+          )}
+          {verb !== null && <span className="palette-usage">{usageLeft(verb)}</span>}
+        </div>
+        <input
+          // oxlint-disable-next-line react/refs -- Downshift only joins the ref and the handlers with its own.
+          {...combobox.getInputProps({
+            ref: line.input,
+            'aria-label': isSearch ? t('Search') : t('Command'),
+            placeholder: isSearch
+              ? t('Search a question or a word')
+              : t('Search or type a command'),
+            autoCapitalize: 'off',
+            autoCorrect: 'off',
+            spellCheck: false,
+            enterKeyHint: 'go',
+            onKeyDown,
+            onPaste,
+            onChange: ({ currentTarget }) => read(currentTarget),
+            onSelect({ currentTarget: { selectionStart, selectionEnd, value } }) {
+              const at = selectionStart === selectionEnd ? selectionEnd : null;
+              if (at !== null && at !== cursor && value === text) line.moveCursor(at);
+            },
+            onScroll: ({ currentTarget }) => copy.current?.scrollTo(currentTarget.scrollLeft, 0),
+          })}
+        />
+      </div>
+      <button
+        type="button"
+        className="palette-close"
+        aria-label={t('Close the palette')}
+        onClick={closePalette}
+      >
+        <kbd className="key">{t('Esc')}</kbd>
+        <Icon name="close" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,146 @@
+// The palette's rows in their sections. A long list is drawn only as far as the reader has come.
+
+import type { UseComboboxReturnValue } from 'downshift';
+import { useLayoutEffect, useMemo, useRef, useState, type ReactNode, type UIEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Cost } from '../../../projections/status/cost-words.ts';
+import { Icon } from '../../components/icon.tsx';
+import { Ticked } from '../../components/ticked.tsx';
+import { linesOfAction, type Row, type Section } from './row.ts';
+
+interface Props {
+  readonly sections: readonly Section[];
+  readonly text: string;
+  readonly isLoading: boolean;
+  readonly combobox: UseComboboxReturnValue<Row>;
+  readonly onChoose: (row: Row) => void;
+  readonly onTake: (row: Row, stays: boolean) => void;
+}
+
+/** So many rows are drawn beyond the last one that was reached. */
+const AHEAD = 40;
+/** A cost takes a look at every Region, so only the first rows and the highlighted one show theirs. */
+const COSTS = 12;
+
+export function RowList({
+  sections,
+  text,
+  isLoading,
+  combobox,
+  onChoose,
+  onTake,
+}: Props): ReactNode {
+  const { highlightedIndex, getMenuProps, getItemProps } = combobox;
+  const list = useRef<HTMLDivElement>(null);
+  const [reached, setReached] = useState({ text, count: AHEAD });
+  const count = Math.max(reached.count, highlightedIndex + AHEAD / 2);
+  const isTouch = useRef(false);
+  const [armed, setArmed] = useState<string | null>(null);
+  if (reached.text !== text) {
+    setReached({ text, count: AHEAD });
+    setArmed(null);
+  }
+  const shownText = useRef(text);
+  useLayoutEffect(() => {
+    if (shownText.current !== text) list.current?.scrollTo(0, 0);
+    shownText.current = text;
+  }, [text]);
+  const onScroll = ({ currentTarget: box }: UIEvent): void => {
+    if (box.scrollTop + 2 * box.clientHeight > box.scrollHeight)
+      setReached({ text, count: count + AHEAD });
+  };
+  const press = (row: Row, stays: boolean): void => {
+    // A finger cannot point, so its first tap on a harmful action only shows the cost.
+    const asksFirst = isTouch.current && armed !== row.id && costOf(row)?.isHarmful === true;
+    setArmed(asksFirst ? row.id : null);
+    if (asksFirst) onChoose(row);
+    else onTake(row, stays);
+  };
+  const starts = sections.map((_, i) =>
+    sections.slice(0, i).reduce((sum, { rows }) => sum + rows.length, 0),
+  );
+  return (
+    <div className="palette-results">
+      <div
+        // oxlint-disable-next-line react/refs -- Downshift only joins the ref with its own.
+        {...getMenuProps({ ref: list, 'aria-label': t('Results'), onScroll })}
+        className="palette-list"
+        hidden={sections.length === 0}
+        tabIndex={-1}
+        onPointerDown={({ pointerType }) => void (isTouch.current = pointerType === 'touch')}
+        onMouseDown={(event) => event.preventDefault()}
+      >
+        {sections.map(({ id, title, rows }, i) => {
+          const start = starts[i] ?? 0;
+          if (start >= count) return null;
+          return (
+            <div key={id} role="group" aria-label={title}>
+              <p className="palette-heading" aria-hidden="true">
+                {title}
+              </p>
+              {rows.slice(0, count - start).map((row, at) => (
+                <div
+                  key={row.id}
+                  {...getItemProps({ item: row, index: start + at })}
+                  className="palette-row"
+                  data-kind={row.deed.type}
+                  aria-disabled={row.action?.unavailable !== undefined}
+                  onClick={({ shiftKey }) => press(row, shiftKey)}
+                >
+                  <RowWords
+                    row={row}
+                    hasCost={start + at < COSTS || start + at === highlightedIndex}
+                    isArmed={armed === row.id}
+                  />
+                </div>
+              ))}
+            </div>
+          );
+        })}
+      </div>
+      <p className="palette-nothing" role="status">
+        {sections.length === 0 && nothingWords(text.trim(), isLoading)}
+      </p>
+    </div>
+  );
+}
+
+const nothingWords = (text: string, isLoading: boolean): string =>
+  isLoading
+    ? t('Searching…')
+    : t('Nothing matches “{text}”. Try fewer or shorter words.', { text: text.slice(0, 60) });
+
+const costOf = ({ action }: Pick<Row, 'action'>): Cost | null =>
+  action?.unavailable === undefined ? (action?.cost?.() ?? null) : null;
+
+interface RowProps {
+  readonly row: Row;
+  readonly hasCost: boolean;
+  readonly isArmed: boolean;
+}
+
+function RowWords({ row, hasCost, isArmed }: RowProps): ReactNode {
+  const { icon, title, isCode, action } = row;
+  const cost = useMemo(() => (hasCost ? costOf(row) : null), [hasCost, row]);
+  const note = action?.unavailable ?? cost?.brief ?? row.note ?? '';
+  const lines = action === undefined ? '' : linesOfAction(action).join(' · ');
+  return (
+    <>
+      <Icon name={icon} />
+      <span className="palette-words">
+        <span className="palette-title" data-code={isCode}>
+          {title}
+        </span>{' '}
+        <span className="palette-note" data-harmful={cost?.isHarmful}>
+          <Ticked>{note}</Ticked>
+        </span>
+      </span>{' '}
+      {action?.isOn === true && <span className="palette-state">{t('On')}</span>}{' '}
+      {isArmed && <span className="palette-state">{t('Tap again')}</span>}
+      {!isArmed && lines !== '' && <code className="palette-code ellipsis">{lines}</code>}
+      {lines === '' && action?.shortcut !== undefined && (
+        <kbd className="key">{action.shortcut}</kbd>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+// One row of the palette: what it shows, and what choosing it does.
+
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import type { Action } from '../../actions/table/action.ts';
+import type { IconName } from '../../components/icon.tsx';
+import type { Lesson } from './lesson-search.ts';
+
+export type Deed =
+  /** It runs as typed. If it is wrong, that gives its error. */
+  | { readonly type: 'line'; readonly line: string }
+  | { readonly type: 'action'; readonly action: Action }
+  /** The line with one more word. */
+  | { readonly type: 'complete'; readonly text: string; readonly cursor: number }
+  | { readonly type: 'lesson'; readonly lesson: Lesson }
+  | { readonly type: 'manual'; readonly place: string }
+  /** `next` is the id of the first row that it unfolds. */
+  | { readonly type: 'more'; readonly section: string; readonly next: string };
+
+export interface Row {
+  /** It stays the same while the cluster runs, so that the highlight stays on its row. */
+  readonly id: string;
+  readonly icon: IconName;
+  readonly title: string;
+  /** The title is a console line, or a word of one. */
+  readonly isCode?: boolean;
+  readonly note?: string;
+  /** The action whose thing, cost and line the row shows. */
+  readonly action?: Action;
+  readonly deed: Deed;
+}
+
+export interface Section {
+  readonly id: string;
+  readonly title: string;
+  readonly rows: readonly Row[];
+}
+
+export const linesOfAction = ({ line, commands = [] }: Action): string[] =>
+  line === undefined ? commands.map(printCommand) : [line];
+
+export const actionRow = (action: Action): Row => ({
+  id: `action:${action.id}`,
+  icon: action.icon,
+  title: action.title ?? action.label,
+  action,
+  deed: { type: 'action', action },
+});

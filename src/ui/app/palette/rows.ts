@@ -1,0 +1,247 @@
+// The rows for what has been typed, and the one that Enter takes unless another is chosen.
+
+import { narrowed } from '../../../base/full-width.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { verbOf } from '../../../lab/console/all.ts';
+import { completions, namesOf } from '../../../lab/console/completions.ts';
+import { readLine, type LineRead } from '../../../lab/console/console.ts';
+import { verbIn, type LineVerb } from '../../../lab/console/line-verb.ts';
+import { t } from '../../../language/translate.ts';
+import type { ItemKind } from '../../../lessons/road.ts';
+import { leaderOf } from '../../../projections/cluster/questions.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Action } from '../../actions/table/action.ts';
+import type { IconName } from '../../components/icon.tsx';
+import type { ManualSection } from '../help/search.ts';
+import type { Found } from '../search/text-search.ts';
+import { isProse } from '../search/words.ts';
+import { actionGroups, searchActions } from './action-search.ts';
+import type { Lesson } from './lesson-search.ts';
+import { actionRow, linesOfAction, type Row, type Section } from './row.ts';
+
+export interface Library {
+  readonly lessons: readonly Lesson[];
+  readonly searchLessons: (query: string) => Found<Lesson>[];
+  /** It is null until the manual is indexed, which takes longer than the lessons. */
+  readonly searchManual: ((query: string) => Found<ManualSection>[]) | null;
+}
+
+export interface Asked {
+  readonly text: string;
+  readonly cursor: number;
+  /** On the road and the doors, lessons come first. */
+  readonly isSearch: boolean;
+  /** It is null if no cluster runs in this tab. */
+  readonly world: World | null;
+  readonly actions: readonly Action[];
+  readonly selected: readonly Action[];
+  /** It is null until it has loaded. */
+  readonly library: Library | null;
+  /** The ids of the sections that show all their rows. */
+  readonly unfolded: readonly string[];
+}
+
+export interface Listing {
+  readonly sections: readonly Section[];
+  /** The id of the row that Enter takes. */
+  readonly lead: string | null;
+}
+
+/** A longer text is data that was pasted, and no question. */
+const QUERY_MAX = 200;
+
+const ICONS: Readonly<Record<ItemKind, IconName>> = {
+  lesson: 'book',
+  experiment: 'flask',
+  rule: 'console',
+  challenge: 'target',
+  story: 'search',
+  drill: 'disk',
+};
+
+const lessonRow = (lesson: Lesson): Row => ({
+  id: `${lesson.kind}:${lesson.id}`,
+  icon: ICONS[lesson.kind],
+  title: lesson.title,
+  note: lesson.label,
+  deed: { type: 'lesson', lesson },
+});
+
+/** A verb and a term say what they mean, and any other section names its page. */
+function manualRow({ page, place, title, text, context }: ManualSection): Row {
+  const verb = page === 'console.md' ? verbOf(title) : null;
+  const note = verb?.what() ?? (page === 'glossary.md' && context !== '' ? text : context);
+  return { id: place, icon: 'help', title, note, deed: { type: 'manual', place } };
+}
+
+/** A line that an action would record looks like that action, with its thing and its cost. */
+function lineRow(line: string, read: LineRead, actions: readonly Action[]): Row {
+  const plain: Row = {
+    id: 'line',
+    icon: 'console',
+    title: line.trim().slice(0, QUERY_MAX),
+    isCode: true,
+    note: read.ok ? (verbIn(line)?.verb.what() ?? '') : read.reason,
+    deed: { type: 'line', line },
+  };
+  // Only the cluster can evaluate an expression in braces.
+  if (!read.ok || line.includes('{')) return plain;
+  const meant = read.action.type === 'command' ? printCommand(read.action.command) : line.trim();
+  const same = actions.find(
+    (action) => action.unavailable === undefined && linesOfAction(action).join('\n') === meant,
+  );
+  return same === undefined ? plain : { ...actionRow(same), id: plain.id, deed: plain.deed };
+}
+
+/** The line with each word that may come next at the cursor. */
+export function completionRows(line: string, cursor: number, world: World): Row[] {
+  if (line.trim() === '') return [];
+  const { from, to, options, open } = completions(line, cursor, world);
+  const typed = line.slice(from, to);
+  // A word that is whole is not replaced by a longer one.
+  const whole = options.filter(({ text }) => text === typed);
+  return [...whole, ...options.filter(({ text }) => text !== typed)].map(({ text, means }) => {
+    const start = `${line.slice(0, from)}${text}${open || /[({]$/.test(text) ? '' : ' '}`;
+    const rest = start.endsWith(' ') ? line.slice(to).trimStart() : line.slice(to);
+    return {
+      id: `word:${text}`,
+      icon: 'right',
+      title: text,
+      isCode: true,
+      note: means,
+      deed: { type: 'complete', text: start + rest, cursor: start.length },
+    };
+  });
+}
+
+/**
+ * It begins with a client, or has a number or a sign after its first word, as `kil s1` has. A question may have one too, but
+ * it has no verb.
+ */
+const looksLikeLine = (text: string): boolean =>
+  /^\s*c\d+:|\S\s.*[\d{|&=]/i.test(narrowed(text)) && (verbIn(text) !== null || !isProse(text));
+
+/** Such a line is listed alone, so the lessons need not load for it. */
+export const isPlainlyLine = (text: string, world: World | null): boolean =>
+  text.length > QUERY_MAX ||
+  (world !== null && looksLikeLine(text) && readLine(text, namesOf(world)).ok);
+
+interface Finds {
+  /** The typed line as a row. It is null without a cluster. */
+  readonly line: Row | null;
+  readonly read: LineRead | null;
+  readonly actions: ReturnType<typeof searchActions>;
+  /** What may follow the verb. */
+  readonly words: readonly Row[];
+  readonly lessons: readonly Found<Lesson>[];
+  readonly sections: readonly Found<ManualSection>[];
+}
+
+/** A verb alone most likely means the selection, or else the leader. */
+function likeliestFirst({ actions, selected, world }: Asked): Action[] {
+  const ids = new Set(selected.map(({ id }) => id));
+  const leader = world === null ? undefined : leaderOf(world, 1)?.store;
+  const rank = ({ id, thing }: Action): number =>
+    ids.has(id) ? 0 : thing?.type === 'node' && thing.node === leader ? 1 : 2;
+  return actions.toSorted((a, b) => rank(a) - rank(b));
+}
+
+function findsFor(asked: Asked): Finds {
+  const { text, cursor, isSearch, world, library } = asked;
+  const hasVerb = world !== null && verbIn(text.slice(0, cursor).replace(/\S*$/, '')) !== null;
+  const actions = likeliestFirst(asked);
+  const read = world && readLine(text, namesOf(world));
+  const line = read && lineRow(text, read, actions);
+  const reference = isPlainlyLine(text, world) ? null : library;
+  return {
+    line,
+    read,
+    actions: searchActions(actions, text.slice(0, QUERY_MAX)).filter(
+      ({ action }) => action.id !== line?.action?.id,
+    ),
+    words: hasVerb && !isSearch ? completionRows(text, cursor, world) : [],
+    lessons: reference?.searchLessons(text) ?? [],
+    sections: reference?.searchManual?.(text) ?? [],
+  };
+}
+
+/** Whether the action is one way to finish a verb, as “Kill S3” is for `kill`. */
+function finishes({ title, action }: Row, { verb }: LineVerb): boolean {
+  const [line] = action === undefined ? [] : linesOfAction(action);
+  return line !== undefined && [line, title].some((each) => verbIn(each)?.verb === verb);
+}
+
+/** In the course, a query that is a term of the glossary gets its definition first. */
+const asksForTerm = ({ isSearch }: Asked, { sections: [best] }: Finds): boolean =>
+  isSearch && best?.fit === 'name' && best.item.page === 'glossary.md';
+
+/** Enter must do what was meant. A line that is unfinished or wrong therefore gives its error, and runs nothing like it. */
+function leadOf(asked: Asked, finds: Finds): Row | null {
+  const { text, isSearch, library } = asked;
+  const { line, read, actions, words, lessons, sections } = finds;
+  const [lesson] = lessons.slice(0, 1).map(({ item }) => lessonRow(item));
+  const [section] = sections.slice(0, 1).map(({ item }) => manualRow(item));
+  const [action] = actions.filter(({ isNamed }) => isNamed).map((each) => actionRow(each.action));
+  const titled = lessons[0]?.fit === 'text' ? undefined : lesson;
+  if (asksForTerm(asked, finds)) return section ?? null;
+  if (isSearch && !looksLikeLine(text) && (library === null || lesson !== undefined))
+    return lesson ?? null;
+  if (read?.ok === true && read.action.type !== 'nothing') return line;
+  const verb = verbIn(text);
+  if (read?.ok === false && verb !== null) {
+    if (verb.words.length === 0) return action && finishes(action, verb) ? action : line;
+    if (read.from === read.to || (words.length > 0 && !text.endsWith(' '))) return line;
+    if (looksLikeLine(text)) return lessons[0]?.fit === 'name' ? (lesson ?? line) : line;
+    return action ?? titled ?? line;
+  }
+  if (action !== undefined) return action;
+  if (library === null) return null;
+  if (looksLikeLine(text)) return titled ?? line ?? lesson ?? section ?? null;
+  if (lesson !== undefined || section !== undefined) return lesson ?? section ?? null;
+  return isSearch || library.searchManual === null ? null : line;
+}
+
+function folded(section: Section, most: number, unfolded: readonly string[]): Section {
+  const { id, rows } = section;
+  if (unfolded.includes(id) || rows.length <= most) return section;
+  const more: Row = {
+    id: `more:${id}`,
+    icon: 'down',
+    title: t('Show {count, number} more', { count: rows.length - most }),
+    deed: { type: 'more', section: id, next: rows[most]?.id ?? '' },
+  };
+  return { ...section, rows: [...rows.slice(0, most), more] };
+}
+
+const filled = (sections: readonly Section[]): Section[] =>
+  sections.filter(({ rows }) => rows.length > 0);
+
+export function listingFor(asked: Asked): Listing {
+  const { text, isSearch, library, unfolded } = asked;
+  if (text.trim() === '') {
+    const all = { id: 'learn', title: t('Learn'), rows: library?.lessons.map(lessonRow) ?? [] };
+    const sections = isSearch ? [all] : actionGroups(asked.actions, asked.selected);
+    return { sections: filled(sections), lead: null };
+  }
+  const finds = findsFor(asked);
+  const lead = leadOf(asked, finds);
+  const { line, read, words } = finds;
+  const hasLine = line !== null && (line === lead || (read?.ok === true && verbIn(text) !== null));
+  const section = (id: string, title: string, rows: readonly Row[], most: number): Section =>
+    folded({ id, title, rows }, most, unfolded);
+  const deeds = finds.actions.map(({ action }) => actionRow(action));
+  const doing = section('do', t('Do'), hasLine ? [line, ...deeds] : deeds, isSearch ? 2 : 5);
+  const lessons = finds.lessons.map(({ item }) => lessonRow(item));
+  const learn = section('learn', t('Learn'), lessons, isSearch ? 6 : 2);
+  const manual = finds.sections.map(({ item }) => manualRow(item));
+  const lookUp = section('look-up', t('Look up'), manual, 2);
+  const reading = asksForTerm(asked, finds) ? [lookUp, learn] : [learn, lookUp];
+  const sections = filled(
+    isSearch && lead !== line
+      ? [...reading, doing]
+      : [doing, section('next', t('Next word'), words, 6), learn, lookUp],
+  );
+  // The lead may have been folded away behind rows that fit as well.
+  const isListed = sections.some(({ rows }) => rows.some(({ id }) => id === lead?.id));
+  return { sections, lead: isListed ? (lead?.id ?? null) : null };
+}

@@ -1,0 +1,175 @@
+// The palette's line: its text, the earlier lines that Up recalls, and what Enter does with a row.
+
+import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
+import { verbIn } from '../../../lab/console/line-verb.ts';
+import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { runTyped } from '../../actions/run-typed.ts';
+import type { Action } from '../../actions/table/action.ts';
+import { courseAction, pageActions } from '../../actions/table/page-actions.ts';
+import { openItem } from '../../screens/course/open-item.ts';
+import { navigate, openHelp } from '../../navigation/navigate.ts';
+import { closePalette, usePalette, type Opening } from '../../state/selection/palette-store.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { useReader } from '../help/reader-store.ts';
+import { takeEarlyLine, type Entered } from './early-line.ts';
+import type { Lesson } from './lesson-search.ts';
+import { addLine, linesOf } from './recall.ts';
+import type { Deed } from './row.ts';
+import { settledListing, type Place, type Typed } from './use-listing.ts';
+
+export interface LineState extends Typed {
+  /** The characters that the last error was about. */
+  readonly wrong: { readonly from: number; readonly to: number } | null;
+  /** How many lines back it was recalled from, and what had been typed before that. */
+  readonly recalled: { readonly back: number; readonly draft: string } | null;
+}
+
+export interface Line {
+  readonly state: LineState;
+  readonly input: RefObject<HTMLInputElement | null>;
+  readonly write: (text: string, cursor?: number) => void;
+  readonly moveCursor: (cursor: number) => void;
+  readonly recall: (by: 1 | -1) => void;
+  readonly take: (deed: Deed, stays: boolean) => Promise<void>;
+  /** Takes the lead of a text, as soon as that is known. */
+  readonly enter: (text: string, stays: boolean) => Promise<void>;
+}
+
+const written = (text: string, cursor = text.length): LineState => ({
+  text,
+  cursor,
+  unfolded: [],
+  wrong: null,
+  recalled: null,
+});
+
+/** Whether the answer has to be read in the palette. The picture shows a snapshot and a comparison itself. */
+export function needsReading(answer: RunAnswer): boolean {
+  if (!answer.ok || answer.kind === 'link') return true;
+  return answer.kind === 'text' && !['snapshot', 'comparison'].includes(answer.look?.type ?? '');
+}
+
+const clusterOf = ({ session }: Live): string => session.state().cluster?.id ?? '';
+
+function openLesson(live: Live, { id, kind, place }: Lesson): void {
+  if (place !== null) openItem(place, live);
+  else navigate(kind === 'rule' ? { screen: 'rule', name: id } : { screen: 'scene', source: id });
+}
+
+function takeAction({ live, isSearch }: Place, action: Action, stays: boolean): void {
+  // The row says why it cannot be done.
+  if (action.unavailable !== undefined) return;
+  const run = (): void => action.run(live);
+  if (isSearch && [courseAction(), ...pageActions()].every(({ id }) => id !== action.id))
+    return usePalette.setState({ opened: { text: '', chosen: { run } } });
+  if (!stays) closePalette();
+  run();
+}
+
+export function useLine(place: Place): Line {
+  const input = useRef<HTMLInputElement>(null);
+  const [state, setState] = useState(written(''));
+  // oxlint-disable-next-line react/refs -- Only the line's verbs read the field, and none of them runs while rendering.
+  const [line] = useState(() => lineOf(place, input, setState));
+  const opened = usePalette((palette) => palette.opened);
+  useLayoutEffect(() => {
+    if (opened === null || (place.isSearch && opened.chosen !== undefined)) return;
+    // The focus moves from field to field, so that a phone keeps its keyboard.
+    input.current?.focus();
+    const early = takeEarlyLine();
+    line.write(early?.text ?? opened.text);
+    catchUp(line, opened, early?.entered ?? []).catch(reportFailure);
+  }, [opened, line, place]);
+  const { text, cursor } = state;
+  useLayoutEffect(() => {
+    const field = input.current;
+    if (field?.value === text && field.selectionEnd !== cursor)
+      field.setSelectionRange(cursor, cursor);
+  }, [text, cursor]);
+  return { ...line, state, input };
+}
+
+type Verbs = Omit<Line, 'state' | 'input'>;
+
+/** Does what was chosen or entered before the palette was here. */
+async function catchUp(
+  line: Verbs,
+  { chosen }: Opening,
+  entered: readonly Entered[],
+): Promise<void> {
+  if (chosen !== undefined && 'line' in chosen) await line.take({ type: 'line', ...chosen }, false);
+  if (chosen !== undefined && 'run' in chosen) {
+    // The workbench has to be drawn first, because an action may move the focus into it.
+    await Promise.resolve();
+    closePalette();
+    chosen.run();
+  }
+  for (const [i, { text, stays }] of entered.entries())
+    await line.enter(text, stays || i < entered.length - 1);
+}
+
+type SetState = (change: (state: LineState) => LineState) => void;
+
+function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
+  const { live, isSearch } = place;
+  const write: Line['write'] = (text, cursor) => set(() => written(text, cursor));
+  const run = async (text: string, stays: boolean): Promise<void> => {
+    addLine(clusterOf(live), text.trim());
+    // The next line may be typed while this one is being answered.
+    set((now) => (now.text === text ? written('') : now));
+    const answer = await runTyped(live, text);
+    const field = input.current;
+    if (field === null || (field.value !== '' && field.value !== text)) return;
+    if (!stays && !needsReading(answer)) closePalette();
+    if (answer.ok) return;
+    const { from, to } = answer;
+    set(() => ({ ...written(text), wrong: from === null ? null : { from, to: to ?? from } }));
+  };
+  const take: Line['take'] = async (deed, stays) => {
+    switch (deed.type) {
+      case 'line':
+        if (!isSearch) return run(deed.line, stays);
+        return usePalette.setState({ opened: { text: '', chosen: { line: deed.line } } });
+      case 'action':
+        return takeAction(place, deed.action, stays);
+      case 'complete':
+        return write(deed.text, deed.cursor);
+      case 'more':
+        return set((now) => ({ ...now, unfolded: [...now.unfolded, deed.section] }));
+      case 'lesson':
+        closePalette();
+        return openLesson(live, deed.lesson);
+      case 'manual':
+        useReader.setState({ query: input.current?.value ?? '' });
+        if (!stays) closePalette();
+        return openHelp(deed.place);
+    }
+  };
+  return {
+    write,
+    take,
+    moveCursor: (cursor) => set((now) => ({ ...now, cursor })),
+    async enter(text, stays) {
+      if (text.trim() === '') return;
+      const { sections, lead } = await settledListing(place, text);
+      const row = sections.flatMap(({ rows }) => rows).find(({ id }) => id === lead);
+      if (input.current === null) return;
+      if (row === undefined) set((now) => (now.text === '' ? written(text) : now));
+      // Nobody has seen which action a bare verb such as `kill` would take, so it gets its error.
+      else if (row.deed.type === 'action' && verbIn(text)?.words.length === 0)
+        await take({ type: 'line', line: text }, stays);
+      else await take(row.deed, stays);
+    },
+    recall(by) {
+      const lines = linesOf(clusterOf(live));
+      set((now) => {
+        const back = (now.recalled?.back ?? 0) + by;
+        const draft = now.recalled?.draft ?? now.text;
+        const text = lines[lines.length - back];
+        if (back === 0) return written(draft);
+        return text === undefined ? now : { ...written(text), recalled: { back, draft } };
+      });
+    },
+  };
+}

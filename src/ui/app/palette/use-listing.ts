@@ -1,0 +1,81 @@
+// The palette's rows for its line, kept up to date with the cluster while the palette is open.
+
+import { useEffect, useMemo, useState } from 'react';
+import { useCommandLog } from '../../actions/command-log.ts';
+import { actionsOn, allActions, watchActions } from '../../actions/table/table.ts';
+import { fetchLater } from '../../components/later.ts';
+import { thingOf } from '../../state/selection/things.ts';
+import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { isPlainlyLine, listingFor, type Asked, type Library, type Listing } from './rows.ts';
+
+export interface Place {
+  readonly live: Live;
+  readonly isSearch: boolean;
+  readonly hasCluster: boolean;
+}
+
+export type Typed = Pick<Asked, 'text' | 'cursor' | 'unfolded'>;
+
+/** While time runs, rows that changed more often could not be read. */
+const REFRESH_MS = 500;
+
+const importLibrary = fetchLater(() => import('./library.ts'));
+
+const loadLibrary = async (onLessons?: (library: Library) => void): Promise<Library> =>
+  (await importLibrary()).openLibrary(onLessons);
+
+function listingNow(place: Place, typed: Typed, library: Library | null): Listing {
+  const { live, isSearch, hasCluster } = place;
+  const isEmpty = typed.text.trim() === '';
+  const thing = thingOf(useViewer.getState().selection);
+  const hasActions = hasCluster && !(isSearch && isEmpty);
+  return listingFor({
+    ...typed,
+    isSearch,
+    library,
+    world: hasCluster ? live.source.world : null,
+    actions: hasActions ? allActions(live, typed.text) : [],
+    selected: hasActions && thing !== null ? actionsOn(live, thing) : [],
+  });
+}
+
+/** The listing for a line that was entered before the lessons had loaded. It waits for them only if they could change its lead. */
+export async function settledListing(place: Place, text: string): Promise<Listing> {
+  const typed = { text, cursor: text.length, unfolded: [] };
+  const quick = listingNow(place, typed, null);
+  return quick.lead === null ? listingNow(place, typed, await loadLibrary()) : quick;
+}
+
+/** `isLoading` says that rows may still be added. */
+export function useListing(place: Place, typed: Typed): Listing & { readonly isLoading: boolean } {
+  const { live, isSearch, hasCluster } = place;
+  const [library, setLibrary] = useState<Library | null>(null);
+  const [moment, setMoment] = useState(0);
+  const { text } = typed;
+  const world = hasCluster ? live.source.world : null;
+  const isWanted = text.trim() === '' ? isSearch : !isPlainlyLine(text, world);
+  useEffect(() => {
+    const onLessons = (first: Library): void => setLibrary((now) => now ?? first);
+    if (isWanted) loadLibrary(onLessons).then(setLibrary, reportFailure);
+  }, [isWanted]);
+  useEffect(() => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const refresh = (): void => {
+      clearTimeout(timer);
+      timer = undefined;
+      setMoment((count) => count + 1);
+    };
+    const soon = (): void => void (timer ??= setTimeout(refresh, REFRESH_MS));
+    const stops = [watchActions(live, soon), useCommandLog.subscribe(refresh)];
+    return () => {
+      clearTimeout(timer);
+      for (const stop of stops) stop();
+    };
+  }, [live]);
+  const listing = useMemo(
+    () => ({ ...listingNow(place, typed, library), moment }),
+    [place, typed, library, moment],
+  );
+  return { ...listing, isLoading: isWanted && (library?.searchManual ?? null) === null };
+}

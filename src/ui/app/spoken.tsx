@@ -1,0 +1,173 @@
+// The picture for those who listen: the cluster as lists, and what happens as sentences, politely and not too often.
+
+import { regionNow } from '../state/view/use-view.ts';
+import { memo, useEffect, useRef, useState } from 'react';
+import { transactionsInSight } from '../../projections/transactions/transaction.ts';
+import type { World } from '../../projections/state/world.ts';
+import { isHeartbeat } from '../../projections/network/message-kind.ts';
+import { doomWords } from '../../projections/network/loss-words.ts';
+import { clock, nodeName, withStop } from '../../projections/state/format.ts';
+import { messageLabel } from '../../projections/network/message-label.ts';
+import { txnStateWords } from '../../projections/transactions/txn-words.ts';
+import { momentOf } from '../../projections/status/moment.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
+import { ringModel } from '../views/ring/ring-model.ts';
+import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
+import type { Looking } from '../state/cluster/look-back.ts';
+import { useScene } from '../state/lesson/scene-store.ts';
+import { linesInSceneVoice } from '../state/lesson/scene-voice.ts';
+import { announcement } from './announce.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { isInStatusLine } from '../actions/follow-commands.ts';
+
+function tell(world: World, _now: Micros, region: RegionId) {
+  const ring = ringModel(world, region);
+  // Only the words that stay: a running clock would be read for ever.
+  const { title, lines } = momentOf(world, region, world.at);
+  return {
+    moment: paragraph([withStop(title), ...lines]),
+    stores: ring.stores.map(({ node, ariaLabel }) => ({ node, ariaLabel })),
+    others: [
+      ...ring.clients.map((card) => card.ariaLabel),
+      ...ring.members.map((card) => card.ariaLabel),
+      ...(ring.pd ? [ring.pd.ariaLabel] : []),
+    ],
+    transactions: transactionsInSight(world, world.at)
+      .slice(0, 6)
+      .map((txn) =>
+        t('Transaction {name} of {client}: {state}', {
+          name: txn.name,
+          client: nodeName(txn.client),
+          state: txnStateWords(world, txn),
+        }),
+      ),
+    links: ring.links
+      .filter((link) => link.cutThere || link.cutBack)
+      .map((link) =>
+        t('The link between {a} and {b} is cut', { a: nodeName(link.a), b: nodeName(link.b) }),
+      ),
+  };
+}
+
+/** Of thousands of messages, only the oldest are listed. */
+const MOST_MESSAGES = 40;
+
+function inFlight(world: World, now: Micros): string[] {
+  const listed: string[] = [];
+  for (const flight of world.flights) {
+    if (listed.length === MOST_MESSAGES) break;
+    if (isHeartbeat(flight.kind) || flight.sentAt > now) continue;
+    const doom = doomWords(flight);
+    const message = t('{label}, {from} to {to}{isHeld, select, true {, held} other {}}', {
+      label: messageLabel(flight.message),
+      from: nodeName(flight.from),
+      to: nodeName(flight.to),
+      isHeld: flight.heldAt !== null,
+    });
+    listed.push(doom === null ? message : t('{message}, {doom}', { message, doom }));
+  }
+  return listed;
+}
+
+export const Spoken = memo(function Spoken() {
+  const told = useModel(tell);
+  return (
+    <section className="unseen" aria-label={t('The cluster in words')}>
+      <h2>{t('The cluster in words')}</h2>
+      <p>{told.moment}</p>
+      <ul aria-label={t('Stores')}>
+        {told.stores.map((store) => (
+          <li key={store.node}>{store.ariaLabel}</li>
+        ))}
+      </ul>
+      <ul aria-label={t('Clients and placement driver')}>
+        {told.others.map((words) => (
+          <li key={words}>{words}</li>
+        ))}
+      </ul>
+      {told.transactions.length > 0 && (
+        <ul aria-label={t('Transactions')}>
+          {told.transactions.map((words) => (
+            <li key={words}>{words}</li>
+          ))}
+        </ul>
+      )}
+      {told.links.length > 0 && (
+        <ul aria-label={t('Cut links')}>
+          {told.links.map((words) => (
+            <li key={words}>{words}</li>
+          ))}
+        </ul>
+      )}
+      <Messages />
+      <LatestWords />
+    </section>
+  );
+});
+
+/** They change all the time, so they render apart from the rest. */
+function Messages() {
+  const { playing } = useSessionState();
+  return <ul aria-label={t('Messages in flight')}>{playing ? <Sampled /> : <Exact />}</ul>;
+}
+
+const items = (messages: readonly string[]) => messages.map((words, i) => <li key={i}>{words}</li>);
+
+const Exact = () => items(useModel(inFlight));
+
+const SAMPLE_EVERY_MS = 1000;
+
+/** Nobody can listen to a list that changes twelve times a second. */
+function Sampled() {
+  const { source } = useLive();
+  const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));
+  useEffect(() => {
+    const sample = () => setMessages(inFlight(source.world, source.shownAt()));
+    const timer = setInterval(sample, SAMPLE_EVERY_MS);
+    return () => clearInterval(timer);
+  }, [source]);
+  return items(messages);
+}
+
+/** At most one announcement in this time. */
+const EVERY_MS = 2500;
+
+/** What has happened since the last announcement; of a past instant, what is to be seen there. */
+function LatestWords() {
+  const live = useLive();
+  const { source } = live;
+  const [words, setWords] = useState('');
+  const told = useRef(-1);
+  const shown = useRef<Looking | null>(null);
+  useEffect(() => {
+    const timer = setInterval(() => {
+      const { looking, lines } = source;
+      const moved = looking?.records !== shown.current?.records;
+      if (moved) shown.current = looking;
+      // What happens now is not what is seen: it is told when the newest moment is back.
+      if (looking !== null)
+        return moved ? setWords(pastWords(looking, regionNow(live))) : undefined;
+      const from = lines.findLastIndex((line) => line.n <= told.current) + 1;
+      told.current = lines.at(-1)?.n ?? -1;
+      const news = lines.slice(from).filter((line) => !isInStatusLine(line));
+      const said = paragraph([
+        moved ? t('You are back in the present.') : null,
+        announcement(linesInSceneVoice(useScene.getState(), news)) || null,
+      ]);
+      return said === '' ? undefined : setWords(said);
+    }, EVERY_MS);
+    return () => clearInterval(timer);
+  }, [live, source]);
+  return (
+    <div role="status" aria-live="polite" aria-label={t('Latest events')}>
+      {words}
+    </div>
+  );
+}
+
+function pastWords({ world, at }: Looking, region: RegionId): string {
+  const { title, lines } = momentOf(world, region, at);
+  // The status line has said that this is the past.
+  const moment = paragraph([withStop(title), ...lines]);
+  return t('At {time} seconds: {moment}', { time: clock(at), moment });
+}

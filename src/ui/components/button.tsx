@@ -1,0 +1,41 @@
+// The button of every bar, list and dialog.
+
+import type { ComponentProps } from 'react';
+import { Hint } from './hint.tsx';
+import { Icon, type IconName } from './icon.tsx';
+
+interface ButtonProps extends ComponentProps<'button'> {
+  /** `small`, `primary`, `danger`, `bare` or `plain`, also several; or `text` or `chip` alone. (components/controls.css) */
+  readonly look?: string;
+  readonly icon?: IconName | undefined;
+  readonly iconSize?: number;
+  /** What it does, as a tooltip. A button without words has its name from here. */
+  readonly hint?: string | undefined;
+  /** The key that does the same, in the tooltip. */
+  readonly shortcut?: string | undefined;
+}
+
+const ALONE: Readonly<Record<string, string>> = { '': 'button', text: 'text-button', chip: 'chip' };
+
+export function Button(props: ButtonProps) {
+  const { look = '', icon, iconSize, hint, shortcut, className = '', children, ...rest } = props;
+  // Untranslated: these are classes.
+  const looks = ALONE[look] ?? `button ${look.replace(/\w+/g, 'button-$&')}`;
+  const button = (
+    <button
+      type="button"
+      className={`${looks} ${className}`.trim()}
+      aria-label={children === undefined ? hint : undefined}
+      {...rest}
+    >
+      {icon !== undefined && <Icon name={icon} {...(iconSize && { size: iconSize })} />}
+      {children}
+    </button>
+  );
+  if (hint === undefined) return button;
+  return (
+    <Hint words={hint} shortcut={shortcut}>
+      {button}
+    </Hint>
+  );
+}

@@ -1,0 +1,33 @@
+// What the status line says while a tool is in hand. The picture shows the cost, beside the target.
+
+import { t } from '../../../language/translate.ts';
+import { nameIn } from '../../../projections/state/format.ts';
+import { toolKind, toolTargets } from '../../actions/tool-work.ts';
+import type { IconName } from '../../components/icon.tsx';
+import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
+import { useModel } from '../../state/cluster/live.ts';
+
+export interface HandLine {
+  readonly icon: IconName;
+  readonly text: string;
+  readonly isHarmful: boolean;
+}
+
+function askWords(tool: Tool, end: string | null): string {
+  const { word } = toolKind(tool);
+  const targets = toolTargets(tool);
+  if (end !== null) return t('{word}: choose the other end of the link from {end}.', { word, end });
+  if (targets.includes('message')) return t('{word}: choose a message.', { word });
+  if (tool === 'cut') return t('{word}: choose a link, a store, a client or PD.', { word });
+  if (targets.includes('link')) return t('{word}: choose a link, or its two ends.', { word });
+  if (tool === 'campaign' || tool === 'retire') return t('{word}: choose a store.', { word });
+  return t('{word}: choose a store, a client or PD.', { word });
+}
+
+/** Null while no tool is in hand. */
+export function useHandLine(): HandLine | null {
+  const tool = useViewer((viewer) => viewer.tool);
+  const node = useViewer((viewer) => viewer.toolEnd);
+  const end = useModel((world) => (node === null ? null : nameIn(world, node)), [node]);
+  return tool === null ? null : { icon: 'target', text: askWords(tool, end), isHarmful: false };
+}

@@ -1,0 +1,100 @@
+// Opens a thing's menu on a right-click, a long press or the menu key.
+
+import { elementOf, targetOf } from '../../actions/thing-element.ts';
+import { setViewer, type Opened } from '../../state/selection/viewer-store.ts';
+import type { Live } from '../../state/cluster/live.ts';
+
+const LONG_MS = 450;
+/** A finger that moves further does something else. */
+const STILL_PX = 10;
+
+/** What had the focus when a menu opened: it has it again afterwards. */
+let returnTo: HTMLElement | SVGElement | null = null;
+
+export function giveFocusBack(): void {
+  if (returnTo?.isConnected) returnTo.focus();
+  returnTo = null;
+}
+
+/** Opens a menu, or the settings of a link, beside an element or at a point. */
+export function openAt(
+  live: Live,
+  opened: Pick<Opened, 'what' | 'target'>,
+  at: Element | { readonly x: number; readonly y: number },
+): void {
+  if (opened.target.type === 'message') live.session.stop();
+  const active = document.activeElement;
+  if (returnTo === null && (active instanceof HTMLElement || active instanceof SVGElement))
+    returnTo = active === document.body ? null : active;
+  if (!(at instanceof Element))
+    return setViewer({ opened: { ...opened, at: { x: at.x, y: at.y } } });
+  const box = at.getBoundingClientRect();
+  setViewer({ opened: { ...opened, at: { x: box.left + box.width / 2, y: box.bottom } } });
+}
+
+/** Where something opens that was given no point: beside its thing, or else in the middle of the window. */
+export function pointOf({ at, target }: Opened): { readonly left: number; readonly top: number } {
+  if (at !== undefined) return { left: at.x, top: at.y };
+  const box = elementOf(target, document.body)?.getBoundingClientRect();
+  if (box === undefined) return { left: innerWidth / 2, top: innerHeight / 4 };
+  return { left: box.left + box.width / 2, top: box.top + box.height / 2 };
+}
+
+/** Listens until the returned function is called. */
+export function listenToMenus(live: Live): () => void {
+  const stop = new AbortController();
+  const { signal } = stop;
+  const onMenu = (event: MouseEvent) => {
+    const found = targetOf(event.target);
+    if (found === null || event.defaultPrevented) return;
+    event.preventDefault();
+    const [target, element] = found;
+    const byKey = event.clientX === 0 && event.clientY === 0;
+    const at = byKey ? element : { x: event.clientX, y: event.clientY };
+    openAt(live, { what: 'menu', target }, at);
+  };
+  document.addEventListener('contextmenu', onMenu, { signal });
+  listenToLongPresses(live, signal);
+  return () => stop.abort();
+}
+
+function listenToLongPresses(live: Live, signal: AbortSignal): void {
+  let timer: ReturnType<typeof setTimeout> | null = null;
+  let from = { x: 0, y: 0 };
+  let opened = false;
+  const cancel = () => {
+    if (timer !== null) clearTimeout(timer);
+    timer = null;
+  };
+  const onDown = (event: PointerEvent) => {
+    cancel();
+    opened = false;
+    const found = event.pointerType === 'touch' ? targetOf(event.target) : null;
+    if (found === null) return;
+    from = { x: event.clientX, y: event.clientY };
+    timer = setTimeout(() => {
+      opened = true;
+      openAt(live, { what: 'menu', target: found[0] }, from);
+    }, LONG_MS);
+  };
+  const onMove = (event: PointerEvent) => {
+    if (Math.hypot(event.clientX - from.x, event.clientY - from.y) > STILL_PX) cancel();
+  };
+  // The finger that opened the menu chooses nothing when it is lifted.
+  const onClick = (event: MouseEvent) => {
+    if (!opened) return;
+    opened = false;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  // Nor does it focus what is under it, which would close the menu.
+  const onMouseDown = (event: MouseEvent) => {
+    if (opened) event.preventDefault();
+  };
+  document.addEventListener('mousedown', onMouseDown, { signal, capture: true });
+  document.addEventListener('pointerdown', onDown, { signal });
+  document.addEventListener('pointermove', onMove, { signal });
+  document.addEventListener('pointerup', cancel, { signal });
+  document.addEventListener('pointercancel', cancel, { signal });
+  document.addEventListener('click', onClick, { signal, capture: true });
+}

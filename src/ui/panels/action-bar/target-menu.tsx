@@ -1,0 +1,45 @@
+// The menu that a right-click opens on a thing: its bar and More together. There is one for the whole page.
+
+import { DropdownMenu } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
+import { actionsOn } from '../../actions/table/table.ts';
+import { thingName } from '../../actions/table/thing-name.ts';
+import { Menu } from '../../components/menu.tsx';
+import { setViewer, useViewer, type Opened } from '../../state/selection/viewer-store.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { ActionList } from './action-menu.tsx';
+import { useActions } from './use-actions.ts';
+import { giveFocusBack, pointOf } from './open-menu.ts';
+
+export function TargetMenu() {
+  const opened = useViewer((viewer) => viewer.opened);
+  return opened?.what === 'menu' ? <OpenMenu opened={opened} /> : null;
+}
+
+function OpenMenu({ opened }: { readonly opened: Opened }) {
+  const { target } = opened;
+  const name = useModel((world) => thingName(world, target), [target]);
+  const actions = useActions((live) => actionsOn(live, target));
+  const title = t('Actions for {name}', { name });
+  return (
+    <Menu
+      root={{
+        open: true,
+        modal: false,
+        onOpenChange: (open) => !open && setViewer({ opened: null }),
+      }}
+      opener={<span className="menu-anchor" style={pointOf(opened)} aria-hidden="true" />}
+      aria-label={title}
+      aria-labelledby={undefined}
+      onCloseAutoFocus={(event) => {
+        event.preventDefault();
+        if (useViewer.getState().opened === null) giveFocusBack();
+      }}
+    >
+      <DropdownMenu.Label className="menu-label">
+        {actions.length === 0 ? t('It does not exist at this moment.') : title}
+      </DropdownMenu.Label>
+      <ActionList actions={actions} />
+    </Menu>
+  );
+}

@@ -1,0 +1,57 @@
+// How a bar or a menu treats the action under the pointer. A finger cannot point, so its first tap shows the cost.
+
+import { useEffect, useState, type FocusEvent, type PointerEvent } from 'react';
+import { perform, type Action } from '../../actions/table/action.ts';
+import { aimQuietly, useAim } from '../../state/selection/aim-store.ts';
+import { useLive } from '../../state/cluster/live.ts';
+
+export interface Asking {
+  readonly pointed: Action | undefined;
+  /** The pointed action has been tapped once, and waits for the second tap. */
+  readonly isAsked: boolean;
+  /** The handlers that tell which action is pointed at. */
+  readonly pointing: (action: Action) => {
+    readonly onPointerEnter: (event: PointerEvent) => void;
+    readonly onPointerLeave: (event: PointerEvent) => void;
+    readonly onFocus: (event: FocusEvent) => void;
+    readonly onBlur: () => void;
+  };
+  /** Returns whether the action ran. */
+  readonly press: (action: Action) => boolean;
+}
+
+export function useAsking(actions: readonly Action[]): Asking {
+  const live = useLive();
+  const [state, setState] = useState<{ id: string; isAsked: boolean } | null>(null);
+  const pointed = actions.find(({ id }) => id === state?.id);
+  useEffect(() => {
+    if (pointed?.cost === undefined) return undefined;
+    aimQuietly(pointed);
+    return () => void (useAim.getState().aim === pointed && aimQuietly(null));
+  }, [pointed]);
+  const point = (id: string) => setState((old) => (old?.id === id ? old : { id, isAsked: false }));
+  const leave = (id: string) => setState((old) => (old?.id === id ? null : old));
+  return {
+    pointed,
+    isAsked: state?.isAsked === true,
+    pointing: ({ id }) => ({
+      onPointerEnter: ({ pointerType }) => void (pointerType !== 'touch' && point(id)),
+      onPointerLeave: ({ pointerType }) => void (pointerType !== 'touch' && leave(id)),
+      onFocus: ({ currentTarget }) => void (currentTarget.matches(':focus-visible') && point(id)),
+      onBlur: () => leave(id),
+    }),
+    press: (action) => {
+      const { id, unavailable, cost } = action;
+      const isConfirmed = state?.id === id && state.isAsked;
+      const asks = useAim.getState().asksFirst && !isConfirmed && Boolean(cost?.());
+      if (unavailable !== undefined || asks) {
+        setState({ id, isAsked: unavailable === undefined });
+        return false;
+      }
+      // Pause becomes Resume under the pointer, and a note about Resume would only distract.
+      setState(null);
+      perform(live, action);
+      return true;
+    },
+  };
+}

@@ -1,0 +1,147 @@
+// What a client asks for: an operation, its words, and Send. The answer appears on the client's card and in the status line.
+
+import { useEffect, useRef, type FormEvent } from 'react';
+import { create } from 'zustand';
+import { by } from '../../../lab/commands/clients.ts';
+import { t } from '../../../language/translate.ts';
+import { listed, shown } from '../../../projections/state/format.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { runLine } from '../../actions/tools.ts';
+import { Button } from '../../components/button.tsx';
+import { Choice } from '../../components/choice.tsx';
+import { showNotice } from '../../platform/notices.ts';
+import { useFormWanted } from '../../state/selection/things.ts';
+import { useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
+import { useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { operations } from './operations.ts';
+import { PathSelect, USUAL } from './path-select.tsx';
+import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
+
+interface Filled {
+  readonly verb: Verb;
+  readonly words: Readonly<Record<string, string>>;
+  readonly path: string;
+}
+
+type Draft = ViewerState['draft'];
+
+/** What was typed outlives the form, which closes often. It holds only for one cluster and one pair of accounts. */
+const useFilled = create<{ cluster: string | undefined; draft: Draft; filled: Filled | null }>()(
+  () => ({ cluster: undefined, draft: null, filled: null }),
+);
+
+const AT_FIRST = { key: 'a', value: '1', amount: '30', payer: 'ann', payee: 'bob' };
+
+const blank = (draft: Draft): Filled => ({
+  verb: draft === null ? 'put' : 'move',
+  words:
+    draft === null ? AT_FIRST : { ...AT_FIRST, payer: shown(draft.from), payee: shown(draft.to) },
+  path: USUAL,
+});
+
+export function ClientForm({ client }: { readonly client: NodeId }) {
+  const live = useLive();
+  const form = useRef<HTMLFormElement>(null);
+  const own = useSessionState().cluster?.id;
+  const cluster = useScene(({ scene }) => scene?.id) ?? own;
+  const draft = useViewer((viewer) => viewer.draft);
+  const kept = useFilled((state) =>
+    state.cluster === cluster && state.draft === draft ? state.filled : null,
+  );
+  const filled = kept ?? blank(draft);
+  const fill = (change: Partial<Filled>): void =>
+    useFilled.setState({ cluster, draft, filled: { ...filled, ...change } });
+  const { verb, words, path } = filled;
+  const { isWanted, verb: wantedVerb } = useFormWanted();
+  useEffect(() => {
+    if (wantedVerb === undefined) return;
+    useFormWanted.setState({ verb: undefined });
+    fill({ verb: wantedVerb });
+  });
+  useEffect(() => {
+    if (!isWanted) return undefined;
+    // The menu or the palette that opened the form gives the focus back first.
+    const timer = setTimeout(() => {
+      // Untranslated: this is a selector.
+      const first = form.current?.querySelector<HTMLElement>(
+        '.client-field input, [type="submit"]',
+      );
+      first?.focus();
+      if (first instanceof HTMLInputElement) first.select();
+      useFormWanted.setState({ isWanted: false });
+    });
+    return () => clearTimeout(timer);
+  }, [isWanted]);
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const line = requestLine(verb, words, path);
+    if (line === null)
+      return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
+    if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
+    return void send(live, client, filled, line);
+  };
+  const all = operations();
+  return (
+    <form
+      ref={form}
+      className="client-form"
+      aria-label={t('Client {name}', { name: client })}
+      onSubmit={submit}
+    >
+      <Choice
+        label={t('Operation')}
+        value={verb}
+        options={all.map((each) => [each.verb, each.verb, each.means])}
+        onChoose={(chosen) => fill({ verb: chosen })}
+      />
+      {all
+        .find((each) => each.verb === verb)
+        ?.fields.map(({ name, label, example = ' ' }) => (
+          <label key={name} className="client-field">
+            {label}
+            <input
+              className="input"
+              name={name}
+              placeholder={example}
+              autoComplete="off"
+              autoCapitalize="off"
+              spellCheck={false}
+              maxLength={64}
+              value={words[name] ?? ''}
+              onChange={({ target }) => fill({ words: { ...words, [name]: target.value } })}
+            />
+          </label>
+        ))}
+      {(verb === 'get' || verb.startsWith('scan')) && (
+        <PathSelect path={path} onChoose={(chosen) => fill({ path: chosen })} />
+      )}
+      <Button icon="send" type="submit" look="primary">
+        {t('Send')}
+      </Button>
+    </form>
+  );
+}
+
+/** A transfer first opens the accounts that it needs. */
+async function send(
+  { session, source }: Live,
+  client: NodeId,
+  { verb, words }: Filled,
+  line: string,
+): Promise<void> {
+  const opened = verb === 'move' ? accountsToOpen(source.world, client, words) : [];
+  for (const each of [...openingLines(opened), line])
+    if (!(await runLine(session, `${by(client)}${each}`)).answer.ok) return;
+  if (opened.length === 0) return;
+  const balances = listed(opened.map(([key, value]) => `${shown(key)} = ${value}`));
+  const text = t(
+    '{client} first opens the accounts in a transaction: {balances}. Transactions do not see raw keys.',
+    { client, balances },
+  );
+  showNotice({ topic: 'bank', text });
+}
+
+/** A number counts up, so that you can press Send again and see the value change. */
+const nextValue = (value: string): string =>
+  /^\d{1,9}$/.test(value) ? String(Number(value) + 1) : value;

@@ -1,0 +1,46 @@
+// How a read is answered: as the cluster is set, from the lease, by a read index, or at a replica of one's choice.
+
+import { t } from '../../../language/translate.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { Choice } from '../../components/choice.tsx';
+import { useModel } from '../../state/cluster/live.ts';
+
+export const USUAL = ' ';
+
+// Untranslated: this is part of a console line.
+const pathOption = (path: string): string => ` --path ${path}`;
+
+/** What stands at the end of a line that reads, in words and with its meaning. */
+const ways = () =>
+  [
+    [USUAL, t('default'), t('as set by client.lease-reads')],
+    [pathOption('lease'), t('lease'), t('the leader’s lease: no message')],
+    [pathOption('read-index'), t('read index'), t('the leader asks a majority first')],
+  ] as const;
+
+interface PathSelectProps {
+  readonly path: string;
+  readonly onChoose: (path: string) => void;
+}
+
+export function PathSelect({ path, onChoose }: PathSelectProps) {
+  const stores = useModel(storesOf).map((store) => {
+    // Untranslated: this is part of a console line.
+    const option = pathOption(`replica --store ${store}`);
+    return [
+      option,
+      t('at {store}', { store: nodeName(store) }),
+      t('it asks the leader for the commit index'),
+    ] as const;
+  });
+  return (
+    <Choice
+      label={t('Read path')}
+      className="path-select"
+      value={path}
+      options={[...ways(), ...stores]}
+      onChoose={onChoose}
+    />
+  );
+}

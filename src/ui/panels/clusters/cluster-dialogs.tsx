@@ -1,0 +1,64 @@
+// The dialogs of the cluster's menu. The page has each of them once, whatever opened it.
+
+import { t } from '../../../language/translate.ts';
+import { saveRecording } from '../../actions/cluster-files.ts';
+import { HistoriesDialog } from '../histories/histories-dialog.tsx';
+import { SettingsDialog } from '../settings/settings-dialog.tsx';
+import { Button } from '../../components/button.tsx';
+import { Window } from '../../components/window.tsx';
+import { closeDialog, openDialog, useDialog } from '../../state/selection/dialogs.ts';
+import { exportFormats } from '../../views/messages/export-formats.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { ClusterList } from './cluster-list.tsx';
+import { NewCluster } from './new-cluster.tsx';
+
+export function ClusterDialogs() {
+  const { open } = useDialog();
+  return (
+    <>
+      <NewCluster open={open === 'new-cluster'} onClose={closeDialog} />
+      <SettingsDialog open={open === 'settings'} onClose={closeDialog} />
+      <ClusterList
+        open={open === 'clusters'}
+        onClose={closeDialog}
+        onNew={() => openDialog('new-cluster')}
+      />
+      {open === 'histories' && <HistoriesDialog onClose={closeDialog} />}
+      <ExportDialog open={open === 'export'} />
+    </>
+  );
+}
+
+function ExportDialog({ open }: { readonly open: boolean }) {
+  const live = useLive();
+  const recording = {
+    icon: 'download',
+    label: t('Save the recording'),
+    save: () => void saveRecording(live.session),
+  } as const;
+  return (
+    <Window
+      className="dialog-narrow"
+      title={t('Export')}
+      about={t('A recording opens in Loom again. The other files are for other programs.')}
+      closes={t('Close')}
+      open={open}
+      onClose={closeDialog}
+    >
+      <div className="export-choices">
+        {[recording, ...exportFormats(live)].map(({ icon, label, save }) => (
+          <Button
+            key={label}
+            icon={icon}
+            onClick={() => {
+              closeDialog();
+              save();
+            }}
+          >
+            {label}
+          </Button>
+        ))}
+      </div>
+    </Window>
+  );
+}

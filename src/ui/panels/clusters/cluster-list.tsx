@@ -1,0 +1,212 @@
+// All clusters of this browser, with what they take, to open and to delete.
+
+import { useCallback, useEffect, useState } from 'react';
+import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/session-types.ts';
+import { Button } from '../../components/button.tsx';
+import { Window } from '../../components/window.tsx';
+import { t } from '../../../language/translate.ts';
+import { chooseRecording } from '../../actions/cluster-files.ts';
+import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { storeCount } from '../../state/cluster/readings.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { HistoryRows } from '../histories/history-rows.tsx';
+import { say } from '../../actions/say-done.ts';
+import { clusterName } from '../../state/selection/cluster-name.ts';
+import { bytesWords } from './size-words.ts';
+import { RowActions } from '../../components/row-actions.tsx';
+
+/** Nobody answers: there is nothing to offer. */
+const NOTHING: Listed = { clusters: [], usage: null, quota: null };
+
+type Listed = Awaited<ReturnType<Clusters['list']>>;
+
+interface ClusterListProps {
+  readonly open: boolean;
+  readonly onClose: () => void;
+  readonly onNew: () => void;
+}
+
+export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
+  const live = useLive();
+  return (
+    <Window title={t('Clusters in this browser')} open={open} onClose={onClose}>
+      <ClusterRows onOpened={onClose} />
+      <div className="dialog-actions">
+        <Button
+          icon="folder"
+          onClick={() => {
+            onClose();
+            void chooseRecording(live);
+          }}
+        >
+          {t('Open a recording')}
+        </Button>
+        <Button icon="add" onClick={onNew}>
+          {t('New cluster')}
+        </Button>
+        <Button look="primary" onClick={onClose}>
+          {t('Done (context: closes a dialog)')}
+        </Button>
+      </div>
+    </Window>
+  );
+}
+
+export function ClusterRows({ onOpened }: { onOpened: () => void }) {
+  const session = useSession();
+  const [listed, setListed] = useState<Listed | null>(null);
+  const refresh = useCallback(() => {
+    void session.clusters.list().then(setListed, () => setListed(NOTHING));
+  }, [session]);
+  useEffect(refresh, [refresh]);
+  if (listed === null) return <p className="dialog-text">{t('Loading the list.')}</p>;
+  return (
+    <>
+      <ul className="cluster-rows">
+        {listed.clusters.map((row) => (
+          <li key={row.id}>
+            <Row row={row} onChanged={refresh} onOpened={onOpened} />
+            <div className="cluster-histories">
+              <HistoryRows
+                cluster={row}
+                histories={row.histories.map((history) => ({ ...history, live: false }))}
+                onChanged={refresh}
+                onOpened={onOpened}
+              />
+            </div>
+          </li>
+        ))}
+      </ul>
+      <Deleted onChanged={refresh} />
+      {listed.usage !== null && (
+        <p className="dialog-text">{usageWords(listed.usage, listed.quota)}</p>
+      )}
+    </>
+  );
+}
+
+const usageWords = (usage: number, quota: number | null): string =>
+  quota === null
+    ? t('Loom uses {size}.', { size: bytesWords(usage) })
+    : t('Loom uses {size} of the {quota} that this browser allows.', {
+        size: bytesWords(usage),
+        quota: bytesWords(quota),
+      });
+
+const withSize = (facts: string, bytes: number | null): string =>
+  bytes === null ? facts : t('{facts}, {size}', { facts, size: bytesWords(bytes) });
+
+/** There is always a cluster: where the open one goes, a fresh one takes its place, under its own name. */
+const deletedWords = ({ open, name }: ClusterRow, now: string | undefined): string =>
+  open === 'here'
+    ? t('{name} was deleted. {other} takes its place, with the same stores and seed.', {
+        name: clusterName(name),
+        other: now === undefined ? t('A new cluster') : clusterName(now),
+      })
+    : t('{name} was deleted. You can undo this until you delete another cluster.', {
+        name: clusterName(name),
+      });
+
+async function bringBack(session: Session, name: string): Promise<void> {
+  const done = await session.clusters.undoRemove();
+  // Untranslated: it stands in for a console line.
+  say(
+    `bring back ${name}`,
+    done,
+    t('{name} is back, with all its data.', { name: clusterName(name) }),
+  );
+}
+
+/** What was deleted last and is still there. */
+function Deleted({ onChanged }: { onChanged: () => void }) {
+  const session = useSession();
+  const { deleted } = useSessionState();
+  if (deleted === null) return null;
+  const { name, bytes } = deleted;
+  return (
+    <div className="cluster-row cluster-deleted">
+      <div className="cluster-about">
+        <strong>{clusterName(name)}</strong>
+        <span className="cluster-facts">{withSize(t('deleted, can be restored'), bytes)}</span>
+      </div>
+      <Button
+        look="small"
+        icon="undo"
+        onClick={() => void bringBack(session, name).then(onChanged)}
+      >
+        {t('Restore')}
+      </Button>
+      <Button
+        look="small danger"
+        onClick={() => void session.clusters.forgetDeleted().then(onChanged)}
+      >
+        {t('Delete for good')}
+      </Button>
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly row: ClusterRow;
+  readonly onChanged: () => void;
+  readonly onOpened: () => void;
+}
+
+function Row({ row, onChanged, onOpened }: RowProps) {
+  const session = useSession();
+  const here = useModel(storeCount);
+  const stores = (row.open === 'here' ? here : row.storesNow) || row.stores;
+  const [problem, setProblem] = useState<string | null>(null);
+  const facts = withSize(
+    t('{stores, plural, one {# store} other {# stores}}, seed {seed}', { stores, seed: row.seed }),
+    row.bytes,
+  );
+  const remove = () =>
+    session.clusters.remove(row.id).then((done) => {
+      // Untranslated: it stands in for a console line.
+      say(`delete ${row.name}`, done, '');
+      if (done.ok)
+        showNotice({
+          icon: 'trash',
+          text: deletedWords(row, session.state().cluster?.name),
+          undo: { label: t('Undo'), run: () => void bringBack(session, row.name) },
+        });
+      else setProblem(done.reason);
+      onChanged();
+    });
+  const open = () =>
+    void session.clusters.open(row.id).then((done) => {
+      // Untranslated: it stands in for a console line.
+      say(
+        `open ${row.name}`,
+        done,
+        t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
+          stores,
+          seed: row.seed,
+        }),
+      );
+      if (done.ok) onOpened();
+      else setProblem(done.reason);
+    });
+  return (
+    <div className="cluster-row">
+      <div className="cluster-about">
+        <strong>{clusterName(row.name)}</strong>
+        <span className="cluster-facts">
+          {row.open === 'elsewhere' ? t('{facts}, open in another tab', { facts }) : facts}
+        </span>
+        {problem !== null && <span className="dialog-problem">{problem}</span>}
+      </div>
+      <RowActions
+        ariaLabel={t('Delete {name}', { name: clusterName(row.name) })}
+        confirm={t('Delete')}
+        disabled={row.open === 'elsewhere'}
+        onDelete={remove}
+      >
+        <Button look="small" disabled={row.open !== 'no'} onClick={open}>
+          {row.open === 'here' ? t('Open here (context: it is open in this tab)') : t('Open')}
+        </Button>
+      </RowActions>
+    </div>
+  );
+}

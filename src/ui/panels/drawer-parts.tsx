@@ -1,0 +1,131 @@
+// What the drawer below the picture holds: the logs of the replicas, and the links between the stores.
+
+import { DropdownMenu } from 'radix-ui';
+import { useState, type ReactNode } from 'react';
+import { t } from '../../language/translate.ts';
+import { nodeName } from '../../projections/state/format.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { LinkSquares } from './links/link-squares.tsx';
+import { Button } from '../components/button.tsx';
+import { CloseButton } from '../components/close-button.tsx';
+import { Icon } from '../components/icon.tsx';
+import { Menu, MenuItem, MenuLine } from '../components/menu.tsx';
+import { typeScale, useSize } from '../components/use-size.ts';
+import { showSide, toggleDrawer, type DrawerPart } from '../state/selection/panels.ts';
+import { logBounds } from '../views/logs/log-model.ts';
+import { LogTableDialog } from '../views/logs/log-table.tsx';
+import { LogView } from '../views/logs/log-view.tsx';
+import { useModel } from '../state/cluster/live.ts';
+import { useManyRegions, useRegionShown } from '../state/view/use-view.ts';
+
+interface PartProps {
+  readonly part: DrawerPart;
+  readonly title: string;
+  readonly about: string;
+  readonly closes: string;
+  readonly controls?: ReactNode;
+  readonly children: ReactNode;
+}
+
+const Part = ({ part, title, about, closes, controls, children }: PartProps) => (
+  <section className="drawer-part" data-part={part} aria-label={title}>
+    <header className="drawer-head">
+      <h2>{title}</h2>
+      <p className="ellipsis">{about}</p>
+      {controls}
+      <CloseButton closes={closes} onClose={() => toggleDrawer(part)} />
+    </header>
+    {children}
+  </section>
+);
+
+const showDetails = (): void => showSide('details');
+
+export function LogsPart() {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const [without, setWithout] = useState<readonly NodeId[]>([]);
+  const region = useRegionShown();
+  const about = useManyRegions()
+    ? t('one row for each replica of Region {region}', { region })
+    : t('one row for each replica');
+  return (
+    <Part
+      part="logs"
+      title={t('Logs')}
+      about={about}
+      closes={t('Close the logs')}
+      controls={<Filter without={without} onChange={setWithout} />}
+    >
+      <div className="drawer-logs" ref={ref}>
+        {size !== null && (
+          <LogView
+            width={size.width / typeScale()}
+            height={size.height / typeScale()}
+            without={without}
+            isCornerFree
+            onChoose={showDetails}
+          />
+        )}
+      </div>
+    </Part>
+  );
+}
+
+interface FilterProps {
+  readonly without: readonly NodeId[];
+  readonly onChange: (without: readonly NodeId[]) => void;
+}
+
+function Filter({ without, onChange }: FilterProps) {
+  const stores = useModel((world, now, region) => logBounds(world, now, region).stores, []);
+  const [isTableOpen, setTableOpen] = useState(false);
+  const shown = stores.filter((store) => !without.includes(store));
+  const opener = (
+    <Button look="plain small" icon="filter">
+      {shown.length === stores.length
+        ? t('Filter')
+        : t('{shown} of {all}', { shown: shown.length, all: stores.length })}
+    </Button>
+  );
+  return (
+    <>
+      <Menu opener={opener} align="end">
+        {stores.map((store) => (
+          <DropdownMenu.CheckboxItem
+            key={store}
+            className="menu-item"
+            checked={shown.includes(store)}
+            disabled={shown.length === 1 && shown[0] === store}
+            onCheckedChange={(isShown) =>
+              onChange(isShown ? without.filter((each) => each !== store) : [...without, store])
+            }
+            onSelect={(event) => event.preventDefault()}
+          >
+            <span className="menu-check">{shown.includes(store) && <Icon name="check" />}</span>
+            {nodeName(store)}
+          </DropdownMenu.CheckboxItem>
+        ))}
+        <MenuLine />
+        <MenuItem icon="map" onSelect={() => setTableOpen(true)}>
+          {t('The whole log as a table')}
+        </MenuItem>
+      </Menu>
+      <LogTableDialog
+        open={isTableOpen}
+        onClose={() => setTableOpen(false)}
+        onChoose={showDetails}
+      />
+    </>
+  );
+}
+
+export const LinksPart = () => (
+  <Part
+    part="links"
+    title={t('Links')}
+    about={t('messages per second')}
+    closes={t('Close the links')}
+  >
+    <LinkSquares />
+  </Part>
+);

@@ -1,0 +1,346 @@
+// The event log: a space–time table with a column for each node and a row for each line, in the order of the journal.
+// What led to a row and what follows from it light up; a row leads to its moment and to what it is about. Only the rows
+// in view are in the page.
+
+import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { clock, nameAmong, series } from '../../../projections/state/format.ts';
+import { lineKey, lineText, type Line } from '../../../projections/wording/line.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { useAllLines, useLive, useLiveModel, useLooking } from '../../state/cluster/live.ts';
+import { useInSceneVoice } from '../../state/lesson/scene-voice.ts';
+import { toggleEventColumns } from '../../state/selection/panels.ts';
+import { GlyphMark } from '../job-frame/glyph.tsx';
+import { JobHead } from '../job-frame/job-frame.tsx';
+import { LogFilters } from './log-filters.tsx';
+import {
+  columnsOf,
+  EVERYTHING,
+  filtered,
+  marksOf,
+  type LogFilter,
+} from '../../components/log-rows.ts';
+import { goTo, LINK_WORDS, linkOf, useLinks, type Link } from './log-links.ts';
+import { useRowWindow } from '../../components/row-window.ts';
+
+const ROW = 26;
+/** As high as a finger wants it; the words have two lines. */
+const PHONE_ROW = 48;
+const COLUMN = 34;
+
+const nodesOf = (world: World): NodeId[] => columnsOf(Object.keys(world.nodes));
+const regionsOf = (world: World): number[] => Object.keys(world.regions).map(Number);
+
+/** On a phone the columns are one list: a touch lights up what led to a row and what follows, a press leads to its moment. */
+export function EventLog({ phone = false }: { phone?: boolean }) {
+  const [filter, setFilter] = useState<LogFilter>(EVERYTHING);
+  const columns = useLiveModel(nodesOf);
+  const regions = useLiveModel(regionsOf);
+  const lines = useInSceneVoice(useAllLines());
+  const shown = useMemo(() => filtered(lines, filter), [lines, filter]);
+  const names = columns.map((node) => (
+    <button
+      key={node}
+      type="button"
+      className={phone ? 'chip' : 'log-node-filter'}
+      aria-pressed={filter.node === node}
+      aria-label={t('Only {node}', { node: nameAmong(columns, node) })}
+      onClick={() => setFilter({ ...filter, node: filter.node === node ? null : node })}
+    >
+      {nameAmong(columns, node)}
+    </button>
+  ));
+  return (
+    <section className={phone ? 'job log-list' : 'job event-log'} aria-label={t('Event log')}>
+      <JobHead title={t('Events')}>
+        <Button
+          look="plain small"
+          hint={t('Back to the plain list')}
+          shortcut="L"
+          onClick={toggleEventColumns}
+        >
+          {t('List')}
+        </Button>
+      </JobHead>
+      <LogFilters filter={filter} onFilter={setFilter} regions={regions} shown={shown.length} />
+      {phone ? (
+        <div className="log-nodes" role="group" aria-label={t('Which node')}>
+          {names}
+        </div>
+      ) : (
+        <div className="log-columns" style={{ gridTemplateColumns: templateOf(columns) }}>
+          <span>{t('time')}</span>
+          <span className="log-names">{names}</span>
+          <span className="log-words ellipsis">{t('what happens')}</span>
+        </div>
+      )}
+      <div className="log-window">
+        {phone ? <List lines={shown} /> : <Rows lines={shown} columns={columns} />}
+      </div>
+    </section>
+  );
+}
+
+interface RowsProps {
+  readonly lines: readonly Line[];
+  readonly columns: readonly NodeId[];
+}
+
+/** The rows in view, which of them is chosen, and what led to it and follows. */
+function useRows(lines: readonly Line[], row: number) {
+  const { source } = useLive();
+  const looking = useLooking();
+  const [active, setActive] = useState<string | null>(null);
+  const view = useRowWindow<HTMLDivElement>(lines.length, { row, anchor: 'newest' });
+  const { lit, light } = useLinks(source);
+  const { from, to } = view;
+  const rows = lines.slice(from, to).map((line, i) => {
+    const key = lineKey(line);
+    return {
+      key,
+      line,
+      at: from + i,
+      top: (from + i) * view.rowHeight,
+      link: linkOf(lit, key),
+      active: active === key,
+      later: looking !== null && line.n >= looking.records,
+    };
+  });
+  return { ...view, source, lit, light, active, setActive, rows };
+}
+
+const None = ({ lines }: { lines: readonly Line[] }) =>
+  lines.length === 0 && <p className="panel-empty log-none">{t('No such event yet.')}</p>;
+
+function List({ lines }: { lines: readonly Line[] }) {
+  const { box, onScroll, rowHeight, light, setActive, rows } = useRows(lines, PHONE_ROW);
+  const choose = useCallback(
+    (line: Line) => {
+      setActive(lineKey(line));
+      light(line);
+    },
+    [light, setActive],
+  );
+  return (
+    <div ref={box} className="log-rows" onScroll={onScroll}>
+      <ol
+        aria-label={t('Events, oldest first')}
+        style={{ height: lines.length * rowHeight, position: 'relative' }}
+      >
+        {rows.map(({ key, ...row }) => (
+          <Item key={key} {...row} of={lines.length} onChoose={choose} />
+        ))}
+      </ol>
+      <None lines={lines} />
+    </div>
+  );
+}
+
+function Rows({ lines, columns }: RowsProps) {
+  const window = useRows(lines, ROW);
+  const { source, box, height, rowHeight, onScroll, reveal, rows } = window;
+  const { lit, light, active, setActive } = window;
+  const placeOf = (key: string | null | undefined) =>
+    key === null || key === undefined ? -1 : lines.findLastIndex((line) => lineKey(line) === key);
+  const place = placeOf(active);
+
+  const show = (at: number) => {
+    const line = lines[at];
+    if (line === undefined) return;
+    setActive(lineKey(line));
+    light(line);
+    reveal(at);
+  };
+  const go = useCallback(
+    (line: Line) => {
+      setActive(lineKey(line));
+      goTo(source, line);
+    },
+    [source, setActive],
+  );
+  const keyed = (event: KeyboardEvent) => {
+    if (event.ctrlKey || event.altKey || event.metaKey) return;
+    const page = Math.max(1, Math.floor(height / rowHeight) - 1);
+    const line = lines[place];
+    const to = moved(event.key, place < 0 ? lines.length : place, page, lines.length);
+    if (to !== null) show(to);
+    else if (event.key === 'ArrowLeft') show(placeOf(lit.cause));
+    else if (event.key === 'ArrowRight') show(placeOf([...lit.effects][0]));
+    else if (event.key === 'Enter' && line !== undefined) go(line);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+
+  return (
+    <div
+      ref={box}
+      className="log-rows"
+      role="grid"
+      tabIndex={0}
+      aria-label={t(
+        'Events, oldest first. Left arrow: the cause. Right arrow: what it caused. Enter: go there.',
+      )}
+      aria-rowcount={lines.length}
+      aria-activedescendant={rows.some((row) => row.active) ? rowId(active) : undefined}
+      onScroll={onScroll}
+      onKeyDown={keyed}
+      onMouseLeave={() => light(null)}
+    >
+      <div role="rowgroup" style={{ height: lines.length * rowHeight, position: 'relative' }}>
+        {rows.map(({ key, ...row }) => (
+          <Row key={key} {...row} columns={columns} onPoint={light} onGo={go} />
+        ))}
+      </div>
+      <None lines={lines} />
+    </div>
+  );
+}
+
+/** Where a key leads from a row; null: it is not a key that moves. */
+function moved(key: string, from: number, page: number, count: number): number | null {
+  const by = { ArrowDown: 1, ArrowUp: -1, PageDown: page, PageUp: -page, Home: -count, End: count };
+  const step = (by as Readonly<Record<string, number>>)[key];
+  return step === undefined ? null : Math.min(count - 1, Math.max(0, from + step));
+}
+
+// Untranslated: this is a CSS value.
+const templateOf = (columns: readonly NodeId[]): string =>
+  `calc(64 * var(--px)) calc(${columns.length * COLUMN} * var(--px)) 1fr`;
+
+const rowId = (key: string | null): string => `log-row-${(key ?? '').replace(' ', '-')}`;
+
+interface RowProps {
+  readonly line: Line;
+  readonly at: number;
+  readonly top: number;
+  readonly link: Link;
+  readonly active: boolean;
+  readonly later: boolean;
+}
+
+interface GridRowProps extends RowProps {
+  readonly columns: readonly NodeId[];
+  readonly onPoint: (line: Line | null) => void;
+  readonly onGo: (line: Line) => void;
+}
+
+const Row = memo(function Row(props: GridRowProps) {
+  const { line, columns, link } = props;
+  const marks = marksOf(line, columns);
+  const middle = (column: number) => column * COLUMN + COLUMN / 2;
+  const width = columns.length * COLUMN;
+  const words = lineText(line);
+  return (
+    <div
+      id={rowId(lineKey(line))}
+      className="log-row"
+      role="row"
+      aria-rowindex={props.at + 1}
+      aria-selected={props.active}
+      data-link={link ?? undefined}
+      data-later={props.later || undefined}
+      data-kind={line.family}
+      style={{
+        top: props.top,
+        gridTemplateColumns: templateOf(columns),
+      }}
+      onMouseEnter={() => props.onPoint(line)}
+      onClick={() => props.onGo(line)}
+    >
+      <span role="gridcell" className="log-time">
+        {clock(line.at)}
+      </span>
+      <span
+        role="gridcell"
+        className="log-cells"
+        aria-label={series(line.nodes.map((node) => nameAmong(columns, node))) || t('all stores')}
+      >
+        <svg viewBox={`0 0 ${width} ${ROW}`} aria-hidden="true">
+          {columns.map((node, i) => (
+            <path key={node} className="log-lane" d={`M${middle(i)} 0V${ROW}`} />
+          ))}
+          {marks.acts !== null &&
+            marks.others.map((other) => (
+              <Arrow key={other} from={middle(marks.acts ?? 0)} to={middle(other)} />
+            ))}
+        </svg>
+        <span
+          className="log-glyph"
+          style={{
+            insetInlineStart: `calc(${middle(marks.acts ?? columns.length / 2 - 0.5) - 9} * var(--px))`,
+          }}
+        >
+          <GlyphMark glyph={line.glyph} />
+        </span>
+      </span>
+      <span role="gridcell" className="log-words ellipsis" title={words}>
+        {line.parts.map((part, i) => (
+          <span key={i} className={`part-${part.tone}`}>
+            {part.text}
+          </span>
+        ))}
+        {link !== null && <span className="log-link">{LINK_WORDS[link]()}</span>}
+      </span>
+    </div>
+  );
+});
+
+function Arrow({ from, to }: { from: number; to: number }) {
+  const way = Math.sign(to - from);
+  const start = from + way * 9;
+  const end = to - way * 3;
+  const y = ROW / 2;
+  return (
+    <path
+      className="log-arrow"
+      d={`M${start} ${y}H${end}M${end - way * 5} ${y - 4}L${end} ${y}L${end - way * 5} ${y + 4}`}
+    />
+  );
+}
+
+interface ItemProps extends RowProps {
+  readonly of: number;
+  readonly onChoose: (line: Line) => void;
+}
+
+const Item = memo(function Item(props: ItemProps) {
+  const { source } = useLive();
+  const { line, link, active } = props;
+  return (
+    <li
+      className="log-item"
+      aria-posinset={props.at + 1}
+      aria-setsize={props.of}
+      data-link={link ?? undefined}
+      data-later={props.later || undefined}
+      data-active={active || undefined}
+      style={{ top: props.top }}
+    >
+      <button
+        type="button"
+        className="log-item-line"
+        aria-pressed={active}
+        onClick={() => props.onChoose(line)}
+      >
+        <time className="log-time">{clock(line.at)}</time>
+        <GlyphMark glyph={line.glyph} />
+        <span className="log-item-words">
+          {lineText(line)}
+          {link !== null && <span className="log-link">{LINK_WORDS[link]()}</span>}
+        </span>
+      </button>
+      {active && (
+        <Button
+          look="small"
+          aria-label={t('Look at {time} s', { time: clock(line.at) })}
+          onClick={() => goTo(source, line)}
+        >
+          {t('Look')}
+        </Button>
+      )}
+    </li>
+  );
+});

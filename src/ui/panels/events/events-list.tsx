@@ -1,0 +1,235 @@
+// Events: every line of the history, newest first. A line selects what it is about.
+
+import { memo, useMemo, useState, type CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
+import { clock } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { lineKey, lineText, type Family, type Line } from '../../../projections/wording/line.ts';
+import { leadTo } from '../../actions/lead-to.ts';
+import { WhyButton } from '../why/why-button.tsx';
+import { Button } from '../../components/button.tsx';
+import { regionBefore } from '../../components/log-rows.ts';
+import { useRowWindow } from '../../components/row-window.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { showSide, toggleEventColumns, usePanels } from '../../state/selection/panels.ts';
+import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';
+import { useTempo } from '../../views/ring/tempo.ts';
+import { useLines, useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
+import { usePinned } from '../../state/view/pins.ts';
+import { useInSceneVoice } from '../../state/lesson/scene-voice.ts';
+import { useManyRegions } from '../../state/view/use-view.ts';
+import { EventLog } from './event-log.tsx';
+import { GlyphMark } from '../job-frame/glyph.tsx';
+import { JobHead } from '../job-frame/job-frame.tsx';
+import { Kinds } from './log-filters.tsx';
+import { Slots } from './row-recycling.ts';
+
+/** Lines drawn; the console and `window.lab.events` have the rest. */
+const MOST = 150;
+/** Rendered before you scroll. The list changes twelve times a second, so it has to be short. */
+const AT_FIRST = 30;
+/** `row` is the least height of `.event-button`. One row below the edge is rendered, so that Tab reaches it and scrolls. */
+const WINDOW = { row: 34, anchor: 'top', around: 1 } as const;
+
+/** In the bank, replication goes on in the background. */
+const OF_THE_BANK: readonly Family[] = ['clients', 'faults'];
+
+export function EventsJob() {
+  const hasColumns = usePanels((panels) => panels.hasColumns);
+  const isBank = usePinned().length > 0;
+  const { phone } = useScreenKind();
+  if (hasColumns) return <EventLog phone={phone} />;
+  return <EventsList key={`${isBank}`} first={isBank ? OF_THE_BANK : null} />;
+}
+
+/** A line, and the selection that it made. It stays chosen until something else is selected. */
+interface Chosen {
+  readonly line: Line;
+  readonly selection: Selection;
+}
+
+/** `first` has the kinds that are shown at first. Null shows all. */
+function EventsList({ first }: { readonly first: readonly Family[] | null }) {
+  const [families, setFamilies] = useState(first);
+  const [last, setLast] = useState<Chosen | null>(null);
+  const chosen = useViewer(({ selection }) => (selection === last?.selection ? last : null));
+  const lines = useInSceneVoice(useLines());
+  const shown = families === null ? lines : lines.filter((line) => families.includes(line.family));
+  return (
+    <section className="job events" aria-label={t('Events')}>
+      <Head families={families} onChoose={setFamilies} />
+      {shown.length === 0 ? (
+        <div className="job-body">
+          <p className="job-note">
+            {families === null
+              ? t('Nothing has happened yet.')
+              : t('No such event has happened yet.')}
+          </p>
+          {families !== null && (
+            <Button look="text" onClick={() => setFamilies(null)}>
+              {t('Show all kinds')}
+            </Button>
+          )}
+        </div>
+      ) : (
+        <Rows lines={shown} chosen={chosen && lineKey(chosen.line)} onChoose={setLast} />
+      )}
+      {chosen === null ? <HiddenHeartbeats /> : <ChosenLine {...chosen} />}
+    </section>
+  );
+}
+
+/** It stays at the foot, because the row itself moves on while time runs. */
+function ChosenLine({ line, selection }: Chosen) {
+  const live = useLive();
+  return (
+    <div className="job-foot event-chosen" role="group" aria-label={t('The chosen event')}>
+      <p className="ellipsis">{lineText(line)}</p>
+      <WhyButton selection={selection} />
+      <Button look="small" onClick={() => leadTo(live, line.at)}>
+        {t('Go there')}
+      </Button>
+      {selection.type !== 'event' && (
+        <Button look="small" onClick={() => showSide('details')}>
+          {t('Details')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+const HiddenHeartbeats = () => !useTempo().heartbeats && <HeartbeatCount />;
+
+const heartbeatsOf = ({ heartbeats }: World): World['heartbeats'] => heartbeats;
+
+function HeartbeatCount() {
+  const { sent, lost } = useModel(heartbeatsOf);
+  return (
+    <p className="job-foot events-hidden">
+      {t(
+        'Heartbeats are hidden at this speed: {sent, number} sent, {lost, plural, =0 {none} other {#}} lost.',
+        { sent, lost },
+      )}
+    </p>
+  );
+}
+
+interface RowsProps {
+  readonly lines: readonly Line[];
+  /** The key of the chosen line. */
+  readonly chosen: string | null;
+  readonly onChoose: (chosen: Chosen) => void;
+}
+
+function Rows({ lines, chosen, onChoose }: RowsProps) {
+  const { violations, playing } = useSessionState();
+  const witnesses = useMemo(
+    () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
+    [violations],
+  );
+  const [room, setRoom] = useState(AT_FIRST);
+  const listed = Math.min(room, lines.length);
+  const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listed, WINDOW);
+  // While time runs, rows below the edge would change twelve times a second, unseen. An empty space keeps their height.
+  const drawn = playing && top === 0 ? to : listed;
+  const shown = lines.slice(-drawn).toReversed();
+  const [slots] = useState(() => new Slots());
+  const keys = shown.map(lineKey);
+  const rows = slots.of(keys);
+  const many = useManyRegions();
+  return (
+    <WholeLines
+      ref={box}
+      className="job-body event-rows"
+      style={{ '--left-out': (listed - drawn) * WINDOW.row } as CSSProperties}
+      onScroll={({ currentTarget: list }) => {
+        const below = list.scrollHeight - list.scrollTop - list.clientHeight;
+        onScroll();
+        if (list.scrollTop === 0) setRoom(AT_FIRST);
+        else if (below < list.clientHeight) setRoom(Math.min(MOST, room + AT_FIRST));
+      }}
+    >
+      <ol aria-label={t('Newest first')}>
+        {shown.map((line, i) => (
+          <EventRow
+            key={rows[i]}
+            line={line}
+            many={many}
+            onChoose={onChoose}
+            chosen={keys[i] === chosen}
+            witness={witnesses.some((n) => line.n <= n && n <= line.lastN)}
+          />
+        ))}
+      </ol>
+    </WholeLines>
+  );
+}
+
+interface HeadProps {
+  readonly families: readonly Family[] | null;
+  readonly onChoose: (families: readonly Family[] | null) => void;
+}
+
+/** Its menu and tooltip are dozens of components, so it must not follow the lines. */
+const Head = memo(function Head({ families, onChoose }: HeadProps) {
+  const { phone } = useScreenKind();
+  return (
+    <JobHead title={t('Events')}>
+      <Kinds families={families} onChoose={onChoose} align="end" />
+      <Button
+        look="plain small"
+        hint={t('One column for each node, with causes and effects')}
+        shortcut="L"
+        onClick={toggleEventColumns}
+      >
+        {phone ? t('Causes') : t('Columns')}
+      </Button>
+    </JobHead>
+  );
+});
+
+interface EventRowProps {
+  readonly line: Line;
+  /** There are several Regions: each line says which. */
+  readonly many: boolean;
+  readonly witness: boolean;
+  readonly chosen: boolean;
+  readonly onChoose: (chosen: Chosen) => void;
+}
+
+const EventRow = memo(function EventRow({ line, many, witness, chosen, onChoose }: EventRowProps) {
+  const choose = (): void => {
+    const selection = selectionOf(line);
+    select(selection);
+    onChoose({ line, selection });
+  };
+  const region = many ? regionBefore(line) : null;
+  return (
+    <li className="event-row" data-witness={witness || undefined}>
+      <button type="button" className="job-row event-button" aria-pressed={chosen} onClick={choose}>
+        <time className="event-time">{clock(line.at)}</time>
+        <GlyphMark glyph={line.glyph} />
+        <span className="event-text">
+          {region !== null && <span className="part-muted">{`R${region}: `}</span>}
+          {line.parts.map((part, i) => (
+            <span key={i} className={`part-${part.tone}`}>
+              {unbroken(part.text)}
+            </span>
+          ))}
+        </span>
+      </button>
+    </li>
+  );
+});
+
+/** The entry or the operation that a line is about, or else its node. */
+function selectionOf(line: Line): Selection {
+  const [node] = line.nodes;
+  const via = { n: line.n, text: lineText(line) };
+  if (line.index !== null) return { type: 'entry', index: line.index, via };
+  if (line.op !== null) return { type: 'operation', op: line.op };
+  if (node !== undefined) return { type: 'node', node, via };
+  return { type: 'event', key: lineKey(line), via };
+}

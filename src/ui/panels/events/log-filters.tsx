@@ -1,0 +1,119 @@
+// What of the event log is shown: kinds, one Region, words. Stores are chosen at the heads of their columns.
+
+import { DropdownMenu } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
+import type { Family } from '../../../projections/wording/line.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { EVERYTHING, type LogFilter } from '../../components/log-rows.ts';
+
+interface LogFiltersProps {
+  readonly filter: LogFilter;
+  readonly onFilter: (filter: LogFilter) => void;
+  readonly regions: readonly RegionId[];
+  readonly shown: number;
+}
+
+export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps) {
+  const isOpen = filter === EVERYTHING;
+  return (
+    <div className="log-filters">
+      <Kinds
+        families={filter.families}
+        onChoose={(families) => onFilter({ ...filter, families })}
+      />
+      {regions.length > 1 && <Regions filter={filter} onFilter={onFilter} regions={regions} />}
+      <input
+        className="input log-search"
+        type="search"
+        placeholder={t('Search')}
+        aria-label={t('Filter events by text')}
+        value={filter.text}
+        onChange={(event) => onFilter({ ...filter, text: event.target.value })}
+      />
+      <span className="log-count" role="status">
+        {t('{shown, plural, one {# line} other {# lines}}', { shown })}
+      </span>
+      {!isOpen && (
+        <Button look="text" onClick={() => onFilter(EVERYTHING)}>
+          {t('Show all')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+interface KindsProps {
+  /** Null: all of them. */
+  readonly families: readonly Family[] | null;
+  readonly onChoose: (families: readonly Family[] | null) => void;
+  readonly align?: 'start' | 'end';
+}
+
+/** Which kinds of lines are shown: the first choice leaves one of them, each other adds one or takes it away. */
+export function Kinds({ families, onChoose, align = 'start' }: KindsProps) {
+  const chosen = families ?? [];
+  const toggle = (family: Family) => {
+    const others = chosen.filter((each) => each !== family);
+    const next = others.length < chosen.length ? others : [...chosen, family];
+    onChoose(next.length === 0 ? null : next);
+  };
+  const [only] = FAMILIES.filter(([id]) => chosen.includes(id));
+  const words = chosen.length === 1 ? only?.[1]() : t('{count} kinds', { count: chosen.length });
+  const opener = (
+    <Button look="plain small" icon="filter">
+      {families === null ? t('All kinds') : words}
+      <Icon name="down" />
+    </Button>
+  );
+  return (
+    <Menu opener={opener} align={align}>
+      {FAMILIES.map(([id, word]) => (
+        <DropdownMenu.CheckboxItem
+          key={id}
+          className="menu-item"
+          checked={chosen.includes(id)}
+          onCheckedChange={() => toggle(id)}
+          onSelect={(event) => event.preventDefault()}
+        >
+          <span className="menu-check">{chosen.includes(id) && <Icon name="check" />}</span>
+          {word()}
+        </DropdownMenu.CheckboxItem>
+      ))}
+    </Menu>
+  );
+}
+
+const FAMILIES: readonly (readonly [Family, () => string])[] = [
+  ['faults', () => t('Faults')],
+  ['elections', () => t('Elections')],
+  ['replication', () => t('Replication')],
+  ['clients', () => t('Clients')],
+  ['pd', () => t('PD')],
+  ['messages', () => t('Messages')],
+];
+
+function Regions({ filter, onFilter, regions }: Omit<LogFiltersProps, 'shown'>) {
+  return (
+    <select
+      className="input log-region"
+      aria-label={t('Region')}
+      value={filter.region ?? ''}
+      onChange={(event) =>
+        onFilter({
+          ...filter,
+          region: event.target.value === '' ? null : Number(event.target.value),
+        })
+      }
+    >
+      <option value="">{t('All Regions')}</option>
+      {regions.map((region) => (
+        <option key={region} value={region}>
+          {t('Region {region}', { region })}
+        </option>
+      ))}
+    </select>
+  );
+}

@@ -1,0 +1,52 @@
+// What led to a row of the event log, what follows from it, and how to go to its moment.
+
+import { useCallback, useState } from 'react';
+import { t } from '../../../language/translate.ts';
+import { triggerOf, triggeredBy } from '../../../projections/triggers/triggers.ts';
+import { lineKey, type Line } from '../../../projections/wording/line.ts';
+import { select } from '../../state/selection/viewer-store.ts';
+import type { WorldSource } from '../../state/cluster/world-source.ts';
+
+/** Lines that light up: by their keys. */
+export interface Lit {
+  readonly cause: string | null;
+  readonly effects: ReadonlySet<string>;
+}
+
+const NOT_LIT: Lit = { cause: null, effects: new Set() };
+
+export type Link = 'cause' | 'effect' | null;
+
+export function linkOf(lit: Lit, key: string): Link {
+  if (lit.cause === key) return 'cause';
+  return lit.effects.has(key) ? 'effect' : null;
+}
+
+export const LINK_WORDS = {
+  cause: () => t('led to it'),
+  effect: () => t('follows (context: as an effect)'),
+};
+
+/** What led to a line and what follows from it. */
+export function useLinks(source: WorldSource) {
+  const [lit, setLit] = useState(NOT_LIT);
+  const light = useCallback(
+    (line: Line | null) => {
+      if (line === null) return setLit(NOT_LIT);
+      const told = source.told();
+      const cause = triggerOf(told, line);
+      const effects = new Set(triggeredBy(told, line).map(lineKey));
+      return setLit({ cause: cause === null ? null : lineKey(cause), effects });
+    },
+    [source],
+  );
+  return { lit, light };
+}
+
+/** To its moment, and to what it is about. */
+export function goTo({ lookBack }: WorldSource, line: Line): void {
+  lookBack.toRecord(line.glyph === 'heartbeats' ? line.n : line.lastN);
+  const [node] = line.nodes;
+  if (line.index !== null) select({ type: 'entry', index: line.index });
+  else if (node !== undefined) select({ type: 'node', node });
+}

@@ -1,0 +1,167 @@
+// Words that a newcomer may not know, explained where they stand: in a sentence by mouse, touch and keyboard; in a picture by
+// resting on them.
+
+import { Popover } from 'radix-ui';
+import { Fragment, useEffect, useRef, useState, type PointerEvent, type ReactNode } from 'react';
+import { TERMS, termsIn, termsOf } from '../../../projections/wording/terms.ts';
+import { ENGLISH, languageNow } from '../../../language/translate.ts';
+import { capital } from '../../../projections/state/format.ts';
+import { unbroken } from '../../drawing/words.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { watchKeys } from '../../navigation/keys.ts';
+
+/** So long the mouse rests on a word that is asked. */
+const REST_MS = 450;
+
+/** A line must not break at a hyphen of `--dry-run`. */
+const FLAG = /(--[a-z][\w-]*)/;
+/** A browser may break a line after any button, so a term holds on to its number and its punctuation. */
+const CLINGING = /^(?: \d+\b)?[.,:;?!’”)，。、：；？！）》]*/;
+const OPENING = /[“(（《]*$/;
+
+const withWholeFlags = (text: string): ReactNode[] =>
+  unbroken(text)
+    .split(FLAG)
+    .map((part, i) =>
+      i % 2 === 0 ? (
+        part
+      ) : (
+        <span key={i} className="term-whole">
+          {part}
+        </span>
+      ),
+    );
+
+/** A sentence, with its terms to be asked. */
+export function Terms({ children }: { children: string }) {
+  const parts = termsIn(children);
+  const clingingTo = (i: number): string =>
+    (parts[i]?.term ?? null) === null ? '' : (CLINGING.exec(parts[i + 1]?.text ?? '')?.[0] ?? '');
+  const openingOf = (i: number): string =>
+    (parts[i]?.term ?? null) === null ? '' : (OPENING.exec(parts[i - 1]?.text ?? '')?.[0] ?? '');
+  return parts.map(({ text, term }, i) =>
+    term === null ? (
+      <Fragment key={i}>
+        {withWholeFlags(
+          text.slice(clingingTo(i - 1).length, text.length - openingOf(i + 1).length),
+        )}
+      </Fragment>
+    ) : (
+      <span key={i} className="term-whole">
+        {openingOf(i)}
+        <Asked text={text} term={term} />
+        {clingingTo(i)}
+      </span>
+    ),
+  );
+}
+
+function Asked({ text, term }: { text: string; term: string }) {
+  const [open, setOpen] = useState(false);
+  const timer = useRef(0);
+  const byMouse = (opens: boolean) => (event: PointerEvent) => {
+    if (event.pointerType !== 'mouse') return;
+    clearTimeout(timer.current);
+    if (opens) timer.current = window.setTimeout(() => setOpen(true), REST_MS / 2);
+    else setOpen(false);
+  };
+  useEffect(() => () => clearTimeout(timer.current), []);
+  return (
+    <Popover.Root open={open} onOpenChange={setOpen}>
+      <Popover.Trigger asChild>
+        <button
+          type="button"
+          className="term"
+          onPointerEnter={byMouse(true)}
+          onPointerLeave={byMouse(false)}
+          onClick={(event) => {
+            event.preventDefault();
+            setOpen(true);
+          }}
+        >
+          {text}
+        </button>
+      </Popover.Trigger>
+      <Popover.Portal>
+        <Popover.Content
+          className="term-lines"
+          aria-label={capital(languageNow() === ENGLISH ? term : text)}
+          side="top"
+          sideOffset={6}
+          collisionPadding={8}
+          onOpenAutoFocus={(event) => event.preventDefault()}
+        >
+          <Lines term={term} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+function Lines({ term }: { term: string }) {
+  const lines = TERMS[term]?.();
+  return (
+    lines && (
+      <div role="status">
+        <p>{lines.is}</p>
+        <p>{lines.why}</p>
+      </div>
+    )
+  );
+}
+
+interface Rested {
+  readonly term: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+/** The word in a picture on which the mouse rests. Texts there let the pointer through, so their boxes are asked. */
+function restedOn(x: number, y: number): Rested | null {
+  const stage = document.elementFromPoint(x, y)?.closest('.stage');
+  // Untranslated: This is a selector.
+  for (const text of stage?.querySelectorAll('svg text:not(.log-term)') ?? []) {
+    const box = text.getBoundingClientRect();
+    if (x < box.left || x > box.right || y < box.top || y > box.bottom) continue;
+    const [term] = termsOf(text.textContent);
+    if (term !== undefined) return { term, x: box.left, y: box.bottom + 8 };
+  }
+  return null;
+}
+
+export function StageTerms() {
+  const [rested, setRested] = useState<Rested | null>(null);
+  useEffect(() => {
+    let timer = 0;
+    const onMove = ({ clientX, clientY, pointerType, buttons }: globalThis.PointerEvent) => {
+      clearTimeout(timer);
+      setRested(null);
+      if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
+      timer = window.setTimeout(() => setRested(restedOn(clientX, clientY)), REST_MS);
+    };
+    // A press changes the picture under a pointer that has not moved, and may bring a bar that must stay readable.
+    const onPress = () => {
+      clearTimeout(timer);
+      setRested(null);
+    };
+    const stop = new AbortController();
+    const options = { passive: true, capture: true, signal: stop.signal };
+    addEventListener('pointermove', onMove, options);
+    addEventListener('pointerdown', onPress, options);
+    watchKeys(onPress, stop.signal);
+    return () => {
+      clearTimeout(timer);
+      stop.abort();
+    };
+  }, []);
+  if (rested === null) return null;
+  const left = Math.min(rested.x, innerWidth - 320);
+  return (
+    <div
+      className="term-lines term-rested"
+      style={{ left, top: Math.min(rested.y, innerHeight - 120) }}
+    >
+      <Lines term={rested.term} />
+    </div>
+  );
+}

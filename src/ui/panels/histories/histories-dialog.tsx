@@ -1,0 +1,24 @@
+// The histories of the open cluster, in a dialog.
+
+import { t } from '../../../language/translate.ts';
+import { Window } from '../../components/window.tsx';
+import { useSessionState } from '../../state/cluster/live.ts';
+import { HistoryRows } from './history-rows.tsx';
+
+export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {
+  const { cluster, histories } = useSessionState();
+  if (cluster === null) return null;
+  return (
+    <Window
+      open
+      title={t('Histories')}
+      about={t(
+        'Acting in the past starts a new history. Open an earlier one to continue from its end.',
+      )}
+      closes={t('Close')}
+      onClose={onClose}
+    >
+      <HistoryRows cluster={cluster} histories={histories} onOpened={onClose} />
+    </Window>
+  );
+}

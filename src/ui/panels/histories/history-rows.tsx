@@ -1,0 +1,180 @@
+// The list of a cluster's histories, to open, name, share and delete them. Those that Undo left behind are folded away.
+
+import { useState, type FormEvent } from 'react';
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
+import {
+  historyFacts,
+  historyName,
+  originWords,
+  type History,
+} from '../../../lab/histories/history.ts';
+import { HISTORY_NAME_MAX } from '../../../lab/recording/limits.ts';
+import { Button } from '../../components/button.tsx';
+import { RowActions } from '../../components/row-actions.tsx';
+import { noteDone } from '../../actions/history-note.ts';
+import { useSession, useSessionState } from '../../state/cluster/live.ts';
+import { offerFile, saveHistory, say } from '../../actions/say-done.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { clusterName } from '../../state/selection/cluster-name.ts';
+import { copyMoment } from '../../actions/lesson/share.ts';
+
+interface Props {
+  readonly cluster: { readonly id: string; readonly name: string };
+  readonly histories: readonly History[];
+  readonly onChanged?: () => void;
+  readonly onOpened: () => void;
+}
+
+export function HistoryRows(props: Props) {
+  const { cluster, histories, onChanged } = props;
+  const session = useSession();
+  const undone = histories.filter((history) => history.undone !== undefined);
+  const rows = (some: readonly History[], label: string) =>
+    some.length > 0 && (
+      <ul className="history-rows" aria-label={label}>
+        {some.map((history) => (
+          <HistoryRow key={history.key} {...props} history={history} />
+        ))}
+      </ul>
+    );
+  const removeUndone = async () => {
+    for (const { key } of undone) await session.clusters.removeHistory(cluster.id, key);
+    onChanged?.();
+  };
+  return (
+    <>
+      {rows(
+        histories.filter((history) => history.undone === undefined),
+        t('Histories of {cluster}', { cluster: clusterName(cluster.name) }),
+      )}
+      {undone.length > 0 && (
+        <details className="history-undone">
+          <summary>{t('Undone ({count})', { count: undone.length })}</summary>
+          {rows(undone, t('Undone histories of {cluster}', { cluster: clusterName(cluster.name) }))}
+          <div className="history-actions">
+            <RowActions
+              ariaLabel={t('Delete all undone histories')}
+              confirm={t('Delete them for good')}
+              onDelete={removeUndone}
+            >
+              {t('All of them')}
+            </RowActions>
+          </div>
+        </details>
+      )}
+    </>
+  );
+}
+
+function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history: History }) {
+  const hidesLines = useScene(isCaseOpen);
+  const session = useSession();
+  const state = useSessionState();
+  const isHere = state.cluster?.id === cluster.id && state.histories.length > 0;
+  const [naming, setNaming] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  const { number, key, kind, live } = history;
+  const name = historyName(history);
+  const report = (done: Done): void => {
+    setProblem(done.ok ? null : done.reason);
+    onChanged?.();
+  };
+  const open = async () => {
+    // The list closes first, because it would cover the progress of a long replay.
+    onOpened();
+    const opened = isHere ? null : await session.clusters.open(cluster.id);
+    noteDone(
+      session,
+      'opened',
+      opened?.ok === false ? opened : await session.histories.open(number),
+    );
+  };
+  const replay = async () => {
+    const read = await session.clusters.history(cluster.id, key);
+    if (read.ok) onOpened();
+    const done = read.ok ? await session.importRecording(read.text) : read;
+    say(
+      t('replay the original recording of {cluster}', { cluster: clusterName(cluster.name) }),
+      done,
+      t('It runs in its own cluster.'),
+    );
+  };
+  const link = async () => {
+    const made = await session.histories.link(number);
+    report(made);
+    if (made.ok) await copyMoment(made.fragment, made.at, 'note');
+  };
+  const save = async () => {
+    if (!live) return saveHistory(session, cluster.id, key);
+    return offerFile(await session.exportRecording(), `history-${key}.loom.json`);
+  };
+  const rename = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const typed = new FormData(event.currentTarget).get('name') as string;
+    setNaming(false);
+    void session.histories.rename(number, typed).then(report);
+  };
+  const button = (label: string, run: () => unknown) => (
+    <Button
+      look="small"
+      aria-label={t('{label}: {name}', { label, name })}
+      onClick={() => void run()}
+    >
+      {label}
+    </Button>
+  );
+  const isOwn = kind === 'earlier';
+  return (
+    <li className="history-row" aria-current={live || undefined}>
+      <div className="history-about">
+        {naming ? (
+          <form className="history-actions" onSubmit={rename}>
+            <input
+              className="input"
+              name="name"
+              aria-label={t('Name of history {number}', { number })}
+              defaultValue={name}
+              maxLength={HISTORY_NAME_MAX}
+              ref={selectAll}
+            />
+            <Button look="small primary" type="submit">
+              {t('OK')}
+            </Button>
+          </form>
+        ) : (
+          <strong>{name}</strong>
+        )}
+        <span className="history-facts">
+          {live
+            ? t('{origin}; you are here', { origin: originWords(history, hidesLines) })
+            : historyFacts(history, hidesLines)}
+        </span>
+        {problem !== null && (
+          <span className="dialog-problem" role="alert">
+            {problem}
+          </span>
+        )}
+      </div>
+      <div className="history-actions">
+        <RowActions
+          ariaLabel={t('Delete {name}', { name })}
+          confirm={t('Delete for good')}
+          disabled={live}
+          onDelete={() => session.clusters.removeHistory(cluster.id, key).then(report)}
+        >
+          {isOwn && !live && button(t('Open'), open)}
+          {kind === 'original' && button(t('Replay'), replay)}
+          {isOwn && isHere && button(t('Rename'), () => setNaming(!naming))}
+          {isOwn && isHere && button(t('Copy link'), link)}
+          {button(t('Save'), save)}
+        </RowActions>
+      </div>
+    </li>
+  );
+}
+
+function selectAll(input: HTMLInputElement | null): void {
+  input?.focus();
+  input?.select();
+}

@@ -1,0 +1,53 @@
+// The frame of a job in the side panel: the way back to Now, a large title with its controls, and a body that scrolls.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { showSide } from '../../state/selection/panels.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useNarration } from '../../state/view/use-narration.ts';
+
+interface JobFrameProps {
+  readonly title: string;
+  /** The job's name for those who hear it, if its title changes. */
+  readonly name?: string;
+  /** They stand beside the title. */
+  readonly controls?: ReactNode;
+  /** It stays below the body, which scrolls. */
+  readonly foot?: ReactNode;
+  readonly children: ReactNode;
+}
+
+export function JobFrame({ title, name = title, controls, foot, children }: JobFrameProps) {
+  return (
+    <section className="job" aria-label={name}>
+      <JobHead title={title}>{controls}</JobHead>
+      <WholeLines className="job-body">{children}</WholeLines>
+      {foot && <footer className="job-foot">{foot}</footer>}
+    </section>
+  );
+}
+
+/** The frame's head alone, for a job that does its own scrolling. */
+export function JobHead({ title, children }: { title?: string; children?: ReactNode }) {
+  const isInScene = useInScene();
+  return (
+    <header className="job-head">
+      <p className="job-back">
+        <button type="button" onClick={() => showSide('now')}>
+          <Icon name="left" />
+          {isInScene ? t('Lesson') : t('Now')}
+        </button>
+        {!isInScene && <Headline />}
+      </p>
+      {title !== undefined && <h2 className="job-title">{title}</h2>}
+      {children && <div className="job-controls">{children}</div>}
+    </header>
+  );
+}
+
+function Headline() {
+  const { what } = useNarration();
+  return <span className="ellipsis">{what}</span>;
+}

@@ -1,0 +1,152 @@
+// The legend: the marks that are in the picture now, and then all of them. Pointing at a mark fades the others in the picture.
+
+import { useEffect, useState, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { Patterns } from '../../drawing/patterns.tsx';
+import { JobFrame } from '../job-frame/job-frame.tsx';
+import { markGroups, type Mark } from './legend-marks.tsx';
+
+const PICTURE = '.bench-picture';
+const LOOK_EVERY_MS = 250;
+/** Messages come and go within a moment. While time runs, their marks stay listed for so many looks, so that the list is calm. */
+const LOOKS_KEPT = 16;
+
+/** The names of the marks that are drawn. It asks the document, so it is right for every view and density. */
+function useMarksDrawn(): readonly string[] {
+  const [names, setNames] = useState<readonly string[]>([]);
+  useEffect(() => {
+    const lastSeen = new Map<string, number>();
+    let looks = 0;
+    const look = (): void => {
+      looks += 1;
+      for (const element of document.querySelectorAll(`${PICTURE} [data-mark]`)) {
+        const isMessage = element.matches('[data-message]');
+        const name = element.getAttribute('data-mark') ?? '';
+        lastSeen.set(name, Math.max(lastSeen.get(name) ?? 0, looks + (isMessage ? LOOKS_KEPT : 0)));
+      }
+      const drawn = [...lastSeen].filter(([, until]) => until >= looks).map(([name]) => name);
+      setNames((old) => (old.join() === drawn.join() ? old : drawn));
+    };
+    look();
+    const timer = setInterval(look, LOOK_EVERY_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return names;
+}
+
+/** The name of the mark in the picture that the pointer is on. */
+function useMarkUnderPointer(): string | null {
+  const [under, setUnder] = useState<string | null>(null);
+  useEffect(() => {
+    const moved = ({ target }: PointerEvent): void => {
+      const mark = target instanceof Element ? target.closest('[data-mark]') : null;
+      setUnder(mark?.getAttribute('data-mark') ?? null);
+    };
+    document.addEventListener('pointerover', moved);
+    return () => document.removeEventListener('pointerover', moved);
+  }, []);
+  return under;
+}
+
+export function Legend() {
+  const drawn = useMarksDrawn();
+  const groups = markGroups();
+  const present = groups
+    .flatMap(({ marks }) => marks)
+    .filter(({ names }) => names.some((name) => drawn.includes(name)));
+  return (
+    <JobFrame title={t('Legend')}>
+      <svg className="unseen" aria-hidden="true">
+        <Patterns prefix="legend" />
+      </svg>
+      <h3 className="job-label">{t('In the picture now')}</h3>
+      {present.length === 0 ? (
+        <p className="job-note legend-marks">{t('This picture labels its marks itself.')}</p>
+      ) : (
+        <PresentMarks marks={present} />
+      )}
+      <details className="legend-all">
+        <summary>
+          <Icon name="right" />
+          {t('All marks')}
+        </summary>
+        {groups.map(({ heading, marks }) => (
+          <section key={heading} aria-label={heading}>
+            <h4 className="job-label">{heading}</h4>
+            <ul className="legend-marks">
+              {marks.map((mark) => (
+                <li key={mark.names[0]} className="legend-mark">
+                  <Sample mark={mark} />
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+      </details>
+    </JobFrame>
+  );
+}
+
+const Sample = ({ mark }: { readonly mark: Mark }) => (
+  <>
+    <svg className="legend-drawing" viewBox="0 0 32 22" aria-hidden="true">
+      {mark.drawing}
+    </svg>
+    {mark.words}
+  </>
+);
+
+const STEPS: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
+
+/** The pointer, a finger or the arrow keys choose the mark to find. */
+function PresentMarks({ marks }: { readonly marks: readonly Mark[] }) {
+  const [name, point] = useState<string | undefined>();
+  const under = useMarkUnderPointer();
+  const place = marks.findIndex(({ names }) => names[0] === name);
+  const pointed = marks[place];
+  const keyed = (event: KeyboardEvent): void => {
+    const step = STEPS[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    point(marks[Math.min(marks.length - 1, Math.max(0, place + step))]?.names[0]);
+  };
+  return (
+    <>
+      <ul
+        className="legend-marks"
+        role="listbox"
+        aria-label={t('Marks')}
+        tabIndex={0}
+        aria-activedescendant={pointed && `mark-${name}`}
+        onKeyDown={keyed}
+        onBlur={() => point(undefined)}
+        onMouseLeave={() => point(undefined)}
+      >
+        {marks.map((mark) => (
+          <li
+            key={mark.names[0]}
+            id={`mark-${mark.names[0]}`}
+            className="legend-mark"
+            role="option"
+            aria-selected={mark === pointed}
+            data-lit={mark === pointed || mark.names.includes(under ?? '') || undefined}
+            onMouseEnter={() => point(mark.names[0])}
+          >
+            <Sample mark={mark} />
+          </li>
+        ))}
+      </ul>
+      {pointed && <style>{fadeAllBut(pointed)}</style>}
+    </>
+  );
+}
+
+function fadeAllBut({ names }: Mark): string {
+  const own = `:is(${names.map((name) => `[data-mark='${name}']`).join(', ')})`;
+  // The cells of All Regions are painted on a canvas, which cannot fade in parts, so they are outlined.
+  // Untranslated: this is CSS.
+  return `${PICTURE} [data-mark]:not(${own}, :has(${own}), ${own} *) { opacity: 0.22; }
+    .weave-cell${own} { outline: 2px solid var(--re); }`;
+}

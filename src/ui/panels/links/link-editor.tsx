@@ -1,0 +1,207 @@
+// The settings of a link, one way or both: latency, jitter, loss, duplication, reordering; presets with their numbers. What
+// is set becomes one command for each direction, and its line stands above the button.
+
+import { Popover } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
+import { Slider } from '../../components/slider.tsx';
+import { useState } from 'react';
+import { Button } from '../../components/button.tsx';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { behaveAlike } from '../../../projections/network/link.ts';
+import { newLink } from '../../../projections/state/world.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { linkKey } from '../../../projections/state/world.ts';
+import { linkWords } from '../../../projections/network/link-words.ts';
+import type { LinkProperties } from '../../../sim/network.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import {
+  setViewer,
+  useViewer,
+  type Opened,
+  type Target,
+} from '../../state/selection/viewer-store.ts';
+import { linkPresets } from './link-presets.ts';
+import { giveFocusBack, pointOf } from '../action-bar/open-menu.ts';
+import { wholeLink } from '../../actions/tool-work.ts';
+import { give } from '../../actions/touch.ts';
+
+type LinkTarget = Extract<Target, { type: 'link' }>;
+
+export function LinkEditor() {
+  const opened = useViewer((viewer) => viewer.opened);
+  if (opened?.what !== 'link' || opened.target.type !== 'link') return null;
+  return <OpenEditor opened={opened} target={opened.target} />;
+}
+
+function OpenEditor({ opened, target }: { opened: Opened; target: LinkTarget }) {
+  const close = () => setViewer({ opened: null });
+  const title = t('Link {from} to {to}', { from: nodeName(target.from), to: nodeName(target.to) });
+  return (
+    <Popover.Root open onOpenChange={(open) => !open && close()}>
+      <Popover.Anchor asChild>
+        <span className="menu-anchor" style={pointOf(opened)} />
+      </Popover.Anchor>
+      <Popover.Portal>
+        <Popover.Content
+          className="link-editor floating"
+          aria-label={title}
+          sideOffset={8}
+          collisionPadding={8}
+          onCloseAutoFocus={(event) => {
+            event.preventDefault();
+            giveFocusBack();
+          }}
+        >
+          <Editor target={target} onDone={close} />
+        </Popover.Content>
+      </Popover.Portal>
+    </Popover.Root>
+  );
+}
+
+function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) {
+  const live = useLive();
+  const { from, to } = target;
+  const { world } = live.source;
+  const [both, setBoth] = useState(target.both);
+  const [link, setLink] = useState<LinkProperties>(
+    () => world.links[linkKey(from, to)] ?? newLink(world, from, to),
+  );
+  const [usual] = useState(() => newLink(world, from, to));
+  const commands = [
+    wholeLink({ ...link, from, to }),
+    ...(both ? [wholeLink({ ...link, from: to, to: from })] : []),
+  ];
+  const set = (change: Partial<LinkProperties>) => setLink((old) => ({ ...old, ...change }));
+  return (
+    <>
+      <div className="link-editor-head">
+        <h2 className="panel-heading">{t('Link (context: network)')}</h2>
+        <div className="link-ways" role="group" aria-label={t('Direction')}>
+          <Button look="chip" aria-pressed={!both} onClick={() => setBoth(false)}>
+            {t('{from} to {to}', { from: nodeName(from), to: nodeName(to) })}
+          </Button>
+          <Button look="chip" aria-pressed={both} onClick={() => setBoth(true)}>
+            {t('both ways')}
+          </Button>
+        </div>
+      </div>
+      <div className="link-presets" role="group" aria-label={t('Presets')}>
+        {[{ name: t('Normal'), link: usual }, ...linkPresets()].map((preset) => (
+          <button
+            key={preset.name}
+            type="button"
+            className="link-preset"
+            aria-pressed={behaveAlike(preset.link, link)}
+            onClick={() => setLink(preset.link)}
+          >
+            <span>{preset.name}</span>
+            <small>{linkWords(preset.link)}</small>
+          </button>
+        ))}
+      </div>
+      <Quality
+        name={t('Latency')}
+        unit="ms"
+        most={1000}
+        least={1}
+        value={link.latency / 1000}
+        onChange={(ms) =>
+          set({ latency: ms * 1000, jitter: Math.min(link.jitter, (ms - 1) * 1000) })
+        }
+      />
+      <Quality
+        name={t('Jitter, up or down')}
+        unit="ms"
+        value={link.jitter / 1000}
+        least={0}
+        most={link.latency / 1000 - 1}
+        onChange={(ms) => set({ jitter: ms * 1000 })}
+      />
+      {shares().map(({ name, of }) => (
+        <Quality
+          key={of}
+          name={name}
+          unit="%"
+          most={100}
+          least={0}
+          parts={10}
+          value={link[of] / 10_000}
+          onChange={(share) => set({ [of]: Math.round(share * 10_000) })}
+        />
+      ))}
+      <p className="link-note">{t('Only Raft messages can be duplicated or reordered.')}</p>
+      <code className="link-line">{commands.map(printCommand).join('\n')}</code>
+      <div className="dialog-actions link-done">
+        <Button look="small" onClick={onDone}>
+          {t('Cancel')}
+        </Button>
+        <Button
+          look="small primary"
+          icon="check"
+          onClick={() => {
+            give(live, commands);
+            onDone();
+          }}
+        >
+          {t('Set')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+const shares = () =>
+  [
+    { name: t('Lost'), of: 'lossPerMillion' },
+    { name: t('Duplicated'), of: 'duplicatePerMillion' },
+    { name: t('Reordered'), of: 'reorderPerMillion' },
+  ] as const;
+
+interface QualityProps {
+  readonly name: string;
+  readonly unit: string;
+  readonly value: number;
+  readonly least: number;
+  readonly most: number;
+  /** The number may be given to so many parts of one; the slider goes by ones. */
+  readonly parts?: number;
+  readonly onChange: (value: number) => void;
+}
+
+/** A slider, and the number beside it. */
+function Quality({ name, unit, value, least, most, parts = 1, onChange }: QualityProps) {
+  const within = (number: number) =>
+    Math.min(Math.max(Math.round(number * parts) / parts, least), Math.max(least, most));
+  const shown = within(value);
+  const type = (text: string) => {
+    const typed = Number(text);
+    if (text !== '' && Number.isFinite(typed)) onChange(within(typed));
+  };
+  return (
+    <div className="quality">
+      <span className="quality-name">{name}</span>
+      <Slider
+        className="slider quality-slider"
+        name={name}
+        value={shown}
+        says={`${shown} ${unit}`}
+        min={least}
+        max={Math.max(most, least + 1)}
+        disabled={most <= least}
+        onChoose={onChange}
+      />
+      <input
+        className="input quality-number"
+        type="number"
+        min={least}
+        max={most}
+        aria-label={t('{name}, {unit}', { name, unit })}
+        step={1 / parts}
+        value={shown}
+        onChange={({ target }) => type(target.value)}
+      />
+      <span className="quality-unit">{unit}</span>
+    </div>
+  );
+}

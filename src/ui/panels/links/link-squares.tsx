@@ -1,0 +1,232 @@
+// The links as squares: a row for each store that sends, and a column for each that receives. A click selects one direction
+// of a link, and dragging across several squares cuts them all.
+
+import { memo, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import { linkSquares, type LinkSquare } from '../../../projections/network/link.ts';
+import { isPdGroup, pdMembers } from '../../../projections/cluster/pd-group.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { nameIn } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { squareName, squareWords } from '../../../projections/network/link-words.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { openAt } from '../action-bar/open-menu.ts';
+import { give, touch } from '../../actions/touch.ts';
+
+const squaresOf = (world: World, now: Micros) => {
+  const stores = [...storesOf(world), ...(isPdGroup(world) ? pdMembers(world) : [])];
+  const names = Object.fromEntries(stores.map((node) => [node, nameIn(world, node)]));
+  return { stores, names, rows: linkSquares(world, stores, now) };
+};
+
+export const LinkSquares = memo(function LinkSquares() {
+  const { stores, names, rows } = useModel(squaresOf);
+  const live = useLive();
+  const [place, setPlace] = useState(() => firstOpen(rows));
+  const grid = useRef<HTMLDivElement>(null);
+  const drag = useDragToCut();
+  const selection = useViewer((viewer) => viewer.selection);
+  if (stores.length < 2) return <p className="links">{t('A single store has no links.')}</p>;
+  const stop = rows[place[0]]?.[place[1]] ?? rows[0]?.[1];
+  const isSelected = ({ from, to }: LinkSquare): boolean =>
+    selection?.type === 'link' && selection.from === from && selection.to === to;
+  const chosen = rows.flat().find(isSelected) ?? stop;
+  const choose = ({ from, to }: LinkSquare, both: boolean): void => {
+    if (!touch(live, { type: 'link', from, to, both }, both)) select({ type: 'link', from, to });
+  };
+  const move = (event: KeyboardEvent) => {
+    const next = neighbour(place, event.key, stores.length);
+    if (next === null) return;
+    event.preventDefault();
+    event.stopPropagation();
+    setPlace(next);
+    grid.current?.querySelector<HTMLElement>(`[data-place="${next.join('-')}"]`)?.focus();
+  };
+  return (
+    <div className="links">
+      <div
+        className="link-grid"
+        role="grid"
+        aria-label={t('Links: rows send, columns receive')}
+        ref={grid}
+        style={{ gridTemplateColumns: `auto repeat(${stores.length}, var(--square-width))` }}
+        onKeyDown={move}
+      >
+        <div role="row" className="link-row">
+          <span role="columnheader" className="link-corner">
+            {t('from, to')}
+          </span>
+          {stores.map((store) => (
+            <span key={store} role="columnheader" className="link-head">
+              {names[store]}
+            </span>
+          ))}
+        </div>
+        {rows.map((row, i) => (
+          <div key={stores[i]} role="row" className="link-row">
+            <span role="rowheader" className="link-head link-from">
+              {names[stores[i] as NodeId]}
+            </span>
+            {row.map((square, j) => (
+              <Square
+                key={square.to}
+                square={square}
+                place={`${i}-${j}`}
+                isStop={square === stop}
+                isChosen={square === chosen}
+                isSelected={isSelected(square)}
+                drag={drag}
+                onPlace={() => setPlace([i, j])}
+                onAct={(event) => choose(square, event.shiftKey)}
+              />
+            ))}
+          </div>
+        ))}
+      </div>
+      {chosen !== undefined && chosen.state !== 'self' && (
+        <p className="link-words">
+          <span>{squareWords(chosen, false)}</span>
+          <Button
+            look="small"
+            aria-haspopup="dialog"
+            onClick={({ currentTarget }) =>
+              openAt(
+                live,
+                {
+                  what: 'link',
+                  target: { type: 'link', from: chosen.from, to: chosen.to, both: false },
+                },
+                currentTarget,
+              )
+            }
+          >
+            {t('Change…')}
+          </Button>
+        </p>
+      )}
+    </div>
+  );
+});
+
+/** The line below the squares begins with a link that works, if there is one. */
+function firstOpen(rows: readonly (readonly LinkSquare[])[]): readonly [number, number] {
+  const open = rows.flat().findIndex(({ state }) => state === 'open');
+  return open < 0 ? [0, 1] : [Math.floor(open / rows.length), open % rows.length];
+}
+
+/** The next square in the direction of an arrow, past the store itself; null: none, or another key. */
+function neighbour(
+  [row, column]: readonly [number, number],
+  key: string,
+  size: number,
+): readonly [number, number] | null {
+  const step = STEPS[key];
+  if (step === undefined) return null;
+  let next: [number, number] = [row + step[0], column + step[1]];
+  if (next[0] === next[1]) next = [next[0] + step[0], next[1] + step[1]];
+  return next.every((part) => part >= 0 && part < size) ? next : null;
+}
+
+const STEPS: Readonly<Partial<Record<string, readonly [number, number]>>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+};
+
+interface DragToCut {
+  readonly begin: (square: LinkSquare) => void;
+  readonly enter: (square: LinkSquare) => void;
+  /** True where the press that ends now was a drag: it is no click. */
+  readonly wasDrag: () => boolean;
+  readonly marked: ReadonlySet<string>;
+}
+
+function useDragToCut(): DragToCut {
+  const live = useLive();
+  const squares = useRef(new Map<string, LinkSquare>());
+  const ended = useRef(false);
+  const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
+  useEffect(() => {
+    const end = () => {
+      const several = [...squares.current.values()];
+      squares.current.clear();
+      ended.current = several.length > 1;
+      if (several.length < 2) return;
+      setMarked(new Set());
+      const open = several.filter((square) => square.state !== 'cut');
+      give(
+        live,
+        open.map(({ from, to }) => ({ type: 'cut', from, to })),
+      );
+    };
+    window.addEventListener('pointerup', end);
+    return () => window.removeEventListener('pointerup', end);
+  }, [live]);
+  const add = (square: LinkSquare) => {
+    squares.current.set(`${square.from}>${square.to}`, square);
+    if (squares.current.size > 1) setMarked(new Set(squares.current.keys()));
+  };
+  return {
+    begin: (square) => {
+      squares.current.clear();
+      add(square);
+    },
+    enter: (square) => squares.current.size > 0 && add(square),
+    wasDrag: () => ended.current,
+    marked,
+  };
+}
+
+interface SquareProps {
+  readonly square: LinkSquare;
+  readonly place: string;
+  /** The one that the Tab key comes to. */
+  readonly isStop: boolean;
+  /** The line below the squares is about it. */
+  readonly isChosen: boolean;
+  readonly isSelected: boolean;
+  readonly drag: DragToCut;
+  readonly onPlace: () => void;
+  readonly onAct: (event: MouseEvent) => void;
+}
+
+function Square(props: SquareProps) {
+  const { square, place, isStop, isChosen, isSelected, drag, onPlace, onAct } = props;
+  const { from, to, state, slow, lossy, rate } = square;
+  const name = squareName(square);
+  if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
+  const way = `${from}>${to}`;
+  // Untranslated: this is a CSS value.
+  const ground = `color-mix(in srgb, var(--re) ${Math.min(12, rate / 8)}%, var(--re-soft))`;
+  return (
+    <button
+      type="button"
+      role="gridcell"
+      className="link-square"
+      data-way={way}
+      data-place={place}
+      data-state={state}
+      data-slow={slow}
+      data-lossy={lossy}
+      data-marked={drag.marked.has(way)}
+      data-chosen={isChosen}
+      aria-selected={isSelected}
+      aria-label={name}
+      tabIndex={isStop ? 0 : -1}
+      style={state === 'open' ? { background: ground } : undefined}
+      onFocus={onPlace}
+      onPointerEnter={(event) => event.buttons === 1 && drag.enter(square)}
+      onPointerDown={(event) => event.button === 0 && drag.begin(square)}
+      onClick={(event) => {
+        if (event.detail === 0 || !drag.wasDrag()) onAct(event);
+      }}
+    >
+      {state === 'cut' ? <Icon name="close" size={14} /> : state === 'open' ? rate : null}
+    </button>
+  );
+}

@@ -1,0 +1,79 @@
+// The messages under way as a list: those that are held, those that fly, those that were lost a moment ago. Plain data,
+// made from a world.
+
+import { t } from '../../../language/translate.ts';
+import { isHeartbeat } from '../../../projections/network/message-kind.ts';
+import type { Flight, Loss } from '../../../projections/state/messages.ts';
+import { rpcName } from '../../../projections/network/rpc-name.ts';
+import { lossWords } from '../../../projections/network/loss-words.ts';
+import { clock, nodeName } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { messageLabel } from '../../../projections/network/message-label.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { fateLine } from '../../drawing/message-words.ts';
+
+export interface MessageRow {
+  readonly id: string;
+  readonly state: 'held' | 'flying' | 'doomed' | 'lost';
+  /** `MsgAppend`, `RawPut`. */
+  readonly name: string;
+  /** `S1 to S2`. */
+  readonly way: string;
+  /** `entries 7 to 9`. */
+  readonly label: string;
+  /** `arrives in 19 ms`, `held since 3.120`, `lost at 3.120: it was dropped on purpose`. */
+  readonly fate: string;
+}
+
+/** Rows for what flies, and for what was lost. */
+const MOST = 40;
+const MOST_LOST = 6;
+
+export function messageList(world: World, now: Micros) {
+  const flights = world.flights.filter((flight) => flight.sentAt <= now);
+  const held = flights.filter((flight) => flight.heldAt !== null);
+  const rank = (flight: Flight) => (isHeartbeat(flight.kind) ? 1 : 0);
+  const flying = flights
+    .filter((flight) => flight.heldAt === null)
+    .toSorted((a, b) => rank(a) - rank(b) || endOf(a) - endOf(b));
+  const lost = world.losses
+    .filter((loss) => loss.at <= now)
+    .slice(-MOST_LOST)
+    .toReversed();
+  const shown = [...held, ...flying].slice(0, MOST);
+  return {
+    rows: [...shown.map((flight) => flightRow(flight, now)), ...lost.map(lossRow)],
+    /** Under way, and not in the list. */
+    more: held.length + flying.length - shown.length,
+  };
+}
+
+const endOf = (flight: Flight): Micros => flight.arrivesAt ?? flight.lostAt ?? 0;
+
+function flightRow(flight: Flight, now: Micros): MessageRow {
+  const { heldAt, doomed } = flight;
+  return {
+    ...about(flight),
+    id: flight.id,
+    state: heldAt !== null ? 'held' : doomed !== null ? 'doomed' : 'flying',
+    fate:
+      heldAt !== null
+        ? t('held since {time}', { time: clock(heldAt) })
+        : fateLine(flight, now).text,
+  };
+}
+
+function lossRow({ flight, at, reason }: Loss): MessageRow {
+  return {
+    ...about(flight),
+    id: flight.id,
+    state: 'lost',
+    fate: t('lost at {time}: {reason}', { time: clock(at), reason: lossWords(flight, reason) }),
+  };
+}
+
+const about = (flight: Flight): Pick<MessageRow, 'name' | 'way' | 'label'> => ({
+  name: rpcName(flight.message),
+  way: t('{from} to {to}', { from: nodeName(flight.from), to: nodeName(flight.to) }),
+  label: messageLabel(flight.message),
+});

@@ -1,0 +1,161 @@
+// Free play by mouse, with every sentence of Now checked against the journal. LOOM_GUIDE_MINUTES sets how much cluster
+// time is played, LOOM_GUIDE_SEED which game, and LOOM_GUIDE_PDS how many members PD has.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Lab } from '../../../lab/lab.ts';
+import { LONGEST_HEADLINE } from '../../../projections/events/headline.ts';
+import { narrate } from '../../../projections/events/narrate.ts';
+import { pdMembers } from '../../../projections/cluster/pd-group.ts';
+import { withPds } from '../../../sim/cluster-config.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { activityLines } from '../../../projections/events/activity-words.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
+import { headlineOf, plain, wrongSentences } from '../../../testing/harness/guide-oracle.ts';
+import { isTrueLine } from '../../../testing/harness/activity-oracle.ts';
+import { JournalFacts } from '../../../testing/harness/journal-facts.ts';
+import { mendAll } from '../../../projections/network/broken.ts';
+import { clusterChanges } from '../../actions/table/cluster-changes.ts';
+import { regionActions } from '../../actions/table/region-actions.ts';
+import { commandsOf } from '../../actions/tool-work.ts';
+import { tryNext } from './try-next.ts';
+
+const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 1);
+const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
+const PDS = Number(process.env['LOOM_GUIDE_PDS'] ?? 1);
+/** After each click Now is read at these intervals, in milliseconds: at once, during an election, and after it. */
+const GLANCES = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
+const GESTURES = [
+  'tool',
+  'tool',
+  'link',
+  'button',
+  'button',
+  'suggestion',
+  'request',
+  'request',
+  'heal',
+  'heal',
+  'wait',
+] as const;
+
+/** The commands of one click; `a` and `b` choose where it lands. */
+function click(
+  { world }: Lab,
+  gesture: (typeof GESTURES)[number],
+  a: number,
+  b: number,
+): readonly Command[] {
+  const one = <T>(list: readonly T[], n: number): T => list[n % list.length] as T;
+  const stores = storesOf(world);
+  const node = one([...stores, ...stores, ...pdMembers(world)], b);
+  switch (gesture) {
+    case 'tool':
+      return (
+        commandsOf(world, one(['kill', 'kill', 'pause', 'cut'] as const, a), {
+          type: 'node',
+          node,
+        }) ?? []
+      );
+    case 'link':
+      return (
+        commandsOf(world, 'cut', { type: 'link', from: one(stores, a), to: node, both: true }) ?? []
+      );
+    case 'button': {
+      const retire = { commands: commandsOf(world, 'retire', { type: 'node', node }) ?? [] };
+      const changes = clusterChanges(world, true).filter(({ id }) => !id.startsWith('heal'));
+      const region = one(Object.keys(world.regions), b);
+      const onBar = regionActions(world, Number(region)).filter((each) => each.section === 'act');
+      return one([retire, ...changes, ...onBar], a).commands ?? [];
+    }
+    case 'suggestion':
+      return tryNext(world, 1)[0]?.commands ?? [];
+    case 'request': {
+      const key = one(['a', 'k', 'z'], b);
+      const requests: ClientRequest[] = [
+        { type: 'put', key, value: `${b}` },
+        { type: 'get', key },
+        { type: 'move', amount: 1 + (b % 5), from: 'ann', to: 'bob' },
+      ];
+      return [{ type: 'request', client: 'c1', request: one(requests, a) }];
+    }
+    case 'heal':
+      return mendAll(world);
+    case 'wait':
+      return [];
+  }
+}
+
+test('every sentence of Now is true in free play', { timeout: 60_000 * MINUTES }, async () => {
+  const facts = new JournalFacts();
+  const lab = await labOf(SEED, { clients: 1, settings: withPds({}, PDS) }, (records) =>
+    records.forEach((each) => facts.take(each)),
+  );
+  await runAll(lab, [
+    'wait 3s',
+    'begin',
+    'put ann 1000',
+    'put bob 1000',
+    'commit',
+    'wait 1s',
+    'join s4',
+  ]);
+  const begin = lab.world.at - 1;
+  const checked = new Set<string>();
+  const wrong = new Set<string>();
+  let sentences = 0;
+  const read = () => {
+    const at = lab.conductor.now;
+    const lines = activityLines(lab.world).filter((line) => line.at > begin);
+    for (const line of lines) {
+      const key = `${line.at} ${line.text}`;
+      if (!checked.has(key) && !isTrueLine(facts, line.text, line.at)) wrong.add(key);
+      checked.add(key);
+    }
+    const whys = lines.flatMap(({ why }) => why ?? []);
+    expect(whys).toEqual([...new Set(whys)]);
+    const { what, then, aside } = narrate(lab.world, at);
+    if (!headlineOf(facts).test(what)) wrong.add(`${at} is not the most important: ${what}`);
+    if (what.length > LONGEST_HEADLINE) wrong.add(`${at} is too long for a headline: ${what}`);
+    // A line of the activity is checked above. A summary may head it, or it may be divided between headline and explanation.
+    const told = lines.map(({ text }) => plain(text).toLowerCase());
+    const isTold = (sentence: string) =>
+      told.some((line) =>
+        line.includes(sentence.replace(/^That is because |\.$/g, '').toLowerCase()),
+      );
+    const isSummary = lines.some(({ text }) => then?.startsWith(text));
+    for (const part of [isSummary ? null : what, then, aside].filter((each) => each !== null)) {
+      sentences += part.split('. ').length;
+      for (const sentence of wrongSentences(facts, part, at))
+        if (!isTold(sentence)) wrong.add(`${at} ${sentence}`);
+    }
+  };
+  const clicks = fc.tuple(fc.constantFrom(...GESTURES), fc.nat(999), fc.nat(999));
+  let given = 0;
+  for (const [gesture, a, b] of fc.sample(fc.noBias(clicks), {
+    seed: SEED,
+    numRuns: 20 * MINUTES,
+  })) {
+    if (lab.conductor.now > MINUTES * 60e6) break;
+    for (const command of click(lab, gesture, a, b)) {
+      if (!(await lab.give(command)).ok || command.type === 'request') continue;
+      given += 1;
+      expect(activityLines(lab.world)[0]?.at, `${command.type} is listed at once`).toBe(
+        lab.conductor.now,
+      );
+    }
+    for (const ms of gesture === 'wait' ? Array.from({ length: 16 }, () => 1000) : GLANCES) {
+      await lab.pass(ms * 1000);
+      read();
+    }
+  }
+  if (MINUTES > 1)
+    process.stdout.write(
+      `${given} commands, ${facts.regions.size} Regions, ${sentences} sentences of Now, ${checked.size} lines of activity\n`,
+    );
+  expect([...wrong].slice(0, 25)).toEqual([]);
+  expect(lab.conductor.now).toBeGreaterThan(MINUTES * 60e6);
+  expect(checked.size).toBeGreaterThan(10);
+});

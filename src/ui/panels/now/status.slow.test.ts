@@ -1,0 +1,279 @@
+// Stops storms at random moments. Every reader must then word the status that `regionStatus` gives, and an oracle that looks
+// at the engine must find the same one. LOOM_STATUS_STORMS sets how many storms run, and LOOM_SEED is the first seed.
+
+import { afterEach, expect, test, vi } from 'vitest';
+import { below, newRng } from '../../../base/rng.ts';
+import { LONGEST_HEADLINE } from '../../../projections/events/headline.ts';
+import { narrate } from '../../../projections/events/narrate.ts';
+import { alarmsOf } from '../../../projections/status/alarms.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
+import { storeStatus } from '../../../projections/cluster/store-status.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { alarmWords } from '../../../projections/status/alarm-words.ts';
+import { momentOf } from '../../../projections/status/moment.ts';
+import { plainMoment } from '../../../projections/status/plain-moment.ts';
+import { runLostMajority } from '../../../storm/lost-majority.ts';
+import { runToBreach } from '../../../storm/storm-kinds.ts';
+import { Storm } from '../../../storm/storm-run.ts';
+import { runSwarmOnce } from '../../../storm/swarm-storm.ts';
+import { StatusOracle } from '../../../testing/harness/status-oracle.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { plainVisit } from '../../screens/first-visit/first-visit-words.ts';
+import { stateOf } from '../../screens/what-if/what-if-model.ts';
+
+const STORMS = Number(process.env['LOOM_STATUS_STORMS'] ?? 10);
+const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
+
+const PROFILES = [
+  'mixed',
+  'power',
+  'network',
+  'disks',
+  'raft',
+  'members',
+  'elections',
+  'regions',
+] as const;
+
+/** Each kind of storm, and in how many of its steps one is checked. */
+const KINDS: readonly (readonly [number, (seed: number) => Promise<unknown>])[] = [
+  ...PROFILES.map((profile) => {
+    const isWide = ['raft', 'members', 'regions'].includes(profile);
+    const run = (seed: number) =>
+      runToBreach({ seed, profile, seconds: 15, stores: isWide || seed % 3 === 0 ? 5 : 3 });
+    return [3, run] as const;
+  }),
+  [12, (seed) => runSwarmOnce(seed, [])],
+  [6, (seed) => runLostMajority({ seed, isRunOnce: true })],
+];
+
+interface Reader {
+  /** It speaks of the whole cluster, so its words belong to one Region only if there is no other. */
+  readonly isAboutCluster?: boolean;
+  readonly read: (world: World, region: RegionId) => string;
+  /** Kinds that a reader words alike share one pattern. Its words must match no other. */
+  readonly claims: Readonly<Record<RegionStatus['kind'], RegExp>>;
+}
+
+const NO_ALARM = /^$|has an old lock|behind/;
+const GUIDE_VACANT = /^(?!.*has stopped).*needs a (new )?leader\./;
+const GUIDE_CALM =
+  /^(?!.*(has stopped|forced leader|needs a (new )?leader|is starting|can’t start))/;
+const VISIT_WAITS = /^(There is no leader yet|The stores are electing.*|S\d.* (is|are) [^|]*)\.\|$/;
+const VISIT_WORKS = /computers? (keeps?|are back)|Nothing is lost|Nobody has to wait/;
+const BAND_NOBODY = /^no (working )?leader$/;
+const BAND_LED = /is the leader$|locked$/;
+
+const READERS: Readonly<Record<string, Reader>> = {
+  ring: {
+    read(world, region) {
+      const { title, lines } = momentOf(world, region, world.at);
+      return [title, ...lines].join('|');
+    },
+    claims: {
+      starting: /^Starting\|/,
+      absent: /^No Region\|/,
+      forced: /is the forced leader/,
+      'no-majority': /^No majority\|/,
+      electing: /\|S\d+ needs .*votes\.\|/,
+      leaderless: /There is no leader/,
+      impaired: /is the leader, but/,
+      rivals: /still thinks? |the same term/,
+      led: /is the leader\.\|(Entr|S\d+ is -?\d+ behind)/,
+    },
+  },
+  cards: {
+    read: (world, region) => Object.values(plainMoment(world, region)).flat().join('|'),
+    claims: {
+      starting: /^Starting\|/,
+      absent: /^No Region\|/,
+      forced: /leads by force/,
+      'no-majority': /^(No majority|Nobody can read or write)\|/,
+      electing: /^S\d+ asks for votes\|/,
+      leaderless: /^There is no leader/,
+      impaired: /still the leader, but/,
+      rivals: /not know yet|^Two leaders/,
+      led: /leader\|(It takes|It took|It does not have|Writes wait)/,
+    },
+  },
+  alarm: {
+    read(world, region) {
+      const alarm = alarmsOf(world, world.at).find((each) => each.region === region);
+      return alarm === undefined ? '' : alarmWords(world, alarm).title;
+    },
+    claims: {
+      starting: NO_ALARM,
+      absent: NO_ALARM,
+      forced: /has a forced leader/,
+      'no-majority': /is unavailable/,
+      electing: /is electing/,
+      leaderless: /has no leader/,
+      impaired: /leader in trouble/,
+      rivals: /has two leaders/,
+      led: NO_ALARM,
+    },
+  },
+  guide: {
+    isAboutCluster: true,
+    read: (world) => Object.values(narrate(world, world.at)).join('|'),
+    claims: {
+      starting: /^The cluster (is starting|can’t start)/,
+      absent: GUIDE_CALM,
+      forced: /has a forced leader/,
+      'no-majority': /has stopped/,
+      electing: GUIDE_VACANT,
+      leaderless: GUIDE_VACANT,
+      impaired: GUIDE_VACANT,
+      rivals: GUIDE_CALM,
+      led: GUIDE_CALM,
+    },
+  },
+  'first visit': {
+    isAboutCluster: true,
+    read(world, region) {
+      const { head, say } = plainVisit(world, world.at, region);
+      return [head, say].join('|');
+    },
+    claims: {
+      starting: VISIT_WAITS,
+      absent: /was merged|There is no Region/,
+      forced: /unsafe recovery/,
+      'no-majority': /Nothing can be read|leaves no majority/,
+      electing: VISIT_WAITS,
+      leaderless: VISIT_WAITS,
+      impaired: VISIT_WAITS,
+      rivals: VISIT_WORKS,
+      led: VISIT_WORKS,
+    },
+  },
+  'what if': {
+    isAboutCluster: true,
+    read: (world) => stateOf(world).words,
+    claims: {
+      starting: BAND_NOBODY,
+      absent: BAND_NOBODY,
+      forced: BAND_NOBODY,
+      'no-majority': BAND_NOBODY,
+      electing: BAND_NOBODY,
+      leaderless: BAND_NOBODY,
+      impaired: BAND_NOBODY,
+      rivals: BAND_LED,
+      led: BAND_LED,
+    },
+  },
+};
+
+/** Two readers keep quiet about a status on purpose. */
+function expectedClaim(name: string, world: World, region: RegionId): RegExp | undefined {
+  const status = regionStatus(world, region);
+  const hasLed = world.timeline.terms[region]?.some(({ leader }) => leader !== null) ?? false;
+  if (name === 'alarm' && status.kind === 'leaderless' && !hasLed) return NO_ALARM;
+  // The guide names the bad disk, but no election follows from it.
+  if (name === 'guide' && labelOf(status).startsWith('impaired/disk')) return GUIDE_CALM;
+  return READERS[name]?.claims[status.kind];
+}
+
+const labelOf = (status: RegionStatus): string =>
+  status.kind === 'impaired' ? `impaired/${status.impairment}` : status.kind;
+
+class Tally {
+  readonly counts: Record<string, number> = {};
+  readonly wrong: string[] = [];
+
+  count(what: string): void {
+    this.counts[what] = (this.counts[what] ?? 0) + 1;
+  }
+}
+
+function checkReaders(world: World, region: RegionId, place: string, tally: Tally): void {
+  const isOnly = Object.keys(world.regions).every((id) => Number(id) === region);
+  for (const [name, { read, claims, isAboutCluster }] of Object.entries(READERS)) {
+    if (isAboutCluster && !isOnly) continue;
+    const text = read(world, region);
+    const [match, ...others] = [...new Set(Object.values(claims))].filter((each) =>
+      each.test(text),
+    );
+    tally.count(`read by ${name}`);
+    if (match !== expectedClaim(name, world, region) || others.length > 0)
+      tally.wrong.push(`${place}: ${name} says "${text}"`);
+  }
+}
+
+async function checkMoment(
+  storm: Storm,
+  oracle: StatusOracle,
+  seed: number,
+  tally: Tally,
+): Promise<void> {
+  const { world, conductor } = storm;
+  await oracle.look(conductor, storm.disks());
+  const moment = `seed ${seed} at ${conductor.now}`;
+  const sources = world.timeline.merges.map(({ source }) => source.id);
+  const regions = [...new Set([1, ...Object.keys(world.regions).map(Number), ...sources])];
+  tally.count('moments');
+  for (const region of regions) {
+    const status = regionStatus(world, region);
+    const place = `${moment}, Region ${region} is ${labelOf(status)}`;
+    const { kind, leaders } = oracle.region(region);
+    const leader = 'leader' in status ? status.leader?.store : undefined;
+    tally.count(`Region ${labelOf(status)}`);
+    if (kind !== labelOf(status) || (leader !== undefined && !leaders.includes(leader)))
+      tally.wrong.push(`${place}: the oracle finds ${kind}, led by [${leaders.join()}]`);
+    checkReaders(world, region, place, tally);
+  }
+  const isStopped = regions.some((region) => regionStatus(world, region).kind === 'no-majority');
+  const { what } = narrate(world, world.at);
+  if (what.length > LONGEST_HEADLINE) tally.wrong.push(`${moment}: "${what}" is too long`);
+  if (isStopped !== /^\S+ \S+ ha(s|ve) stopped\.$/.test(what))
+    tally.wrong.push(`${moment}: the guide is wrong about stopped Regions`);
+  for (const store of storesOf(world)) {
+    const { kind } = storeStatus(world, store);
+    tally.count(`store ${kind}`);
+    // The oracle does not ask PD, which alone knows of a retirement.
+    if ((kind === 'retiring' || kind === 'retired' ? 'running' : kind) !== oracle.store(store))
+      tally.wrong.push(
+        `${moment}: ${store} is ${kind}, but the oracle finds ${oracle.store(store)}`,
+      );
+  }
+}
+
+/** A storm decides by itself when time moves, so the check joins some of those steps. */
+function interruptNextStorm(oneIn: number, tally: Tally): void {
+  const start = Storm.start.bind(Storm);
+  vi.spyOn(Storm, 'start').mockImplementation(async (seed, ...rest) => {
+    vi.restoreAllMocks();
+    const storm = await start(seed, ...rest);
+    const rng = newRng(seed, 'moments');
+    const oracle = new StatusOracle();
+    const { conductor } = storm;
+    const advance = conductor.advance.bind(conductor);
+    const give = conductor.give.bind(conductor);
+    conductor.advance = async (...step) => {
+      const result = await advance(...step);
+      if (below(rng, oneIn) === 0) await checkMoment(storm, oracle, seed, tally);
+      return result;
+    };
+    conductor.give = async (command, ...more) => {
+      if (command.type === 'kill' || command.type === 'destroy')
+        await oracle.look(conductor, storm.disks());
+      return give(command, ...more);
+    };
+    return storm;
+  });
+}
+
+afterEach(() => void vi.restoreAllMocks());
+
+test('all readers and the engine agree on each status', { timeout: 30_000 * STORMS }, async () => {
+  const tally = new Tally();
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + STORMS; seed++) {
+    const [oneIn, run] = KINDS[seed % KINDS.length] ?? [];
+    interruptNextStorm(oneIn ?? 1, tally);
+    await run?.(seed);
+  }
+  const { counts, wrong } = tally;
+  if (process.env['LOOM_STATUS_STORMS']) console.log(counts, wrong.length, wrong.join('\n'));
+  expect(wrong.slice(0, 20)).toEqual([]);
+  expect(counts['moments']).toBeGreaterThan(10 * STORMS);
+});

@@ -1,0 +1,35 @@
+// What a run from a chart is about, and the questions that its ending invites.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { openOdds } from '../../actions/open-odds.ts';
+import { Button } from '../../components/button.tsx';
+import { CloseButton } from '../../components/close-button.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import type { RunNote } from '../../state/lesson/scene-store.ts';
+
+export function WatchedNote({ note }: { readonly note: RunNote }): ReactNode {
+  const live = useLive();
+  const { title, text, subject, outcome, close } = note;
+  return (
+    <section className="watched-note" aria-label={t('This run')}>
+      <h2 className="job-label">{unbroken(title)}</h2>
+      <CloseButton closes={t('Close the note about this run')} onClose={close} />
+      <p className="job-note">{unbroken(text)}</p>
+      {subject !== null && (
+        <div>
+          <Button look="small" onClick={() => askWhy(live, subject)}>
+            {t('Why?')}
+          </Button>
+          {outcome !== null && (
+            <Button look="small" icon="target" onClick={() => openOdds(live.session, outcome)}>
+              {t('When was it decided?')}
+            </Button>
+          )}
+        </div>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,47 @@
+// The menu that switches a rule off on every node, so that you can see what it is for.
+
+import { DropdownMenu } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { brokenName, mutations } from '../../../projections/rules/mutation-words.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { useRuleTools } from '../../state/selection/rule-tools.ts';
+import { useModel, useSession } from '../../state/cluster/live.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { act } from '../../actions/tools.ts';
+
+const brokenOf = (world: World): readonly string[] => world.broken;
+
+const onOpenChange = (isBreaking: boolean): void => useRuleTools.setState({ isBreaking });
+
+export function BreakMenu() {
+  const session = useSession();
+  const off = useModel(brokenOf);
+  // A check mark would name the guard of a true story.
+  const broken = useScene(isCaseOpen) ? [] : off;
+  const open = useRuleTools(({ isBreaking }) => isBreaking);
+  const opener = (
+    <Button look="small">
+      {t('Break a rule')}
+      <Icon name="down" />
+    </Button>
+  );
+  return (
+    <Menu opener={opener} root={{ open, onOpenChange }} className="menu floating break-menu">
+      {mutations().map(([rule, words]) => (
+        <DropdownMenu.CheckboxItem
+          key={rule}
+          className="menu-item break-item"
+          checked={broken.includes(rule)}
+          onSelect={() => void act(session, { type: 'mutate', rule, on: !broken.includes(rule) })}
+        >
+          <span className="break-name">{brokenName(rule)}</span>
+          <span>{words}</span>
+          {broken.includes(rule) && <span className="menu-aside">{t('off')}</span>}
+        </DropdownMenu.CheckboxItem>
+      ))}
+    </Menu>
+  );
+}

@@ -1,0 +1,64 @@
+// The state of the rules, in the top bar. It opens Rules, and so does a rule that breaks.
+
+import { Suspense, useEffect, useRef } from 'react';
+import { t } from '../../../language/translate.ts';
+import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
+import { Button } from '../../components/button.tsx';
+import { later } from '../../components/later.ts';
+import { showSide, usePanels } from '../../state/selection/panels.ts';
+import { useRuleTools } from '../../state/selection/rule-tools.ts';
+import { useSessionState } from '../../state/cluster/live.ts';
+import { useVisitorActs } from '../../state/lesson/scene-store.ts';
+
+const ReproductionDialog = later(() => import('./reproduction-dialog.tsx'), 'ReproductionDialog');
+
+const RULES = allJudges().length;
+
+export function InvariantsChip({ short }: { readonly short: boolean }) {
+  const broken = useSessionState().violations.length;
+  const isFinding = useRuleTools((tools) => tools.isFinding);
+  const chip = useRef<HTMLButtonElement>(null);
+  useRulesWhenBroken();
+  const holds = short ? t('Rules hold') : t('All {count} rules hold', { count: RULES });
+  return (
+    <>
+      <Button
+        ref={chip}
+        look="plain"
+        className="invariants-chip"
+        icon={broken === 0 ? 'check' : 'close'}
+        data-broken={broken}
+        onClick={() => showSide('rules')}
+      >
+        {broken === 0
+          ? holds
+          : t('{broken, plural, one {# rule} other {# rules}} broken', { broken })}
+      </Button>
+      {isFinding !== null && (
+        <Suspense>
+          <ReproductionDialog
+            open={isFinding}
+            onClose={() => useRuleTools.setState({ isFinding: false })}
+            onCloseAutoFocus={() => chip.current?.focus()}
+          />
+        </Suspense>
+      )}
+    </>
+  );
+}
+
+/** The newest violation that has taken the panel. It outlives the chip, which is mounted again when the layout changes. */
+let shown: string | null = null;
+
+/** A lesson whose script breaks a rule explains that itself, and Why was asked for. */
+function useRulesWhenBroken(): void {
+  const { violations, cluster } = useSessionState();
+  const isVisitors = useVisitorActs();
+  const newest = violations.at(-1)?.violation;
+  const key = newest === undefined ? null : `${cluster?.id} ${newest.judge} ${newest.record}`;
+  useEffect(() => {
+    if (key === shown) return;
+    shown = key;
+    if (key !== null && isVisitors && usePanels.getState().side !== 'why') showSide('rules');
+  }, [key, isVisitors]);
+}

@@ -1,0 +1,252 @@
+// Pick a rule, and storms search for a short reproduction in which breaking it does harm. (storms.md#find-the-harm-of-a-rule)
+
+import { useEffect, useId, useRef, useState } from 'react';
+import {
+  searchReproduction,
+  type SearchProgress,
+  type ReproductionAnswer,
+} from '../../../browser/page/replays.ts';
+import { t } from '../../../language/translate.ts';
+import { clock } from '../../../projections/state/format.ts';
+import { brokenWords, mutations } from '../../../projections/rules/mutation-words.ts';
+import { ruleGroups } from '../../../projections/rules/rule-groups.ts';
+import { Button } from '../../components/button.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { Window } from '../../components/window.tsx';
+import { copy } from '../../platform/copy.ts';
+import { useSession } from '../../state/cluster/live.ts';
+import { asActor } from '../../state/lesson/staged.ts';
+import { addressOf } from '../../platform/public-address.ts';
+
+type State =
+  | ReproductionAnswer
+  | { readonly type: 'idle' | 'canceled' }
+  | { readonly type: 'crashed'; readonly reason: string }
+  | { readonly type: 'searching'; readonly progress: SearchProgress | null };
+
+type Reproduction = Extract<ReproductionAnswer, { readonly type: 'reproduction' }>;
+
+interface ReproductionDialogProps {
+  readonly open: boolean;
+  readonly onClose: () => void;
+  readonly onCloseAutoFocus: () => void;
+}
+
+function useSearch() {
+  const [state, setState] = useState<State>({ type: 'idle' });
+  const running = useRef<AbortController | null>(null);
+  /** The first seed that has not been tried for this rule. */
+  const from = useRef(1);
+  useEffect(() => () => running.current?.abort(), []);
+  const start = async (rule: string): Promise<void> => {
+    const { signal } = (running.current = new AbortController());
+    const onProgress = (progress: SearchProgress | null) =>
+      setState({ type: 'searching', progress });
+    onProgress(null);
+    try {
+      const answer = await searchReproduction({ rule, from: from.current }, onProgress, signal);
+      if (answer === null || signal.aborted) return;
+      if ('storms' in answer) from.current += answer.storms;
+      setState(answer);
+    } catch (error) {
+      if (!signal.aborted) setState({ type: 'crashed', reason: (error as Error).message });
+    }
+  };
+  const cancel = (): void => {
+    running.current?.abort();
+    setState((now) => (now.type === 'searching' ? { type: 'canceled' } : now));
+  };
+  const reset = (): void => {
+    running.current?.abort();
+    from.current = 1;
+    setState({ type: 'idle' });
+  };
+  return { state, start, cancel, reset };
+}
+
+export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: ReproductionDialogProps) {
+  const [rule, setRule] = useState('mut:M01');
+  const { state, start, cancel, reset } = useSearch();
+  const about = useId();
+  const isSearching = state.type === 'searching';
+  const close = (): void => {
+    cancel();
+    onClose();
+  };
+  return (
+    <Window
+      className="harm"
+      title={t('Find the harm')}
+      about={t(
+        'Pick a rule to break. Loom tries random faults until something goes wrong, and then removes every step that the harm does not need. Your cluster is not changed.',
+      )}
+      closes={t('Close')}
+      open={open}
+      onClose={close}
+      onCloseAutoFocus={onCloseAutoFocus}
+    >
+      <div className="harm-form">
+        <label className="field">
+          {t('Rule to break')}
+          <select
+            className="input"
+            value={rule}
+            aria-describedby={about}
+            onChange={({ target }) => {
+              setRule(target.value);
+              reset();
+            }}
+          >
+            <optgroup label={t('Classic bugs')}>
+              {mutations().map(([id, words]) => (
+                <option key={id} value={id}>
+                  {words}
+                </option>
+              ))}
+            </optgroup>
+            {ruleGroups().map(({ heading, rules }) => (
+              <optgroup key={heading} label={heading}>
+                {rules.map(({ id, words }) => (
+                  <option key={id} value={id}>
+                    {words}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+          </select>
+        </label>
+        {/* One button in all its roles, so that the focus stays on it. */}
+        <Button
+          look={isSearching || state.type === 'reproduction' ? '' : 'primary'}
+          onClick={() => (isSearching ? cancel() : void start(rule))}
+        >
+          {BUTTONS[state.type]?.() ?? t('Find a reproduction')}
+        </Button>
+      </div>
+      <p id={about} className="harm-aside">
+        {brokenWords(rule)}
+      </p>
+      <p className="harm-status" role="status">
+        {statusWords(state)}
+      </p>
+      {isSearching && (
+        <p className="harm-aside harm-progress">
+          <progress className="notice-progress" aria-label={t('Searching')} />
+          {state.progress && progressWords(state.progress)}
+        </p>
+      )}
+      {state.type === 'reproduction' && <Steps reproduction={state} onOpen={close} />}
+    </Window>
+  );
+}
+
+const BUTTONS: Partial<Record<State['type'], () => string>> = {
+  searching: () => t('Cancel'),
+  reproduction: () => t('Find another'),
+  none: () => t('Keep looking'),
+};
+
+function progressWords({ storms, runs, commands }: SearchProgress): string {
+  if (commands === null)
+    return t('{storms, plural, one {# storm} other {# storms}} so far', { storms });
+  return t(
+    '{commands, plural, one {# command} other {# commands}} left after {runs, number} tries',
+    { commands, runs },
+  );
+}
+
+/** Screen readers announce this, so it changes with the phase and not with each count. */
+function statusWords(state: State): string {
+  switch (state.type) {
+    case 'idle':
+      return '';
+    case 'canceled':
+      return t('You canceled the search.');
+    case 'crashed':
+      return t('The search stopped with an error: {reason}', { reason: state.reason });
+    case 'searching':
+      return (state.progress?.commands ?? null) === null
+        ? t('Running storms…')
+        : t('A storm did harm. Shrinking it…');
+    case 'harmless':
+      return t('Breaking only this rule does no harm. {why}', { why: state.why });
+    case 'none':
+      return state.failure === null
+        ? t(
+            '{storms, plural, one {# storm} other {# storms}} found no harm. It may take a rare order of events.',
+            { storms: state.storms },
+          )
+        : t('A storm failed, but violated no invariant, so there is nothing to shrink: {failure}', {
+            failure: state.failure,
+          });
+    case 'reproduction': {
+      const count = state.steps.filter(({ line }) => line !== null).length;
+      return count === 0
+        ? t('This does harm without a single command.')
+        : t('Found a reproduction with {count, plural, one {# command} other {# commands}}.', {
+            count,
+          });
+    }
+  }
+}
+
+function Steps({
+  reproduction,
+  onOpen,
+}: {
+  readonly reproduction: Reproduction;
+  readonly onOpen: () => void;
+}) {
+  const session = useSession();
+  const [isCopied, setCopied] = useState(false);
+  const { cluster, steps, harm, link } = reproduction;
+  const copyLink = async (fragment: string): Promise<void> => {
+    const text = addressOf(fragment);
+    setCopied(
+      await copy({ text, title: t('Link to this reproduction'), link: {}, feedback: 'caller' }),
+    );
+  };
+  return (
+    <>
+      <p className="harm-aside">{cluster}</p>
+      <ol className="harm-steps" aria-label={t('The reproduction')}>
+        {steps.map(({ at, words, line }, index) => (
+          <li key={index} className={line === null ? 'harm-meanwhile' : undefined}>
+            <span className="harm-time">{clock(at)} s</span>
+            <span>{words}</span>
+            {line !== null && <code>{line}</code>}
+          </li>
+        ))}
+        <li className="harm-done">
+          <span className="harm-time">{clock(harm.at)} s</span>
+          <span>
+            {sentence('<strong>{headline}.</strong> {text}', {
+              headline: harm.headline,
+              text: harm.text,
+            })}
+          </span>
+        </li>
+      </ol>
+      {link.ok ? (
+        <div className="dialog-actions">
+          <Button aria-live="polite" onClick={() => void copyLink(link.fragment)}>
+            {isCopied ? t('Copied') : t('Copy link')}
+          </Button>
+          <Button
+            look="primary"
+            onClick={() => {
+              onOpen();
+              void asActor(session, 'storm', () => session.openLink(link.fragment));
+            }}
+          >
+            {t('Open')}
+          </Button>
+        </div>
+      ) : (
+        <p className="harm-aside">
+          {t('This reproduction is too long for a link. Try to find another.')}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,165 @@
+// Rules: those that broke and their evidence, those that are switched off or rewritten, and all that Loom checks.
+
+import type { Objection } from '../../../browser/protocol/session-types.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
+import { t, worded } from '../../../language/translate.ts';
+import { brokenWords } from '../../../projections/rules/broken-words.ts';
+import { invariantTitle } from '../../../projections/rules/invariant-titles.ts';
+import { invariantWords } from '../../../projections/rules/invariant-words.ts';
+import { brokenWords as switchedOffWords } from '../../../projections/rules/mutation-words.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { asSentence } from '../../../projections/wording/line.ts';
+import { secretRuleWords } from '../../../projections/wording/voice.ts';
+import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
+import { findTheHarm, restoreAction } from '../../actions/table/rule-actions.ts';
+import { act } from '../../actions/tools.ts';
+import { BreakMenu } from './break-menu.tsx';
+import { Witnesses } from './witnesses.tsx';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { JobFrame } from '../job-frame/job-frame.tsx';
+
+const JUDGES = allJudges().map(({ id, name }) => ({ id, name }));
+
+export function RulesJob() {
+  const { violations } = useSessionState();
+  const holding = JUDGES.filter(({ id }) =>
+    violations.every((each) => each.violation.judge !== id),
+  );
+  const count = holding.length;
+  const foot = (
+    <div className="rule-buttons">
+      <BreakMenu />
+      <Button look="small" aria-haspopup="dialog" onClick={findTheHarm}>
+        {t('Find the harm')}
+      </Button>
+    </div>
+  );
+  return (
+    <JobFrame title={t('Rules')} foot={foot}>
+      <div role="status">
+        {violations.toReversed().map((objection) => (
+          <Violation key={objection.violation.judge} objection={objection} />
+        ))}
+      </div>
+      {violations.length === 0 && (
+        <>
+          <p className="job-answer">{t('All {count} rules hold.', { count })}</p>
+          <p className="job-note">
+            {t('Loom checks them after every event. It only watches, and never steps in.')}
+          </p>
+        </>
+      )}
+      <SwitchedOff />
+      <Written />
+      <section className="job-part">
+        <h3 className="job-label">
+          {violations.length === 0
+            ? t('What Loom checks')
+            : t('{count, plural, one {# other rule holds} other {# other rules hold}}', { count })}
+        </h3>
+        <ul>
+          {holding.map(({ id, name }) => (
+            <li key={id} className="invariant">
+              <Icon name="check" />
+              <strong>{invariantTitle(name)}</strong>
+              <code>{id}</code>
+              <p>{invariantWords(name)}</p>
+            </li>
+          ))}
+        </ul>
+      </section>
+    </JobFrame>
+  );
+}
+
+function Violation({ objection }: { readonly objection: Objection }) {
+  const { name, judge, at, says, record } = objection.violation;
+  return (
+    <section className="violation" aria-label={t('A rule was broken')}>
+      <h3 className="job-answer">{asSentence(brokenWords(name))}</h3>
+      <p className="job-note">{worded(says)}</p>
+      <p className="violation-rule">
+        {t('{rule} ({judge}) broke at {time}\u00a0s, in record {record, number}. {says}', {
+          rule: invariantTitle(name),
+          judge,
+          time: shortClock(at),
+          record,
+          says: invariantWords(name),
+        })}
+      </p>
+      <Witnesses objection={objection} />
+    </section>
+  );
+}
+
+const offOf = (world: World): readonly string[] => world.broken;
+
+function SwitchedOff() {
+  const live = useLive();
+  const off = useModel(offOf);
+  const isSecret = useScene(isCaseOpen);
+  if (off.length === 0) return null;
+  return (
+    <section className="job-part" aria-label={t('Switched off')}>
+      <h3 className="job-label">{t('Switched off on every node')}</h3>
+      {off.map((rule, place) => {
+        const restore = restoreAction(rule, place, isSecret);
+        return (
+          <div key={rule} className="changed-rule">
+            <p>{isSecret ? secretRuleWords() : switchedOffWords(rule) || rule}</p>
+            <Button look="small" onClick={() => restore.run(live)}>
+              {restore.label}
+            </Button>
+          </div>
+        );
+      })}
+    </section>
+  );
+}
+
+const writtenOf = (world: World): World['written'] => world.written;
+
+function Written() {
+  const session = useSession();
+  const written = Object.entries(useModel(writtenOf));
+  if (written.length === 0) return null;
+  return (
+    <section className="job-part" aria-label={t('Written rules')}>
+      <h3 className="job-label">
+        {t('This cluster runs on {count, plural, one {a written rule} other {# written rules}}', {
+          count: written.length,
+        })}
+      </h3>
+      {written.map(([rule, text]) => {
+        const exercise = builtInExercises().find((each) => each.rule === rule);
+        return (
+          <div key={rule} className="changed-rule">
+            <p>{exercise?.prompt ?? rule}</p>
+            <code>{text}</code>
+            <div className="rule-buttons">
+              {exercise !== undefined && (
+                <Button
+                  look="small"
+                  onClick={() => navigate({ screen: 'rule', name: exercise.name })}
+                >
+                  {t('Open the exercise')}
+                </Button>
+              )}
+              <Button
+                look="small"
+                onClick={() => void act(session, { type: 'write-rule', rule, text: null })}
+              >
+                {t('Restore {source}’s rule', { source: exercise?.source ?? 'TiKV' })}
+              </Button>
+            </div>
+          </div>
+        );
+      })}
+    </section>
+  );
+}

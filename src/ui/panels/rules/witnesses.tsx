@@ -1,0 +1,33 @@
+// The records that prove that a rule broke. Each selects its entry or its node, and shows it in Details.
+
+import type { Objection } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
+import { clock } from '../../../projections/state/format.ts';
+import { witnessOf } from '../../../projections/rules/witness-words.ts';
+import { showSide } from '../../state/selection/panels.ts';
+import { select } from '../../state/selection/viewer-store.ts';
+
+export function Witnesses({ objection: { witnesses } }: { readonly objection: Objection }) {
+  if (witnesses.length === 0) return null;
+  return (
+    <ol aria-label={t('Witnesses')}>
+      {witnesses.map((record) => {
+        const { words, index } = witnessOf(record);
+        const show = (): void => {
+          select(
+            index === null ? { type: 'node', node: record.id.node } : { type: 'entry', index },
+          );
+          showSide('details');
+        };
+        return (
+          <li key={record.n}>
+            <button type="button" className="job-row witness" onClick={show}>
+              <time>{clock(record.at)}</time>
+              <span>{words}</span>
+            </button>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}

@@ -1,0 +1,164 @@
+// All settings of the cluster under TiKV's and PD's names: the value now, the one that Loom begins with, the one of a
+// default TiKV. What may change while a cluster runs is changed here; what is wrong with a value is said at its field.
+
+import { useState, type FormEvent } from 'react';
+import { paragraph, t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { commas } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { changeableSettings } from '../../../tikv/changeable-settings.ts';
+import { settingDescription } from '../../../projections/cluster/setting-words.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
+import { Window } from '../../components/window.tsx';
+import { useModel, useSession } from '../../state/cluster/live.ts';
+import { giveLogged } from '../../actions/tools.ts';
+
+const NAMES = Object.keys(SETTINGS) as SettingName[];
+const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];
+
+const settingsOf = (world: World) => world.settings;
+
+export function SettingsDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
+  return (
+    <Window
+      className="settings"
+      title={t('Settings of this cluster')}
+      about={t(
+        'Loom is slower and smaller than TiKV, so that you can watch. A change applies to every node from now on, and is part of the recording.',
+      )}
+      closes={t('Close settings')}
+      open={open}
+      onClose={onClose}
+    >
+      <Settings />
+    </Window>
+  );
+}
+
+function Settings() {
+  const [filter, setFilter] = useState('');
+  const wanted = filter.trim().toLowerCase();
+  const shown = (name: SettingName) =>
+    wanted === '' || `${name} ${settingDescription(name)}`.toLowerCase().includes(wanted);
+  const groups = GROUPS.filter((group) =>
+    NAMES.some((name) => name.startsWith(`${group}.`) && shown(name)),
+  );
+  return (
+    <>
+      <input
+        className="input settings-filter"
+        type="search"
+        aria-label={t('Find a setting')}
+        placeholder={t('Find a setting')}
+        value={filter}
+        onChange={({ target }) => setFilter(target.value)}
+      />
+      {groups.length === 0 && <p className="panel-empty">{t('No setting matches.')}</p>}
+      {groups.map((group) => (
+        <section key={group} aria-label={group}>
+          <h3 className="settings-group">{group}</h3>
+          <ul>
+            {NAMES.filter((name) => name.startsWith(`${group}.`) && shown(name)).map((name) => (
+              <SettingRow key={name} name={name} />
+            ))}
+          </ul>
+        </section>
+      ))}
+    </>
+  );
+}
+
+function unitOf({ unit }: Setting): string {
+  if (unit === 'bytes') return t('bytes');
+  return unit === 'ms' ? unit : '';
+}
+
+function valueWords(setting: Setting, value: number | boolean): string {
+  if (typeof value === 'boolean') return value ? t('on') : t('off');
+  const unit = unitOf(setting);
+  return unit === '' ? commas(value) : `${commas(value)}\u00a0${unit}`;
+}
+
+function SettingRow({ name }: { name: SettingName }) {
+  const setting: Setting = SETTINGS[name];
+  const value = useModel(settingsOf)[name];
+  const same = value === setting.teach;
+  return (
+    <li className="setting">
+      <div className="setting-words">
+        <p className="setting-name">{name}</p>
+        <p className="setting-what">{settingDescription(name)}</p>
+        <p className="setting-defaults">
+          {paragraph([
+            same
+              ? null
+              : t('Loom’s default is {value}.', { value: valueWords(setting, setting.teach) }),
+            t('TiKV: {value}.', { value: valueWords(setting, setting.tikv) }),
+          ])}
+        </p>
+      </div>
+      {changeableSettings.includes(name) ? (
+        <SettingForm key={String(value)} name={name} value={value} />
+      ) : (
+        <p className="setting-fixed" title={t('It cannot change while the cluster runs.')}>
+          {valueWords(setting, value)}
+        </p>
+      )}
+    </li>
+  );
+}
+
+function SettingForm({ name, value }: { name: SettingName; value: number | boolean }) {
+  const session = useSession();
+  const setting: Setting = SETTINGS[name];
+  const [text, setText] = useState(String(value));
+  const [problem, setProblem] = useState<string | null>(null);
+  const set = async (wanted: number | boolean): Promise<void> => {
+    const given = await giveLogged(session, { type: 'config-set', name, value: wanted });
+    setProblem(given.ok ? null : given.reason);
+  };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const wanted = Number(text.replaceAll(',', ''));
+    if (text.trim() === '' || Number.isNaN(wanted)) return setProblem(t('Enter a number.'));
+    return void set(wanted);
+  };
+  const told = problem === null ? {} : { 'aria-describedby': `problem-${name}` };
+  return (
+    <form className="setting-form" onSubmit={submit}>
+      {typeof value === 'boolean' ? (
+        <label className="setting-switch">
+          <input
+            type="checkbox"
+            aria-label={name}
+            checked={value}
+            onChange={() => void set(!value)}
+            {...told}
+          />
+          {value ? t('on') : t('off')}
+        </label>
+      ) : (
+        <>
+          <input
+            className="input setting-value"
+            aria-label={name}
+            inputMode="decimal"
+            aria-invalid={problem !== null}
+            value={text}
+            onChange={({ target }) => setText(target.value)}
+            {...told}
+          />
+          <span className="setting-unit">{unitOf(setting)}</span>
+          <Button type="submit" look="small" disabled={text === String(value)}>
+            {t('Set')}
+          </Button>
+        </>
+      )}
+      {problem !== null && (
+        <p className="setting-problem" id={`problem-${name}`} role="alert">
+          {problem}
+        </p>
+      )}
+    </form>
+  );
+}

@@ -1,0 +1,38 @@
+// The side panel, which has one job at a time.
+
+import type { ReactNode } from 'react';
+import { usePanels } from '../state/selection/panels.ts';
+import { ActivityJob } from './what-happened/activity-job.tsx';
+import { DetailsJob } from './details/details-job.tsx';
+import { EventsJob } from './events/events-list.tsx';
+import { Legend } from './legend/legend.tsx';
+import { MessagesJob } from './messages-in-flight/messages-job.tsx';
+import { Now } from './now/now.tsx';
+import { PdJob } from './pd/pd-job.tsx';
+import { RulesJob } from './rules/rules-job.tsx';
+import { WhyPanel } from './why/why-panel.tsx';
+
+/** `now` takes the place of Now: a lesson's words, or a program's. */
+export function SidePanel({ now }: { readonly now?: ReactNode }) {
+  const job = usePanels(({ side }) => side);
+  switch (job) {
+    case 'now':
+      return now ?? <Now />;
+    case 'details':
+      return <DetailsJob />;
+    case 'activity':
+      return <ActivityJob />;
+    case 'events':
+      return <EventsJob />;
+    case 'messages':
+      return <MessagesJob />;
+    case 'pd':
+      return <PdJob />;
+    case 'legend':
+      return <Legend />;
+    case 'rules':
+      return <RulesJob />;
+    case 'why':
+      return <WhyPanel />;
+  }
+}

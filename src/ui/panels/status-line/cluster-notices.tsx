@@ -1,0 +1,237 @@
+// The lasting notices of a cluster, each for as long as it holds. They render nothing here, because the status line shows them.
+
+import { Suspense, useEffect } from 'react';
+import { ORIGINAL, type Notice } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
+import { editionWords } from '../../../projections/cluster/edition-words.ts';
+import { longName, nodeNames } from '../../../projections/state/format.ts';
+import { isRecovering } from '../../../projections/state/recovery.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { storeNode } from '../../../tikv/ids.ts';
+import { saveHistory } from '../../actions/say-done.ts';
+import { act } from '../../actions/tools.ts';
+import { later } from '../../components/later.ts';
+import { reloadPage, useRoute } from '../../navigation/navigate.ts';
+import { copy } from '../../platform/copy.ts';
+import { showNotice, type NoticeButton } from '../../platform/notices.ts';
+import { useOffline } from '../../platform/offline.ts';
+import { useUpdates } from '../../platform/updates.ts';
+import { REFUSED, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { useLiveModel, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { recoveryWithout } from '../../actions/lost-majority.ts';
+import { Lasting } from './lasting.ts';
+import { sessionWords } from './session-words.ts';
+
+const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
+
+/** Of those that come at once, the line shows the last, so the most urgent ones are last. */
+export function ClusterNotices() {
+  const { notices, storage, violations, edition, cluster, playground } = useSessionState();
+  const isInScene = useInScene();
+  // How the cluster is stored is of no interest to an audience.
+  const isOnWall = useRoute(({ present }) => present === true);
+  const lacks = violations.length > 0 ? editionWords(edition) : null;
+  return (
+    <>
+      {!isInScene && !isOnWall && <PowerCut />}
+      {storage.kind === 'memory' && playground === null && !isOnWall && (
+        <Lasting
+          topic="memory"
+          head={t('This cluster is only in memory.')}
+          text={t('Everything works, but a reload starts over.')}
+          title={storage.reason}
+        />
+      )}
+      {lacks !== null && (
+        <Lasting
+          // Untranslated: a topic is an id.
+          topic={`edition ${cluster?.id}`}
+          head={t(
+            'This history began with edition {edition} of the engine, which may be why a rule broke.',
+            { edition },
+          )}
+          text={lacks}
+        />
+      )}
+      {!isInScene && <Recovery />}
+      <Suspense>{playground !== null && <PlaygroundNotices playground={playground} />}</Suspense>
+      {notices.map((notice) => (
+        <SessionNotice key={notice.id} notice={notice} />
+      ))}
+      <PageTrouble />
+      <Replays />
+    </>
+  );
+}
+
+/** A power cut that is older than this did not come with this page. */
+const JUST_NOW = 5_000_000;
+let isFirstCluster = true;
+
+function hadPowerCut({ timeline, at }: World): boolean {
+  const newest = timeline.faults.findLast(({ command }) => command.type !== 'upgrade');
+  return newest?.command.type === 'power-cut' && at - newest.at < JUST_NOW;
+}
+
+/** It is said once, for the cluster that the page opens with. */
+function PowerCut(): null {
+  const { phase } = useSessionState();
+  const isDue = useLiveModel(hadPowerCut) && phase.name === 'running';
+  useEffect(() => {
+    if (!isDue || !isFirstCluster) return;
+    isFirstCluster = false;
+    const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+    const text =
+      arrival?.type === 'reload'
+        ? t('The reload was a power cut. The stores started from their disks.')
+        : t('Closing this cluster was a power cut. The stores started from their disks.');
+    showNotice({ text, icon: 'restart', about: 'history', givesWay: true });
+  }, [isDue]);
+  return null;
+}
+
+function Replays() {
+  const session = useSession();
+  const { phase, linking } = useSessionState();
+  const waiting = { icon: 'slow', tone: 'waiting', cannotClose: true } as const;
+  const skip: NoticeButton = {
+    label: t('Skip the history'),
+    hint: t(
+      'The cluster goes on from its disks. You can replay the history later, under All clusters.',
+    ),
+    run: () => session.skipRerun(),
+  };
+  return (
+    <>
+      {phase.name === 'rerunning' && (
+        <Lasting
+          topic="replay"
+          {...waiting}
+          text={t('Replaying the history.')}
+          progress={{ ...phase, label: t('Replayed') }}
+          buttons={[phase.whose === 'own' ? skip : { label: t('Cancel'), run: skip.run }]}
+        />
+      )}
+      {linking !== null && (
+        <Lasting
+          topic="linking"
+          {...waiting}
+          text={linking.comparing ? t('Comparing two histories.') : t('Making a link.')}
+          progress={{
+            ...linking,
+            label: linking.comparing ? t('Progress of the comparison') : t('Progress of the link'),
+          }}
+          buttons={[{ label: t('Cancel'), run: () => session.cancel() }]}
+        />
+      )}
+    </>
+  );
+}
+
+function PageTrouble() {
+  const refused = useViewer((viewer) => viewer.refusedFile);
+  const offline = useOffline();
+  const { updated } = useUpdates();
+  return (
+    <>
+      {offline.gone && offline.works !== 'always' && (
+        <Lasting
+          topic="offline"
+          head={t('There is no network.')}
+          text={t(
+            'Loom goes on without it, but do not load this page again until the network is back.',
+          )}
+          cannotClose
+        />
+      )}
+      {updated && (
+        <Lasting
+          topic="updated"
+          head={t('Loom was updated.')}
+          text={t('Some parts will not open until you reload the page.')}
+          cannotClose
+          buttons={[{ label: t('Reload the page'), run: reloadPage }]}
+        />
+      )}
+      {refused !== null && (
+        <Lasting
+          // Untranslated: a topic is an id.
+          topic={`refused ${refused.name} ${refused.reason}`}
+          {...REFUSED}
+          head={t('Loom could not open {name}.', { name: refused.name })}
+          text={refused.reason}
+          onClose={() => setViewer({ refusedFile: null })}
+        />
+      )}
+    </>
+  );
+}
+
+const recoveryOf = (world: World) =>
+  isRecovering(world.recovery) ? 'running' : recoveryWithout(world, ['destroyed']);
+
+/** Nothing else brings such a Region back, and PD schedules nothing until a recovery ends. A lesson speaks for itself. */
+function Recovery() {
+  const recovery = useModel(recoveryOf);
+  const { cluster } = useSessionState();
+  if (recovery === null) return null;
+  if (recovery === 'running')
+    return (
+      <Lasting
+        topic="recovering"
+        icon="heal"
+        head={t('PD is recovering the cluster.')}
+        text={t('Meanwhile it moves and splits no Region.')}
+        cannotClose
+        buttons={[
+          { label: t('Show the recovery'), run: () => setViewer({ recoveryStagesOpen: true }) },
+        ]}
+      />
+    );
+  const stores = nodeNames(recovery.stores.map(storeNode));
+  const recover = (): void => setViewer({ recovery });
+  return (
+    <Lasting
+      // Untranslated: a topic is an id.
+      topic={`lost ${cluster?.id} ${recovery.stores.join()}`}
+      {...REFUSED}
+      head={t('A Region has lost its majority for good.')}
+      text={t('It cannot elect a leader without {stores}.', { stores })}
+      buttons={[{ label: t('Recover…'), isMain: true, keepsNotice: true, run: recover }]}
+    />
+  );
+}
+
+const HARMLESS: readonly Notice['kind'][] = ['tab-was-hidden', 'clusters-found', 'disks-restored'];
+
+function SessionNotice({ notice }: { readonly notice: Notice }) {
+  const session = useSession();
+  const buttons: NoticeButton[] = [];
+  if ('divergence' in notice) {
+    const run = (): void => void saveHistory(session, notice.cluster, ORIGINAL);
+    buttons.push({ label: t('Save the original'), keepsNotice: true, run });
+  }
+  if (notice.kind === 'node-died') {
+    const { node } = notice;
+    const run = (): void => void act(session, { type: 'restart', node });
+    buttons.push({ label: t('Restart {node}', { node: longName(node) }), run });
+  }
+  const reports = notice.kind === 'node-died' || notice.kind === 'history-begins-anew';
+  const report = reports ? notice.reason : null;
+  if (report !== null) {
+    const run = (): void => void copy({ text: report, title: t('Bug report') });
+    buttons.push({ label: t('Copy report'), keepsNotice: true, run });
+  }
+  return (
+    <Lasting
+      // Untranslated: a topic is an id.
+      topic={`session ${notice.id}`}
+      {...(!HARMLESS.includes(notice.kind) && REFUSED)}
+      {...sessionWords(notice)}
+      list={'divergence' in notice ? notice.divergence.dropped : []}
+      buttons={buttons}
+      onClose={() => session.dismiss(notice.id)}
+    />
+  );
+}

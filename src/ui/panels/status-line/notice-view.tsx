@@ -1,0 +1,76 @@
+// One notice: its icon, its sentences and its buttons.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import { Button } from '../../components/button.tsx';
+import { CloseButton } from '../../components/close-button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { withCommandKey } from '../../navigation/keys.ts';
+import { closeNotice, type Notice, type NoticeButton } from '../../platform/notices.ts';
+
+interface Props {
+  /** Without one, only the live region is there, which must exist before it has something to say. */
+  readonly notice: Notice | undefined;
+  readonly isLive: boolean;
+  /** Even a notice that the next one replaces gets a button that closes it. */
+  readonly alwaysCloses?: boolean;
+  /** It stands after the buttons. */
+  readonly children?: ReactNode;
+}
+
+export function NoticeView({ notice, isLive, alwaysCloses = false, children }: Props) {
+  const { head, text, icon = 'info', tone, title, list = [], progress, undo } = notice ?? {};
+  const close = (): void => {
+    closeNotice(notice?.topic);
+    notice?.onClose?.();
+  };
+  const undoing = undo && { ...undo, icon: 'undo' as const, hint: withCommandKey('Z') };
+  const buttons: NoticeButton[] = [...(undoing ? [undoing] : []), ...(notice?.buttons ?? [])];
+  const closes = notice !== undefined && !notice.cannotClose && (alwaysCloses || notice.topic);
+  return (
+    <div className="notice" data-icon-tone={tone}>
+      <div className="notice-words">
+        {notice !== undefined && <Icon name={icon} />}
+        <p role={isLive ? 'status' : undefined} title={title}>
+          {head !== undefined && <strong>{head}</strong>} {text}
+        </p>
+      </div>
+      {progress !== undefined && <Progress {...progress} />}
+      <div className="notice-buttons">
+        {buttons.map(({ label, icon: sign, hint, shortcut, isMain, keepsNotice, run }) => (
+          <Button
+            key={label}
+            look={isMain ? 'small' : 'plain small'}
+            icon={sign}
+            title={hint}
+            onClick={() => {
+              if (!keepsNotice && !notice?.cannotClose) close();
+              run();
+            }}
+          >
+            <span>{label}</span>
+            {shortcut !== undefined && <kbd className="key">{shortcut}</kbd>}
+          </Button>
+        ))}
+        {children}
+        {closes && <CloseButton closes={t('Close this notice')} onClose={close} />}
+      </div>
+      {list.length > 0 && (
+        <ul className="notice-list" tabIndex={0}>
+          {list.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+/** Its numbers are outside the live region, because they change too often to listen to. */
+const Progress = ({ done, of, label }: NonNullable<Notice['progress']>) => (
+  <div className="notice-progress">
+    <progress max={of || 1} value={of === 0 ? 1 : done} aria-label={label} />
+    {t('{done} of {of}\u00a0s', { done: shortClock(done), of: shortClock(of) })}
+  </div>
+);

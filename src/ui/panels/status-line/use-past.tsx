@@ -1,0 +1,59 @@
+// What the status line says while the picture shows the past.
+
+import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { isFollowing } from '../../actions/playground.ts';
+import { Button } from '../../components/button.tsx';
+import { noticesNow, type Notice, type NoticeButton } from '../../platform/notices.ts';
+import { useWhyMarks } from '../../state/selection/why-marks.ts';
+import { useLive } from '../../state/cluster/live.ts';
+
+interface Shown {
+  readonly notice: Notice | undefined;
+  /** It stands after the notice's own buttons. */
+  readonly more: ReactNode;
+}
+
+/** The past takes the line. A notice that comes later takes it back, and the way to the present stays beside it. */
+export function usePastOr(newest: Notice | undefined): Shown {
+  const { session, source } = useLive();
+  const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
+  const isPast = isReplaying !== undefined;
+  const step = useWhyMarks(({ marks }) => marks?.current ?? null);
+  const older = useMemo(() => ({ isPast, step, notices: noticesNow() }), [isPast, step]);
+  if (!isPast) return { notice: newest, more: null };
+  const label = t('Back to now');
+  const run = (): void => source.lookBack.backToNow();
+  const isSame = (old: Notice): boolean =>
+    old === newest || (old.topic !== undefined && old.topic === newest?.topic);
+  if (newest !== undefined && !older.notices.some(isSame)) {
+    const more = (
+      <Button look="small" onClick={run}>
+        {label}
+      </Button>
+    );
+    return { notice: newest, more };
+  }
+  const back: NoticeButton = { label, run, isMain: true, hint: 'End' };
+  const past = { icon: 'clock', cannotClose: true } as const;
+  if (step !== null) {
+    const text = t('You are looking at step {step}, in the past.', { step: step + 1 });
+    return { notice: { ...past, text, buttons: [back] }, more: null };
+  }
+  const replay: NoticeButton = {
+    label: isReplaying ? t('Pause') : t('Play from here'),
+    icon: isReplaying ? 'pause' : 'play',
+    run: () => source.lookBack.toggleReplay(),
+  };
+  const more = (
+    <span className="notice-aside">
+      {isFollowing(session.state())
+        ? t('Acting here makes a private copy.')
+        : t('Acting here starts a new history.')}
+    </span>
+  );
+  return {
+    notice: { ...past, text: t('You are looking at the past.'), buttons: [back, replay] },
+    more,
+  };
+}

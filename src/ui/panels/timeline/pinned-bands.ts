@@ -1,0 +1,104 @@
+// What the timeline shows of pinned keys: for each a band of its values, with the time for which it was locked; and the commit
+// points, which cross all of them. Pure.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Transaction } from '../../../projections/state/mvcc.ts';
+import { letterOf } from '../../../projections/bank/account-words.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { TimelineWord } from './timeline-commands.tsx';
+import type { TimelineWindow } from '../../state/selection/timeline-window.ts';
+import { t } from '../../../language/translate.ts';
+
+export interface PinnedBand {
+  readonly key: string;
+  /** From the top. */
+  readonly row: number;
+  readonly kind: 'value' | 'changed' | 'locked' | 'expired';
+  readonly from: Micros;
+  /** Null: until now. */
+  readonly to: Micros | null;
+  readonly text: string;
+}
+
+export interface PinnedTimeline {
+  readonly names: readonly string[];
+  readonly bands: readonly PinnedBand[];
+  readonly commits: readonly { readonly key: string; readonly at: Micros }[];
+  /** At the newest of them. */
+  readonly words: readonly TimelineWord[];
+}
+
+/** A transfer takes about a second. */
+export const PINNED_SPAN: Micros = 3_000_000;
+
+export function pinnedTimeline(
+  world: World,
+  keys: readonly Bytes[],
+  { from, to }: TimelineWindow,
+  now: Micros,
+): PinnedTimeline {
+  const inside = (band: PinnedBand) => band.from <= to && (band.to ?? now) >= from;
+  const { list } = world.transactions;
+  const touching = list.filter((txn) => keys.some((key) => rowOf(txn, key) !== undefined));
+  const bands = keys.flatMap((key, row) => [
+    ...valuesOf(touching, key, row),
+    ...locksOf(touching, key, row, now),
+  ]);
+  // One that reads nothing opens accounts.
+  const commits = touching.flatMap(({ committedAt: at, startTs, reads }) =>
+    at === null || at < from || at > to || reads.length === 0 ? [] : [{ key: `${startTs}`, at }],
+  );
+  return {
+    names: keys.map(shown),
+    bands: bands.filter(inside),
+    commits,
+    words: commits
+      .slice(-1)
+      .map(({ key, at }) => ({ key, at, wordings: [t('commit point')], kind: 'commit' })),
+  };
+}
+
+const rowOf = (txn: Transaction, name: Bytes) => txn.keys.find(({ key }) => key === name);
+
+/** Each value from its commit to the next one. */
+function valuesOf(list: readonly Transaction[], key: Bytes, row: number): PinnedBand[] {
+  const changes = list
+    .flatMap((txn) => {
+      const held = rowOf(txn, key);
+      const [, value = null] = txn.buffer.find(([each]) => each === key) ?? [];
+      return held?.end === 'committed' && held.endedAt !== null
+        ? [{ at: held.endedAt, text: value === null ? t('deleted') : shown(value) }]
+        : [];
+    })
+    .toSorted((a, b) => a.at - b.at);
+  return changes.map(({ at, text }, i) => ({
+    // Untranslated: this is an id.
+    key: `${row} value ${at}`,
+    row,
+    text,
+    from: at,
+    kind: i === 0 ? ('value' as const) : ('changed' as const),
+    to: changes[i + 1]?.at ?? null,
+  }));
+}
+
+function locksOf(list: readonly Transaction[], key: Bytes, row: number, now: Micros): PinnedBand[] {
+  return list.flatMap((txn): PinnedBand[] => {
+    const held = rowOf(txn, key);
+    if (held === undefined || held.lockedAt === null) return [];
+    const { lockedAt, expiresAt, endedAt } = held;
+    const lasts = endedAt ?? now;
+    // Untranslated: this is an id.
+    const name = `${row} lock ${txn.startTs}`;
+    const band = { row, key: name, kind: 'locked', from: lockedAt, to: endedAt } as const;
+    const text = t('locked by {txn}', { txn: letterOf(txn) });
+    if (expiresAt === null || expiresAt >= lasts) return [{ ...band, text }];
+    const over = { ...band, key: `${name}:over`, kind: 'expired' as const, from: expiresAt };
+    return [
+      { ...band, to: expiresAt, text },
+      { ...over, text: t('expired') },
+    ];
+  });
+}

@@ -1,0 +1,89 @@
+// The dialog that asks for a condition, and runs time until it holds.
+
+import { useId, useState, type FormEvent } from 'react';
+import { parseExpression } from '../../../base/expression-parser.ts';
+import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
+import { vocabularyOf } from '../../../lab/conditions/vocabulary.ts';
+import { t } from '../../../language/translate.ts';
+import { newWorld } from '../../../projections/state/world.ts';
+import { mistakeWords } from '../../../projections/wording/expression-mistake-words.ts';
+import { runUntil, useRunOn } from '../../actions/run-on.ts';
+import { Button } from '../../components/button.tsx';
+import { Window } from '../../components/window.tsx';
+import { useLive } from '../../state/cluster/live.ts';
+
+// Untranslated: these are expressions.
+const EXAMPLES: readonly string[] = [
+  "leader('r1') != null",
+  "region('r1').term >= 8",
+  "seen('raft/append-rejected')",
+  'now >= 20000',
+];
+
+/** Only names are looked up here, because the lab has the values. */
+const vocabulary = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
+
+function problemOf(text: string): string | null {
+  if (text.trim() === '') return null;
+  const parsed = parseExpression(text, vocabulary);
+  if (parsed.ok) return null;
+  const { mistake, from } = parsed.problem;
+  return t('{mistake} (character {place})', { mistake: mistakeWords(mistake), place: from + 1 });
+}
+
+const close = (): void => useRunOn.setState({ isAsking: false });
+
+export function RunUntil() {
+  const live = useLive();
+  const text = useRunOn(({ condition }) => condition);
+  const setText = (condition: string): void => useRunOn.setState({ condition });
+  const [known] = useState(() => EXAMPLES.filter((example) => problemOf(example) === null));
+  const problem = problemOf(text);
+  const isReady = problem === null && text.trim() !== '';
+  const about = useId();
+  const run = (event: FormEvent): void => {
+    event.preventDefault();
+    if (!isReady) return;
+    close();
+    void runUntil(live, text.trim());
+  };
+  return (
+    <Window
+      open
+      onClose={close}
+      title={t('Run until this is true')}
+      className="dialog-narrow"
+      closes={t('Close')}
+    >
+      <form onSubmit={run}>
+        <div className="until-line">
+          <input
+            className="input"
+            value={text}
+            spellCheck={false}
+            autoComplete="off"
+            aria-label={t('Condition')}
+            aria-invalid={problem !== null}
+            aria-describedby={about}
+            onChange={(event) => setText(event.target.value)}
+          />
+          <Button type="submit" look="primary" disabled={!isReady}>
+            {t('Run')}
+          </Button>
+        </div>
+        <p id={about} className={problem === null ? 'until-about' : 'until-about until-wrong'}>
+          {problem ?? t('Time stops right after the event that makes it true.')}
+        </p>
+        <ul className="until-examples" aria-label={t('Examples')}>
+          {known.map((example) => (
+            <li key={example}>
+              <Button look="text" onClick={() => setText(example)}>
+                {example}
+              </Button>
+            </li>
+          ))}
+        </ul>
+      </form>
+    </Window>
+  );
+}

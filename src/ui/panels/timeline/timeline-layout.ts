@@ -1,0 +1,173 @@
+// Where things stand on the timeline: instants, rows, labels and numbered marks. Pure.
+
+import { scaleLinear, ticks as niceTicks } from 'd3';
+import type { Micros } from '../../../tikv/ids.ts';
+import { UNSQUEEZED, type TimelineWindow } from '../../state/selection/timeline-window.ts';
+
+export interface TimelineLayout {
+  readonly window: TimelineWindow;
+  readonly x: (at: Micros) => number;
+  /** The instant at a place. */
+  readonly at: (x: number) => Micros;
+  readonly ticks: readonly { readonly x: number; readonly label: string }[];
+  readonly left: number;
+  readonly right: number;
+}
+
+export interface TimelineSize {
+  readonly width: number;
+  /** Labels stand left of this. */
+  readonly left: number;
+  readonly rightMargin: number;
+}
+
+export interface Rows {
+  /** The middle of the row of commands and numbered marks. */
+  readonly marks: number;
+  /** The top of the Leader row. */
+  readonly band: number;
+  readonly bandHeight: number;
+  /** The middle of the Writes row. */
+  readonly writes: number;
+  /** Where the lowest row ends. */
+  readonly foot: number;
+  /** A low timeline does without its axis. */
+  readonly axis: number | null;
+}
+
+export function rowsOf(height: number): Rows {
+  if (height >= 124)
+    return { marks: 18, band: 35, bandHeight: 28, writes: 85, foot: 98, axis: 102 };
+  return { marks: 19, band: 33, bandHeight: 24, writes: 78, foot: 92, axis: null };
+}
+
+const SECOND: Micros = 1_000_000;
+const PIXELS_PER_TICK = 170;
+/** A label of the axis needs this much room. */
+const TICK_ROOM = 40;
+
+export function layoutTimeline(
+  window: TimelineWindow,
+  { width, left, rightMargin }: TimelineSize,
+): TimelineLayout {
+  const { from, to, squeezedFrom } = window;
+  const right = width - rightMargin;
+  const bend = left + (right - left) * UNSQUEEZED;
+  const scale =
+    squeezedFrom === undefined
+      ? scaleLinear([from, to], [left, right])
+      : scaleLinear([from, squeezedFrom, to], [left, bend, right]);
+  const even = niceTicks(from, squeezedFrom ?? to, Math.max(3, (right - left) / PIXELS_PER_TICK));
+  const squeezed =
+    squeezedFrom === undefined
+      ? []
+      : niceTicks(squeezedFrom, to, 2)
+          .filter((tick) => scale(tick) > bend + TICK_ROOM)
+          .slice(-1);
+  const ticks = [...even, ...squeezed]
+    .filter((tick) => tick % (SECOND / 10) === 0)
+    .map((tick) => ({ x: scale(tick), label: `${tick / SECOND}\u00a0s` }));
+  return {
+    window,
+    x: (at) => Math.min(right, Math.max(left, scale(at))),
+    at: (x) => Math.round(scale.invert(x)),
+    ticks,
+    left,
+    right,
+  };
+}
+
+const SNAP = 6;
+
+/** The instant of the nearest mark, where one is near enough to be meant; else the place's own. */
+export function snapped(layout: TimelineLayout, x: number, marks: readonly Micros[]): Micros {
+  let best: Micros | null = null;
+  for (const mark of marks)
+    if (
+      Math.abs(layout.x(mark) - x) <= SNAP &&
+      (best === null || Math.abs(layout.x(mark) - x) < Math.abs(layout.x(best) - x))
+    )
+      best = mark;
+  return best ?? Math.max(0, layout.at(x));
+}
+
+/** A stretch of the width. */
+export interface Extent {
+  readonly from: number;
+  readonly to: number;
+}
+
+export const around = (x: number, half: number): Extent => ({ from: x - half, to: x + half });
+
+export interface TextWish {
+  readonly key: string;
+  readonly x: number;
+  /** Of its wordings, the best one first. */
+  readonly widths: readonly number[];
+}
+
+export interface TextPlace extends Extent {
+  readonly key: string;
+  /** The index of the wording that fits. */
+  readonly wording: number;
+}
+
+const GAP = 7;
+
+/**
+ * Puts words left of their mark, or else right of it, or else leaves them out. The newest has the first choice, and none runs
+ * into an obstacle, such as the playhead.
+ */
+export function placeTexts(
+  wishes: readonly TextWish[],
+  bounds: Extent,
+  obstacles: readonly Extent[],
+): TextPlace[] {
+  const taken = [...obstacles, ...wishes.map(({ x }) => around(x, GAP - 2))];
+  const isFree = ({ from, to }: Extent): boolean =>
+    from >= bounds.from &&
+    to <= bounds.to &&
+    taken.every((other) => to <= other.from || from >= other.to);
+  const places: TextPlace[] = [];
+  for (const { key, x, widths } of wishes.toReversed()) {
+    // Words make way for what stands on their own mark.
+    const onMark = obstacles.filter(({ from, to }) => from < x + GAP && to > x - GAP);
+    const before = Math.min(x - GAP, ...onMark.map(({ from }) => from));
+    const after = Math.max(x + GAP, ...onMark.map(({ to }) => to));
+    const place = widths
+      .flatMap((width, wording) => [
+        { key, wording, from: before - width, to: before },
+        { key, wording, from: after, to: after + width },
+      ])
+      .find(isFree);
+    if (place === undefined) continue;
+    places.push(place);
+    taken.push({ from: place.from - GAP, to: place.to + GAP });
+  }
+  return places.toReversed();
+}
+
+/** Moves ascending places as little as possible, so that they are `pitch` apart and inside the bounds. */
+export function spread(places: readonly number[], pitch: number, bounds: Extent): number[] {
+  const runs: { sum: number; count: number }[] = [];
+  const startOf = ({ sum, count }: (typeof runs)[number]): number => {
+    const length = (count - 1) * pitch;
+    return Math.max(bounds.from, Math.min(sum / count - length / 2, bounds.to - length));
+  };
+  for (const x of places) {
+    let run = { sum: x, count: 1 };
+    for (let last = runs.at(-1); last !== undefined; last = runs.at(-1)) {
+      if (startOf(last) + last.count * pitch <= startOf(run)) break;
+      run = { sum: last.sum + run.sum, count: last.count + run.count };
+      runs.pop();
+    }
+    runs.push(run);
+  }
+  return runs.flatMap((run) =>
+    Array.from({ length: run.count }, (_, i) => startOf(run) + i * pitch),
+  );
+}
+
+/** A length of the drawing in CSS, where it follows the size of type. */
+// Untranslated: this is CSS.
+export const px = (length: number): string => `calc(${length.toFixed(1)} * var(--px))`;

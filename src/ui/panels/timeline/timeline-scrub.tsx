@@ -1,0 +1,170 @@
+// The hand on the timeline: press, drag and click to look back; the playhead as a slider for keys and screen readers. At an
+// edge the timeline moves on under the hand. A label beside the pointer names the instant.
+
+import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import type { World } from '../../../projections/state/world.ts';
+import { t } from '../../../language/translate.ts';
+import { duration, shortClock } from '../../../projections/state/format.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { typeScale } from '../../components/use-size.ts';
+import { moveByKey } from '../../actions/move-by-key.ts';
+import { setStretch, zoomBy } from '../../state/selection/timeline-stretch.ts';
+import { spanOf } from '../../state/selection/timeline-window.ts';
+import {
+  useFrame,
+  useFrameAndLayout,
+  useLive,
+  useLiveModel,
+  useLooking,
+} from '../../state/cluster/live.ts';
+import { snapped, px, type TimelineLayout } from './timeline-layout.ts';
+import { instantsOf, markAt, type TimelineModel } from './timeline-model.ts';
+
+export interface TimelineScrubProps {
+  readonly model: TimelineModel;
+  readonly layout: TimelineLayout;
+}
+
+/** So near an edge the timeline moves on. */
+const EDGE = 24;
+/** How much of the window it moves in a frame at most. */
+const PER_FRAME = 0.02;
+const TENTH: Micros = 100_000;
+
+/** Tenths of a second: the slider's own steps. */
+const tenths = (at: Micros): number => Math.round(at / TENTH) / 10;
+const liveTenths = (_: World, now: Micros): number => tenths(now);
+
+/** After a quick swipe Chromium starts a fling, even where nothing scrolls, and the next tap only stops it. */
+function preventFlings(timeline: HTMLElement | null): void {
+  // React's own touch listeners are passive.
+  timeline?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
+}
+
+export function TimelineScrub({ model, layout }: TimelineScrubProps) {
+  const { window } = layout;
+  const { source } = useLive();
+  const { lookBack } = source;
+  const [pointed, setPointed] = useState<Micros | null>(null);
+  /** Where the pointer is pressed, in the drawing's own units. */
+  const held = useRef<number | null>(null);
+  const placeOf = (event: PointerEvent<HTMLElement>) =>
+    (event.clientX - event.currentTarget.getBoundingClientRect().left) / typeScale();
+  const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
+
+  const press = (event: PointerEvent<HTMLElement>) => {
+    if (event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    held.current = placeOf(event);
+    setStretch({ held: window });
+    lookBack.to(instantAt(held.current));
+  };
+  const move = (event: PointerEvent<HTMLElement>) => {
+    const x = placeOf(event);
+    setPointed(instantAt(x));
+    if (held.current === null) return;
+    held.current = x;
+    lookBack.to(instantAt(x));
+  };
+  const release = () => {
+    held.current = null;
+    if (source.looking === null) setStretch({ held: null });
+  };
+  useFrame(() => {
+    const x = held.current;
+    if (x === null) return;
+    const past =
+      x < layout.left + EDGE
+        ? x - layout.left - EDGE
+        : x > layout.right - EDGE
+          ? x - layout.right + EDGE
+          : 0;
+    if (past === 0 || (past > 0 && source.liveAt() <= window.to)) return;
+    const span = spanOf(window);
+    const by = Math.round(span * PER_FRAME * Math.max(-1, Math.min(1, past / (2 * EDGE))));
+    const least = Math.max(0, lookBack.begins() - span / 8);
+    const from = Math.min(
+      Math.max(window.from + by, least),
+      Math.max(least, source.liveAt() - span / 2),
+    );
+    if (from === window.from) return;
+    setStretch({ held: { from, to: from + span } });
+    lookBack.to(layout.at(x));
+  });
+  return (
+    <div
+      ref={preventFlings}
+      className="timeline-scrub"
+      data-testid="timeline"
+      onPointerDown={press}
+      onPointerMove={move}
+      onPointerUp={release}
+      onPointerCancel={release}
+      onPointerLeave={() => setPointed(null)}
+      onWheel={({ deltaY }) => zoomBy(deltaY < 0 ? 1 : -1, source.liveAt())}
+    >
+      <Pointed at={pointed} model={model} layout={layout} />
+      <Handle layout={layout} />
+    </div>
+  );
+}
+
+/** The instant under the pointer, and what happened there. */
+function Pointed({
+  at,
+  model,
+  layout,
+}: { at: Micros | null } & Pick<TimelineScrubProps, 'model' | 'layout'>) {
+  const { source } = useLive();
+  if (at === null || at > source.liveAt()) return null;
+  const x = layout.x(at);
+  const mark = markAt(model, layout, at);
+  const time = shortClock(at);
+  const left = x > (layout.left + layout.right) / 2;
+  return (
+    <div className="timeline-pointed" style={{ left: px(x) }} aria-hidden="true">
+      <span className={left ? 'timeline-pointed-words is-left' : 'timeline-pointed-words'}>
+        {mark === '' ? t('{time}\u00a0s', { time }) : t('{time}\u00a0s: {mark}', { time, mark })}
+      </span>
+    </div>
+  );
+}
+
+/** The playhead as a control. */
+function Handle({ layout }: { layout: TimelineLayout }) {
+  const { source } = useLive();
+  const { lookBack } = source;
+  const ref = useRef<HTMLDivElement>(null);
+  const looking = useLooking();
+  const live = useLiveModel(liveTenths);
+  useFrameAndLayout((now) => {
+    const left = px(layout.x(now));
+    // Reading a style is cheaper than parsing it again.
+    if (ref.current !== null && ref.current.style.left !== left) ref.current.style.left = left;
+  });
+  const keyed = (event: KeyboardEvent) => {
+    if (!moveByKey(source, event.key, event.shiftKey)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const shown = looking === null ? live : tenths(looking.at);
+  const ago = looking === null ? 0 : source.liveAt() - looking.at;
+  return (
+    <div
+      ref={ref}
+      className="timeline-handle"
+      role="slider"
+      tabIndex={0}
+      aria-label={t('Playhead')}
+      aria-valuemin={tenths(lookBack.begins())}
+      aria-valuemax={live}
+      aria-valuenow={shown}
+      aria-valuetext={
+        looking === null
+          ? t('{time} seconds, now', { time: live })
+          : t('{time} seconds, {ago} ago', { time: shortClock(looking.at), ago: duration(ago) })
+      }
+      onKeyDown={keyed}
+    />
+  );
+}

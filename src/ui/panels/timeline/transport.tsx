@@ -1,0 +1,66 @@
+// Run and stop, the two steps, the speed menu, and the clock.
+
+import { useRef, useSyncExternalStore } from 'react';
+import { t } from '../../../language/translate.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import { useRunOn } from '../../actions/run-on.ts';
+import { transportActions } from '../../actions/table/time-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { useFrameAndLayout, useLive, useSessionState } from '../../state/cluster/live.ts';
+import { setChanged, setText } from './set-changed.ts';
+import { SpeedMenu } from './speed-menu.tsx';
+
+/** Below this factor, a delay is only the jitter of frames. */
+const BEHIND_FROM = 1.5;
+
+export function Transport() {
+  const live = useLive();
+  const { source } = live;
+  const { playing, behind } = useSessionState();
+  // The actions read these two.
+  useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
+  useRunOn(({ stepBy }) => stepBy);
+  return (
+    <div className="transport">
+      {transportActions(live).map(({ id, label, icon, shortcut, run }, i) => (
+        <Button
+          key={id}
+          look={i === 0 ? 'primary' : 'bare'}
+          className={i === 0 ? 'button-play' : ''}
+          icon={icon}
+          iconSize={i === 0 ? 18 : 16}
+          hint={label}
+          shortcut={shortcut}
+          onClick={() => run(live)}
+        />
+      ))}
+      <div className="speed">
+        <SpeedMenu />
+        {playing && behind >= BEHIND_FROM && (
+          <span className="behind">
+            {t('{times}× slower than asked', { times: Math.round(behind) })}
+          </span>
+        )}
+      </div>
+      <Clock />
+    </div>
+  );
+}
+
+/** It changes all the time, so it is written without React. Its tooltip counts the events up to this moment. */
+function Clock() {
+  const { source } = useLive();
+  const text = useRef<HTMLSpanElement>(null);
+  useFrameAndLayout((now) => setText(text.current, `${shortClock(now)}\u00a0s`));
+  const count = () =>
+    setChanged(text.current, 'title', t('Event {count, number}', { count: source.world.records }));
+  return (
+    <span
+      ref={text}
+      className="clock"
+      data-testid="clock"
+      onPointerEnter={count}
+      onPointerMove={count}
+    />
+  );
+}

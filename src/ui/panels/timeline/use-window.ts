@@ -1,0 +1,66 @@
+// Chooses the stretch of time that the timeline shows. It moves in steps, and not while you look at the past.
+
+import { useEffect } from 'react';
+import {
+  hasCommandSince,
+  slowWrites,
+  storyStart,
+  writeInQuestion,
+} from '../../../projections/why/slow-writes.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { setStretch, useStretch } from '../../state/selection/timeline-stretch.ts';
+import {
+  episodeWindow,
+  spanOf,
+  timelineWindow,
+  windowAround,
+  type Episode,
+  type TimelineWindow,
+} from '../../state/selection/timeline-window.ts';
+import { useWhyMarks } from '../../state/selection/why-marks.ts';
+import { useIsPast, useLiveModel, useModel } from '../../state/cluster/live.ts';
+
+/** The write that offers a question stays in view until the next command. */
+function writeEpisode(world: World): Episode | null {
+  const { writes } = world.timeline;
+  const write = writeInQuestion(writes, slowWrites(writes));
+  if (write === null || hasCommandSince(world, write)) return null;
+  return { from: storyStart(world, write), to: write.endedAt };
+}
+
+/** The steps of a new question must come into view, wherever the timeline was held. */
+const letGoForQuestions = (): (() => void) =>
+  useWhyMarks.subscribe(({ marks }, before) => {
+    if (marks?.steps.join() !== before.marks?.steps.join()) setStretch({ held: null });
+  });
+
+/** `showsWrites` is false while the rows are those of accounts or transactions. */
+export function useTimelineWindow(
+  usual: Micros,
+  showsWrites: boolean,
+  phone: boolean,
+): TimelineWindow {
+  const { span, held } = useStretch();
+  const firstStep = useWhyMarks(({ marks }) => marks?.steps[0]);
+  const lastStep = useWhyMarks(({ marks }) => marks?.steps.at(-1));
+  const following = useLiveModel(
+    (world, now) => {
+      if (firstStep !== undefined && lastStep !== undefined)
+        return episodeWindow({ from: firstStep, to: lastStep }, now, { chosen: null, phone });
+      const episode = showsWrites ? writeEpisode(world) : null;
+      return episode === null
+        ? timelineWindow(now, span ?? usual)
+        : episodeWindow(episode, now, { chosen: span, phone });
+    },
+    [span, usual, showsWrites, phone, firstStep, lastStep],
+  );
+  const around = useModel((_, now) => windowAround(now, held ?? following), [held, following]);
+  const isPast = useIsPast();
+  const window = isPast || held !== null ? around : following;
+  const shown = spanOf(window);
+  useEffect(() => setStretch({ shown }), [shown]);
+  useEffect(() => setStretch({ held: isPast ? around : null }), [isPast, around]);
+  useEffect(letGoForQuestions, []);
+  return window;
+}

@@ -1,0 +1,42 @@
+// The steps of an open Why, as numbered marks above the timeline.
+
+import { Toolbar } from 'radix-ui';
+import { t } from '../../../language/translate.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import type { WhyMarks } from '../../state/selection/why-marks.ts';
+import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
+
+interface StepsProps {
+  readonly marks: WhyMarks;
+  /** Where each mark stands. Marks that would overlap stand beside their instants. */
+  readonly places: readonly number[];
+  readonly layout: TimelineLayout;
+  readonly rows: Rows;
+}
+
+export const WhySteps = ({ marks, places, rows }: StepsProps) => (
+  <Toolbar.Root className="timeline-steps" aria-label={t('Steps on the timeline')}>
+    {marks.steps.map((at, i) => (
+      <Toolbar.Button
+        key={i}
+        className="timeline-step"
+        aria-label={t('Step {number}, at {time} seconds', { number: i + 1, time: shortClock(at) })}
+        aria-current={i === marks.current ? 'step' : undefined}
+        style={{ left: px(places[i] ?? 0), top: px(rows.marks) }}
+        onClick={() => marks.show(i)}
+      >
+        <span>{i + 1}</span>
+      </Toolbar.Button>
+    ))}
+  </Toolbar.Root>
+);
+
+/** A line leads from each mark that had to move to its instant. */
+export function StepLeads({ marks, places, layout, rows }: StepsProps) {
+  const leads = marks.steps.flatMap((at, i) => {
+    const place = places[i] ?? 0;
+    const x = layout.x(at);
+    return Math.abs(place - x) < 3 ? [] : [`M${place} ${rows.marks + 9}L${x} ${rows.band}`];
+  });
+  return <path className="timeline-leads" d={leads.join('')} />;
+}

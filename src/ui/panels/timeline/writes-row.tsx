@@ -1,0 +1,251 @@
+// The bars of the Writes row, and the question on a slow or failed one. The bars are one list, so they share a tab stop.
+
+import { useId, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
+import { useFrameAndLayout, useLive, type Live } from '../../state/cluster/live.ts';
+import { setChanged, setText } from './set-changed.ts';
+import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
+import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';
+
+interface RowProps {
+  readonly model: WritesModel;
+  readonly layout: TimelineLayout;
+  readonly rows: Rows;
+  /** The operation that an open Why is about. */
+  readonly explained: number | null;
+  readonly phone: boolean;
+}
+
+/** Why answers for the moment on the screen, and an earlier one may not know this write yet. */
+function ask(live: Live, op: number): void {
+  live.source.lookBack.backToNow();
+  askWhy(live, { type: 'operation', op });
+}
+
+const STEPS: Readonly<Record<string, number>> = {
+  ArrowLeft: -1,
+  ArrowUp: -1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+  Home: -Infinity,
+  End: Infinity,
+};
+
+export function WritesRow(props: RowProps) {
+  const { model, layout, rows, explained } = props;
+  const { bars } = model;
+  const live = useLive();
+  const id = useId();
+  const [chosen, setChosen] = useState<number | null>(null);
+  const current = bars.find(({ op }) => op === chosen) ?? bars.at(-1);
+  if (current === undefined) return null;
+  const keyed = (event: KeyboardEvent): void => {
+    const step = STEPS[event.key];
+    if (event.key === 'Enter') ask(live, current.op);
+    else if (step === undefined) return;
+    else {
+      const next = Math.max(0, Math.min(bars.length - 1, bars.indexOf(current) + step));
+      setChosen(bars[next]?.op ?? null);
+    }
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const asked = bars.find(({ op }) => op === model.asked && op !== explained);
+  const place = asked && placeQuestion(asked, props);
+  return (
+    <>
+      <div
+        className="write-bars"
+        role="listbox"
+        tabIndex={0}
+        aria-label={t('Writes. Enter asks why.')}
+        aria-orientation="horizontal"
+        aria-activedescendant={`${id}-${current.op}`}
+        style={{ top: px(rows.writes - 22) }}
+        onKeyDown={keyed}
+        // The focus stays where it was, so that the page's shortcuts keep working after a click.
+        onMouseDown={(event) => event.preventDefault()}
+      >
+        {bars.map((bar) => (
+          <Bar
+            key={bar.op}
+            id={`${id}-${bar.op}`}
+            bar={bar}
+            layout={layout}
+            isCurrent={bar === current}
+            isExplained={bar.op === explained}
+            isCovered={place?.covers.includes(bar.op) === true}
+          />
+        ))}
+      </div>
+      <Crowds {...props} question={place} />
+      {asked && place && <Question bar={asked} place={place} {...props} />}
+    </>
+  );
+}
+
+const ICONS: Readonly<Record<WriteBar['ending'], IconName | null>> = {
+  waiting: null,
+  done: 'check',
+  failed: 'close',
+  unknown: 'question',
+};
+
+function barName({ client, operation, ending, startedAt, endedAt }: WriteBar): string {
+  if (endedAt === null) return t('{client}, {operation}: waiting', { client, operation });
+  return t(
+    '{client}, {operation}: {ending, select, done {done} failed {failed} other {outcome unknown}} after {time}\u00a0s',
+    { client, operation, ending, time: shortClock(endedAt - startedAt) },
+  );
+}
+
+interface BarProps {
+  readonly id: string;
+  readonly bar: WriteBar;
+  readonly layout: TimelineLayout;
+  readonly isCurrent: boolean;
+  readonly isExplained: boolean;
+  readonly isCovered: boolean;
+}
+
+const CODE_WIDTH = 7.8;
+const PADDING = 20;
+
+/** The words that fit into a bar of this width. The duration is the last to go. */
+function wordsIn(width: number, line: string | null, time: string): [string, string] {
+  const room = width - PADDING - textWidth(time, 13);
+  if (room < -3) return ['', ''];
+  const fitting = [line ?? '', line?.split(' ')[0] ?? ''].find(
+    (words) => (lengthInLetters(words) + 1) * CODE_WIDTH < room,
+  );
+  return [fitting ?? '', time];
+}
+
+/** A bar grows while its write waits, so its width and words are set once a frame. */
+function Bar({ id, bar, layout, isCurrent, isExplained, isCovered }: BarProps) {
+  const live = useLive();
+  const box = useRef<HTMLDivElement>(null);
+  const line = useRef<HTMLElement>(null);
+  const time = useRef<HTMLElement>(null);
+  const from = layout.x(bar.startedAt);
+  const drawn = useRef<readonly unknown[]>([]);
+  useFrameAndLayout(() => {
+    const end = bar.endedAt ?? live.source.liveAt();
+    const state = [end, layout, bar, isCovered];
+    if (state.every((each, i) => each === drawn.current[i])) return;
+    drawn.current = state;
+    const width = Math.max(2, layout.x(end) - from);
+    const took = `${shortClock(Math.max(0, end - bar.startedAt))}\u00a0s`;
+    const words = wordsIn(bar.lanes > 2 || isCovered ? 0 : width, bar.line, took);
+    const style = `left:${px(from)};width:${px(width)};--lane:${bar.lane}`;
+    setChanged(box.current, 'style', style);
+    setText(line.current, words[0]);
+    setText(time.current, words[1]);
+  });
+  const icon = ICONS[bar.ending];
+  return (
+    <div
+      ref={box}
+      id={id}
+      className="write-bar"
+      role="option"
+      aria-label={barName(bar)}
+      aria-selected={isExplained}
+      title={barName(bar)}
+      data-mark={`write-${bar.ending}`}
+      data-lanes={bar.lanes}
+      data-current={isCurrent || undefined}
+      onClick={() => ask(live, bar.op)}
+    >
+      <code ref={line} />
+      <b ref={time} />
+      {icon !== null && (
+        <span className="write-end">
+          <Icon name={icon} size={10} />
+        </span>
+      )}
+    </div>
+  );
+}
+
+/** The number of overlapping writes stands before them, unless another bar or the question is there. */
+function Crowds(props: RowProps & { readonly question: QuestionPlace | undefined }) {
+  const { model, layout, rows, question } = props;
+  return model.crowds.map(({ at, count }) => {
+    const words = t('{count, plural, one {# write} other {# writes}}', { count });
+    const to = layout.x(at) - END_RADIUS - 2;
+    const from = to - textWidth(words, 12) - 8;
+    const isTaken = model.bars.some(
+      ({ startedAt, endedAt }) => startedAt < at && layout.x(endedAt ?? at) + END_RADIUS > from,
+    );
+    const isAsked = question && question.left < to && question.left + question.width > from;
+    if (isTaken || isAsked === true || from < layout.left) return null;
+    const style = { left: px(to), top: px(rows.writes) };
+    return (
+      <span key={at} className="write-crowd" style={style}>
+        {words}
+      </span>
+    );
+  });
+}
+
+function questionOf({ ending }: WriteBar): string {
+  if (ending === 'done') return t('Why so slow?');
+  return ending === 'failed' ? t('Why did it fail?') : t('Why no answer?');
+}
+
+const labelOf = (bar: WriteBar, phone: boolean): string => (phone ? t('Why?') : questionOf(bar));
+
+interface QuestionPlace {
+  readonly left: number;
+  readonly width: number;
+  /** The operations whose bars lie under it. There are some only in a row without any gap. */
+  readonly covers: readonly number[];
+}
+
+/** The question stands in the nearest gap after its bar, or else before it. */
+function placeQuestion(bar: WriteBar, { model, layout, phone }: RowProps): QuestionPlace {
+  const width = textWidth(labelOf(bar, phone), 13, true) + 26;
+  const extents = model.bars.map(({ op, startedAt, endedAt }) => ({
+    op,
+    from: layout.x(startedAt) - END_RADIUS,
+    to: endedAt === null ? layout.right : layout.x(endedAt) + END_RADIUS,
+  }));
+  const own = extents.find(({ op }) => op === bar.op) ?? { from: 0, to: 0 };
+  const gap = phone ? 6 : 9;
+  const distance = (x: number): number => (x >= own.to ? x - own.to : own.from - x - width + 1);
+  const free = extents
+    .flatMap(({ from, to }) => [to + gap, from - gap - width])
+    .filter((x) => x >= layout.left && x + width <= layout.right)
+    .filter((x) => extents.every(({ from, to }) => x + width <= from || x >= to))
+    .toSorted((a, b) => distance(a) - distance(b));
+  const left = free[0] ?? Math.min(own.to + gap, layout.right - width);
+  const covered = extents.filter(({ from, to }) => left + width > from && left < to);
+  return { left, width, covers: covered.map(({ op }) => op) };
+}
+
+interface QuestionProps extends RowProps {
+  readonly bar: WriteBar;
+  readonly place: QuestionPlace;
+}
+
+function Question({ bar, place: { left, width }, rows, phone }: QuestionProps) {
+  const live = useLive();
+  const style: CSSProperties = { left: px(left), top: px(rows.writes), width: px(width) };
+  return (
+    <button
+      type="button"
+      className="write-question"
+      aria-label={phone ? questionOf(bar) : undefined}
+      data-ending={bar.ending}
+      style={style}
+      onClick={() => ask(live, bar.op)}
+    >
+      <span>{labelOf(bar, phone)}</span>
+    </button>
+  );
+}

@@ -1,0 +1,39 @@
+// Switches to the other language, or lists the languages in the palette if there are more.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
+import { openPalette } from '../../state/selection/palette-store.ts';
+
+/** A change of language replaces the button, and the keyboard must go on from the new one. */
+let pressed: Element | null = null;
+
+function takeFocus(button: HTMLButtonElement | null): void {
+  if (button === null || pressed === null || pressed.isConnected) return;
+  pressed = null;
+  button.focus();
+}
+
+export function LanguageButton(): ReactNode {
+  const [other, ...more] = otherLanguages();
+  if (other === undefined) return null;
+  if (more.length > 0) {
+    // Untranslated: this keyword finds the languages in every language.
+    const list = (): void => openPalette('Language');
+    return <Button look="bare" icon="language" hint={t('Language')} onClick={list} />;
+  }
+  return (
+    <Button
+      look="bare"
+      icon="language"
+      hint={other.name}
+      lang={other.code}
+      ref={takeFocus}
+      onClick={({ currentTarget }) => {
+        pressed = currentTarget.matches(':focus-visible') ? currentTarget : null;
+        void chooseLanguage(other.code);
+      }}
+    />
+  );
+}

@@ -1,0 +1,68 @@
+// The whole answer to “why”: the reasons, then the chain behind them. Each step of the chain leads to its moment.
+
+import type { CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
+import { clock } from '../../../projections/state/format.ts';
+import { stepInVoice } from '../../../projections/why/acts.ts';
+import { reasonSentence } from '../../../projections/why/brief.ts';
+import type { Step } from '../../../projections/why/chain.ts';
+import type { WhyAnswer } from '../../../projections/why/why.ts';
+import { reasonedRule } from '../../../projections/rules/rule-words.ts';
+import { useLive, useLooking } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
+
+/** A narrow panel has no room to indent a long chain further. */
+const DEEPEST = 5;
+
+/** The console's answer, which begins with the one sentence. */
+export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
+  const scene = useScene();
+  const sentence = reasonSentence(answer.brief.reason, (at) => voiceAt(scene, at));
+  return (
+    <>
+      {sentence !== answer.reasons[0]?.sentence && <p className="why-lead">{sentence}</p>}
+      <WhyDetails answer={answer} />
+    </>
+  );
+}
+
+export function WhyDetails({ answer: { reasons, chain } }: { readonly answer: WhyAnswer }) {
+  const { session, source } = useLive();
+  const scene = useScene();
+  const looking = useLooking();
+  const visit = ({ n }: Step): void => {
+    session.stop();
+    source.lookBack.toRecord(n);
+  };
+  return (
+    <div className="why">
+      {reasons.map(({ sentence, rule }) => (
+        <p key={sentence} className="why-reason">
+          {sentence} {rule !== null && <span>{reasonedRule(rule)}</span>}
+        </p>
+      ))}
+      {chain.length > 0 && (
+        <ol className="why-chain" aria-label={t('Reasons')}>
+          {chain.map((step, i) => (
+            <li
+              key={i}
+              aria-level={step.depth + 1}
+              data-origin={step.origin}
+              style={{ '--depth': Math.min(step.depth, DEEPEST) } as CSSProperties}
+            >
+              <button
+                type="button"
+                aria-current={looking?.records === step.n + 1}
+                onClick={() => visit(step)}
+              >
+                <time>{clock(step.at)}</time>
+                <span>{stepInVoice(step, voiceAt(scene, step.at))}</span>
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,27 @@
+// The button that asks why about a thing.
+
+import { t } from '../../../language/translate.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { Button } from '../../components/button.tsx';
+import type { Selection } from '../../state/selection/viewer-store.ts';
+import { useLive } from '../../state/cluster/live.ts';
+
+interface WhyButtonProps {
+  readonly selection: Selection;
+  readonly label?: string;
+}
+
+export function WhyButton({ selection, label = t('Why?') }: WhyButtonProps) {
+  const live = useLive();
+  return (
+    <Button
+      look="small"
+      className="why-button"
+      hint={t('The reason for this, back to an action or to chance')}
+      shortcut="Y"
+      onClick={() => askWhy(live, selection)}
+    >
+      {label}
+    </Button>
+  );
+}

@@ -1,0 +1,30 @@
+// Opens the question that the address names.
+
+import { useEffect } from 'react';
+import { t } from '../../../language/translate.ts';
+import { operation } from '../../../projections/cluster/questions.ts';
+import { refuseLayer } from '../../actions/cluster-screen.ts';
+import { openWhy } from '../../actions/open-why.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+import { useWhy } from '../../state/selection/why-store.ts';
+import { useLive } from '../../state/cluster/live.ts';
+
+export function WhyLayer({ op }: { readonly op: number }): null {
+  const live = useLive();
+  useEffect(() => {
+    let isWanted = true;
+    const ask = (): void => {
+      if (!isWanted) return;
+      if (operation(live.source.live, op) === null)
+        return refuseLayer('why', t('This run has no operation {op}, so Why cannot open.', { op }));
+      openWhy(live, { type: 'operation', op }, (routeNow().whyStep ?? 0) - 1);
+    };
+    const about = useWhy.getState().open?.about;
+    // After a reload, the page has all its records only once the cluster has answered.
+    if (about?.type !== 'operation' || about.op !== op)
+      live.session.run('hash').then(ask, reportFailure);
+    return () => void (isWanted = false);
+  }, [live, op]);
+  return null;
+}

@@ -1,0 +1,134 @@
+// Why, with the reason first: the question, one sentence, where the time went, a few steps, and the whole chain folded away.
+
+import { useEffect, useRef, type SyntheticEvent } from 'react';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import { seconds } from '../../../projections/state/format.ts';
+import { reasonSentence, stepSentence, type Brief } from '../../../projections/why/brief.ts';
+import { replayWords } from '../../../projections/why/deed-words.ts';
+import { actorName } from '../../../projections/wording/voice.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { closeWhy, showWhyStep } from '../../actions/open-why.ts';
+import { WhyDetails } from './why-answer.tsx';
+import { CloseButton } from '../../components/close-button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { useWhyMarks } from '../../state/selection/why-marks.ts';
+import { useWhy, type OpenWhy } from '../../state/selection/why-store.ts';
+import { useSession } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { TimeBarView } from './time-bar-view.tsx';
+import { WhenDecided } from './when-decided.tsx';
+
+/** A longer sentence is set smaller, so that the steps stay in sight. */
+const LARGE_LETTERS = 84;
+
+/** The chain unfolds below the panel's edge, so it has to be brought into view. */
+function showUnfolded({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement>): void {
+  if (fold.open) fold.scrollIntoView({ block: 'nearest' });
+}
+
+export function WhyPanel() {
+  const open = useWhy((state) => state.open);
+  // Each question begins at the top, with its details folded.
+  return open && <Answer key={JSON.stringify(open.about)} open={open} />;
+}
+
+function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
+  const { brief } = answer;
+  const scene = useScene();
+  const sentence = reasonSentence(brief.reason, (at) => voiceAt(scene, at));
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
+  return (
+    <section className="job why-panel" aria-label={t('Why')}>
+      <header className="why-top">
+        <h2 ref={heading} tabIndex={-1} aria-describedby="why-sentence">
+          {unbroken(brief.question)}
+        </h2>
+        <CloseButton closes={t('Close Why')} onClose={closeWhy} />
+      </header>
+      <WholeLines className="why-body">
+        {about.via !== undefined && brief.bar === null && (
+          <p className="why-about">{unbroken(about.via.text)}</p>
+        )}
+        <p
+          id="why-sentence"
+          className="job-headline why-sentence"
+          data-long={lengthInLetters(sentence) > LARGE_LETTERS || undefined}
+        >
+          {unbroken(sentence)}
+        </p>
+        {brief.bar !== null && <TimeBarView bar={brief.bar} />}
+        {brief.steps.length > 0 && <Steps steps={brief.steps} />}
+        <details className="why-fold" onToggle={showUnfolded}>
+          <summary>
+            <Icon name="right" />
+            {brief.bar === null
+              ? t('Details: every reason')
+              : t('Details: every attempt and its reason')}
+          </summary>
+          <WhyDetails answer={answer} />
+        </details>
+      </WholeLines>
+      <WhenDecided about={about} answer={answer} />
+      <WhatIfNot brief={brief} />
+    </section>
+  );
+}
+
+function Steps({ steps }: Pick<Brief, 'steps'>) {
+  const scene = useScene();
+  const current = useWhyMarks(({ marks }) => marks?.current ?? null);
+  const sentences = steps.map((step) => unbroken(stepSentence(step, voiceAt(scene, step.at))));
+  return (
+    <>
+      <ol className="why-steps" aria-label={t('Steps')}>
+        {steps.map(({ n, at }, i) => (
+          <li key={n}>
+            <button
+              type="button"
+              aria-current={i === current ? 'step' : undefined}
+              onClick={() => showWhyStep(i)}
+            >
+              <span className="why-number">{i + 1}</span>
+              <span>{sentences[i]}</span>
+              <time>{seconds(at)}</time>
+            </button>
+          </li>
+        ))}
+      </ol>
+      {current !== null && (
+        <p className="why-shown" aria-hidden>
+          {sentences[current]}
+        </p>
+      )}
+    </>
+  );
+}
+
+/** It is absent unless somebody's command is the root. */
+function WhatIfNot({ brief: { reason } }: { readonly brief: Brief }) {
+  const session = useSession();
+  const scene = useScene();
+  const { root } = reason;
+  if (root.kind !== 'command' && root.kind !== 'written') return null;
+  const { at, given } = root;
+  return (
+    <footer className="job-foot">
+      <button
+        type="button"
+        className="why-what-if"
+        onClick={() => openWhatIf(session, { at, command: given.command })}
+      >
+        <Icon name="branch" size={20} />
+        <strong>
+          {t('What if {actor} had not?', { actor: actorName(voiceAt(scene, at).actor) })}
+        </strong>
+        <small>{replayWords(given)}</small>
+      </button>
+    </footer>
+  );
+}

@@ -1,0 +1,83 @@
+// Reads the text of a response, and stops at a limit.
+
+import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/recording/limits.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
+import { textOfFile } from './file-text.ts';
+
+/** Throws if the connection breaks. */
+export async function readBody(
+  response: Response,
+  max: number,
+): Promise<Read<{ readonly text: string }>> {
+  const reader = response.body?.getReader();
+  if (reader === undefined) return { ok: true, text: '' };
+  const declared = Number(response.headers.get('content-length')) || 0;
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
+  // A chunked response declares no length, and a compressed one declares too little, so what has been read counts too.
+  for (let total = 0; ;) {
+    const problem = sizeProblem(Math.max(declared, total), max);
+    if (problem !== null) {
+      await reader.cancel();
+      return refuse(problem);
+    }
+    const { done, value } = await reader.read();
+    if (done) break;
+    chunks.push(value);
+    total += value.length;
+  }
+  const name = response.url.split('/').at(-1) ?? '';
+  return textOfFile(name, new Uint8Array(await new Blob(chunks).arrayBuffer()));
+}
+
+function resolved(path: string): URL | null {
+  try {
+    return new URL(path, document.baseURI);
+  } catch {
+    return null;
+  }
+}
+
+/** A file that a teacher has put beside Loom. `shown` is its path, for messages. */
+export async function fetchBeside(
+  path: string,
+  what: 'lesson' | 'exercise' | 'experiment',
+): Promise<Read<{ readonly text: string; readonly shown: string }>> {
+  if (location.protocol === 'file:')
+    return refuse(
+      t(
+        'This Loom is a file, and cannot read the files beside it. Choose Course, For teachers, and open {path} there.',
+        { path: path.slice(0, 80) },
+      ),
+    );
+  const address = resolved(path);
+  if (address?.origin !== location.origin)
+    return refuse(
+      t(
+        '{what, select, lesson {A lesson} exercise {An exercise} other {An experiment}} must be on the same server as Loom. Put its file there, or open it from your computer.',
+        { what },
+      ),
+    );
+  const shown = address.pathname.slice(0, 80);
+  try {
+    const response = await fetch(address);
+    const missing = refuse(
+      t(
+        'There is no {what, select, lesson {lesson} exercise {exercise} other {experiment}} at {path} on this server.',
+        { what, path: shown },
+      ),
+    );
+    if (!response.ok) {
+      await response.body?.cancel();
+      return missing;
+    }
+    const read = await readBody(response, SCENE_BYTES_MAX);
+    if (!read.ok) return refuse(t('{name}: {reason}', { name: shown, reason: read.reason }));
+    // Some servers answer with the page itself where there is no such file.
+    return /^\s*</.test(read.text) ? missing : { ...read, shown };
+  } catch {
+    return refuse(
+      t('{path} cannot be loaded. Check the network, then load the page again.', { path: shown }),
+    );
+  }
+}

@@ -1,0 +1,64 @@
+// Opens the editor with a copy of a built-in lesson.
+
+import { useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { Button } from '../../components/button.tsx';
+import { Window } from '../../components/window.tsx';
+import { useKnownGroups } from '../../state/library/known-scenes.ts';
+import { useOwnScenes } from '../../state/library/own-scenes.ts';
+import { sceneText } from '../../actions/lesson/scene-file.ts';
+
+interface Props {
+  readonly close: () => void;
+  readonly edit: (text: string) => void;
+}
+
+export function CopyLesson({ close, edit }: Props): ReactNode {
+  const own = useOwnScenes(({ scenes }) => scenes);
+  const groups = useKnownGroups().filter(({ scenes }) => scenes !== own);
+  const [id, setId] = useState('');
+  const builtIn = groups.flatMap(({ scenes }) => scenes);
+  const chosen = builtIn.find((scene) => scene.id === id) ?? builtIn[0];
+  if (chosen === undefined) return null;
+  const copyId = `my-${chosen.id}`;
+  // A second copy would replace the first one when it is played.
+  const earlier = own.find((scene) => scene.id === copyId);
+  const open = async (): Promise<void> => {
+    const text = await sceneText(earlier ?? { ...chosen, id: copyId });
+    close();
+    edit(text);
+  };
+  return (
+    <Window
+      className="dialog-narrow"
+      title={t('Copy a built-in lesson')}
+      about={t('The original stays as it is, and so do your drafts.')}
+      closes={t('Close')}
+      open
+      onClose={close}
+    >
+      <select
+        className="input copy-lesson"
+        aria-label={t('Lesson or challenge')}
+        value={chosen.id}
+        onChange={({ target }) => setId(target.value)}
+      >
+        {groups.map(({ title, scenes }) => (
+          <optgroup key={title} label={title}>
+            {scenes.map((scene) => (
+              <option key={scene.id} value={scene.id}>
+                {sceneTitle(scene)}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </select>
+      <div className="dialog-actions">
+        <Button look="primary" onClick={() => void open()}>
+          {earlier === undefined ? t('Edit a copy') : t('Edit your copy')}
+        </Button>
+      </div>
+    </Window>
+  );
+}

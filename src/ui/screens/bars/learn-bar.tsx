@@ -1,0 +1,82 @@
+// The bar above the first screen, a lesson, a rule, an assignment and the teachers' pages.
+
+import { Suspense, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { soon } from '../../components/soon.ts';
+import { later } from '../../components/later.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { openHelp } from '../../navigation/navigate.ts';
+import { beginTalk } from '../../actions/lesson/talk.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
+import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
+import type { Way } from '../../actions/lesson/item-list.ts';
+import { Brand } from '../first-visit/opening-parts.tsx';
+
+const ShareButton = soon(() => import('../../panels/share/share.tsx'), 'ShareButton');
+
+const LookMenu = later(() => import('../../panels/top-bar/look-menu.tsx'), 'LookMenu');
+
+interface Props {
+  /** Null on a page that has no way back. The screens of the visitor's own cluster leave it out. */
+  readonly back?: Way | null;
+  /** It is shown before the title, as in “Stop 2”. */
+  readonly group?: string | undefined;
+  readonly title?: string;
+  readonly share?: boolean;
+  readonly children?: ReactNode;
+}
+
+export function LearnBar({ back, group, title, share = false, children }: Props) {
+  const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const { phone } = useScreenKind();
+  return (
+    <header className="top-bar learn-bar" data-phone={phone || undefined}>
+      <div className="top-left">
+        {!(phone && back) && (
+          <Brand hasTagline={back === undefined && title === undefined && !phone} />
+        )}
+        {back && !phone && <span className="top-line" aria-hidden="true" />}
+        {back && (
+          <button type="button" className="learn-back" onClick={back.go}>
+            <Icon name="left" />
+            <span className={phone ? 'unseen' : undefined}>{back.words}</span>
+          </button>
+        )}
+      </div>
+      <div className="learn-title">
+        {group !== undefined && <span>{group} · </span>}
+        {title !== undefined && <strong>{title}</strong>}
+      </div>
+      <div className="top-right">
+        {children}
+        {!phone && !challenge && (share || back === undefined) && (
+          <Button look="plain" icon="stage" onClick={beginTalk}>
+            {t('Present')}
+          </Button>
+        )}
+        {share && <ShareButton />}
+        {phone && title !== undefined ? (
+          <Suspense>
+            <LookMenu />
+          </Suspense>
+        ) : (
+          <>
+            <LanguageButton />
+            <ThemeButton />
+          </>
+        )}
+        <Button
+          look={phone ? 'bare' : 'plain'}
+          icon="help"
+          aria-label={t('Help')}
+          onClick={() => openHelp()}
+        >
+          {!phone && t('Help')}
+        </Button>
+      </div>
+    </header>
+  );
+}

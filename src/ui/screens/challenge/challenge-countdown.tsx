@@ -1,0 +1,37 @@
+// A challenge that only waits for time to pass says so, and hurries. Otherwise a right solution would look like a wrong one.
+
+import { t } from '../../../language/translate.ts';
+import type { Attempt } from '../../../scenes/attempt.ts';
+import { challengeDueAt } from '../../state/lesson/referee-store.ts';
+import { useLiveModel } from '../../state/cluster/live.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { useHurry } from '../../actions/lesson/learn-time.ts';
+
+/** In tenths of a second, because whole seconds would seem to stand still in slow motion. */
+function secondsLeft({ at }: World): string | null {
+  const due = challengeDueAt();
+  return due === null ? null : (Math.max(1, Math.ceil((due - at / 1000) / 100)) / 10).toFixed(1);
+}
+
+export function ChallengeCountdown({ attempt }: { readonly attempt: Attempt }) {
+  const seconds = useLiveModel(secondsLeft, [attempt]);
+  const isSettling = !attempt.goals.includes(null);
+  // Time is slow again after each action, so that the visitor sees what it does.
+  return seconds === null && !isSettling ? null : (
+    <Waiting key={attempt.actions} seconds={seconds} />
+  );
+}
+
+function Waiting({ seconds }: { readonly seconds: string | null }) {
+  const hurry = useHurry();
+  return (
+    <div className="challenge-countdown">
+      {seconds !== null && (
+        <p role="timer">{t('If this lasts another {seconds}\u00a0s, you win.', { seconds })}</p>
+      )}
+      <button type="button" className="lesson-link" onClick={hurry}>
+        {t('Speed up')}
+      </button>
+    </div>
+  );
+}

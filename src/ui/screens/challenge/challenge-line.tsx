@@ -1,0 +1,54 @@
+// One line above a challenge's tools: what to do with the tool in hand, why an action was refused, or why nothing moves.
+
+import { t } from '../../../language/translate.ts';
+import type { Attempt } from '../../../scenes/attempt.ts';
+import { Ticked } from '../../components/ticked.tsx';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+import { useSessionState } from '../../state/cluster/live.ts';
+import { usePins } from '../../state/view/use-view.ts';
+import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
+
+const instructions = (): Readonly<Partial<Record<Tool, string>>> => ({
+  kill: t('Click a store or a client to kill it.'),
+  restart: t('Click a dead store or client to restart it.'),
+  pause: t('Click a store or a client to freeze it, or a frozen one to wake it up.'),
+  cut: t('Click a link to cut it, or a store to cut it off from everyone, including clients.'),
+  campaign: t('Click the store that should ask for votes.'),
+});
+
+/** The bank has no links to click. */
+const cutInBank = (): string =>
+  t('Click a store or a client to cut it off from everyone, or to reconnect it.');
+
+function waitingWords({ goals, failed, solvedAt }: Attempt, playing: boolean): string | null {
+  if (failed !== null || solvedAt !== null) return null;
+  if (!playing) return t('Time is paused. Your actions take effect when you press Run.');
+  return goals.includes(null)
+    ? null
+    : t('All goals hold. They count once the cluster has settled.');
+}
+
+export function ChallengeLine() {
+  const tool = useViewer((viewer) => viewer.tool);
+  const refusal = useViewer(({ said }) => (said?.refused === true ? said.answer : null));
+  const { playing } = useSessionState();
+  const waiting = useAttempt(({ attempt }) => attempt && waitingWords(attempt, playing));
+  const isBank = usePins().length > 0;
+  const instruction = tool === 'cut' && isBank ? cutInBank() : tool && instructions()[tool];
+  return (
+    <p
+      className="challenge-line"
+      role="status"
+      data-refused={(tool === null && refusal !== null) || undefined}
+    >
+      {instruction ??
+        (refusal === null ? (
+          waiting
+        ) : (
+          <span>
+            <Ticked>{refusal}</Ticked>
+          </span>
+        ))}
+    </p>
+  );
+}

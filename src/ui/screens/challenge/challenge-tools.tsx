@@ -1,0 +1,300 @@
+// What may be done in a challenge, and how often still.
+
+import { Fragment, useMemo, useState } from 'react';
+import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import type { Challenge } from '../../../scenes/scene-format.ts';
+import { recentWrites } from '../../../projections/raft/writes.ts';
+import { brokenWords } from '../../../projections/rules/broken-words.ts';
+import { hasLostEntries } from '../../../projections/state/recovery.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { isOwn } from '../../state/library/own-scenes.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { act } from '../../actions/tools.ts';
+import { t } from '../../../language/translate.ts';
+import { toolActions } from '../../actions/table/hand-actions.ts';
+import { useActions } from '../../panels/action-bar/use-actions.ts';
+import { bankModel } from '../../state/cluster/bank-model.ts';
+import { pinsNow } from '../../state/view/use-view.ts';
+import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
+import { moveWords, readAccounts, startTransfer } from '../../actions/move-money.ts';
+import { ChallengeLine } from './challenge-line.tsx';
+import { OperatorConsole } from './operator-console.tsx';
+import { isOperated } from './operator-lines.ts';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+
+const NAMES = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];
+
+/** What each client can be asked for with one press: to write, and to read. */
+function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
+  const clients = Object.keys(world.clients);
+  const asked = Object.values(world.clients)
+    .flatMap(({ ended, open }) => [...ended, ...open])
+    .toSorted((a, b) => a.op - b.op)
+    .flatMap(({ request }) => (request.type === 'put' ? [request] : []));
+  const stored = recentWrites(world, region, NAMES.length);
+  const last = asked.at(-1) ?? stored.at(-1);
+  const known = new Set([...stored, ...asked].map(({ key }) => key));
+  const next = NAMES.find((name) => !known.has(name)) ?? 'ann';
+  return clients.map((client) => {
+    // Two clients are there to meet at one key.
+    const alone = clients.length === 1;
+    const key = alone ? next : (last?.key ?? 'ann');
+    const value = alone ? '30' : `${Number(last?.value ?? 0) + 100}`;
+    return { client, alone, write: { type: 'put', key, value }, read: last?.key ?? 'ann' };
+  });
+}
+
+interface Asks {
+  readonly client: NodeId;
+  /** It need not be named. */
+  readonly alone: boolean;
+  readonly write: { readonly type: 'put'; readonly key: string; readonly value: string };
+  readonly read: string;
+}
+
+export function ChallengeTools({ challenge }: { challenge: Challenge }) {
+  const session = useSession();
+  const { playing } = useSessionState();
+  const { allow } = challenge;
+  const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
+  return (
+    <div className="challenge-tools" role="toolbar" aria-label={t('What you may do')}>
+      <ChallengeLine />
+      {isOperated(challenge) && <OperatorConsole allow={allow} />}
+      <Button
+        icon={playing ? 'pause' : 'play'}
+        onClick={() => (playing ? session.stop() : session.play())}
+      >
+        {playing ? t('Pause') : t('Run (context: verb)')}
+      </Button>
+      <span className="top-line" aria-hidden="true" />
+      <Tools allow={allow} />
+      {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
+      <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
+      <BankTools allow={allow} />
+      <Budget most={challenge.budget.actions} />
+    </div>
+  );
+}
+
+/** A challenge allows a tool by its verb on the console. */
+const POINTED: readonly string[] = ['kill', 'restart', 'pause', 'cut', 'campaign'];
+
+/** Each tool asks for its target, so that no action of the budget is spent on a forgotten selection. */
+function Tools({ allow }: { allow: readonly string[] }) {
+  const live = useLive();
+  const tools = useActions(() =>
+    POINTED.filter((verb) => allow.includes(verb)).flatMap(
+      (verb) => toolActions().find(({ tool }) => tool === verb) ?? [],
+    ),
+  );
+  return tools.map(({ id, tool, label, icon, isOn, run }) => (
+    <Button key={id} icon={icon} data-on={isOn} aria-pressed={isOn} onClick={() => run(live)}>
+      {/* The Pause beside it stops time. */}
+      {tool === 'pause' ? t('Freeze (context: a node)') : label}
+    </Button>
+  ));
+}
+
+const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
+
+/** Loom's challenges are made for the keys that the buttons suggest. A teacher's may need any key and value. */
+function KeyTools({ allow }: { allow: readonly string[] }) {
+  const session = useSession();
+  const clients = useModel(asksOf);
+  const [name, setName] = useState(clients[0]?.read ?? 'ann');
+  const [value, setValue] = useState('1');
+  const key = bytesOf(name.trim());
+  const requests = [
+    { type: 'put', key, value: bytesOf(value.trim()) },
+    { type: 'get', key },
+  ] as const;
+  return (
+    <>
+      <label>
+        {t('Key')}{' '}
+        <input className="input" value={name} onChange={({ target }) => setName(target.value)} />
+      </label>
+      {allow.includes('put') && (
+        <label>
+          {t('Value')}{' '}
+          <input
+            className="input"
+            value={value}
+            onChange={({ target }) => setValue(target.value)}
+          />
+        </label>
+      )}
+      {clients.flatMap(({ client, alone }) =>
+        requests
+          .filter(({ type }) => allow.includes(type))
+          .map((request) => (
+            <Button
+              key={`${client} ${request.type}`}
+              icon={request.type === 'put' ? 'send' : 'eye'}
+              disabled={key === ''}
+              onClick={() => void act(session, { type: 'request', client, request })}
+            >
+              {alone ? '' : `${client}: `}
+              {request.type === 'put' ? t('Write (context: verb)') : t('Read (context: verb)')}
+            </Button>
+          )),
+      )}
+    </>
+  );
+}
+
+function ClientTools({ allow }: { allow: readonly string[] }) {
+  const session = useSession();
+  const clients = useModel(asksOf);
+  return clients.map(({ client, alone, write, read }) => {
+    const who = alone ? '' : `${client}: `;
+    const ask = (request: ClientRequest) => void act(session, { type: 'request', client, request });
+    return (
+      <Fragment key={client}>
+        {allow.includes('put') && (
+          <Button icon="send" onClick={() => ask(write)}>
+            {who}
+            {alone
+              ? t('Write {key}', { key: write.key })
+              : t('Write {key} = {value}', { key: write.key, value: write.value })}
+          </Button>
+        )}
+        {allow.includes('get') && (
+          <Button icon="eye" onClick={() => ask({ type: 'get', key: read })}>
+            {who}
+            {t('Read {key}', { key: read })}
+          </Button>
+        )}
+      </Fragment>
+    );
+  });
+}
+
+/** The same actions as on the clients' cards, and the way to kill a client at an exact step. */
+function BankTools({ allow }: { allow: readonly string[] }) {
+  const live = useLive();
+  const keys = useAccounts();
+  const tellers = useModel((world, now) => bankModel(world, now, keys, true).tellers, [keys]);
+  const [first] = tellers;
+  return (
+    <>
+      {tellers.map(({ client, move, dead, busy }) => (
+        <Fragment key={client}>
+          {allow.includes('move') && move !== null && (
+            <Button
+              icon="send"
+              disabled={dead || busy}
+              onClick={() => void startTransfer(live, client, keys)}
+            >
+              {client}: {moveWords(move)}
+            </Button>
+          )}
+          {allow.includes('read') && (
+            <Button
+              icon="eye"
+              disabled={dead}
+              onClick={() => void readAccounts(live, client, keys)}
+            >
+              {client}: {keys.length === 2 ? t('Read both') : t('Read all')}
+            </Button>
+          )}
+        </Fragment>
+      ))}
+      {first !== undefined &&
+        allow.includes('kill') &&
+        allow.includes('move') &&
+        pinsNow().length > 1 && (
+          <Button
+            icon="kill"
+            className="challenge-wide"
+            onClick={() => offerKillSteps(first.client)}
+          >
+            {t('Kill {client} at a step', { client: first.client })}
+          </Button>
+        )}
+    </>
+  );
+}
+
+/** The scene's accounts; ann and bob if it names none. */
+function useAccounts(): readonly Bytes[] {
+  const named = useScene(({ scene }) => scene?.cluster.accounts);
+  return useMemo(() => (named?.length ? named.map(bytesOf) : ['ann', 'bob']), [named]);
+}
+
+export function Budget({ most }: { most: number | null }) {
+  const actions = useAttempt((state) => state.attempt?.actions ?? 0);
+  const endsAt = useAttempt((state) => state.attempt?.endsAt ?? null);
+  const left = useModel(
+    (_world, now) =>
+      endsAt === null ? null : Math.max(0, Math.ceil((endsAt - now / 1000) / 1000)),
+    [endsAt],
+  );
+  const time = left !== null && <span>{t('{seconds} s left', { seconds: left })}</span>;
+  if (most === null) return time && <div className="budget">{time}</div>;
+  return (
+    <div className="budget">
+      <span>
+        {time
+          ? sentence('{actions} of {most} actions, {time}', { actions, most, time })
+          : t('{actions} of {most} actions', { actions, most })}
+      </span>
+      <span className="lesson-dots" aria-hidden="true">
+        {Array.from({ length: most }, (_, i) => (
+          <i key={i} data-done={i < actions} />
+        ))}
+      </span>
+    </div>
+  );
+}
+
+/** What the watched rules say: they are the referee. */
+export function RefereeChip() {
+  const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
+  const [first] = broken;
+  const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
+  const isWell = first === undefined && !failed;
+  // The judges excuse what an unsafe recovery loses, but the promise to the client is still broken.
+  const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
+  const well = hasLost ? t('writes were lost, as the recovery warned') : t('no promise is broken');
+  const verdict = failed ? t('this attempt failed') : well;
+  const { source } = useLive();
+  const found = useSessionState().violations.find(({ violation }) => violation.name === first);
+  return (
+    <p
+      className="referee"
+      data-broken={!isWell || undefined}
+      data-excused={(isWell && hasLost) || undefined}
+      role="status"
+    >
+      {!(isWell && hasLost) && <Icon name={isWell ? 'check' : 'close'} />}
+      {t('Referee: {verdict}', { verdict: first === undefined ? verdict : brokenWords(first) })}
+      {found !== undefined && (
+        <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>
+          {t('Show')}
+        </button>
+      )}
+    </p>
+  );
+}
+
+/** What went wrong in the world without a rule. */
+export function BrokenChip() {
+  const [first] = useSessionState().violations;
+  if (first === undefined) return null;
+  return (
+    <p className="referee" data-broken role="status">
+      <Icon name="close" />
+      {brokenWords(first.violation.name)}
+    </p>
+  );
+}
+
+const NONE: readonly string[] = [];

@@ -1,0 +1,123 @@
+// A run that a learner handed in, beside its picture: it was replayed, and the referee judged it again.
+
+import { useEffect, useState } from 'react';
+import { startJudges } from '../../../browser/page/judge-pool.ts';
+import { assignmentOfChallenges } from '../../../grading/assignment.ts';
+import { noteWords, ruleOffWords } from '../../../grading/diagnosis-words.ts';
+import { goalsMet, isRun, type Diagnosis } from '../../../grading/diagnosis.ts';
+import { listedResult } from '../../../grading/hand-in-list.ts';
+import type { HandIn } from '../../../grading/hand-in.ts';
+import { Marker } from '../../../grading/marks.ts';
+import { workOfHandIn } from '../../../grading/work.ts';
+import { t } from '../../../language/translate.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { clock } from '../../../projections/state/format.ts';
+import { Icon } from '../../components/icon.tsx';
+import { Goals } from './challenge-column.tsx';
+import { CloseTools } from '../bars/close-tools.tsx';
+import { sceneNamed } from '../../state/library/known-scenes.ts';
+import { keepScene } from '../../state/library/own-scenes.ts';
+import { openScene } from '../../actions/lesson/scene-player.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+
+interface Props {
+  readonly scene: Scene;
+  readonly handIn: HandIn;
+}
+
+export function HandInColumn({ scene, handIn }: Props) {
+  const diagnosis = useDiagnosis(scene, handIn);
+  const run = isRun(diagnosis) ? diagnosis : null;
+  const rule = run && ruleOffWords(run);
+  const actions = run?.attempt?.actions ?? 0;
+  const { challenge } = scene;
+  const note = diagnosis === undefined ? '' : noteWords(diagnosis);
+  if (challenge === null) return null;
+  const own = handIn.moment.recording.commands.slice(commandsOfScript(scene));
+  return (
+    <section
+      className="lesson challenge"
+      aria-label={t('Handed in: {title}', { title: sceneTitle(scene) })}
+    >
+      <p className="lesson-premise">{handIn.by === '' ? t('No name') : handIn.by}</p>
+      <h2 className="lesson-head">
+        {diagnosis === undefined
+          ? t('Replaying the run.')
+          : t('{text}.', { text: listedResult(diagnosis) })}
+      </h2>
+      <Goals goals={challenge.goals} met={run === null ? [] : goalsMet(run)} />
+      {note !== '' && <p className="lesson-say">{note}</p>}
+      {!sceneNamed(scene.id).ok && (
+        <p className="lesson-rule">
+          {t(
+            'The challenge came with this link. To grade the run against your own file, add both to Hand-ins.',
+          )}
+        </p>
+      )}
+      {run !== null && (
+        <dl className="result">
+          {rule !== null && (
+            <>
+              <dt>{t('Rule off')}</dt>
+              <dd>{rule}</dd>
+            </>
+          )}
+          <dt>{t('Actions (context: of a learner)')}</dt>
+          <dd>
+            {challenge.budget.actions === null
+              ? actions
+              : t('{count} of {all}', { count: actions, all: challenge.budget.actions })}
+          </dd>
+          {run.hints !== null && (
+            <>
+              <dt>{t('Hints')}</dt>
+              <dd>{t('{count} of {all}', { count: run.hints, all: challenge.hints.length })}</dd>
+            </>
+          )}
+        </dl>
+      )}
+      <ol
+        className="handed-lines"
+        aria-label={t('{count, plural, one {# command} other {# commands}}', { count: own.length })}
+      >
+        {own.map(({ at, command }, i) => (
+          <li key={i}>
+            <span>{clock(at)}</span> <code>{printCommand(command)}</code>
+          </li>
+        ))}
+      </ol>
+      <button type="button" className="big-button" onClick={() => openScene(keepScene(scene))}>
+        <Icon name="play" />
+        <strong>{t('Try it yourself')}</strong>
+      </button>
+      <p className="lesson-foot">{t('Loom has replayed this run and judged it again.')}</p>
+      <CloseTools />
+    </section>
+  );
+}
+
+const commandsOfScript = ({ steer, script }: Scene): number =>
+  [...steer, ...script.flatMap((step) => step.do)].length;
+
+/** Undefined while the run is being replayed. */
+function useDiagnosis(scene: Scene, handIn: HandIn): Diagnosis | undefined {
+  const [diagnosis, setDiagnosis] = useState<Diagnosis>();
+  useEffect(() => {
+    const { judges, end } = startJudges();
+    const assignment = assignmentOfChallenges([{ scene, isOwn: false }]);
+    let isWanted = true;
+    new Marker(assignment, LIBRARY, judges)
+      .mark(workOfHandIn(handIn, [scene.id]))
+      .then((marks) => isWanted && setDiagnosis(Object.values(marks)[0]))
+      .catch(reportFailure)
+      .finally(end);
+    return () => {
+      isWanted = false;
+      end();
+    };
+  }, [scene, handIn]);
+  return diagnosis;
+}

@@ -1,0 +1,99 @@
+// The command line of an operator's challenge: type a line or pick one, and read the answer.
+
+import { useEffect, useLayoutEffect, useRef, useState, type FormEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Ticked } from '../../components/ticked.tsx';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { operatorLines } from './operator-lines.ts';
+
+/** PD works in seconds, which would be minutes at a lesson's speed. */
+const REAL_TIME = 1_000_000;
+
+export function OperatorConsole({ allow }: { allow: readonly string[] }) {
+  const live = useLive();
+  const { session } = live;
+  const lines = useModel((world) => operatorLines(world, allow), [allow]);
+  const [line, setLine] = useState('');
+  const [sentAt, setSentAt] = useState<number | null>(null);
+  // What was said before this challenge opened is about another cluster.
+  const [earlier] = useState(() => useViewer.getState().said);
+  const said = useViewer((viewer) => (viewer.said === earlier ? null : viewer.said));
+  // PD refuses with an event of its own, after the console has taken the line.
+  const refusal = useModel(
+    ({ pd: { refused } }) =>
+      sentAt !== null && refused !== null && refused.at >= sentAt ? refused.reason : null,
+    [sentAt],
+  );
+  const box = useRef<HTMLPreElement>(null);
+  const [isLong, setLong] = useState(false);
+  const [opened, setOpened] = useState<typeof said>(null);
+  const isOpen = said !== null && opened === said;
+  useLayoutEffect(() => {
+    const pre = box.current;
+    if (pre === null) return;
+    pre.scrollTop = 0;
+    setLong(said !== null && pre.scrollHeight > pre.clientHeight);
+  }, [said]);
+  useEffect(() => {
+    const before = session.state().speed;
+    session.setSpeed(REAL_TIME);
+    return () => {
+      if (session.state().speed === REAL_TIME) session.setSpeed(before);
+    };
+  }, [session]);
+  const send = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    if (line.trim() === '') return;
+    const { runTyped } = await import('../../actions/run-typed.ts');
+    const answer = await runTyped(live, line);
+    setSentAt(answer.ok && answer.kind === 'command' ? Math.floor(answer.at) * 1000 : null);
+    // A line that only looks stays, so that Enter looks again.
+    if (answer.ok && answer.kind === 'command') setLine('');
+  };
+  return (
+    <form className="operator-console" onSubmit={(event) => void send(event)}>
+      <pre ref={box} role="status" aria-label={t('Answer (context: of a command)')} tabIndex={0}>
+        {said === null || said.refused
+          ? t('Type a command of pd-ctl, or pick one.')
+          : `» ${said.line}\n${refusal === null ? said.answer : ''}`}
+        {said?.refused === false && refusal !== null && (
+          <Ticked>{t('PD refused. {reason}', { reason: refusal })}</Ticked>
+        )}
+      </pre>
+      {isLong && (
+        <Button
+          type="button"
+          aria-expanded={isOpen}
+          onClick={() => setOpened(isOpen ? null : said)}
+        >
+          {isOpen ? t('Less') : t('More')}
+        </Button>
+      )}
+      <select
+        className="input"
+        aria-label={t('Pick a command')}
+        value=""
+        onChange={({ target }) => setLine(target.value)}
+      >
+        <option value="">{t('Pick')}</option>
+        {lines.map((each) => (
+          <option key={each}>{each}</option>
+        ))}
+      </select>
+      <input
+        className="input"
+        aria-label={t('Command')}
+        // Untranslated: This is a console line.
+        placeholder="store"
+        autoCapitalize="off"
+        autoComplete="off"
+        spellCheck={false}
+        value={line}
+        onChange={({ target }) => setLine(target.value)}
+      />
+      <Button type="submit">{t('Send')}</Button>
+    </form>
+  );
+}

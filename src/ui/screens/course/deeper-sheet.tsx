@@ -1,0 +1,80 @@
+// The sheet that “Go deeper” opens: a chapter's other items, by kind.
+
+import { t } from '../../../language/translate.ts';
+import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
+import { ITEMS, type Chapter, type DeeperKind, type ItemPlace } from '../../../lessons/road.ts';
+import type { IconName } from '../../components/icon.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { ActionRow, ItemRow, Rows } from './rows.tsx';
+
+export const deeperIn = (chapter: Chapter): ItemPlace[] =>
+  ITEMS.filter((item) => item.chapter === chapter && item.stop === null);
+
+const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; about: string }>> =
+  {
+    lesson: () => ({
+      icon: 'book',
+      title: t('Lessons'),
+      about: t('Guess, then watch what happens.'),
+    }),
+    experiment: () => ({
+      icon: 'flask',
+      title: t('Experiments'),
+      about: t('Change one thing, and measure the effect.'),
+    }),
+    rule: () => ({
+      icon: 'console',
+      title: t('Write the rule'),
+      about: t('You write one line. Loom tries to break it.'),
+    }),
+    challenge: () => ({
+      icon: 'target',
+      title: t('Challenges'),
+      about: t('Break the cluster. Loom is the referee.'),
+    }),
+    story: () => ({
+      icon: 'search',
+      title: t('True stories'),
+      about: t('Real bugs from TiKV’s history.'),
+    }),
+  };
+
+const COLUMNS: readonly (readonly DeeperKind[])[] = [
+  ['lesson'],
+  ['experiment', 'rule'],
+  ['challenge', 'story'],
+];
+
+export function DeeperSheet({ chapter, id }: { readonly chapter: Chapter; readonly id: string }) {
+  const items = deeperIn(chapter);
+  const itemsOf = (kind: DeeperKind): ItemPlace[] => items.filter((item) => item.kind === kind);
+  const filled = COLUMNS.map((kinds) => kinds.filter((kind) => itemsOf(kind).length > 0)).filter(
+    (kinds) => kinds.length > 0,
+  );
+  return (
+    <section
+      id={id}
+      className="road-sheet"
+      aria-label={t('Go deeper: {chapter}', { chapter: chapter.title() })}
+    >
+      {filled.map((kinds) => (
+        <div key={kinds[0]}>
+          {kinds.map((kind) => (
+            <Rows key={kind} Heading="h3" {...HEADS[kind]()}>
+              {itemsOf(kind).map((place) => (
+                <ItemRow key={place.id} place={place} />
+              ))}
+              {kind === 'experiment' && (
+                <ActionRow
+                  icon="add"
+                  title={t('Make your own experiment')}
+                  onClick={() => navigate({ screen: 'experiment', source: newExperiment.id })}
+                />
+              )}
+            </Rows>
+          ))}
+        </div>
+      ))}
+    </section>
+  );
+}

@@ -1,0 +1,32 @@
+// The operators' door: every drill, with its task.
+
+import { sceneText } from '../../../scenes/scene-words.ts';
+import { t } from '../../../language/translate.ts';
+import type { ItemPlace } from '../../../lessons/road.ts';
+import { DRILLS, sceneOf } from './items.ts';
+import { DoorPage } from './road-frame.tsx';
+import { ItemRow, Rows } from './rows.tsx';
+
+function taskOf(place: ItemPlace): string {
+  const task = sceneOf(place)?.challenge?.task;
+  return task === undefined ? t('Guess, then watch what happens.') : sceneText(place, task);
+}
+
+export const ForOperators = () => (
+  <DoorPage
+    title={t('For operators')}
+    about={t('Rehearse what you will be paged for, with pd-ctl’s own commands.')}
+  >
+    <div className="road-sheet">
+      <Rows
+        icon="disk"
+        title={t('Drills')}
+        about={t('They go from routine work to the last resort. Each has a cluster of its own.')}
+      >
+        {DRILLS.map((place) => (
+          <ItemRow key={place.id} place={place} about={taskOf(place)} />
+        ))}
+      </Rows>
+    </div>
+  </DoorPage>
+);

@@ -1,0 +1,67 @@
+// The marks on the road, and where Continue leads.
+
+import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { ITEMS, placeOf, type Family } from '../../../lessons/road.ts';
+import type { Progress } from '../../state/library/progress.ts';
+import { STOPS, titleOf } from './items.ts';
+import { noteOf, onwardOf, type Earned } from './marks.ts';
+
+const earned = (progress: Partial<Progress>, rules: Earned['rules'] = {}): Earned => ({
+  progress: { lessons: {}, challenges: {}, last: null, ...progress },
+  rules,
+});
+
+const seen = (...ids: string[]): Pick<Progress, 'lessons'> => ({
+  lessons: Object.fromEntries(ids.map((id) => [id, { answered: [], done: true }])),
+});
+
+const answered = (...steps: string[]): Pick<Progress, 'lessons'> => ({
+  lessons: { elect: { answered: steps, done: false } },
+});
+
+const note = (id: string, from: Earned, family: Family = 'scene'): string =>
+  noteOf(must(placeOf(id, family), id), from);
+
+test.each<[string, Partial<Progress>, string]>([
+  ['elect', {}, '3 min'],
+  ['elect', answered('runs-out'), '3 min'],
+  ['elect', answered('runs-out', 'leads'), 'Seen'],
+  ['elect', { missed: { elect: 1 } }, '3 min'],
+  ['elect', { ...seen('elect'), missed: { elect: 1 } }, 'Seen, one answer missed'],
+  ['elect', { ...seen('elect'), missed: { elect: 0 } }, 'Answered correctly'],
+  ['pre-vote', {}, 'After stop 4'],
+  ['pre-vote', seen('power-cut'), '3 min'],
+  ['pre-vote', seen('pre-vote'), 'Seen'],
+  ['two-leaders', seen('two-leaders'), '5 min'],
+  ['two-leaders', { challenges: { 'two-leaders': 2 } }, 'Solved in 2 actions'],
+  ['case-lost-write', { missed: { 'case-lost-write': 0 } }, 'Solved'],
+])('%s with %j says “%s”', (id, progress, words) => {
+  expect(note(id, earned(progress))).toBe(words);
+});
+
+test('a rule counts its tries until it is solved', () => {
+  const work = { text: '', tries: 1, hints: 0, tested: null, solved: null };
+  expect(note('vote', earned({}, { vote: work }), 'rule')).toBe('1 try');
+  expect(note('vote', earned({}, { vote: { ...work, solved: 'true' } }), 'rule')).toBe('Solved');
+});
+
+test('the road leads to the lowest unseen stop, then to missed answers, then to the workbench', () => {
+  const onward = (progress: Partial<Progress>) => onwardOf(earned(progress));
+  const ids = STOPS.map(({ id }) => id);
+  const right = Object.fromEntries(ids.map((id) => [id, 0]));
+  expect(onward(seen('lease'))).toMatchObject({ kind: 'start', place: { stop: 1 } });
+  expect(onward(seen('elect', 'partition'))).toMatchObject({
+    kind: 'continue',
+    place: { stop: 2 },
+  });
+  expect(onward({ ...seen(...ids), missed: { partition: 1 } })).toMatchObject({
+    kind: 'retake',
+    place: { stop: 6 },
+  });
+  expect(onward({ ...seen(...ids), missed: right })).toEqual({ kind: 'workbench' });
+});
+
+test('no two items have the same title', () => {
+  expect(new Set(ITEMS.map(titleOf)).size).toBe(ITEMS.length);
+});

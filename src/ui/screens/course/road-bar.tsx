@@ -1,0 +1,79 @@
+// The bar above the road and its two doors.
+
+import { t } from '../../../language/translate.ts';
+import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';
+import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
+import { LookMenu } from '../../panels/top-bar/look-menu.tsx';
+import { PaletteField } from '../../panels/top-bar/palette-field.tsx';
+import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
+import { Button } from '../../components/button.tsx';
+import { Logo } from '../../components/icon.tsx';
+import { MenuItem } from '../../components/menu.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { openHelp, openList } from '../../navigation/navigate.ts';
+import { openPalette } from '../../state/selection/palette-store.ts';
+
+export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
+  const { phone } = useScreenKind();
+  return (
+    <header className="top-bar road-bar">
+      <div className="top-left">
+        {!(phone && isDoor) && (
+          <Button
+            look="plain"
+            className="road-home"
+            hint={t('Show the first screen')}
+            onClick={() => chooseScreen('first')}
+          >
+            <Logo />
+            {/* Untranslated: This is the product's name. */}
+            <span>Loom</span>
+          </Button>
+        )}
+        {isDoor ? (
+          <Button look="plain" icon="left" onClick={openList}>
+            {t('Course')}
+          </Button>
+        ) : (
+          !phone && <span className="road-name">{t('Course')}</span>
+        )}
+      </div>
+      {!phone && (
+        <PaletteField
+          icon="search"
+          words={t('Search a question or a word, such as “lease”')}
+          shortcut="/"
+        />
+      )}
+      <div className="top-right">
+        <Button look="plain" icon="panels" onClick={openWorkbench}>
+          {t('Workbench')}
+        </Button>
+        {phone ? (
+          <PhoneButtons />
+        ) : (
+          <>
+            <LanguageButton />
+            <ThemeButton />
+            <Button look="plain" icon="help" onClick={() => openHelp()}>
+              {t('Help')}
+            </Button>
+          </>
+        )}
+      </div>
+    </header>
+  );
+}
+
+function PhoneButtons() {
+  return (
+    <>
+      <Button look="bare" icon="search" aria-label={t('Search')} onClick={() => openPalette()} />
+      <LookMenu>
+        <MenuItem icon="help" onSelect={() => openHelp()}>
+          {t('Help')}
+        </MenuItem>
+      </LookMenu>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+// The frame that the road and its two doors share: the bar, and a page that scrolls under it.
+
+import type { ReactNode } from 'react';
+import { useScreenKind } from '../../components/use-size.ts';
+import { RoadBar } from './road-bar.tsx';
+
+interface Props {
+  readonly isDoor?: boolean;
+  readonly children: ReactNode;
+}
+
+export function RoadFrame({ isDoor = false, children }: Props) {
+  const { phone, verticalRoad, threeColumns, lowPanel } = useScreenKind();
+  return (
+    <div
+      className="road-page"
+      data-shape={verticalRoad ? 'vertical' : 'winding'}
+      data-phone={phone || undefined}
+      data-narrow={(!verticalRoad && !threeColumns) || undefined}
+      data-low={(!verticalRoad && lowPanel) || undefined}
+    >
+      <RoadBar isDoor={isDoor} />
+      <main className={isDoor ? 'road-scroll door' : 'road-scroll road'}>{children}</main>
+    </div>
+  );
+}
+
+interface DoorProps {
+  readonly title: string;
+  readonly about: string;
+  readonly children: ReactNode;
+}
+
+export const DoorPage = ({ title, about, children }: DoorProps) => (
+  <RoadFrame isDoor>
+    <div className="road-head">
+      <h1>{title}</h1>
+      <p>{about}</p>
+    </div>
+    {children}
+  </RoadFrame>
+);

@@ -1,0 +1,93 @@
+// The top of the road: its headline, the one obvious action, and how far this browser has come.
+
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { paragraph, rich, t } from '../../../language/translate.ts';
+import { openWorkbench } from '../../actions/cluster-screen.ts';
+import { Icon } from '../../components/icon.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { navigate } from '../../navigation/navigate.ts';
+import { Emphasized } from '../../components/emphasized.tsx';
+import { minutesOf, STOPS, titleOf } from './items.ts';
+import { markOf, onwardOf, stopsWith, type Earned, type Onward } from './marks.ts';
+
+export function RoadHead({ earned }: { readonly earned: Earned }) {
+  const { phone, verticalRoad } = useScreenKind();
+  const onward = onwardOf(earned);
+  const minutes = STOPS.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0);
+  const seen = stopsWith(earned, 'seen', 'correct').length;
+  const correct = stopsWith(earned, 'correct').length;
+  // On a vertical road the next stop is itself the black button.
+  const isAtStop = verticalRoad && (onward.kind === 'start' || onward.kind === 'continue');
+  return (
+    <div className="road-head">
+      <h1>{t('One road through TiKV.')}</h1>
+      <p>
+        {paragraph([
+          phone && seen > 0
+            ? null
+            : t('TiKV is a database that runs on many computers and survives their failures.'),
+          t('{stops} stops, {minutes} minutes.', { stops: STOPS.length, minutes }),
+        ])}
+      </p>
+      <div className="road-onward">
+        {!isAtStop && <Continue onward={onward} />}
+        <div className="road-tally">
+          <span className="road-pips" aria-hidden="true">
+            {STOPS.map((place) => (
+              <i key={place.id} data-earned={markOf(place, earned).kind} />
+            ))}
+          </span>
+          <span data-any={correct > 0 || undefined}>
+            {seen === 0 ? (
+              t('No stop seen yet')
+            ) : (
+              <Emphasized
+                parts={rich('{seen} seen, <strong>{correct} answered correctly</strong>', {
+                  seen,
+                  correct,
+                })}
+              />
+            )}
+          </span>
+        </div>
+      </div>
+    </div>
+  );
+}
+
+function leadOf(onward: Onward): string {
+  if (onward.kind === 'workbench') return t('You answered every stop correctly');
+  const stop = onward.place.stop ?? 0;
+  const minutes = minutesOf(onward.place) ?? 0;
+  switch (onward.kind) {
+    case 'start':
+      return t('Start with stop {stop} · {minutes} min', { stop, minutes });
+    case 'continue':
+      return t('Continue with stop {stop} · {minutes} min', { stop, minutes });
+    case 'retake':
+      return t('Retake stop {stop} · {minutes} min', { stop, minutes });
+  }
+}
+
+/** A title with more letters gets smaller type, so that the button stays about as wide as a chapter. */
+const LONG_TITLE = 34;
+
+function Continue({ onward }: { readonly onward: Onward }) {
+  const place = onward.kind === 'workbench' ? null : onward.place;
+  const title = place === null ? t('Try your own ideas on the workbench') : titleOf(place);
+  return (
+    <button
+      type="button"
+      className="road-continue"
+      data-long={lengthInLetters(title) > LONG_TITLE || undefined}
+      onClick={() =>
+        place === null ? openWorkbench() : navigate({ screen: 'scene', source: place.id })
+      }
+    >
+      <Icon name={place === null ? 'panels' : 'play'} size={22} />
+      <span>
+        <small>{leadOf(onward)}</small> <strong>{title}</strong>
+      </span>
+    </button>
+  );
+}

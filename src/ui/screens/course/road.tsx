@@ -1,0 +1,91 @@
+// The road: twelve stops in six chapters, with two doors at its end.
+
+import { useLayoutEffect, useRef } from 'react';
+import { t } from '../../../language/translate.ts';
+import { CHAPTERS } from '../../../lessons/road.ts';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { navigate, useNavigation, useRoute } from '../../navigation/navigate.ts';
+import { DRILLS, STOPS } from './items.ts';
+import { stopsWith } from './marks.ts';
+import { RoadChapter } from './road-chapter.tsx';
+import { RoadFrame } from './road-frame.tsx';
+import { RoadHead } from './road-head.tsx';
+import { TeachersLessons } from './teachers-lessons.tsx';
+import { useEarned } from './use-earned.ts';
+import { YourAssignments } from './your-assignments.tsx';
+
+const ROWS = [CHAPTERS.slice(0, 3), CHAPTERS.slice(3)];
+
+export function Road() {
+  const earned = useEarned();
+  const reached = stopsWith(earned, 'open')[0]?.stop ?? STOPS.length + 1;
+  useScrollToWhatMatters();
+  return (
+    <RoadFrame>
+      <RoadHead earned={earned} />
+      <YourAssignments />
+      <TeachersLessons />
+      <div className="road-way">
+        {ROWS.map((chapters, i) => (
+          <div key={i} className="road-row" data-turned={reached > STOPS.length / 2 || undefined}>
+            {chapters.map((chapter) => (
+              <RoadChapter key={chapter.id} chapter={chapter} earned={earned} reached={reached} />
+            ))}
+          </div>
+        ))}
+      </div>
+      <nav className="road-doors" aria-label={t('Operators and teachers')}>
+        <Door
+          screen="operators"
+          icon="disk"
+          title={t('For operators')}
+          about={t('{count} drills for what you will be paged for', { count: DRILLS.length })}
+        />
+        <Door
+          screen="teachers"
+          icon="stage"
+          title={t('For teachers')}
+          about={t('Handouts, homework, grades and your own lessons')}
+        />
+      </nav>
+    </RoadFrame>
+  );
+}
+
+const reveal = (selector: string): void =>
+  document.querySelector(selector)?.scrollIntoView({ block: 'nearest' });
+
+/** It shows the open fold, or else the next stop of a vertical road. Back and a reload keep their own scroll position. */
+function useScrollToWhatMatters(): void {
+  const fold = useRoute((route) => (route.screen === 'course' ? route.fold : undefined));
+  const { verticalRoad } = useScreenKind();
+  const shown = useRef<{ readonly fold: string | undefined }>(null);
+  useLayoutEffect(() => {
+    const before = shown.current;
+    shown.current = { fold };
+    if (before === null ? useNavigation.getState().by === 'return' : before.fold === fold) return;
+    if (fold !== undefined) {
+      reveal('.road-sheet');
+      // A sheet that is taller than the window starts under its button.
+      reveal('.road-deeper[aria-expanded=true]');
+    } else if (before === null && verticalRoad) reveal('.road-stop[aria-current]');
+  }, [fold, verticalRoad]);
+}
+
+interface DoorProps {
+  readonly screen: 'operators' | 'teachers';
+  readonly icon: IconName;
+  readonly title: string;
+  readonly about: string;
+}
+
+const Door = ({ screen, icon, title, about }: DoorProps) => (
+  <button type="button" className="road-door" onClick={() => navigate({ screen })}>
+    <Icon name={icon} />
+    <span>
+      <strong>{title}</strong> <small>{about}</small>
+    </span>
+    <Icon name="right" />
+  </button>
+);

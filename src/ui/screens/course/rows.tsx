@@ -1,0 +1,72 @@
+// The rows of a sheet, under “Go deeper” and behind the doors.
+
+import type { ReactNode } from 'react';
+import type { ItemPlace } from '../../../lessons/road.ts';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { useLive } from '../../state/cluster/live.ts';
+import { titleOf } from './items.ts';
+import { markOf, noteOf } from './marks.ts';
+import { openItem } from './open-item.ts';
+import { useEarned } from './use-earned.ts';
+
+interface RowsProps {
+  readonly icon: IconName;
+  readonly title: string;
+  readonly about: string;
+  /** The heading is an `h3` in a chapter's sheet. */
+  readonly Heading?: 'h2' | 'h3';
+  readonly children: ReactNode;
+}
+
+export const Rows = ({ icon, title, about, Heading = 'h2', children }: RowsProps) => (
+  <div className="road-rows" role="group" aria-label={title}>
+    <Heading>
+      <Icon name={icon} />
+      {title}
+    </Heading>
+    <p>{about}</p>
+    <ul>{children}</ul>
+  </div>
+);
+
+interface RowProps {
+  readonly title: string;
+  /** A second line under the title. */
+  readonly about?: string | undefined;
+  readonly disabled?: boolean;
+  readonly onClick: () => void;
+}
+
+/** A row that opens a page or does something. */
+export const ActionRow = ({ icon, title, about, ...button }: RowProps & { icon: IconName }) => (
+  <li>
+    <button type="button" className="road-item" {...button}>
+      <Icon name={icon} />
+      <span>
+        {title} <small>{about}</small>
+      </span>
+    </button>
+  </li>
+);
+
+export function ItemRow({ place, about }: Pick<RowProps, 'about'> & { place: ItemPlace }) {
+  const live = useLive();
+  const earned = useEarned();
+  const { kind } = markOf(place, earned);
+  return (
+    <li>
+      <button
+        type="button"
+        className="road-item"
+        data-earned={kind}
+        onClick={() => openItem(place, live)}
+      >
+        <i>{(kind === 'correct' || kind === 'solved') && <Icon name="check" size={10} />}</i>
+        <span>
+          {titleOf(place)} {about !== undefined && <small>{about}</small>}
+        </span>{' '}
+        <small className="road-item-note">{noteOf(place, earned)}</small>
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,30 @@
+// The assignments that this browser has joined, above the road.
+
+import { useState } from 'react';
+import { inLanguage } from '../../../language/authored.ts';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { joined } from '../homework/joined.ts';
+
+export function YourAssignments() {
+  const [problem, setProblem] = useState('');
+  const stored = joined.use(({ entries }) => entries);
+  if (stored.length === 0) return null;
+  const open = async (body: string): Promise<void> => {
+    const done = (await import('../homework/homework-store.ts')).loadHomework(body);
+    if (done.ok) navigate({ screen: 'assignment', body });
+    else setProblem(done.reason);
+  };
+  return (
+    <section className="road-assignments" aria-label={t('Your assignments')}>
+      <h2>{t('Your assignments')}</h2>
+      {stored.map(({ key, value: { title, body } }) => (
+        <Button key={key} icon="inbox" onClick={() => void open(body)}>
+          <span className="ellipsis">{inLanguage(title)}</span>
+        </Button>
+      ))}
+      {problem !== '' && <p role="status">{problem}</p>}
+    </section>
+  );
+}

@@ -1,0 +1,53 @@
+// Takes a written rule, or the reproduction that refutes it, into a cluster of its own, where the workbench shows it.
+
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import type { RuleReproduction } from '../../../exercises/verdict.ts';
+import { writeLink } from '../../../lab/recording/moment-link.ts';
+import { t } from '../../../language/translate.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { chooseScreen } from '../../actions/cluster-screen.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { setViewer, showStatus } from '../../state/selection/viewer-store.ts';
+import { closeSheet, showSide } from '../../state/selection/panels.ts';
+import { asActor } from '../../state/lesson/staged.ts';
+
+const PLAN = { stores: 3, clients: 2, seed: 3, settings: {} };
+
+/** Leaves the exercise for the cluster, or says why that did not work. */
+function enter(done: Done): boolean {
+  if (!done.ok) {
+    showNotice({ topic: 'lesson', text: done.reason });
+    return false;
+  }
+  chooseScreen('bench');
+  setViewer({ selection: null, region: null });
+  closeSheet();
+  // A note would cover the banner that says what went wrong.
+  showStatus('rule', t('This is a new cluster. Yours is under All clusters.'));
+  return true;
+}
+
+export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
+  const made = await session.clusters.create({ name: t('Your rule'), ...PLAN });
+  if (!enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made)) return;
+  showSide('rules');
+  session.play();
+}
+
+/** Opens the reproduction at its end, with the reasons for the rule's wrong answer. */
+export async function askAbout(
+  live: Live,
+  { recording, hash, decision }: RuleReproduction,
+): Promise<void> {
+  const link = writeLink({ recording, hash, build: __BUILD_ID__ });
+  const { session } = live;
+  const opened = link.ok
+    ? await asActor(session, 'referee', () => session.openLink(link.fragment))
+    : link;
+  if (!enter(opened) || decision === null) return;
+  // Only after an answer from this cluster has the page all its records.
+  await live.session.run('hash');
+  askWhy(live, { type: 'event', key: `${decision.seq}` });
+}

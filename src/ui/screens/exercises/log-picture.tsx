@@ -1,0 +1,126 @@
+// Two logs to play with: drag the end of one, or click an entry to change its term.
+
+import { useState } from 'react';
+import { t } from '../../../language/translate.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { Card, Handle, Steps, type PictureProps } from './fact-controls.tsx';
+import { Tag } from './rule-parts.tsx';
+import { ENDS, factsOf, LENGTH, logsOf, withNextTerm } from './two-logs.ts';
+import type { LogPicture, Logs, Side } from './two-logs.ts';
+
+type Names = Readonly<Record<Side, readonly [name: string, note: string, under: string | null]>>;
+
+/** Of each card: who it is, and the fact that is written under an entry. */
+const names = (): Readonly<Record<LogPicture, Names>> => ({
+  'two-logs': {
+    theirs: [t('Candidate'), t('wants to be leader'), 'term'],
+    mine: [t('You'), t('have one vote'), 'myTerm'],
+  },
+  append: {
+    theirs: [t('Leader'), t('sends what follows'), 'prevTerm'],
+    mine: [t('You'), t('are a follower'), 'myTermThere'],
+  },
+  tail: {
+    theirs: [t('Message'), t('from the leader'), null],
+    mine: [t('You'), t('are a follower'), 'conflict'],
+  },
+});
+
+const ON_A_PHONE = 4;
+
+export function TwoLogs({ picture, facts, set, children }: PictureProps & { picture: LogPicture }) {
+  const [logs, setLogs] = useState(() => logsOf(picture, facts));
+  const change = (next: Logs): void => {
+    setLogs(next);
+    set(factsOf(picture, next));
+  };
+  const shared = { picture, logs, facts, change };
+  return (
+    <>
+      <LogCard side="theirs" {...shared} />
+      {children}
+      <LogCard side="mine" {...shared} />
+    </>
+  );
+}
+
+interface LogCardProps extends Pick<PictureProps, 'facts'> {
+  readonly picture: LogPicture;
+  readonly side: Side;
+  readonly logs: Logs;
+  readonly change: (logs: Logs) => void;
+}
+
+/** The column of the entry that the card's second fact is about. */
+function markedColumn(picture: LogPicture, side: Side, { theirs, mine }: Logs): number {
+  if (side === 'theirs' || picture === 'append') return theirs.last;
+  if (picture === 'two-logs') return mine.last;
+  const shared = Math.min(theirs.last, mine.last);
+  const differs = mine.terms.findIndex((term, i) => i <= shared && term !== theirs.terms[i]);
+  return differs < 0 ? shared : differs;
+}
+
+function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
+  const { phone } = useScreenKind();
+  const [name, note, under] = names()[picture][side];
+  const end = ENDS[picture][side];
+  const { last, terms } = logs[side];
+  const marked = markedColumn(picture, side, logs);
+  const moveEnd = (to: number): void => change({ ...logs, [side]: { terms, last: to } });
+  const from = phone ? Math.max(0, last - ON_A_PHONE + 1) : 0;
+  const columns = logs.indexes.slice(from, phone ? from + ON_A_PHONE : LENGTH);
+  const tags = [end, under].map(
+    (fact) => fact !== null && <Tag key={fact} name={fact} value={facts[fact]} />,
+  );
+  const isSent = picture === 'append' && side === 'theirs';
+  return (
+    <Card name={name} note={note} theirs={side === 'theirs'}>
+      <div className="rule-log">
+        {columns.map((index, i) => {
+          const column = from + i;
+          return (
+            <div key={index} className="rule-column" style={{ gridColumn: i + 1 }}>
+              <span>{column === last && !phone ? tags[0] : index}</span>
+              {column <= last ? (
+                <button
+                  type="button"
+                  className="rule-cell"
+                  data-marked={column === marked || undefined}
+                  aria-label={t('term {term}, entry {index}. Change the term', {
+                    term: terms[column] ?? '',
+                    index,
+                  })}
+                  onClick={() => change(withNextTerm(logs, side, column))}
+                >
+                  <span>{t('term')}</span> <strong>{terms[column]}</strong>
+                </button>
+              ) : (
+                <span
+                  className="rule-cell"
+                  data-look={isSent && column === last + 1 ? 'open' : 'none'}
+                >
+                  {column === last + 1 &&
+                    (isSent ? t('new (context: log entry)') : phone ? '' : t('drag'))}
+                </span>
+              )}
+              <span>{column === marked && !phone && tags[1]}</span>
+            </div>
+          );
+        })}
+        {!phone && <Handle label={end} values={logs.indexes} at={last} onMove={moveEnd} trails />}
+      </div>
+      {phone && (
+        <div className="rule-controls">
+          <Steps
+            what={end}
+            less={last > 0 ? () => moveEnd(last - 1) : null}
+            more={last < LENGTH - 1 ? () => moveEnd(last + 1) : null}
+          >
+            {tags[0]}
+          </Steps>
+          {tags[1]}
+        </div>
+      )}
+    </Card>
+  );
+}

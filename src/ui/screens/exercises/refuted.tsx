@@ -1,0 +1,319 @@
+// The reproduction that refutes a rule. It opens paused at the moment at which the rule decided wrongly.
+
+import { Fragment, useEffect, useRef, useState, type ReactNode } from 'react';
+import type { Facts } from '../../../base/flat-rule.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
+import type { Row } from '../../../exercises/reproduction-rows.ts';
+import {
+  tally,
+  type Decision,
+  type Outcome,
+  type RefereeProgress,
+} from '../../../exercises/verdict.ts';
+import { t } from '../../../language/translate.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { Icon } from '../../components/icon.tsx';
+import { Phrased } from '../../components/phrased.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { Ticked } from '../../components/ticked.tsx';
+import { useLive } from '../../state/cluster/live.ts';
+import { askAbout } from './in-a-cluster.ts';
+import { Exchange, RuleCount, RuleSays, Tag, Think, YesOrNo } from './rule-parts.tsx';
+import { ReproductionStrip } from './reproduction-strip.tsx';
+import type { Attempt, Refutation } from './use-attempt.ts';
+
+/** Wall time for reading one step's caption. */
+const STEP_MS = 2000;
+
+/** The step on the screen. Playing runs from the first step and stops at `stop`. */
+function usePlayer(stop: number) {
+  const [{ at, playing }, set] = useState({ at: stop, playing: false });
+  useEffect(() => {
+    if (!playing) return undefined;
+    const timer = setTimeout(() => set({ at: at + 1, playing: at + 1 < stop }), STEP_MS);
+    return () => clearTimeout(timer);
+  }, [at, playing, stop]);
+  return {
+    at,
+    playing,
+    show: (step: number) => set({ at: step, playing: false }),
+    toggle: () => set(playing ? { at, playing: false } : { at: 0, playing: stop > 0 }),
+  };
+}
+
+export function Refuted({
+  attempt,
+  rule,
+  verdict,
+  pictures: steps,
+}: Refutation & { attempt: Attempt }) {
+  const { exercise } = attempt;
+  const { story: reproduction } = verdict;
+  const live = useLive();
+  const deciding = steps.findLastIndex(({ decision }) => decision !== null);
+  const stop = deciding < 0 ? steps.length - 1 : deciding;
+  const { at, playing, show, toggle } = usePlayer(stop);
+  const head = useRef<HTMLHeadingElement>(null);
+  useEffect(() => head.current?.focus(), []);
+  const step = steps[at];
+  const decision = step?.decision ?? undefined;
+  const shown = [decision, step?.refusal].flatMap((each) => each ?? []);
+  const between = (
+    <Exchange picture={exercise.picture} says={decision?.said ?? null}>
+      {shown.map(({ node, facts, said }) => (
+        <RuleSays
+          key={node}
+          rule={rule}
+          facts={facts}
+          verdict={
+            shown.length > 1
+              ? sentence('On {store} it said {answer}.', {
+                  store: nodeName(node),
+                  answer: <YesOrNo says={said} />,
+                })
+              : sentence('Your rule said {answer}.', { answer: <YesOrNo says={said} /> })
+          }
+        />
+      ))}
+    </Exchange>
+  );
+  return (
+    <main className="rule-main">
+      <section className="rule-words" aria-label={t('The verdict')}>
+        <div className="rule-head">
+          <RuleCount exercise={exercise} />
+          <h1 className="lesson-head" ref={head} tabIndex={-1} data-verdict={verdict.kind}>
+            <Phrased text={verdict.headline} />
+          </h1>
+        </div>
+        <div className="rule-form">
+          <p className="lesson-say">
+            <Ticked>{verdict.text}</Ticked>
+          </p>
+          <Think>{verdict.think}</Think>
+          <div className="rule-go">
+            <button type="button" className="big-button big-primary" onClick={() => attempt.fix()}>
+              <strong>{t('Fix the rule')}</strong>
+              <Icon name="right" />
+            </button>
+            <button type="button" className="big-button" onClick={toggle}>
+              <Icon name={playing ? 'pause' : 'play'} />
+              <strong>{playing ? t('Pause') : t('Play the reproduction')}</strong>
+            </button>
+          </div>
+          {reproduction !== null && (
+            <button
+              type="button"
+              className="lesson-link"
+              onClick={() => void askAbout(live, reproduction)}
+            >
+              {t('Open it in a cluster, and ask why')}
+            </button>
+          )}
+          <p className="lesson-foot">{t('You can try your fix on this same case.')}</p>
+        </div>
+      </section>
+      <section
+        className="rule-picture"
+        aria-label={t('Step {step} of the reproduction', { step: at + 1 })}
+        tabIndex={0}
+      >
+        <header className="rule-score">
+          <span className="rule-pill">
+            <Icon name="close" /> {verdict.label}
+          </span>
+          <Score exercise={exercise} progress={verdict.progress} />
+        </header>
+        {step !== undefined && (
+          <Rows exercise={exercise} step={step} decision={decision}>
+            {decision !== undefined && between}
+          </Rows>
+        )}
+      </section>
+      <ReproductionStrip steps={steps} at={at} show={show} />
+    </main>
+  );
+}
+
+function summary(outcomes: readonly Outcome[], of: 'scenarios' | 'storms' = 'scenarios') {
+  const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
+  if (count('failed') > 0) return <em>{tally(outcomes)}</em>;
+  if (count('passed') === 0) return t('skipped');
+  return of === 'storms'
+    ? t('{count} passed (context: storms)', { count: count('passed') })
+    : t('{count} passed', { count: count('passed') });
+}
+
+const Score = ({ exercise, progress }: { exercise: Exercise; progress: RefereeProgress }) => (
+  <p>
+    <span>
+      <strong>{t('Cases')}</strong>{' '}
+      {t('{differing} of {total} differ from {source}', {
+        differing: progress.cases.differing,
+        total: progress.cases.total,
+        source: exercise.source,
+      })}
+    </span>
+    <span>
+      <strong>{t('Scenarios')}</strong> {summary(progress.scenes.map(({ outcome }) => outcome))}
+    </span>
+    <span>
+      <strong>{t('Storms')}</strong> {summary(progress.storms, 'storms')}
+    </span>
+  </p>
+);
+
+interface RowsProps {
+  readonly exercise: Exercise;
+  readonly step: StepPicture;
+  /** Set at the deciding step. */
+  readonly decision: Decision | undefined;
+  readonly children: ReactNode;
+}
+
+/** The rule stands between the store that asked and the store that answered, or else above all rows. */
+function Rows({ exercise, step: { rows, text, judged }, decision, children }: RowsProps) {
+  const asker = rows.find(({ id }) => id === decision?.from && id !== decision.node);
+  const hasDecider = rows.some(({ id }) => id === decision?.node);
+  const factsOf = (row: Row): string[] => {
+    const names = exercise.facts.map(({ name }) => name);
+    const isTheirs = (name: string): boolean => asker !== undefined && THEIRS.includes(name);
+    if (row === asker) return names.filter(isTheirs);
+    return row.id === decision?.node ? names.filter((name) => !isTheirs(name)) : [];
+  };
+  const facts = decision?.facts ?? {};
+  return (
+    <>
+      {decision === undefined && <p className="rule-caption rule-step-text">{text}</p>}
+      {decision !== undefined && !hasDecider && (
+        <p className="rule-controls">
+          {t('{store} asked your rule:', { store: nodeName(decision.node) })}{' '}
+          {tags(Object.keys(facts), facts)}
+        </p>
+      )}
+      {asker === undefined && children}
+      {rows.map((row) => (
+        <Fragment key={row.id}>
+          <ReproductionRow
+            row={row}
+            facts={facts}
+            names={factsOf(row)}
+            theirs={row === asker}
+            judged={row.id === decision?.node ? judged : null}
+            small={row !== asker && row.id !== decision?.node && (hasDecider || rows.length > 3)}
+            shows={!hasDecider}
+          />
+          {row === asker && children}
+        </Fragment>
+      ))}
+    </>
+  );
+}
+
+const tags = (names: readonly string[], facts: Facts) =>
+  names.map((name) => <Tag key={name} name={name} value={facts[name]} />);
+
+/** The facts that describe the sender of a message. */
+const THEIRS = [
+  'index',
+  'term',
+  'candidate',
+  'longerLog',
+  'senderTerm',
+  'prevIndex',
+  'prevTerm',
+  'lastSent',
+];
+
+/** Indexes are written above their entry, and its term below it. */
+const INDEXES = ['index', 'myIndex', 'prevIndex', 'myLastIndex', 'lastSent'];
+const INDEX_OF_TERM: Readonly<Record<string, string>> = {
+  term: 'index',
+  myTerm: 'myIndex',
+  prevTerm: 'prevIndex',
+  myTermThere: 'prevIndex',
+};
+
+interface ReproductionRowProps {
+  readonly row: Row;
+  readonly facts: Facts;
+  /** The facts that are about this row. */
+  readonly names: readonly string[];
+  /** The index of the entry that the rule was asked about. */
+  readonly judged: number | null;
+  readonly theirs: boolean;
+  readonly small: boolean;
+  /** Nothing else is in focus, so the row and its cut are shown on every screen. */
+  readonly shows: boolean;
+}
+
+function ReproductionRow({
+  row,
+  facts,
+  names,
+  judged,
+  theirs,
+  small,
+  shows,
+}: ReproductionRowProps) {
+  const { phone } = useScreenKind();
+  const at = (index: number | null, indexOf: (name: string) => string | undefined): string[] =>
+    phone || index === null ? [] : names.filter((name) => facts[indexOf(name) ?? ''] === index);
+  const cells = row.cells.map((cell) => ({
+    ...cell,
+    above: at(cell.index, (name) => INDEXES.find((each) => each === name)),
+    below: at(cell.index, (name) => INDEX_OF_TERM[name]),
+    isJudged: judged !== null && cell.index === judged,
+  }));
+  const placed = cells.flatMap(({ above, below }) => [...above, ...below]);
+  const rest = names.filter((name) => !placed.includes(name));
+  return (
+    <div
+      className="rule-card rule-row"
+      role="group"
+      aria-label={row.name}
+      hidden={phone && small && !shows}
+      data-theirs={theirs || undefined}
+      data-small={small || undefined}
+      data-role={row.state}
+      data-cut={(row.isCut && shows) || undefined}
+    >
+      <div className="rule-who">
+        <strong>{row.name}</strong> <span>{row.role}</span>
+      </div>
+      <div className="rule-holds">
+        <div className="rule-cells">
+          {cells.map(({ column, index, what, when, look, above, below, isJudged }) => (
+            <div key={column} className="rule-column" style={{ gridColumn: column + 1 }}>
+              {isJudged && (
+                <span className="rule-judged">
+                  {phone
+                    ? t('this (context: log entry)')
+                    : t('this entry, {index}', { index: index ?? '' })}
+                </span>
+              )}
+              {index !== null && !isJudged && (
+                <span>{above.length > 0 ? tags(above, facts) : index}</span>
+              )}
+              <span
+                className="rule-cell"
+                data-look={look}
+                data-judged={isJudged || undefined}
+                title={what}
+              >
+                <span>{what}</span> <strong>{when}</strong>
+              </span>
+              {tags(below, facts)}
+            </div>
+          ))}
+        </div>
+        {rest.length > 0 && <div className="rule-controls">{tags(rest, facts)}</div>}
+      </div>
+      <p className="rule-note">
+        <strong>{row.head}</strong> <span>{row.note}</span>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,92 @@
+// The page of a rule exercise: it finds the exercise, keeps it in the address, and shows either the editor or the reproduction
+// that refutes the rule.
+
+import { useEffect, useState } from 'react';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
+import { placeOf } from '../../../lessons/road.ts';
+import { Button } from '../../components/button.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { openList, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
+import { exerciseAddress, exerciseAt, type Found } from '../../state/library/own-exercises.ts';
+import { workOn } from '../../state/library/rule-work.ts';
+import { copy } from '../../platform/copy.ts';
+import { listOf } from '../../actions/lesson/item-list.ts';
+import { LearnBar } from '../bars/learn-bar.tsx';
+import { Refuted } from './refuted.tsx';
+import { useAttempt } from './use-attempt.ts';
+import { Writing } from './writing.tsx';
+
+interface Props {
+  /** The exercise's name or number, or the path of its file. */
+  readonly name: string;
+  readonly answer?: string | undefined;
+  readonly link?: string | undefined;
+}
+
+/** It reads its props once, because it then takes the answer and the link out of the address. A reload must not offer them again. */
+export function RulePage(props: Props) {
+  const [{ name, answer: offered = null, link = '' }] = useState(props);
+  const [found, setFound] = useState<Found | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    void exerciseAt(name, link).then((read) => {
+      if (!isWanted) return;
+      setFound(read);
+      const route = routeNow();
+      if (read.ok && route.screen === 'rule')
+        replaceRoute({ ...route, name: read.exercise.name, answer: undefined, link: undefined });
+    });
+    return () => void (isWanted = false);
+  }, [name, link]);
+  if (found === null) return null;
+  if (found.ok)
+    return <Open key={found.exercise.name} exercise={found.exercise} offered={offered} />;
+  return (
+    <div className="rules">
+      <LearnBar back={{ words: t('Course'), go: openList }} title={t('Write the rule')} />
+      <main className="rule-words">
+        <h1 className="lesson-head">{t('Loom could not open this exercise.')}</h1>
+        <p className="lesson-say rule-refusal">{found.reason}</p>
+        <button type="button" className="big-button big-primary" onClick={openList}>
+          <strong>{t('Open the course')}</strong>
+        </button>
+      </main>
+    </div>
+  );
+}
+
+function Open({ exercise, offered }: { exercise: Exercise; offered: string | null }) {
+  const attempt = useAttempt(exercise, offered);
+  const share = (): void =>
+    void copy({
+      text: exerciseAddress(exercise, workOn(exercise.name).text.trim().slice(0, 1000)),
+      title: t('Link to this rule'),
+      about: t('This link opens the exercise with your rule in the editor.'),
+      link: {},
+    });
+  const { refuted } = attempt;
+  const { phone } = useScreenKind();
+  const screen = useRoute((route) => route.screen);
+  const back = listOf(placeOf(exercise.name, 'rule'), { screen });
+  return (
+    <div className="rules" data-screen={refuted === null ? 'write' : 'refuted'}>
+      <LearnBar back={back} group={t('Write the rule')} title={exercise.title}>
+        <Button
+          look={phone ? 'bare' : 'plain'}
+          icon="upload"
+          hint={t('Copy a link to your rule')}
+          aria-label={t('Share')}
+          onClick={share}
+        >
+          {!phone && t('Share')}
+        </Button>
+      </LearnBar>
+      {refuted === null ? (
+        <Writing attempt={attempt} />
+      ) : (
+        <Refuted attempt={attempt} {...refuted} />
+      )}
+    </div>
+  );
+}

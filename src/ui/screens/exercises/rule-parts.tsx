@@ -1,0 +1,217 @@
+// The parts that both rule screens share: the count of exercises, the question and its answer, and the rule with its facts
+// filled in.
+
+import { Fragment, type ReactNode } from 'react';
+import type { Expression } from '../../../base/expression.ts';
+import { isTrue } from '../../../base/expression-interpreter.ts';
+import { valueOf, type Facts, type FactValue, type FlatRule } from '../../../base/flat-rule.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
+import type { Exercise, Picture } from '../../../exercises/exercise.ts';
+import { t } from '../../../language/translate.ts';
+import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
+
+export function RuleCount({ exercise }: { exercise: Exercise }) {
+  const works = useRuleWork();
+  if (exercise.number === null)
+    return <div className="lesson-count">{t('Your teacher’s exercise')}</div>;
+  return (
+    <div className="lesson-count">
+      <span>
+        {t('Rule {number} of {total}', {
+          number: exercise.number,
+          total: builtInExercises().length,
+        })}
+      </span>
+      <span className="lesson-dots" aria-hidden="true">
+        {builtInExercises().map(({ name }) => (
+          <i
+            key={name}
+            data-done={workOn(name, works).solved !== null}
+            data-now={name === exercise.name}
+          />
+        ))}
+      </span>
+    </div>
+  );
+}
+
+export const Think = ({ children }: { children: string | null }) =>
+  children !== null && (
+    <div className="lesson-rule">
+      <small>{t('Think about it')}</small>
+      {children}
+    </div>
+  );
+
+export const Tag = ({ name, value }: { name: string; value: FactValue | undefined }) => (
+  <code className="rule-tag">
+    {name} = {String(value ?? null)}
+  </code>
+);
+
+/** What is asked, and the two answers. */
+const exchanges = (): Readonly<Record<Picture, readonly [string, string, string]>> => ({
+  'two-logs': [t('Vote for me?'), t('Yes'), t('No')],
+  ballot: [t('Vote for me?'), t('Yes'), t('No')],
+  terms: [t('Follow me?'), t('Accept'), t('Refuse')],
+  append: [t('Do they fit?'), t('Take'), t('Refuse')],
+  copies: [t('I have it'), t('Commit (context: verb)'), t('Wait')],
+  tail: [t('Entries'), 'Delete', t('Keep')],
+  acks: [t('You lead'), t('Answer (context: verb)'), t('Wait')],
+  transactions: [t('Conflict?'), t('Abort'), t('Write (context: verb)')],
+  lock: [t('Locked'), t('Stop (context: at a lock)'), t('Pass (context: a lock)')],
+  'own-lock': [t('Commit?'), t('Commit (context: verb)'), t('Refuse')],
+  facts: [t('Asks'), t('Yes'), t('No')],
+});
+
+interface ExchangeProps {
+  readonly picture: Picture;
+  /** Null while there is no rule to ask. */
+  readonly says: boolean | null;
+  readonly children: ReactNode;
+}
+
+/** The question goes down and the answer comes back, with the rule between them. */
+export function Exchange({ picture, says, children }: ExchangeProps) {
+  const [asks, yes, no] = exchanges()[picture];
+  return (
+    <div className="rule-exchange">
+      <span className="rule-arrow">{asks}</span>
+      <div className="rule-between">{children}</div>
+      <span className="rule-arrow" data-up data-waits={says === null || undefined}>
+        {says === null ? '?' : says ? yes : no}
+      </span>
+    </div>
+  );
+}
+
+type Word = { readonly fact: string } | { readonly sign: string };
+
+const isJoin = (node: Expression): node is Expression & { type: 'binary' } =>
+  node.type === 'binary' && (node.operator === '&&' || node.operator === '||');
+
+const TIGHTNESS = ['??', '||', '&&', '== !=', '< <= > >=', '+ -', '* / %'].map((signs) =>
+  signs.split(' '),
+);
+
+/** The words of a part of a rule, in parentheses if it binds less tightly than `around`. */
+function wordsOf(node: Expression, around = -1): Word[] {
+  const wrapped = (level: number, words: Word[]): Word[] =>
+    level < around ? [{ sign: '(' }, ...words, { sign: ')' }] : words;
+  switch (node.type) {
+    case 'name':
+      return [{ fact: node.name }];
+    case 'literal':
+      return [{ sign: JSON.stringify(node.value) }];
+    case 'unary':
+      return [{ sign: node.operator }, ...wordsOf(node.operand, TIGHTNESS.length)];
+    case 'binary': {
+      const level = TIGHTNESS.findIndex((signs) => signs.includes(node.operator));
+      const left = wordsOf(node.left, level);
+      const right = wordsOf(node.right, level + 1);
+      return wrapped(level, [...left, { sign: node.operator }, ...right]);
+    }
+    case 'choice':
+      return wrapped(-1, [
+        ...wordsOf(node.condition, 0),
+        { sign: '?' },
+        ...wordsOf(node.then),
+        { sign: ':' },
+        ...wordsOf(node.otherwise),
+      ]);
+    default:
+      return [];
+  }
+}
+
+interface Line {
+  readonly join: string;
+  readonly part: Expression;
+  /** The parentheses of the groups that begin and end on this line. */
+  readonly opens: string;
+  readonly closes: string;
+}
+
+/** One comparison per line. */
+function linesOf(node: Expression, join = '', within = ''): Line[] {
+  if (!isJoin(node)) return [{ join, part: node, opens: '', closes: '' }];
+  const { operator, left, right } = node;
+  const lines = [...linesOf(left, join, operator), ...linesOf(right, operator, operator)];
+  if (within === '' || within === operator) return lines;
+  return lines.map((line, i) => ({
+    ...line,
+    ...(i === 0 && { opens: `(${line.opens}` }),
+    ...(i === lines.length - 1 && { closes: `${line.closes})` }),
+  }));
+}
+
+const LONGEST_LARGE = 5;
+
+export const YesOrNo = ({ says }: { says: boolean }): ReactNode => (
+  <em>{says ? t('yes') : t('no')}</em>
+);
+
+interface SaysProps {
+  readonly rule: FlatRule;
+  readonly facts: Facts;
+  /** The sentence that says how the rule answered. */
+  readonly verdict: ReactNode;
+}
+
+export function RuleSays({ rule, facts, verdict }: SaysProps) {
+  const valueText = (word: Word): string =>
+    'sign' in word ? word.sign : String(facts[word.fact] ?? null);
+  const lines = linesOf(rule.expression);
+  const words = wordsOf(rule.expression);
+  const named = (word: Word, i: number) => (
+    <Fragment key={i}>
+      {'fact' in word ? <b className="rule-fact">{word.fact}</b> : word.sign}
+      {'sign' in word && word.sign === '!' ? '' : ' '}
+    </Fragment>
+  );
+  return (
+    <div className="rule-answer">
+      {lines.length === 1 && words.length <= LONGEST_LARGE ? (
+        <div className="rule-large">
+          {words.map((word, i) => (
+            <span key={i} data-sign={'sign' in word || undefined}>
+              <code>{named(word, i)}</code>
+              <strong>{valueText(word)}</strong>
+            </span>
+          ))}
+        </div>
+      ) : (
+        <div
+          className="rule-lines"
+          role="group"
+          aria-label={t('Your rule, part by part')}
+          tabIndex={0}
+        >
+          {lines.map(({ join, part, opens, closes }, i) => {
+            const holds = isTrue(valueOf(part, facts));
+            return (
+              <div key={i} data-holds={holds}>
+                <code>
+                  {{ '&&': t('and (context: logic)'), '||': t('or (context: logic)') }[join]}
+                </code>
+                <code>
+                  {opens && `${opens} `}
+                  {wordsOf(part).map(named)}
+                  {closes}
+                </code>
+                <code>
+                  {wordsOf(part)
+                    .map(valueText)
+                    .join(' ')
+                    .replaceAll(/([!(]) | (\))/g, '$1$2')}
+                </code>
+                <span>{String(holds)}</span>
+              </div>
+            );
+          })}
+        </div>
+      )}
+      <p>{verdict}</p>
+    </div>
+  );
+}

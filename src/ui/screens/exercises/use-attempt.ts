@@ -1,0 +1,141 @@
+// One visit to an exercise: the text, the facts in the picture, and the referee's test in its own thread.
+
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Compiled, Facts, FlatRule } from '../../../base/flat-rule.ts';
+import { testRule, type Tested } from '../../../browser/page/replays.ts';
+import { checkAnswer, type Exercise } from '../../../exercises/exercise.ts';
+import type { StepPicture } from '../../../exercises/reproduction-pictures.ts';
+import type { RefereeProgress, RuleVerdict } from '../../../exercises/verdict.ts';
+import { noteWork, useRuleWork, workOn, type RuleWork } from '../../state/library/rule-work.ts';
+
+export type Test =
+  | { readonly type: 'none' | 'canceled' }
+  | { readonly type: 'running'; readonly progress: RefereeProgress | null }
+  | { readonly type: 'crashed'; readonly reason: string }
+  | ({ readonly type: 'done' } & Tested);
+
+export interface Refutation {
+  readonly rule: FlatRule;
+  readonly verdict: RuleVerdict;
+  readonly pictures: readonly StepPicture[];
+}
+
+export interface Attempt {
+  readonly exercise: Exercise;
+  readonly work: RuleWork;
+  readonly compiled: Compiled;
+  /** A rule that came with the link, while the learner has a different one. */
+  readonly offered: string | null;
+  readonly facts: Facts;
+  /** How many cases have been loaded. The picture starts over with each. */
+  readonly loads: number;
+  /** Of the text as it is now. */
+  readonly test: Test;
+  /** Set while the reproduction is on the screen. */
+  readonly refuted: Refutation | null;
+  /** The learner has just come back from the reproduction. */
+  readonly isFixing: boolean;
+  write(text: string): void;
+  dismissOffer(): void;
+  change(facts: Facts): void;
+  load(facts: Facts): void;
+  start(): void;
+  cancel(): void;
+  showReproduction(): void;
+  fix(): void;
+}
+
+function useOffer(name: string, given: string | null) {
+  const [isAsked] = useState(() => !['', given?.trim()].includes(workOn(name).text.trim()));
+  const [offered, setOffered] = useState(isAsked ? given : null);
+  useEffect(() => {
+    if (given !== null && !isAsked) noteWork(name, { text: given });
+  }, [name, given, isAsked]);
+  return { offered, dismissOffer: () => setOffered(null) };
+}
+
+interface Visit {
+  readonly picture: Pick<Attempt, 'facts' | 'loads'>;
+  readonly last: { readonly text: string; readonly test: Test } | null;
+  readonly screen: 'write' | 'reproduction' | 'fix';
+}
+
+/** Whoever returns from a cluster finds the verdict and its reproduction as they were. */
+const visits = new WeakMap<Exercise, Visit>();
+
+export function useAttempt(exercise: Exercise, given: string | null): Attempt {
+  const { name } = exercise;
+  const work = useRuleWork((works) => workOn(name, works));
+  const { text } = work;
+  const compiled = useMemo(() => checkAnswer(exercise, text), [exercise, text]);
+  const before = given === null ? visits.get(exercise) : undefined;
+  const [picture, setPicture] = useState(before?.picture ?? { facts: exercise.example, loads: 0 });
+  const [last, setLast] = useState(before?.last ?? null);
+  const [screen, setScreen] = useState(before?.screen ?? 'write');
+  useEffect(() => {
+    visits.set(exercise, { picture, screen, last: last?.test.type === 'done' ? last : null });
+  }, [exercise, picture, screen, last]);
+  const running = useRef<AbortController | null>(null);
+  // A test is about one text, so it ends when that text changes.
+  useEffect(() => {
+    const stop = useRuleWork.subscribe((now, old) => {
+      if (workOn(name, now).text !== workOn(name, old).text) running.current?.abort();
+    });
+    return () => {
+      stop();
+      running.current?.abort();
+    };
+  }, [name]);
+  const load = (facts: Facts): void => setPicture(({ loads }) => ({ facts, loads: loads + 1 }));
+
+  async function start(): Promise<void> {
+    running.current?.abort();
+    const { signal } = (running.current = new AbortController());
+    const show = (test: Test): void => setLast({ text, test });
+    signal.addEventListener('abort', () =>
+      setLast((now) => (now?.test.type === 'running' ? { text, test: { type: 'canceled' } } : now)),
+    );
+    show({ type: 'running', progress: null });
+    try {
+      const onProgress = (progress: RefereeProgress): void => show({ type: 'running', progress });
+      const tested = await testRule(exercise, text, onProgress, signal);
+      if (tested === null || signal.aborted) return;
+      const { verdict, pictures } = tested;
+      noteWork(name, {
+        tries: workOn(name).tries + 1,
+        tested: { text, verdict: verdict.kind },
+        ...(verdict.kind === 'right' && { solved: text }),
+      });
+      show({ type: 'done', ...tested });
+      const wrongCase =
+        pictures?.findLast(({ decision }) => decision)?.decision ?? verdict.wrongCase;
+      if (wrongCase !== null) load(wrongCase.facts);
+      if (pictures !== null) setScreen('reproduction');
+    } catch (error) {
+      if (!signal.aborted) show({ type: 'crashed', reason: (error as Error).message });
+    }
+  }
+
+  const test: Test = last?.text === text ? last.test : { type: 'none' };
+  const isShown = screen === 'reproduction' && test.type === 'done' && compiled.ok;
+  return {
+    exercise,
+    work,
+    compiled,
+    test,
+    load,
+    ...picture,
+    ...useOffer(name, given),
+    refuted:
+      isShown && test.pictures !== null
+        ? { rule: compiled.rule, verdict: test.verdict, pictures: test.pictures }
+        : null,
+    isFixing: screen === 'fix',
+    write: (now) => noteWork(name, { text: now }),
+    change: (facts) => setPicture(({ loads }) => ({ facts, loads })),
+    start: () => void (compiled.ok && start()),
+    cancel: () => running.current?.abort(),
+    showReproduction: () => setScreen('reproduction'),
+    fix: () => setScreen('fix'),
+  };
+}

@@ -1,0 +1,266 @@
+// The screen on which the learner writes a rule: the editor on the left, the facts to play with on the right, and the
+// referee below them.
+
+import type { EditorView } from '@codemirror/view';
+import { useEffect, useRef, type RefObject } from 'react';
+import { builtInExercises } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import type { RuleVerdict } from '../../../exercises/verdict.ts';
+import { mistakeWords } from '../../../projections/wording/expression-mistake-words.ts';
+import { Button } from '../../components/button.tsx';
+import { Phrased } from '../../components/phrased.tsx';
+import { t } from '../../../language/translate.ts';
+import { placeOf } from '../../../lessons/road.ts';
+import { Icon } from '../../components/icon.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { Ticked } from '../../components/ticked.tsx';
+import { listOf } from '../../actions/lesson/item-list.ts';
+import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
+import { noteWork, useRuleWork, workOn } from '../../state/library/rule-work.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { Terms } from '../../panels/glossary/terms.tsx';
+import { FactPicture } from './fact-picture.tsx';
+import { runLive } from './in-a-cluster.ts';
+import { RefereePanel } from './referee-panel.tsx';
+import { insertWord, MISTAKE_ID, newRuleEditor, PROMPT_ID, replaceText } from './rule-editor.ts';
+import { RuleCount, Think } from './rule-parts.tsx';
+import type { Attempt } from './use-attempt.ts';
+
+export function Writing({ attempt }: { attempt: Attempt }) {
+  const { exercise, test } = attempt;
+  const view = useRef<EditorView | null>(null);
+  const verdict = test.type === 'done' && test.pictures === null ? test.verdict : null;
+  return (
+    <main className="rule-main">
+      <section className="rule-words" aria-label={t('Your rule')}>
+        <div className="rule-head" role="status">
+          <RuleCount exercise={exercise} />
+          {verdict === null ? <Task exercise={exercise} /> : <Judged verdict={verdict} />}
+        </div>
+        <div className="rule-form">
+          <Offer attempt={attempt} />
+          <Editor attempt={attempt} viewRef={view} />
+          <Vocabulary exercise={exercise} view={view} />
+          <Actions attempt={attempt} />
+        </div>
+      </section>
+      <FactPicture key={attempt.loads} attempt={attempt} />
+      <RefereePanel attempt={attempt} />
+    </main>
+  );
+}
+
+function Task({ exercise: { title, intro, number } }: { exercise: Exercise }) {
+  const question = number === null ? title : title.charAt(0).toLowerCase() + title.slice(1);
+  return (
+    <>
+      <h1 className="lesson-head">
+        {sentence('Write the rule: {question}', { question: <span>{question}</span> })}
+      </h1>
+      <p className="lesson-say">
+        <Terms>{intro}</Terms>
+      </p>
+    </>
+  );
+}
+
+function Judged({ verdict: { headline, text, think, kind } }: { verdict: RuleVerdict }) {
+  return (
+    <>
+      <h1 className="lesson-head" data-verdict={kind}>
+        <Phrased text={headline} />
+      </h1>
+      <p className="lesson-say">
+        <Ticked>{text}</Ticked>
+      </p>
+      <Think>{think}</Think>
+    </>
+  );
+}
+
+function Offer({ attempt }: { attempt: Attempt }) {
+  const { offered } = attempt;
+  if (offered === null) return null;
+  const take = (): void => {
+    attempt.write(offered);
+    attempt.dismissOffer();
+  };
+  return (
+    <div className="rule-offer">
+      <p>
+        {sentence('This link brings another rule: <code>{rule}</code>', {
+          rule: offered.slice(0, 200),
+        })}
+      </p>
+      <Button look="small" onClick={take}>
+        {t('Use it instead')}
+      </Button>
+      <Button look="small" onClick={() => attempt.dismissOffer()}>
+        {t('Keep mine')}
+      </Button>
+    </div>
+  );
+}
+
+type View = RefObject<EditorView | null>;
+
+function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
+  const { exercise, work, compiled } = attempt;
+  const place = useRef<HTMLDivElement>(null);
+  const newest = useRef(attempt);
+  useEffect(() => {
+    newest.current = attempt;
+  });
+  useEffect(() => {
+    if (place.current === null) return undefined;
+    const made = newRuleEditor(place.current, exercise, newest.current.work.text, {
+      changed: (text) => newest.current.write(text),
+      test: () => newest.current.start(),
+    });
+    viewRef.current = made;
+    if (newest.current.isFixing) made.focus();
+    // The text also changes through a link, or in another tab.
+    const stop = useRuleWork.subscribe((works) =>
+      replaceText(made, workOn(exercise.name, works).text),
+    );
+    return () => {
+      stop();
+      made.destroy();
+    };
+  }, [exercise, viewRef]);
+  const mistake =
+    compiled.ok || work.text.trim() === '' ? '' : mistakeWords(compiled.problem.mistake);
+  return (
+    <div>
+      <h2 id={PROMPT_ID}>{exercise.prompt}</h2>
+      <div className="rule-editor" ref={place} data-wrong={mistake !== '' || undefined} />
+      <p id={MISTAKE_ID} className="rule-mistake" aria-live="polite">
+        <Ticked>{mistake}</Ticked>
+      </p>
+    </div>
+  );
+}
+
+const COMPARE = ['==', '!=', '<', '<=', '>', '>='];
+const PHONE_SIGNS = [...COMPARE, '&&', '||', '!', '(', ')', '/', '2', 'null'];
+
+function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
+  const { phone } = useScreenKind();
+  const word = (text: string, look: string) => (
+    <button
+      key={text}
+      type="button"
+      className={look}
+      aria-label={t('Insert {text}', { text })}
+      // The editor keeps the focus, so a phone's keyboard stays open.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => view.current && insertWord(view.current, text)}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <>
+      {phone && (
+        <div className="rule-keys">
+          {exercise.facts.map(({ name }) => word(name, 'rule-tag'))}
+          {PHONE_SIGNS.map((sign) => word(sign, 'rule-sign'))}
+        </div>
+      )}
+      <dl className="rule-facts">
+        {exercise.facts.map(({ name, about }) => (
+          <div key={name}>
+            <dt>{phone ? <code className="rule-fact">{name}</code> : word(name, 'rule-tag')}</dt>
+            <dd>{about}</dd>
+          </div>
+        ))}
+      </dl>
+      <p className="rule-signs">
+        {sentence('Compare with <code>{signs}</code>', { signs: COMPARE.join(' ') })}
+        <br />
+        {sentence('Combine with <code>&&</code> (and), <code>||</code> (or), <code>!</code> (not)')}
+      </p>
+    </>
+  );
+}
+
+interface MainAction {
+  readonly label: string;
+  readonly icon?: 'play' | 'right';
+  readonly act: () => void;
+}
+
+/** The black button is one element in all its roles, so that the focus stays on it. */
+function mainAction(attempt: Attempt, homework: boolean): MainAction {
+  const { exercise, test } = attempt;
+  if (test.type === 'running') return { label: t('Stop the test'), act: () => attempt.cancel() };
+  if (test.type !== 'done' || test.verdict.kind !== 'right')
+    return { label: t('Test my rule'), icon: 'play', act: () => attempt.start() };
+  const next = builtInExercises().find(({ number }) => number === (exercise.number ?? -1) + 1);
+  return next === undefined || homework
+    ? {
+        label: homework ? t('All tasks') : t('Choose what to do next'),
+        act: listOf(placeOf(exercise.name, 'rule'), routeNow()).go,
+      }
+    : {
+        label: t('Next rule'),
+        icon: 'right',
+        act: () => navigate({ screen: 'rule', name: next.name }),
+      };
+}
+
+function Actions({ attempt }: { attempt: Attempt }) {
+  const { exercise, work, compiled, test } = attempt;
+  const live = useLive();
+  const homework = useRoute(({ screen }) => screen === 'task');
+  const { label, icon, act } = mainAction(attempt, homework);
+  const hints = exercise.hints.slice(0, work.hints);
+  const link = (text: string, onClick: () => void) => (
+    <button type="button" className="lesson-link" onClick={onClick}>
+      {text}
+    </button>
+  );
+  const { solved } = work;
+  return (
+    <>
+      <div className="rule-go">
+        <button
+          type="button"
+          className={`big-button ${test.type === 'running' ? '' : 'big-primary'}`}
+          aria-keyshortcuts="Control+Enter"
+          disabled={!compiled.ok}
+          onClick={act}
+        >
+          {icon === 'play' && <Icon name="play" />}
+          <strong>{label}</strong>
+          {icon === 'right' && <Icon name="right" />}
+        </button>
+      </div>
+      <div className="rule-hints" aria-live="polite">
+        {hints.map((hint, i) => (
+          <p key={hint}>
+            <strong>{t('Hint {number}.', { number: i + 1 })}</strong> {hint}
+          </p>
+        ))}
+      </div>
+      <div className="rule-links">
+        {hints.length < exercise.hints.length &&
+          link(hints.length === 0 ? t('Show a hint') : t('Show another hint'), () =>
+            noteWork(exercise.name, { hints: hints.length + 1 }),
+          )}
+        {test.type === 'done' &&
+          test.pictures !== null &&
+          link(t('See the reproduction again'), () => attempt.showReproduction())}
+        {compiled.ok &&
+          link(t('Run it in a cluster'), () => void runLive(live, exercise, work.text))}
+        {solved !== null &&
+          solved !== work.text &&
+          link(t('Back to my right rule'), () => attempt.write(solved))}
+      </div>
+      <p className="lesson-foot">
+        {solved === null ? t('Test as often as you like.') : t('You have solved this exercise.')}
+      </p>
+    </>
+  );
+}

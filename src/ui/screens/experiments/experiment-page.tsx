@@ -1,0 +1,31 @@
+// The page at an experiment's address. It shows the experiment, or says why it cannot.
+
+import { useEffect, useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
+import { openList } from '../../navigation/navigate.ts';
+import { experimentAt, type FoundExperiment } from '../../actions/lesson/experiment-address.ts';
+import { ExperimentScreen } from './experiment-screen.tsx';
+import { BigButton, ChartFrame } from './frame/chart-frame.tsx';
+
+export function ExperimentPage({ source }: { readonly source: string }): ReactNode {
+  const [found, setFound] = useState<FoundExperiment | null>(null);
+  useEffect(() => void experimentAt(source).then(setFound), [source]);
+  if (found === null) return null;
+  if (found.ok)
+    return <ExperimentScreen experiment={found.experiment} isNew={source === newExperiment.id} />;
+  return (
+    <ChartFrame
+      back={{ words: t('Course'), go: openList }}
+      title={t('Experiment')}
+      stage="refused"
+      headline={t('Loom could not open this experiment.')}
+      words={<p className="rule-refusal">{found.reason}</p>}
+      actions={
+        <BigButton isPrimary onClick={openList}>
+          {t('Open the course')}
+        </BigButton>
+      }
+    />
+  );
+}

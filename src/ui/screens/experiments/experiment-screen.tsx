@@ -1,0 +1,168 @@
+// The screen of an experiment: the learner guesses, the runs come in, and the results speak.
+
+import { useMemo, useState, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { plottedOf } from '../../../experiments/chart/plotted.ts';
+import type { Experiment } from '../../../experiments/experiment.ts';
+import { findingsOf } from '../../../experiments/findings.ts';
+import { t } from '../../../language/translate.ts';
+import { placeOf } from '../../../lessons/road.ts';
+import { Button } from '../../components/button.tsx';
+import { openList, useNavigation } from '../../navigation/navigate.ts';
+import { isBuiltIn, shareExperiment } from '../../actions/lesson/experiment-address.ts';
+import { listOf } from '../../actions/lesson/item-list.ts';
+import { FailedRuns } from './failed-runs.tsx';
+import { BigButton, ChartFrame, FootNote, Paragraphs, RunProgress } from './frame/chart-frame.tsx';
+import { GuessActions, GuessArea, GuessWords, SameInEveryRun } from './guess-stage.tsx';
+import { ResultActions } from './result-actions.tsx';
+import { RunsArea } from './runs-area.tsx';
+import { useSetup } from './setup/use-setup.tsx';
+import { plannedRuns, trialOf, type ExperimentTask, type Trial, type TrialState } from './trial.ts';
+import { useRuns } from './use-runs.ts';
+
+interface Props {
+  readonly experiment: Experiment;
+  readonly task?: ExperimentTask | undefined;
+  /** The visitor came to make an experiment, so the setup is open at first. */
+  readonly isNew?: boolean;
+}
+
+export function ExperimentScreen({ experiment: opened, task, isNew = false }: Props): ReactNode {
+  const { visit, route } = useNavigation();
+  const [trial] = useState(() => trialOf(visit, opened, task));
+  useRuns(trial);
+  const state = useStore(trial);
+  const { experiment, stage, runs, measure, series, guess, ends } = state;
+  const plotted = useMemo(
+    () => plottedOf(experiment, runs, { measure, series, guess, ends }),
+    [experiment, runs, measure, series, guess, ends],
+  );
+  const findings = useMemo(
+    () =>
+      stage === 'result'
+        ? findingsOf(experiment, runs, { guess, series: series ?? 0, measure })
+        : null,
+    [stage, experiment, runs, guess, series, measure],
+  );
+  const place =
+    task === undefined && isBuiltIn(experiment) ? placeOf(experiment.id, 'experiment') : null;
+  const note = findings?.note ?? null;
+  const setup = useSetup(
+    experiment,
+    place === null && task === undefined,
+    isNew && stage === 'guess',
+  );
+  const changeSetup = (): void => setup.open('form');
+  const showScript = <Button onClick={() => setup.open('script')}>{t('Show the script')}</Button>;
+  return (
+    <ChartFrame
+      back={
+        place === null && task === undefined
+          ? { words: t('Course'), go: openList }
+          : listOf(place, route)
+      }
+      group={t('Experiment')}
+      title={experiment.title}
+      onShare={task === undefined ? () => shareExperiment(experiment) : undefined}
+      stage={stage}
+      kicker={<Kicker stage={stage} />}
+      headline={findings?.title ?? experiment.question}
+      words={
+        <>
+          {findings === null && experiment.about !== null && <p>{experiment.about}</p>}
+          {findings !== null && <Paragraphs of={findings.paragraphs} />}
+          {stage === 'guess' && <GuessWords state={state} />}
+          {stage !== 'guess' && <FailedRuns plotted={plotted} runs={runs} />}
+        </>
+      }
+      actions={
+        <>
+          {stage === 'guess' && <GuessActions trial={trial} task={task} />}
+          {(stage === 'running' || stage === 'stopped') && <Progress trial={trial} />}
+          {stage === 'result' && (
+            <ResultActions trial={trial} task={task}>
+              {task === undefined && (
+                <BigButton onClick={changeSetup}>{t('Change the setup')}</BigButton>
+              )}
+            </ResultActions>
+          )}
+        </>
+      }
+      note={
+        note === null ? (
+          <SameInEveryRun experiment={experiment} />
+        ) : (
+          <FootNote title={note.title}>
+            <Paragraphs of={note.paragraphs} />
+          </FootNote>
+        )
+      }
+    >
+      {stage === 'guess' ? (
+        <GuessArea trial={trial}>
+          {/* The script can be run from its dialog, which would spare a student the guess. */}
+          {task === undefined && (
+            <>
+              <Button onClick={changeSetup}>{t('Change the setup')}</Button>
+              {showScript}
+            </>
+          )}
+        </GuessArea>
+      ) : (
+        <RunsArea trial={trial} plotted={plotted}>
+          {showScript}
+        </RunsArea>
+      )}
+      {setup.dialog}
+    </ChartFrame>
+  );
+}
+
+const STAGE_NAMES: Readonly<Record<TrialState['stage'], () => string>> = {
+  guess: () => t('Guess'),
+  running: () => t('Running'),
+  stopped: () => t('Stopped'),
+  result: () => t('Result'),
+};
+
+function Kicker({ stage }: Pick<TrialState, 'stage'>): ReactNode {
+  return (
+    <div className="lesson-count">
+      <span role="status">{STAGE_NAMES[stage]()}</span>
+      <span className="lesson-dots" aria-hidden="true">
+        <i data-done />
+        <i data-done={stage === 'result'} data-now={stage !== 'guess'} />
+      </span>
+    </div>
+  );
+}
+
+function Progress({ trial }: { readonly trial: Trial }): ReactNode {
+  const state = useStore(trial);
+  const { stage, runs, problem } = state;
+  const done = runs.length;
+  const total = plannedRuns(state);
+  const words = t('{done, number} of {total, number} runs are done.', { done, total });
+  if (stage === 'running')
+    return (
+      <RunProgress
+        done={done}
+        total={total}
+        words={words}
+        onCancel={() => trial.setState({ stage: 'stopped' })}
+      />
+    );
+  return (
+    <>
+      <p>{words}</p>
+      {problem !== null && <p role="alert">{t('The runs stopped: {problem}', { problem })}</p>}
+      <BigButton
+        isPrimary
+        icon="play"
+        onClick={() => trial.setState({ stage: 'running', problem: null })}
+      >
+        {t('Continue')}
+      </BigButton>
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+// The buttons that save a chart's numbers and its picture.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import { offerFile } from '../../../actions/say-done.ts';
+import { Button } from '../../../components/button.tsx';
+
+interface Props {
+  /** The files get this name, with their endings. */
+  readonly name: string;
+  readonly disabled: boolean;
+  readonly csv: () => string;
+  readonly svg: () => string;
+}
+
+export function ChartFiles({ name, disabled, csv, svg }: Props): ReactNode {
+  const saveCsv = (): void => offerFile(csv(), `${name}.csv`, 'text/csv');
+  const saveSvg = (): void => offerFile(svg(), `${name}.svg`, 'image/svg+xml');
+  return (
+    <>
+      <Button icon="download" disabled={disabled} onClick={saveCsv}>
+        {t('CSV')}
+      </Button>
+      <Button icon="download" disabled={disabled} onClick={saveSvg}>
+        {t('SVG')}
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,191 @@
+// The frame of a screen that is about one chart: the words on the left, and the chart with its head and foot on the right.
+// On a phone they form one column, with the chart between the words and the buttons.
+
+import type { ComponentProps, ReactNode } from 'react';
+import { lengthInLetters } from '../../../../language/text-width.ts';
+import { t, type Part } from '../../../../language/translate.ts';
+import { Button } from '../../../components/button.tsx';
+import { Phrased } from '../../../components/phrased.tsx';
+import { Icon, type IconName } from '../../../components/icon.tsx';
+import { useScreenKind } from '../../../components/use-size.ts';
+import { unbroken } from '../../../drawing/words.ts';
+import type { Way } from '../../../actions/lesson/item-list.ts';
+import { LearnBar } from '../../bars/learn-bar.tsx';
+import { Emphasized } from '../../../components/emphasized.tsx';
+
+interface FrameProps {
+  readonly back: Way;
+  readonly group?: string | undefined;
+  readonly title: string;
+  readonly onShare?: (() => void) | undefined;
+  /** When the stage changes, its buttons go away, so the headline takes over their focus. */
+  readonly stage: string;
+  /** This line is above the headline. */
+  readonly kicker?: ReactNode;
+  readonly headline: string;
+  readonly words: ReactNode;
+  readonly actions: ReactNode;
+  readonly note?: ReactNode;
+  /** This is a `ChartArea`. */
+  readonly children?: ReactNode;
+}
+
+/** A headline with more characters is set smaller. */
+const LONG_HEADLINE = 64;
+
+function takeLostFocus(element: HTMLElement | null): void {
+  if (document.activeElement === document.body) element?.focus();
+}
+
+export function ChartFrame(props: FrameProps): ReactNode {
+  const { back, group, title, onShare, stage, kicker, headline, words, actions, note, children } =
+    props;
+  const { phone } = useScreenKind();
+  return (
+    <div className="plot-screen" data-stage={stage}>
+      <LearnBar back={back} group={phone ? undefined : group} title={title}>
+        {onShare !== undefined && (
+          <Button
+            look={phone ? 'bare' : 'plain'}
+            icon="upload"
+            aria-label={t('Share')}
+            onClick={onShare}
+          >
+            {!phone && t('Share')}
+          </Button>
+        )}
+      </LearnBar>
+      <main className="plot-main">
+        <div className="plot-words">
+          {kicker}
+          <h1
+            className="lesson-head"
+            key={stage}
+            ref={takeLostFocus}
+            tabIndex={-1}
+            data-long={lengthInLetters(headline) > LONG_HEADLINE || undefined}
+          >
+            <Phrased text={headline} />
+          </h1>
+          {words}
+          {phone && children}
+          <div className="plot-actions">{actions}</div>
+          {note}
+        </div>
+        {!phone && children}
+      </main>
+    </div>
+  );
+}
+
+export const Paragraphs = ({ of }: { readonly of: readonly (readonly Part[])[] }): ReactNode =>
+  of.map((parts, i) => (
+    <p key={i}>
+      <Emphasized parts={parts.map((part) => ({ ...part, text: unbroken(part.text) }))} />
+    </p>
+  ));
+
+export function FootNote({
+  title,
+  children,
+}: {
+  readonly title: string;
+  readonly children: ReactNode;
+}): ReactNode {
+  return (
+    <section className="plot-note">
+      <h2>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+interface BigButtonProps extends ComponentProps<'button'> {
+  readonly isPrimary?: boolean;
+  readonly icon?: IconName;
+}
+
+export function BigButton({
+  isPrimary = false,
+  icon,
+  children,
+  ...rest
+}: BigButtonProps): ReactNode {
+  return (
+    <button type="button" className={isPrimary ? 'big-button big-primary' : 'big-button'} {...rest}>
+      {icon !== undefined && <Icon name={icon} />}
+      <strong>{children}</strong>
+    </button>
+  );
+}
+
+interface AreaProps {
+  readonly title: string;
+  readonly about: ReactNode;
+  /** These controls are beside the title. */
+  readonly switches?: ReactNode;
+  /** The foot has the status on its left, and the tools on its right. */
+  readonly status: ReactNode;
+  readonly tools: ReactNode;
+  /** This is a `ChartRoom` or a `ChartTable`. */
+  readonly children: ReactNode;
+}
+
+export function ChartArea({
+  title,
+  about,
+  switches,
+  status,
+  tools,
+  children,
+}: AreaProps): ReactNode {
+  return (
+    <section className="plot-area" aria-label={t('Chart')}>
+      <div className="plot-head">
+        <h2>{title}</h2>
+        <div className="plot-tools">{switches}</div>
+        <p>{about}</p>
+      </div>
+      {children}
+      <div className="plot-foot">
+        <div className="plot-status">{status}</div>
+        <div className="plot-tools">{tools}</div>
+      </div>
+    </section>
+  );
+}
+
+/** Its children are the table's head and body. */
+export function ChartTable({
+  label,
+  children,
+}: {
+  readonly label: string;
+  readonly children: ReactNode;
+}): ReactNode {
+  return (
+    <div className="plot-table" role="group" aria-label={label} tabIndex={0}>
+      <table aria-label={label}>{children}</table>
+    </div>
+  );
+}
+
+interface ProgressProps {
+  readonly done: number;
+  readonly total: number;
+  readonly words: string;
+  readonly onCancel: () => void;
+}
+
+export function RunProgress({ done, total, words, onCancel }: ProgressProps): ReactNode {
+  return (
+    <>
+      <label className="plot-progress">
+        <progress value={done} max={total} />
+        {words}
+      </label>
+      {/* It appears where the runs were started, so the second half of a double click must not count. */}
+      <BigButton onClick={({ detail }) => detail < 2 && onCancel()}>{t('Cancel')}</BigButton>
+    </>
+  );
+}

@@ -1,0 +1,69 @@
+// Shows a chart's marks in the page's theme, in the room that the frame leaves.
+
+import { createElement, memo, type ComponentProps, type ReactNode } from 'react';
+import {
+  attributesOf,
+  type Drawing,
+  type Mark,
+  type Paint,
+  type Size,
+  type Spot,
+} from '../../../../experiments/chart/marks.ts';
+import { typeScale, useSize } from '../../../components/use-size.ts';
+
+const colorOf = (paint: Paint): string => `var(--${paint})`;
+
+export const Marks = memo(({ marks }: { readonly marks: readonly Mark[] }): ReactNode =>
+  marks.map((mark, key) =>
+    createElement(
+      mark.kind,
+      { key, ...attributesOf(mark, colorOf) },
+      mark.kind === 'text' ? mark.text : undefined,
+    ),
+  ),
+);
+
+interface DrawnProps extends ComponentProps<'svg'> {
+  readonly drawing: Drawing;
+}
+
+/** Its children are drawn over the marks. */
+export function Drawn({ drawing, children, ...rest }: DrawnProps): ReactNode {
+  return (
+    <svg className="plot-drawing" viewBox={`0 0 ${drawing.width} ${drawing.height}`} {...rest}>
+      <g aria-hidden="true">
+        <Marks marks={drawing.marks} />
+      </g>
+      {children}
+    </svg>
+  );
+}
+
+/** While the layout changes, the room can be too narrow for any chart. */
+const WIDTH_MIN = 160;
+
+/** The size is in the drawing's units, which are larger than pixels on a projector. */
+export function ChartRoom({
+  children,
+}: {
+  readonly children: (size: Size) => ReactNode;
+}): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  return (
+    <div className="plot-room" ref={ref}>
+      {size !== null &&
+        size.width >= WIDTH_MIN &&
+        children({ width: size.width / typeScale(), height: size.height / typeScale() })}
+    </div>
+  );
+}
+
+/** Returns where the pointer is in the drawing that handles the event. */
+export function spotOf(event: {
+  readonly clientX: number;
+  readonly clientY: number;
+  readonly currentTarget: Element;
+}): Spot {
+  const { left, top } = event.currentTarget.getBoundingClientRect();
+  return { x: (event.clientX - left) / typeScale(), y: (event.clientY - top) / typeScale() };
+}

@@ -1,0 +1,145 @@
+// The odds as a chart or as a table, with the outcome's chooser and the exports.
+
+import { useState, type ReactNode } from 'react';
+import { oddsChart, oddsSvg } from '../../../../experiments/odds/chart/odds-chart.ts';
+import { drawSentence, stepLabel, timeWords } from '../../../../experiments/odds/draw-words.ts';
+import { oddsCsv, type Odds, type Point } from '../../../../experiments/odds/odds.ts';
+import { oddsHeading, oddsWords } from '../../../../experiments/odds/outcome-words.ts';
+import { runsProblem, usualRuns } from '../../../../experiments/odds/plan.ts';
+import { shareOf } from '../../../../experiments/statistics.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Actor } from '../../../../projections/wording/voice.ts';
+import { Button } from '../../../components/button.tsx';
+import { ChartFiles } from '../frame/chart-files.tsx';
+import { ChartArea, ChartTable } from '../frame/chart-frame.tsx';
+import { ChartRoom, Drawn } from '../frame/drawn.tsx';
+import { watchFrom } from './odds-actions.ts';
+import { measure, measureMore, useOdds } from './odds-store.ts';
+import { OutcomeChooser } from './outcome-chooser.tsx';
+
+interface AreaProps {
+  readonly visit: string;
+  readonly asked: string;
+  readonly actor: Actor;
+}
+
+export function OddsArea({ visit, asked, actor }: AreaProps): ReactNode {
+  const { stage, odds, offers } = useOdds(visit);
+  const [isTable, setTable] = useState(false);
+  const outcome = odds?.survey.question.outcome ?? null;
+  const { title, about } =
+    outcome === null
+      ? { title: stage === 'refused' ? t('Choose an outcome') : t('Odds'), about: '' }
+      : oddsHeading(outcome);
+  const isSurveyed = odds !== null || offers.length > 0 || stage !== 'running';
+  const label = t('{title}, over the time of the run. The table has the numbers.', { title });
+  return (
+    <ChartArea
+      title={title}
+      about={about}
+      status={
+        isSurveyed && (
+          <OutcomeChooser
+            offers={offers}
+            asked={asked}
+            measured={outcome}
+            onChoose={(chosen) => measure(visit, chosen)}
+          />
+        )
+      }
+      tools={
+        odds && (
+          <>
+            {stage === 'done' && <MoreRuns visit={visit} odds={odds} />}
+            <Button onClick={() => setTable(!isTable)}>
+              {isTable ? t('Show as a chart') : t('Show as a table')}
+            </Button>
+            <ChartFiles
+              name="odds"
+              disabled={stage !== 'done'}
+              csv={() => oddsCsv(odds)}
+              svg={() => oddsSvg(odds)}
+            />
+          </>
+        )
+      }
+    >
+      {isTable && odds !== null ? (
+        <OddsTable odds={odds} actor={actor} label={title} />
+      ) : (
+        stage !== 'refused' && (
+          <ChartRoom>
+            {(size) =>
+              odds && (
+                <Drawn
+                  drawing={oddsChart(odds, size)}
+                  role="img"
+                  aria-label={label}
+                  data-points={odds.points.length}
+                />
+              )
+            }
+          </ChartRoom>
+        )
+      )}
+    </ChartArea>
+  );
+}
+
+function MoreRuns({ visit, odds }: { readonly visit: string; readonly odds: Odds }): ReactNode {
+  const more = usualRuns(odds.survey);
+  if (runsProblem(odds.runs + more, odds.survey) !== null) return null;
+  return (
+    <Button onClick={() => measureMore(visit, odds, odds.runs + more)}>
+      {t('Run {more} more each', { more })}
+    </Button>
+  );
+}
+
+interface TableProps {
+  readonly odds: Odds;
+  readonly actor: Actor;
+}
+
+function OddsTable({ odds, actor, label }: TableProps & { readonly label: string }): ReactNode {
+  return (
+    <ChartTable label={label}>
+      <thead>
+        <tr>
+          <th scope="col">{t('Time')}</th>
+          <th scope="col">{t('Odds')}</th>
+          <th scope="col">{t('95% interval')}</th>
+          <th scope="col">{t('Step (context: in the odds)')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {odds.points.map((point) => (
+          <Row key={`${point.index}-${point.at}`} odds={odds} actor={actor} point={point} />
+        ))}
+      </tbody>
+    </ChartTable>
+  );
+}
+
+function Row({ odds, actor, point }: TableProps & { readonly point: Point }): ReactNode {
+  const { value, low, high } = shareOf(point.hits, odds.runs);
+  const step = odds.steps.find(({ at, after }) => at === point.at && after.index === point.index);
+  return (
+    <tr>
+      <th scope="row">{timeWords(point.at)}</th>
+      <td>{oddsWords(value)}</td>
+      <td>{t('{low} to {high}', { low: oddsWords(low), high: oddsWords(high) })}</td>
+      <td>
+        {step !== undefined && (
+          <button
+            type="button"
+            className="odds-step"
+            onClick={() => void watchFrom(odds, actor, step.at, drawSentence(odds.survey, step))}
+          >
+            {t('Watch: {draw}', { draw: stepLabel(odds.survey, step) })}
+          </button>
+        )}
+      </td>
+    </tr>
+  );
+}

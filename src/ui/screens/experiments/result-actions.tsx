@@ -1,0 +1,67 @@
+// What follows the results: the question about them, and the way on.
+
+import { useEffect, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { t } from '../../../language/translate.ts';
+import { EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
+import { experimentProgressId } from '../../../lessons/road.ts';
+import { isBuiltIn } from '../../actions/lesson/experiment-address.ts';
+import { wayTo, type Way } from '../../actions/lesson/item-list.ts';
+import { noteExperiment } from '../../state/library/progress.ts';
+import { BigButton } from './frame/chart-frame.tsx';
+import { ResultQuestion } from './result-question.tsx';
+import type { ExperimentTask, Trial } from './trial.ts';
+
+interface Props {
+  readonly trial: Trial;
+  readonly task: ExperimentTask | undefined;
+  /** These are more big buttons. */
+  readonly children?: ReactNode;
+}
+
+function wayAfter(id: string): Way {
+  const source = EXPERIMENT_IDS[EXPERIMENT_IDS.indexOf(id) + 1];
+  return source === undefined
+    ? wayTo(t('Back to the course'), { screen: 'course' })
+    : wayTo(t('Next experiment'), { screen: 'experiment', source });
+}
+
+const Onward = ({ way }: { readonly way: Way }): ReactNode => (
+  <BigButton isPrimary onClick={way.go}>
+    {way.words}
+  </BigButton>
+);
+
+export function ResultActions({ trial, task, children }: Props): ReactNode {
+  const { experiment, answer } = useStore(trial);
+  const { id, ask } = experiment;
+  const isOnRoad = task === undefined && isBuiltIn(experiment);
+  const isRight = answer === null ? null : answer === ask?.answer;
+  useEffect(() => {
+    if (isOnRoad) noteExperiment(experimentProgressId(id), isRight);
+  }, [id, isOnRoad, isRight]);
+  if (task !== undefined)
+    return (
+      <>
+        {ask !== null && <ResultQuestion ask={ask} answer={task.answer} onAnswer={task.onAnswer} />}
+        {(ask === null || task.answer !== null) && <Onward way={task.onward} />}
+        {children}
+      </>
+    );
+  return (
+    <>
+      {isOnRoad && <Onward way={wayAfter(id)} />}
+      {children}
+      {ask !== null && ask.answer !== null && (
+        <details className="trial-check">
+          <summary>{t('Test yourself')}</summary>
+          <ResultQuestion
+            ask={ask}
+            answer={answer}
+            onAnswer={(option) => trial.setState({ answer: option })}
+          />
+        </details>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,41 @@
+// The question about an experiment's results. The first answer counts.
+
+import type { ReactNode } from 'react';
+import type { Ask } from '../../../experiments/experiment.ts';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+
+interface Props {
+  readonly ask: Ask;
+  readonly answer: string | null;
+  readonly onAnswer: (option: string) => void;
+}
+
+function verdictOf(ask: Ask, answer: string): string {
+  const right = ask.options.find(({ id }) => id === ask.answer);
+  if (right === undefined) return t('Your answer is saved.');
+  return right.id === answer
+    ? t('That’s right.')
+    : t('Not quite. The answer is: {answer}', { answer: right.text });
+}
+
+export function ResultQuestion({ ask, answer, onAnswer }: Props): ReactNode {
+  return (
+    <div className="trial-question" role="group" aria-label={ask.question}>
+      <h2>{ask.question}</h2>
+      {ask.options.map(({ id, text }) => (
+        <button
+          key={id}
+          type="button"
+          aria-pressed={id === answer}
+          aria-disabled={answer !== null}
+          onClick={() => answer === null && onAnswer(id)}
+        >
+          {text}
+          {answer !== null && id === ask.answer && <Icon name="check" />}
+        </button>
+      ))}
+      <p role="status">{answer !== null && verdictOf(ask, answer)}</p>
+    </div>
+  );
+}

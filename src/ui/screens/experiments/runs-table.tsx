@@ -1,0 +1,118 @@
+// The chart as a table, with one row for each point and a few of its runs to watch.
+
+import { groups } from 'd3';
+import type { ReactNode } from 'react';
+import { SHELF_NAMES } from '../../../experiments/chart/chart-words.ts';
+import { shelfOf, type Plotted, type PlottedPoint } from '../../../experiments/chart/plotted.ts';
+import type { Run } from '../../../experiments/experiment.ts';
+import { measureWords, variedWords } from '../../../experiments/value-words.ts';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { ChartTable } from './frame/chart-frame.tsx';
+import { openRun } from './open-run.ts';
+import { runOrigin } from './run-words.ts';
+
+interface Field {
+  readonly head: string;
+  /** A field that is empty in every row is left out. */
+  readonly cell: (point: PlottedPoint) => string;
+}
+
+const counted = (count: number): string => (count === 0 ? '' : t('{count, number}', { count }));
+
+function fieldsOf({ experiment, measure, theories, guess, points }: Plotted): Field[] {
+  const { series } = experiment;
+  const words = (value: number | null = null): string =>
+    value === null ? '' : measureWords(measure, value);
+  const isShare = measure.summary === 'share';
+  const fields: Field[] = [
+    {
+      head: series?.label ?? '',
+      cell: (point) => (series === null ? '' : variedWords(series, point.series)),
+    },
+    { head: t('Runs'), cell: ({ runs }) => counted(runs.length) },
+    { head: SHELF_NAMES.late(), cell: ({ summary }) => counted(summary.late) },
+    { head: SHELF_NAMES.empty(), cell: ({ summary }) => counted(summary.empty) },
+    { head: SHELF_NAMES.failed(), cell: ({ summary }) => counted(summary.failed) },
+    {
+      head: isShare ? t('Measured') : t('Median'),
+      cell: ({ summary }) => words(summary.estimate?.value),
+    },
+    {
+      head: isShare ? t('95% confidence interval') : t('80% of runs'),
+      cell: ({ summary: { estimate } }) =>
+        estimate === null
+          ? ''
+          : t('{low} to {high}', { low: words(estimate.low), high: words(estimate.high) }),
+    },
+    ...theories.map(({ name, values }): Field => ({
+      head: name,
+      cell: ({ index }) => words(values[index]),
+    })),
+    {
+      head: t('Your guess'),
+      cell: (point) => (point.series === 0 ? words(guess?.[point.column]) : ''),
+    },
+  ];
+  return fields.filter(({ cell }) => points.some((point) => cell(point) !== ''));
+}
+
+function samplesOf(
+  plotted: Plotted,
+  point: PlottedPoint,
+): { name: string; run: Run | undefined }[] {
+  return groups(point.runs, (run) => shelfOf(plotted, run)).flatMap(([shelf, runs]) => {
+    if (shelf !== null) return [{ name: SHELF_NAMES[shelf](), run: runs[0] }];
+    return [
+      { name: t('Lowest'), run: runs[0] },
+      {
+        name: t('Median'),
+        run: runs.find((run) => plotted.valueOf(run) === point.summary.estimate?.value),
+      },
+      { name: t('Highest'), run: runs.at(-1) },
+    ];
+  });
+}
+
+export function RunsTable({ plotted }: { readonly plotted: Plotted }): ReactNode {
+  const { x } = plotted.experiment;
+  const fields = fieldsOf(plotted);
+  return (
+    <ChartTable label={plotted.measure.label}>
+      <thead>
+        <tr>
+          {[x.label, ...fields.map(({ head }) => head), t('Watch a run')].map((head, i) => (
+            <th key={i} scope="col">
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody className="run-rows">
+        {plotted.points.map((point) => (
+          <tr key={point.index}>
+            <th scope="row">{variedWords(x, point.column)}</th>
+            {fields.map(({ cell }, i) => (
+              <td key={i}>{cell(point)}</td>
+            ))}
+            <td>
+              {samplesOf(plotted, point).map(
+                ({ name, run }) =>
+                  run !== undefined && (
+                    <Button
+                      key={name}
+                      look="small"
+                      title={runOrigin(plotted, run)}
+                      onClick={() => void openRun(plotted, run)}
+                    >
+                      {name}
+                    </Button>
+                  ),
+              )}
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </ChartTable>
+  );
+}

@@ -1,0 +1,182 @@
+// The rows of "Change the setup" that choose what is varied, and what stays fixed.
+
+import type { ReactNode } from 'react';
+import { FREE_NAME, type Knob } from '../../../../experiments/setup/knobs.ts';
+import { fixedRow, knobOf, variedRow, type KnobRow } from '../../../../experiments/setup/setup.ts';
+import { t } from '../../../../language/translate.ts';
+import { Button } from '../../../components/button.tsx';
+
+interface RowsProps {
+  readonly knobs: readonly Knob[];
+  readonly rows: readonly KnobRow[];
+  readonly onChange: (rows: readonly KnobRow[]) => void;
+}
+
+export function VariedRows({ knobs, rows, onChange }: RowsProps): ReactNode {
+  const choose = (i: number, knob: Knob | null): void =>
+    onChange(knob === null ? rows.slice(0, i) : rows.toSpliced(i, 1, variedRow(knob)));
+  return [t('Along the x axis'), t('One curve for each')].map((label, i) => {
+    const row = rows[i];
+    const knob = row && knobOf(knobs, row);
+    return (
+      <div key={label} className="setup-varied">
+        <KnobSelect
+          label={label}
+          knobs={knobs}
+          value={knob?.id ?? ''}
+          none={i === 0 ? null : t('Nothing: a single curve')}
+          onChoose={(chosen) => choose(i, chosen)}
+        />
+        {row && knob && (
+          <>
+            <label className="field">
+              {knob.unit === '' ? t('Values') : t('Values, in {unit}', { unit: knob.unit })}
+              <input
+                className="input"
+                value={row.values}
+                onChange={({ target }) => onChange(rows.with(i, { ...row, values: target.value }))}
+              />
+            </label>
+            {knob.id === FREE_NAME && (
+              <AxisWords
+                row={row}
+                knob={knob}
+                onChange={(named) => onChange(rows.with(i, named))}
+              />
+            )}
+            <p className="setup-hint">{knob.about}</p>
+          </>
+        )}
+      </div>
+    );
+  });
+}
+
+interface AxisWordsProps {
+  readonly row: KnobRow;
+  readonly knob: Knob;
+  readonly onChange: (row: KnobRow) => void;
+}
+
+/** Only the learner knows what a value in the steps stands for. */
+function AxisWords({ row, knob, onChange }: AxisWordsProps): ReactNode {
+  return (
+    <div className="setup-row">
+      <label className="field">
+        {t('Name of the value')}
+        <input
+          className="input"
+          maxLength={80}
+          value={row.label ?? knob.label}
+          onChange={({ target }) => onChange({ ...row, label: target.value })}
+        />
+      </label>
+      <label className="field">
+        {t('Unit of the value')}
+        <input
+          className="input"
+          maxLength={20}
+          value={row.unit ?? knob.unit}
+          onChange={({ target }) => onChange({ ...row, unit: target.value })}
+        />
+      </label>
+    </div>
+  );
+}
+
+export function FixedRows({ knobs, rows, onChange }: RowsProps): ReactNode {
+  const others = knobs.filter(
+    ({ id, kind }) => kind !== 'name' && !rows.some(({ knob }) => knob === id),
+  );
+  return (
+    <>
+      {rows.map((row, i) => {
+        const { id, kind, label, unit, about } = knobOf(knobs, row);
+        return (
+          <div key={id} className="setup-fixed">
+            <label title={about}>
+              <span>{label}</span>
+              <input
+                className="input"
+                value={row.values}
+                onChange={({ target }) => onChange(rows.with(i, { ...row, values: target.value }))}
+              />
+              <span className="setup-unit">{unit}</span>
+            </label>
+            {kind !== 'name' && (
+              <Button
+                look="bare small"
+                icon="close"
+                hint={t('Use the default for {label}', { label })}
+                onClick={() => onChange(rows.toSpliced(i, 1))}
+              />
+            )}
+          </div>
+        );
+      })}
+      <KnobSelect
+        label={t('Add a setting')}
+        knobs={others}
+        value=""
+        none={t('Choose one')}
+        onChoose={(knob) => knob && onChange([...rows, fixedRow(knob)])}
+      />
+    </>
+  );
+}
+
+interface KnobSelectProps {
+  readonly label: string;
+  readonly knobs: readonly Knob[];
+  readonly value: string;
+  /** These are the words for choosing nothing, if that is allowed. */
+  readonly none: string | null;
+  readonly onChoose: (knob: Knob | null) => void;
+}
+
+/** A knob belongs to the first group that its id fits. The groups that learners vary most come first. */
+const GROUPS: readonly (readonly [RegExp, () => string])[] = [
+  [/^\$/, () => t('This experiment')],
+  [/^(?:stores|clients|pds|replication\.)/, () => t('The size of the cluster')],
+  [/^(?:network|disk)\./, () => t('Network and disks')],
+  [
+    /election|prevote|quorum|heartbeat-ticks|base-tick|leader-lease/,
+    () => t('Elections and leases'),
+  ],
+  [/^client\./, () => t('Requests of a client')],
+  [/^coprocessor\.|split|merge/, () => t('Splits and merges')],
+  [/raft-log|snap/, () => t('Logs and snapshots')],
+  [/^(?:pd|schedule)\./, () => t('PD and its schedulers')],
+  [/./, () => t('Other settings of a store')],
+];
+
+const groupsOf = (knobs: readonly Knob[]): { title: string; members: Knob[] }[] =>
+  GROUPS.map(([, title], i) => ({
+    title: title(),
+    members: knobs.filter(({ id }) => GROUPS.findIndex(([ids]) => ids.test(id)) === i),
+  })).filter(({ members }) => members.length > 0);
+
+/** The browser's own list copes best with eighty options, on a phone too. */
+function KnobSelect({ label, knobs, value, none, onChoose }: KnobSelectProps): ReactNode {
+  return (
+    <label className="field">
+      {label}
+      <select
+        className="input"
+        value={value}
+        onChange={({ target }) => onChoose(knobs.find(({ id }) => id === target.value) ?? null)}
+      >
+        {none !== null && <option value="">{none}</option>}
+        {groupsOf(knobs).map(({ title, members }) => (
+          <optgroup key={title} label={title}>
+            {members.map((knob) => (
+              <option key={knob.id} value={knob.id}>
+                {knob.label}
+              </option>
+            ))}
+          </optgroup>
+        ))}
+      </select>
+    </label>
+  );
+}

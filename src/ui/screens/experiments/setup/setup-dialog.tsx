@@ -1,0 +1,126 @@
+// "Change the setup" and "Show the script": a learner's own experiment, made from the one on the screen.
+
+import { Tabs } from 'radix-ui';
+import { useDeferredValue, useMemo, useState, type ReactNode } from 'react';
+import type { Experiment } from '../../../../experiments/experiment.ts';
+import { t } from '../../../../language/translate.ts';
+import { openExperiment } from '../../../actions/open-experiment.ts';
+import { Button } from '../../../components/button.tsx';
+import { Ticked } from '../../../components/ticked.tsx';
+import { Window } from '../../../components/window.tsx';
+import { openHelp } from '../../../navigation/navigate.ts';
+import { saveExperiment } from '../../../actions/lesson/experiment-address.ts';
+import {
+  draftIn,
+  draftOf,
+  readDraft,
+  unfinishedDrafts,
+  withoutCommentary,
+  type Draft,
+  type DraftRead,
+} from './draft.ts';
+import { ScriptEditor } from './script-editor.tsx';
+import { SetupForm } from './setup-form.tsx';
+
+interface SetupDialogProps {
+  readonly experiment: Experiment;
+  /** The visitor opened it from a file or a link, and may be its author. */
+  readonly isOwn: boolean;
+  readonly tab: Draft['tab'];
+  readonly onClose: () => void;
+}
+
+export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProps): ReactNode {
+  const original = isOwn ? experiment : withoutCommentary(experiment);
+  const [draft, setDraft] = useState(() =>
+    draftIn(tab, unfinishedDrafts.get(experiment.file) ?? draftOf(original, tab)),
+  );
+  const [resets, setResets] = useState(0);
+  const settled = useDeferredValue(draft);
+  const read = useMemo(() => readDraft(settled), [settled]);
+  const wrong = read.ok ? null : read;
+  const change = (next: Draft): void => {
+    unfinishedDrafts.set(experiment.file, next);
+    setDraft(next);
+  };
+  const reset = (): void => {
+    change(draftOf(original, draft.tab));
+    setResets(resets + 1);
+  };
+  const save = (): void => {
+    const typed = draft.tab === 'script' ? draft.text : undefined;
+    if (read.ok) void saveExperiment(read.experiment, typed);
+  };
+  const run = (): void => {
+    const newest = readDraft(draft);
+    if (!newest.ok) return;
+    unfinishedDrafts.delete(experiment.file);
+    onClose();
+    openExperiment(newest.experiment);
+  };
+  return (
+    <Window
+      open
+      className="setup"
+      title={t('Change the setup')}
+      closes={t('Close')}
+      onClose={onClose}
+    >
+      <Tabs.Root
+        className="setup-views"
+        value={draft.tab}
+        onValueChange={(next) => change(draftIn(next as Draft['tab'], draft))}
+      >
+        <Tabs.List className="setup-tabs" aria-label={t('Views of the setup')}>
+          <Tabs.Trigger value="form" disabled={!read.ok && draft.tab !== 'form'}>
+            {t('Form')}
+          </Tabs.Trigger>
+          <Tabs.Trigger value="script" disabled={!read.ok && draft.tab !== 'script'}>
+            {t('Script')}
+          </Tabs.Trigger>
+        </Tabs.List>
+        <Tabs.Content key={resets} value={draft.tab} className="setup-body" tabIndex={-1}>
+          {draft.tab === 'form' ? (
+            <SetupForm
+              original={draft.original}
+              setup={draft.setup}
+              wrongField={wrong?.field ?? null}
+              onChange={(setup) => change({ ...draft, setup })}
+            />
+          ) : (
+            <ScriptEditor
+              text={draft.text}
+              wrong={wrong?.mistake}
+              onChange={(text) => change({ tab: 'script', text })}
+              onRun={run}
+            />
+          )}
+        </Tabs.Content>
+      </Tabs.Root>
+      <p className="setup-status" role="status" data-wrong={!read.ok}>
+        <Ticked>{statusWords(read)}</Ticked>
+      </p>
+      <div className="setup-actions">
+        <Button icon="help" onClick={() => openHelp('experiments.md#your-own-experiment')}>
+          {t('Examples')}
+        </Button>
+        <Button onClick={reset}>{t('Reset')}</Button>
+        <Button disabled={!read.ok} onClick={save}>
+          {t('Save as a file')}
+        </Button>
+        <Button look="primary" disabled={!read.ok} onClick={run}>
+          {t('Use this setup')}
+        </Button>
+      </div>
+    </Window>
+  );
+}
+
+function statusWords(read: DraftRead): string {
+  if (!read.ok) return read.reason;
+  const { points, seeds } = read.experiment;
+  return t(
+    'This setup has {points, plural, one {# point} other {# points}} and {runs, plural, one {# run} other {# runs}}.',
+    { points: points.length, runs: points.length * seeds },
+  );
+}

@@ -1,0 +1,27 @@
+// Opens "Change the setup" over an experiment's screen. The dialog brings an editor, so it loads only when it is needed.
+
+import { Suspense, useState, type ReactNode } from 'react';
+import type { Experiment } from '../../../../experiments/experiment.ts';
+import { later } from '../../../components/later.ts';
+import type { Draft } from './draft.ts';
+
+const SetupDialog = later(() => import('./setup-dialog.tsx'), 'SetupDialog');
+
+interface SetupOpener {
+  readonly open: (tab: Draft['tab']) => void;
+  readonly dialog: ReactNode;
+}
+
+export function useSetup(
+  experiment: Experiment,
+  isOwn: boolean,
+  opensAtOnce: boolean,
+): SetupOpener {
+  const [tab, setTab] = useState<Draft['tab'] | null>(opensAtOnce ? 'form' : null);
+  const dialog = tab !== null && (
+    <Suspense>
+      <SetupDialog experiment={experiment} isOwn={isOwn} tab={tab} onClose={() => setTab(null)} />
+    </Suspense>
+  );
+  return { open: setTab, dialog };
+}

@@ -1,0 +1,29 @@
+// Replaces the first screen of the HTML with the live one.
+
+import { flushSync } from 'react-dom';
+import { act } from '../../../actions/tools.ts';
+import { plainVisit } from '../first-visit-words.ts';
+import type { Live } from '../../../state/cluster/live.ts';
+import { regionShown } from '../../../state/cluster/readings.ts';
+import { removeEarlyScreen, wasPressedEarly } from './early-state.ts';
+
+/** Calls `render` once there is something to draw, and then does what the visitor has asked for meanwhile. */
+export async function takeOver(live: Live, render: () => void): Promise<void> {
+  // The answer comes once the cluster is open and the page has its records. If it cannot open, the live page says why.
+  await live.session.exportRecording().catch(() => undefined);
+  // A press that began on one button and ended on another would not be a click.
+  while (document.querySelector('.early button:active') !== null)
+    await new Promise(requestAnimationFrame);
+  const wasPressed = wasPressedEarly();
+  const hadFocus = document.querySelector('.early :focus') !== null;
+  removeEarlyScreen();
+  flushSync(render);
+  if (hadFocus) document.querySelector<HTMLElement>('.big-next')?.focus();
+  if (wasPressed) await killLeader(live);
+}
+
+async function killLeader({ session, source }: Live): Promise<void> {
+  const world = source.live;
+  const command = plainVisit(world, world.at, regionShown(world, null)).next?.command;
+  if (command?.type === 'kill') await act(session, command);
+}

@@ -1,0 +1,359 @@
+// Assignments: a teacher picks tasks, and then hands them out.
+
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { shallow } from 'zustand/shallow';
+import { startReplays } from '../../../browser/page/replays.ts';
+import { experimentTask } from '../../../grading/experiment-task.ts';
+import { ruleTask, taskTitle } from '../../../grading/own-rule.ts';
+import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
+import { capital, withStop } from '../../../projections/state/format.ts';
+import {
+  builtInTask,
+  isPoints,
+  keyOf,
+  POINTS_MAX,
+  pointsOf,
+  questionCount,
+  sceneTask,
+  TASKS_MAX,
+  type Assignment,
+  type Task,
+} from '../../../grading/assignment.ts';
+import { hidesAnswers, lacksSolution } from '../../../scenes/for-students.ts';
+import type { Finding } from '../../../scenes/scene-warnings.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { useOwnExercises } from '../../state/library/own-exercises.ts';
+import { useOwnScenes } from '../../state/library/own-scenes.ts';
+import { TeachBar } from '../bars/teach-bar.tsx';
+import {
+  keepAssignment,
+  openAssignmentFiles,
+  removeAssignment,
+  useAssignments,
+  withExperimentFiles,
+} from './assignments-store.ts';
+import { FileButton } from './file-button.tsx';
+import { HandOut } from './hand-out.tsx';
+import { GROUPS } from './marks-table.tsx';
+
+/** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
+const blank = (): Assignment => ({
+  id: `homework-${crypto.getRandomValues(new Uint32Array(1))[0]?.toString(36)}`,
+  title: '',
+  about: null,
+  pass: null,
+  tasks: [],
+});
+
+const titled = (draft: Assignment): Assignment => ({
+  ...draft,
+  title: trimmed(draft.title) ?? t('Homework'),
+  about: trimmed(draft.about ?? ''),
+});
+
+export function Assignments() {
+  const { all, unreadable } = useAssignments();
+  const [draft, setDraft] = useState(() => all.at(-1) ?? blank());
+  const [said, setSaid] = useState('');
+  const change = (changes: Partial<Assignment>) => {
+    const next = { ...draft, ...changes };
+    setDraft(next);
+    if (next.tasks.length > 0) keepAssignment(titled(next));
+  };
+  const open = async (files: File[]) => {
+    const added = await withExperimentFiles(draft.tasks, files);
+    if (added !== null) {
+      setSaid(added.ok ? t('Added under Experiments, below.') : added.reason);
+      if (added.ok) change({ tasks: added.tasks });
+      return;
+    }
+    const read = await openAssignmentFiles(files);
+    setSaid(read.ok ? '' : read.reason);
+    if (read.ok) setDraft(read.assignment);
+  };
+  const isStored = all.some(({ id }) => id === draft.id);
+  const findings = useFindings(draft);
+  return (
+    <div className="desk-page">
+      <TeachBar page="assignments" />
+      <main className="desk-split">
+        <section className="desk-words" aria-label={t('The assignment')}>
+          <h1 className="lesson-head">{t('Set homework for your class.')}</h1>
+          <Fields draft={draft} change={change} />
+          {draft.tasks.length === 0 ? (
+            <p className="lesson-say">{t('Pick at least one task.')}</p>
+          ) : (
+            <CheckedHandOut assignment={titled(draft)} findings={findings} />
+          )}
+        </section>
+        <section className="desk-sheet" aria-label={t('Tasks')}>
+          <div className="teach-line">
+            <select
+              className="input"
+              aria-label={t('Assignment')}
+              value={isStored ? draft.id : ''}
+              onChange={({ target }) =>
+                setDraft(all.find(({ id }) => id === target.value) ?? blank())
+              }
+            >
+              {all.map(({ id, title }) => (
+                <option key={id} value={id}>
+                  {inLanguage(title)}
+                </option>
+              ))}
+              <option value="">{t('A new assignment')}</option>
+            </select>
+            <FileButton className="button" onFiles={(files) => void open(files)}>
+              <Icon name="upload" />
+              {t('Open a file')}
+            </FileButton>
+            {isStored && (
+              <Button
+                look="plain"
+                icon="trash"
+                onClick={() => {
+                  removeAssignment(all.find(({ id }) => id === draft.id) ?? draft);
+                  setDraft(blank());
+                }}
+              >
+                {t('Remove')}
+              </Button>
+            )}
+          </div>
+          <p className="desk-note" role="status">
+            {[said, ...unreadable].join(' ').trim()}
+          </p>
+          <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
+        </section>
+      </main>
+    </div>
+  );
+}
+
+function Fields({
+  draft,
+  change,
+}: {
+  draft: Assignment;
+  change: (to: Partial<Assignment>) => void;
+}) {
+  return (
+    <>
+      <label className="desk-field">
+        {t('Title')}
+        <input
+          className="input"
+          value={inLanguage(draft.title)}
+          maxLength={80}
+          placeholder={t('Homework')}
+          onChange={({ target }) => change({ title: retyped(draft.title, target.value) })}
+        />
+      </label>
+      <label className="desk-field">
+        {t('Your words to the class')}
+        <input
+          className="input"
+          value={inLanguage(draft.about ?? '')}
+          maxLength={600}
+          placeholder={t('Hand in the file by Friday.')}
+          onChange={({ target }) => change({ about: retyped(draft.about ?? '', target.value) })}
+        />
+      </label>
+    </>
+  );
+}
+
+/** It returns undefined for a task that has not been checked yet. */
+type Findings = (task: Task) => readonly Finding[] | undefined;
+
+/** A check can take a minute, and a task's points do not change its result. */
+const checksAlike = (one: Task, other: Task): boolean =>
+  shallow({ ...one, points: 1 }, { ...other, points: 1 });
+
+/** Checks one task after the other in a worker, and again when it changes. */
+function useFindings(draft: Assignment): Findings {
+  const [checked, setChecked] = useState<readonly (readonly [Task, readonly Finding[]])[]>([]);
+  const findings: Findings = (task) => checked.find(([known]) => checksAlike(known, task))?.[1];
+  const next = draft.tasks.find((task) => needsCheck(task) && findings(task) === undefined);
+  const { id } = draft;
+  useEffect(() => {
+    if (next === undefined) return undefined;
+    const starting = startReplays();
+    let isWanted = true;
+    void starting
+      .then(({ call }) => call.checkTask({ id }, next))
+      .catch(() => [{ ok: false, says: t('checking this crashed') }])
+      .then((found) => isWanted && setChecked((known) => [...known, [next, found]]));
+    return () => {
+      isWanted = false;
+      void starting.then(({ end }) => end());
+    };
+  }, [id, next]);
+  return findings;
+}
+
+const needsCheck = (task: Task): boolean =>
+  task.kind === 'rule'
+    ? task.own !== null
+    : task.isOwn || (task.kind === 'challenge' && task.seed === 'name');
+
+function CheckedHandOut({ assignment, findings }: { assignment: Assignment; findings: Findings }) {
+  const checked = assignment.tasks.filter(needsCheck);
+  const wrong = checked.find((task) => findings(task)?.some(({ ok }) => !ok));
+  const open = checked.find((task) => findings(task) === undefined);
+  if (wrong === undefined && open === undefined) return <HandOut assignment={assignment} />;
+  return (
+    <p className="lesson-say" role="status">
+      {wrong
+        ? t('“{task}” is not ready for a class.', { task: taskTitle(wrong) })
+        : t('Checking “{task}”.', { task: open ? taskTitle(open) : '' })}
+    </p>
+  );
+}
+
+interface PickerProps {
+  readonly tasks: readonly Task[];
+  readonly findings: Findings;
+  readonly change: (tasks: readonly Task[]) => void;
+}
+
+function Picker({ tasks, findings, change }: PickerProps) {
+  const own = useOwnScenes(({ scenes }) => scenes);
+  const exercises = useOwnExercises();
+  const rules = useMemo(
+    () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
+    [exercises],
+  );
+  // A task from a file is stored only in its assignment, so it stays in the list to be checked again.
+  const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
+  const offered: Task[] = [
+    ...own
+      .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
+      .map((scene) => sceneTask(scene, true)),
+    ...LIBRARY.sceneIds
+      .flatMap((id) => LIBRARY.revisions(id).slice(-1))
+      .map((scene) => builtInTask(scene, LIBRARY))
+      .map((task) => ('needsFixedSeed' in task ? { ...task, seed: 'fixed' as const } : task)),
+    ...rules,
+    ...LIBRARY.rules,
+    ...LIBRARY.experimentIds
+      .flatMap((id) => LIBRARY.experiment(id) ?? [])
+      .map((experiment) => experimentTask(experiment, false))
+      .flatMap((read) => (read.ok ? [read.task] : [])),
+    ...unchecked,
+  ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
+  const choices = [...new Map([...offered, ...tasks].map((task) => [keyOf(task), task])).values()];
+  const put = (task: Task, next: Task | null) =>
+    change(
+      tasks.includes(task)
+        ? tasks.flatMap((each) => (each === task ? (next ?? []) : each))
+        : [...tasks, task],
+    );
+  const toggle = (task: Task): void => {
+    if (task.kind === 'experiment' && task.isOwn) setUnchecked([...unchecked, task]);
+    put(task, null);
+  };
+  return (
+    <div className="picker">
+      {Object.entries(GROUPS).map(([kind, title]) => (
+        <fieldset key={kind}>
+          <legend>{title()}</legend>
+          {choices
+            .filter((task) => task.kind === kind)
+            .map((task) => (
+              <div key={task.id}>
+                <label>
+                  <input
+                    type="checkbox"
+                    checked={tasks.includes(task)}
+                    disabled={!tasks.includes(task) && tasks.length >= TASKS_MAX}
+                    onChange={() => toggle(task)}
+                  />
+                  {taskTitle(task)}
+                </label>
+                {tasks.includes(task) && (
+                  <Choices task={task} found={findings(task)} put={(next) => put(task, next)} />
+                )}
+              </div>
+            ))}
+          {kind === 'experiment' && (
+            <p className="desk-note picker-note">
+              {t('To add an experiment of your own, choose “Open a file” above.')}
+            </p>
+          )}
+        </fieldset>
+      ))}
+    </div>
+  );
+}
+
+interface ChoicesProps {
+  readonly task: Task;
+  readonly found: readonly Finding[] | undefined;
+  readonly put: (task: Task) => void;
+}
+
+function Choices({ task, found, put }: ChoicesProps) {
+  const says = found?.map((each) => withStop(capital(each.says)));
+  return (
+    <div className="picker-choices">
+      <Points task={task} put={put} />
+      {task.kind === 'challenge' && (
+        <label>
+          <input
+            type="checkbox"
+            checked={task.seed === 'fixed'}
+            onChange={({ target }) => put({ ...task, seed: target.checked ? 'fixed' : 'name' })}
+          />
+          {t('A fixed seed for everybody')}
+        </label>
+      )}
+      {'answers' in task && task.isOwn && (
+        <label>
+          <input
+            type="checkbox"
+            checked={task.answers === 'shown'}
+            onChange={({ target }) =>
+              put({ ...task, answers: target.checked ? 'shown' : 'hidden' })
+            }
+          />
+          {t('Show and explain the answers')}
+        </label>
+      )}
+      {needsCheck(task) && (
+        <p data-wrong={found?.some(({ ok }) => !ok) || undefined}>
+          {says ? paragraph(says) : t('Checking.')}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Points({ task, put }: Omit<ChoicesProps, 'found'>): ReactNode {
+  // The field may be empty while it is being edited, and the task then keeps its points.
+  const [typed, setTyped] = useState<string | null>(null);
+  const edit = (text: string): void => {
+    setTyped(text);
+    if (isPoints(Number(text))) put({ ...task, points: Number(text) });
+  };
+  return (
+    <label>
+      {t('Points')}
+      <input
+        className="input"
+        type="number"
+        min={0}
+        max={POINTS_MAX}
+        step="any"
+        aria-label={t('Points for “{task}”', { task: taskTitle(task) })}
+        aria-invalid={typed !== null && !isPoints(Number(typed))}
+        value={typed ?? pointsOf(task)}
+        onChange={({ target }) => edit(target.value)}
+        onBlur={() => setTyped(null)}
+      />
+    </label>
+  );
+}

@@ -1,0 +1,74 @@
+// What was chosen, dropped or pasted, as sources to collect submissions from. Folders are walked.
+
+import type { Source } from '../../../grading/files/collect.ts';
+import { isHidden } from '../../../grading/files/people.ts';
+
+const sourceOf = (file: File, path: string): Source => ({
+  path,
+  size: file.size,
+  read: async () => new Uint8Array(await file.arrayBuffer()),
+});
+
+const byPath = (a: Source, b: Source): number => (a.path < b.path ? -1 : Number(a.path > b.path));
+
+/** Files from different folders may have one name, and must still be told apart. */
+function apart(sources: readonly Source[]): Source[] {
+  const counts = new Map<string, number>();
+  return sources.toSorted(byPath).map((source) => {
+    const count = (counts.get(source.path) ?? 0) + 1;
+    counts.set(source.path, count);
+    const path = source.path.replace(/(?:\.\w+)?$/, ` (${count})$&`);
+    return count === 1 ? source : { ...source, path };
+  });
+}
+
+/** From an input for files, or for a folder. */
+export const sourcesOfFiles = (files: Iterable<File>): Source[] =>
+  apart(
+    [...files]
+      .map((file) => sourceOf(file, file.webkitRelativePath || file.name))
+      .filter(({ path }) => !path.split('/').some(isHidden)),
+  );
+
+/** Call it during the event: a browser empties the transfer afterward. Empty if it has only text. */
+export async function sourcesOfDrop({ items }: DataTransfer): Promise<Source[]> {
+  const found = [...items].map(async (item) => {
+    const entry = item.webkitGetAsEntry();
+    const file = item.getAsFile();
+    if (entry?.isDirectory === true) return under(entry);
+    return file === null ? [] : [sourceOf(file, file.name)];
+  });
+  return apart((await Promise.all(found)).flat());
+}
+
+async function under(entry: FileSystemEntry): Promise<Source[]> {
+  const path = entry.fullPath.replace(/^\//, '');
+  try {
+    if (entry.isFile) {
+      const file = await new Promise<File>((resolve, reject) =>
+        (entry as FileSystemFileEntry).file(resolve, reject),
+      );
+      return [sourceOf(file, path)];
+    }
+    const inside = (await entriesOf(entry as FileSystemDirectoryEntry)).filter(
+      ({ name }) => !isHidden(name),
+    );
+    if (inside.length === 0) return [{ path: `${path}/`, text: '' }];
+    return (await Promise.all(inside.map(under))).flat();
+  } catch (error) {
+    return [{ path, size: 0, read: () => Promise.reject(error) }];
+  }
+}
+
+/** Chromium lists a hundred entries at a time. */
+async function entriesOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
+  const reader = folder.createReader();
+  const all: FileSystemEntry[] = [];
+  for (;;) {
+    const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+      reader.readEntries(resolve, reject),
+    );
+    if (some.length === 0) return all;
+    all.push(...some);
+  }
+}

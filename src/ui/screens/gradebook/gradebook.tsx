@@ -1,0 +1,389 @@
+// The gradebook: who has done what, and what needs the teacher.
+
+import { useLayoutEffect, useMemo, useState, type ReactNode } from 'react';
+import { paragraph, t } from '../../../language/translate.ts';
+import { capital, counted, listed } from '../../../projections/state/format.ts';
+import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
+import { concernWords, someOf } from '../../../grading/concern.ts';
+import { noteWords } from '../../../grading/diagnosis-words.ts';
+import { locationWords } from '../../../grading/files/place.ts';
+import {
+  gradebookOf,
+  solvedIn,
+  type Gradebook as Book,
+  type Look,
+  type Row,
+} from '../../../grading/gradebook.ts';
+import { readRoster, rosterSeparator } from '../../../grading/roster.ts';
+import { gradebookCsv, handInCount, handInsIn, withoutHandIn } from '../../../grading/tables.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { navigate } from '../../navigation/navigate.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { TeachBar } from '../bars/teach-bar.tsx';
+import { carriedAssignment, openAssignmentFiles, useAssignments } from './assignments-store.ts';
+import { FileButton } from './file-button.tsx';
+import { GradebookDialog } from './gradebook-dialogs.tsx';
+import {
+  adoptCarried,
+  chooseAssignment,
+  decide,
+  useEntries,
+  useGradebook,
+} from './gradebook-store.ts';
+import { Inbox, useDrops } from './inbox.tsx';
+import { Legend, MarksTable } from './marks-table.tsx';
+import { canReplay, replay, show } from './open-cell.ts';
+
+export function Gradebook() {
+  const assignment = useGradebook((state) => state.assignment);
+  const entries = useEntries(assignment);
+  const roster = useGradebook((state) => state.roster);
+  const decisions = useGradebook((state) => state.decisions);
+  const { phone } = useScreenKind();
+  const isOver = useDrops();
+  useLayoutEffect(adoptCarried, []);
+  const people = useMemo(() => readRoster(roster ?? ''), [roster]);
+  const book = useMemo(
+    () => assignment && gradebookOf(assignment, entries, people, decisions),
+    [assignment, entries, people, decisions],
+  );
+  return (
+    <div className="desk-page">
+      <TeachBar page="gradebook" />
+      <main className="desk-split">
+        <section className="desk-words" aria-label={t('What needs a look')}>
+          {book === null ? (
+            <NoAssignment />
+          ) : (
+            <Words book={book} students={people.length > 0 ? book.rows.length : 0} />
+          )}
+          {book !== null && <Inbox isOver={isOver} />}
+        </section>
+        {book !== null && (
+          <section className="desk-sheet book" aria-label={t('Students by tasks')}>
+            <Legend book={book} />
+            <MarksTable book={book} phone={phone} />
+            <Waiting book={book} />
+          </section>
+        )}
+      </main>
+      {book !== null && <GradebookDialog book={book} />}
+    </div>
+  );
+}
+
+function NoAssignment() {
+  const [problem, setProblem] = useState('');
+  const [carried] = useState(carriedAssignment);
+  const waiting = useGradebook(({ submissions }) => submissions.length);
+  const open = async (files: File[]) => {
+    const read = await openAssignmentFiles(files);
+    if (!read.ok) setProblem(read.reason);
+  };
+  return (
+    <>
+      <h1 className="lesson-head">{t('Which assignment is it?')}</h1>
+      <p className="lesson-say">
+        {paragraph([
+          carried?.ok === false
+            ? carried.reason
+            : t(
+                'This browser knows none yet. Open a file that you saved under Assignments, or one that you wrote, together with any lessons that it names.',
+              ),
+          waiting > 0
+            ? t('Loom then checks {count, plural, one {# hand-in} other {# hand-ins}}.', {
+                count: waiting,
+              })
+            : null,
+        ])}
+      </p>
+      <FileButton className="big-button big-primary" onFiles={(files) => void open(files)}>
+        <Icon name="upload" />
+        <strong>{t('Open the assignment’s file')}</strong>
+      </FileButton>
+      <button
+        type="button"
+        className="big-button"
+        onClick={() => navigate({ screen: 'teachers', page: 'assignments' })}
+      >
+        <strong>{t('Set an assignment')}</strong>
+      </button>
+      <p className="desk-note" role="status">
+        {problem}
+      </p>
+    </>
+  );
+}
+
+function Words({ book, students }: { book: Book; students: number }) {
+  const { all } = useAssignments();
+  const isAsked = useGradebook(({ roster }) => roster !== null);
+  const checking = useGradebook((state) => state.progress);
+  const isReading = useGradebook(({ reading }) => reading > 0);
+  const progress = checking ?? (isReading ? { done: 0, of: 0 } : null);
+  const count = handInCount(book);
+  const title = assignmentTitle(book.assignment);
+  return (
+    <>
+      <p className="desk-over">
+        {students === 0
+          ? t('No roster')
+          : t('Roster: {count, plural, one {# student} other {# students}}', { count: students })}
+        <button
+          type="button"
+          className="lesson-link"
+          aria-label={t('Change the roster')}
+          onClick={() => show({ kind: 'roster' })}
+        >
+          {t('Change')}
+        </button>
+      </p>
+      {all.length > 1 && (
+        <select
+          className="input"
+          aria-label={t('Assignment')}
+          value={book.assignment.id}
+          onChange={({ target }) => chooseAssignment(target.value)}
+        >
+          {all.map((each) => (
+            <option key={each.id} value={each.id}>
+              {assignmentTitle(each)}
+            </option>
+          ))}
+        </select>
+      )}
+      {progress !== null && (
+        <>
+          <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>
+          <p className="lesson-say">
+            {progress.of === 0
+              ? t('Reading the files.')
+              : t('{done} of {total} are checked.', { done: progress.done, total: progress.of })}
+          </p>
+          <progress
+            aria-label={t('Checked (context: hand-ins)')}
+            value={progress.done}
+            max={progress.of || 1}
+          />
+        </>
+      )}
+      {progress === null && count > 0 && <Checked book={book} count={count} />}
+      {progress === null && count === 0 && (
+        <h1 className="lesson-head">
+          {isAsked ? t('Add the hand-ins.') : t('Who is in your class?')}
+        </h1>
+      )}
+      {progress === null && count === 0 && (
+        <p className="lesson-say">
+          {isAsked
+            ? t('Loom checks them against “{title}”', { title })
+            : t('With a roster, Loom also shows who is missing from “{title}”', { title })}
+          <br />
+          {t('Nothing leaves this browser.')}
+        </p>
+      )}
+      {!isAsked && count === 0 && (
+        <button
+          type="button"
+          className="big-button big-primary"
+          onClick={() => show({ kind: 'roster' })}
+        >
+          <strong>{t('Add the roster')}</strong>
+        </button>
+      )}
+    </>
+  );
+}
+
+/** The list scrolls with the column, so beyond these the buttons below it would be out of sight. */
+const LOOKS_AT_ONCE = 4;
+
+function Checked({ book, count }: { book: Book; count: number }) {
+  const [isWhole, setWhole] = useState(false);
+  const { looks, short } = book;
+  const missing = withoutHandIn(book);
+  const same = looks.find(({ kind }) => kind === 'same-run');
+  const [sameCell] = same?.cells ?? [];
+  return (
+    <>
+      <h1 className="lesson-head">
+        {looks.length === 0
+          ? t('Everything is checked.')
+          : t('{number} {count, plural, one {thing needs} other {things need}} a look.', {
+              number: capital(counted(looks.length)),
+              count: looks.length,
+            })}
+      </h1>
+      <p className="lesson-say" role="status">
+        {t('Loom checked {count, plural, one {# hand-in} other {# hand-ins}}.', { count })}
+        <br />
+        {missing.length > 0 &&
+          t('{names} {count, plural, one {hasn’t} other {haven’t}} handed in anything.', {
+            names: someOf(missing.map(short)),
+            count: missing.length,
+          })}
+      </p>
+      {looks.length > 0 && (
+        <ol className="looks">
+          {looks.slice(0, isWhole ? undefined : LOOKS_AT_ONCE).map((look) => (
+            <li key={look.number}>
+              <button type="button" onClick={() => openLook(look)}>
+                <i className="look-number">{look.number}</i>
+                <span>
+                  <strong>{concernWords(look.concern, short).title}</strong>{' '}
+                  {concernWords(look.concern, short).text}
+                </span>
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+      {!isWhole && looks.length > LOOKS_AT_ONCE && (
+        <button type="button" className="lesson-link" onClick={() => setWhole(true)}>
+          {t('Show all {count}', { count: looks.length })}
+        </button>
+      )}
+      {same !== undefined && sameCell !== undefined && canReplay(sameCell) && (
+        <button type="button" className="big-button big-primary" onClick={() => replay(sameCell)}>
+          <Icon name="play" />
+          <strong>
+            {same.rows.length === 2
+              ? t('Open {names}’s run', { names: listed(same.rows.map(({ name }) => short(name))) })
+              : t('Open their run')}
+          </strong>
+        </button>
+      )}
+      <button
+        type="button"
+        className={`big-button ${same ? '' : 'big-primary'}`}
+        onClick={() => saveTable(book)}
+      >
+        <Icon name="download" />
+        <strong>{t('Save as a table (CSV)')}</strong>
+      </button>
+      <p className="desk-note">{t('After a reload, add the hand-ins again.')}</p>
+    </>
+  );
+}
+
+function saveTable(book: Book): void {
+  const count = handInsIn(book.waiting);
+  if (count > 0)
+    showNotice({
+      tone: 'waiting',
+      text: t(
+        '{count, plural, one {# hand-in still counts for nobody. Pick its student} other {# hand-ins still count for nobody. Pick their students}} below the table, and save again.',
+        { count },
+      ),
+    });
+  const separator = rosterSeparator(useGradebook.getState().roster ?? '');
+  offerFile(gradebookCsv(book, separator), `${fileNameOf(book.assignment)}.csv`, 'text/csv');
+}
+
+function openLook({ kind, number, rows: [row], cells: [cell] }: Look): void {
+  if (kind === 'unknown')
+    // Untranslated: This is a selector.
+    document.querySelector<HTMLElement>(`#look-${number} :is(button, select)`)?.focus();
+  else if (kind === 'summary') show({ kind: 'roster' });
+  else if (row !== undefined)
+    show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
+}
+
+/** Each has a list of the whole class. */
+const WAITING_AT_ONCE = 20;
+
+function Waiting({ book }: { book: Book }) {
+  const looks = book.looks.filter(({ kind }) => kind === 'unknown');
+  if (looks.length === 0) return null;
+  return (
+    <ul className="waiting" aria-label={t('Not on the roster')}>
+      {looks
+        .slice(0, WAITING_AT_ONCE)
+        .map(
+          ({ number, rows: [row] }) =>
+            row && <Unknown key={row.unknown?.key} book={book} row={row} number={number} />,
+        )}
+      {looks.length > WAITING_AT_ONCE && (
+        <li>
+          {t('{count} more appear as you settle these.', { count: looks.length - WAITING_AT_ONCE })}
+        </li>
+      )}
+    </ul>
+  );
+}
+
+function whyWaiting({ name, unknown }: Row, files: string): ReactNode {
+  if (unknown?.isStray === true)
+    return t('{text}.', { text: t('{file} cannot be graded', { file: files }) });
+  return unknown?.namesakes.length === 0
+    ? sentence('“{name}” is not on the roster.', { name: <bdi>{name}</bdi> })
+    : sentence('“{name}” is the name of several students.', { name: <bdi>{name}</bdi> });
+}
+
+/** Further namesakes are in the list of the whole class. */
+const BUTTONS_MAX = 3;
+
+function Unknown({ book, row, number }: { book: Book; row: Row; number: number }) {
+  const { key = '', suggestion = null, namesakes = [], isStray = false } = row.unknown ?? {};
+  const files = someOf(row.entries.map(locationWords));
+  const likely = suggestion === null ? namesakes.slice(0, BUTTONS_MAX) : [suggestion];
+  const problem = row.entries.find((entry) => entry.problem !== null)?.problem;
+  const give = (student: string) => {
+    decide(key, book.roster.handleOf(student));
+    const actions = [{ label: t('Undo'), run: () => decide(key, null) }];
+    showNotice({
+      text: isStray
+        ? t('You gave “{name}” to {student}.', {
+            name: files,
+            student: book.roster.labelOf(student),
+          })
+        : t('“{name}” is now {student}.', {
+            name: row.name,
+            student: book.roster.labelOf(student),
+          }),
+      buttons: actions,
+    });
+  };
+  return (
+    <li id={`look-${number}`}>
+      <i className="look-number">{number}</i>
+      <p>
+        <strong>{whyWaiting(row, files)}</strong>{' '}
+        {problem
+          ? noteWords(problem)
+          : t('This student solved {solved} of {count, plural, one {# task} other {# tasks}}.', {
+              solved: solvedIn(row),
+              count: row.cells.length,
+            })}{' '}
+        {!isStray && t('It came from {files}.', { files })}
+      </p>
+      {likely.map((student) => (
+        <Button key={student} onClick={() => give(student)}>
+          {t('This is {student}', { student: book.roster.labelOf(student) })}
+        </Button>
+      ))}
+      <select
+        className="input"
+        aria-label={
+          isStray ? t('Who sent {file}?', { file: files }) : t('Who is {name}?', { name: row.name })
+        }
+        value=""
+        onChange={({ target }) => give(target.value)}
+      >
+        <option value="">{likely.length === 0 ? t('Pick the student') : t('Someone else')}</option>
+        {book.rows.map(({ name }) => (
+          <option key={name} value={name}>
+            {book.roster.labelOf(name)}
+          </option>
+        ))}
+      </select>
+      <Button look="plain" onClick={() => show({ kind: 'row', row })}>
+        {t('Open')}
+      </Button>
+    </li>
+  );
+}

@@ -1,0 +1,131 @@
+// The ways to give an assignment to a class: a file with all of Loom, a link, or a SCORM package.
+
+import { useState, type ReactNode } from 'react';
+import { writeAssignmentLink } from '../../../grading/assignment-link.ts';
+import { fileNameOf, type Assignment, type Task } from '../../../grading/assignment.ts';
+import { classContent } from '../../../grading/class-file.ts';
+import { scormPackage } from '../../../grading/scorm.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { packingFailure } from '../../actions/save-for-class.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { LinkAdvice } from '../../panels/share/link-advice.tsx';
+import { useClassFile } from '../../panels/share/use-class-file.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { copy } from '../../platform/copy.ts';
+import { readOwnFile } from '../../platform/own-files.ts';
+import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
+import { saveAssignment } from './assignments-store.ts';
+import { chooseAssignment } from './gradebook-store.ts';
+
+interface Props {
+  readonly assignment: Assignment;
+}
+
+const isOwn = (task: Task): boolean => (task.kind === 'rule' ? task.own !== null : task.isOwn);
+
+const secrecyWords = ({ tasks }: Assignment): string =>
+  paragraph([
+    tasks.every(isOwn)
+      ? null
+      : t(
+          'Students can look up the answers to built-in tasks in any copy of Loom. For an exam, write your own.',
+        ),
+    tasks.some(isOwn)
+      ? t('The file and the link leave out the solutions of your own tasks.')
+      : null,
+    tasks.some((task) => task.kind === 'rule' && isOwn(task))
+      ? t('A determined student can work out your own exercise’s rule from the file or the link.')
+      : null,
+  ]);
+
+export function HandOut({ assignment }: Props): ReactNode {
+  const { said, save } = useClassFile();
+  const grade = (): void => {
+    chooseAssignment(assignment.id);
+    navigate({ screen: 'teachers', page: 'gradebook' });
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="big-button big-primary"
+        onClick={() => save(classContent(assignment, []), fileNameOf(assignment))}
+      >
+        <Icon name="download" />
+        <strong>{t('Save for my class')}</strong>
+      </button>
+      <p className="desk-note" role="status">
+        {said || t('One file with Loom and the tasks. It needs no server.')}
+      </p>
+      <p className="desk-note">{secrecyWords(assignment)}</p>
+      <div className="teach-line">
+        <Button icon="download" onClick={() => saveAssignment(assignment)}>
+          {t('Save your file')}
+        </Button>
+        <Button icon="inbox" onClick={grade}>
+          {t('Open the gradebook')}
+        </Button>
+      </div>
+      <p className="desk-note">
+        {t(
+          'Keep your file to yourself. It has the whole assignment, for grading in another browser.',
+        )}
+      </p>
+      <OtherWays assignment={assignment} />
+    </>
+  );
+}
+
+function OtherWays({ assignment }: Props): ReactNode {
+  usePublicAddress();
+  const [said, setSaid] = useState('');
+  const [wasAsked, setAsked] = useState(false);
+  const made = writeAssignmentLink(assignment);
+  const address = made.ok ? addressOf(made.fragment) : '';
+  const copyLink = async (): Promise<void> => {
+    setAsked(true);
+    if (!made.ok || linksLeadNowhere()) return setSaid(made.ok ? '' : made.reason);
+    const link = { text: address, title: t('Link for the class'), link: {} };
+    return setSaid((await copy({ ...link, feedback: 'caller-warns' })) ? t('Copied.') : '');
+  };
+  const pack = async (): Promise<void> => {
+    setSaid(t('Packing the page.'));
+    try {
+      const zip = await scormPackage(assignment, readOwnFile);
+      offerFile(zip as Uint8Array<ArrayBuffer>, `${fileNameOf(assignment)}.zip`, 'application/zip');
+      setSaid(t('Saved. Upload it to your course as a SCORM package.'));
+    } catch (error) {
+      setSaid(packingFailure(error));
+    }
+  };
+  return (
+    <>
+      <div className="teach-line">
+        <Button icon="link" onClick={() => void copyLink()}>
+          {t('Copy the link for the class')}
+        </Button>
+        <Button icon="download" onClick={() => void pack()}>
+          {t('Save a SCORM package')}
+        </Button>
+      </div>
+      <p className="desk-note" role="status">
+        {said}
+      </p>
+      {made.ok && !linksLeadNowhere() && (
+        <label className="desk-field">
+          {t('Link for the class')}
+          <textarea
+            className="input"
+            readOnly
+            rows={3}
+            value={address}
+            onFocus={({ target }) => target.select()}
+          />
+        </label>
+      )}
+      {made.ok && (wasAsked || !linksLeadNowhere()) && <LinkAdvice link={address} hasClassFile />}
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+// Where hand-ins come in. Links are pasted or dropped as text, and files and folders are dropped or chosen.
+
+import { useEffect, useRef, useState, type ChangeEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { sourcesOfDrop, sourcesOfFiles } from './dropped-files.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+import { addPaste, addSources, clearHandIns, useGradebook, type Sift } from './gradebook-store.ts';
+
+function addText(text: string, sift?: Sift): void {
+  if (text.trim() !== '') addPaste(text, sift).catch(reportFailure);
+}
+
+/** A link that was copied from a page may show other words, and have its address only in the HTML. */
+function textIn(data: DataTransfer): string {
+  const plain = data.getData('text');
+  const html = data.getData('text/html');
+  return !/#[mw]=/.test(plain) && /#[mw]=/.test(html) ? html : plain;
+}
+
+/** Takes whatever is dropped or pasted on the page. True while something is dragged over it. */
+export function useDrops(sift?: Sift): boolean {
+  const [isOver, setOver] = useState(false);
+  useEffect(() => {
+    const listening = new AbortController();
+    const take = (event: Event, data: DataTransfer | null, hasFiles: boolean) => {
+      setOver(false);
+      if (data === null || (event.target instanceof Element && event.target.closest('.dialog')))
+        return;
+      event.preventDefault();
+      if (hasFiles) addSources(sourcesOfDrop(data), sift).catch(reportFailure);
+      else addText(textIn(data), sift);
+    };
+    const onDragOver = (event: DragEvent) => {
+      event.preventDefault();
+      setOver(true);
+    };
+    const onDrop = (event: DragEvent) => {
+      // The browser would leave the page to show a file that is dropped on a dialog.
+      const hasFiles = (event.dataTransfer?.files.length ?? 0) > 0;
+      if (hasFiles) event.preventDefault();
+      take(event, event.dataTransfer, hasFiles);
+    };
+    const onPaste = (event: ClipboardEvent) => {
+      const data = event.clipboardData;
+      // A spreadsheet also puts a picture of the copied cells on the clipboard.
+      take(
+        event,
+        data,
+        data !== null && data.files.length > 0 && !data.types.includes('text/html'),
+      );
+    };
+    const { signal } = listening;
+    document.addEventListener('dragover', onDragOver, { signal });
+    document.addEventListener('dragleave', () => setOver(false), { signal });
+    document.addEventListener('drop', onDrop, { signal });
+    document.addEventListener('paste', onPaste, { signal });
+    return () => listening.abort();
+  }, [sift]);
+  return isOver;
+}
+
+export function Inbox({ isOver, sift }: { isOver: boolean; sift?: Sift }) {
+  const [text, setText] = useState('');
+  const canClear = useGradebook(({ submissions }) => submissions.length > 0);
+  const input = useRef<HTMLInputElement>(null);
+  const choose = (isFolder: boolean) => {
+    input.current?.toggleAttribute('webkitdirectory', isFolder);
+    input.current?.click();
+  };
+  const onChosen = ({ target }: ChangeEvent<HTMLInputElement>) => {
+    addSources(sourcesOfFiles(target.files ?? []), sift).catch(reportFailure);
+    target.value = '';
+  };
+  const check = () => {
+    addText(text, sift);
+    setText('');
+  };
+  return (
+    <div className="inbox" data-over={isOver || undefined}>
+      {/* A touch screen's keyboard may paste without a paste event, so typed text has a button. */}
+      <textarea
+        className="input"
+        aria-label={t('Links (context: addresses)')}
+        placeholder={t(
+          'Paste links here, with any text around them. Or drop files, a folder, a zip, a table or saved mail.',
+        )}
+        rows={3}
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+      />
+      <div className="teach-line">
+        {text !== '' && (
+          <Button look="primary" onClick={check}>
+            {t('Check')}
+          </Button>
+        )}
+        <Button icon="upload" onClick={() => choose(false)}>
+          {t('Choose files')}
+        </Button>
+        <Button icon="upload" onClick={() => choose(true)}>
+          {t('Choose a folder')}
+        </Button>
+        {canClear && (
+          <Button look="plain" icon="trash" onClick={clearHandIns}>
+            {t('Clear')}
+          </Button>
+        )}
+        <input ref={input} type="file" hidden multiple onChange={onChosen} />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,316 @@
+// Students by tasks. The arrow keys move between the cells, so the whole table is one stop for Tab.
+
+import { memo, useState, type KeyboardEvent } from 'react';
+import { keyOf, pointsWords, type Task } from '../../../grading/assignment.ts';
+import { someOf } from '../../../grading/concern.ts';
+import { briefWords, detailWords } from '../../../grading/diagnosis-words.ts';
+import {
+  scoreIn,
+  solvedIn,
+  stateIn,
+  type Cell,
+  type Gradebook,
+  type Row,
+} from '../../../grading/gradebook.ts';
+import { cellWords } from '../../../grading/tables.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { openCell, show } from './open-cell.ts';
+
+export const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
+  challenge: () => t('Challenges'),
+  rule: () => t('Rules'),
+  experiment: () => t('Experiments'),
+  lesson: () => t('Lesson questions'),
+};
+
+/** More rows would make every change of the table slow. */
+const ROWS_AT_ONCE = 300;
+
+const SELF_REPORTED: Readonly<Record<Task['kind'], () => string | undefined>> = {
+  challenge: () => undefined,
+  rule: () => t('The rule was judged again. The number of tries is self-reported.'),
+  lesson: () => t('Answers are self-reported.'),
+  experiment: () => t('Answers are self-reported.'),
+};
+
+const isFlagged = (cell: Cell): boolean =>
+  cell.same.count > 0 || !['solved', 'attempted', 'missing'].includes(stateIn(cell));
+
+const stateWord = (state: string): string =>
+  t(
+    '{state, select, solved {solved} attempted {attempted} missing {missing} copied {copied} edited {edited} other {unreadable}}',
+    { state },
+  );
+
+interface MarkProps {
+  readonly book: Gradebook;
+  readonly row: Row;
+  readonly cell: Cell;
+  readonly tabIndex?: number;
+}
+
+export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
+  const { best, same, look, task } = cell;
+  const state = isFlagged(cell) ? 'flagged' : stateIn(cell);
+  const words = best === null ? stateWord('missing') : briefWords(best.diagnosis, book.short);
+  const detail = best && detailWords(best.diagnosis);
+  const flag =
+    same.count > 0
+      ? [t('same run'), t('as {names}', { names: someOf(same.names.map(book.short), same.count) })]
+      : [stateWord(stateIn(cell)), words];
+  return (
+    <button
+      type="button"
+      className="mark"
+      data-state={state}
+      tabIndex={tabIndex}
+      title={
+        state === 'flagged'
+          ? cellWords(cell, book.short)
+          : best
+            ? SELF_REPORTED[task.kind]()
+            : undefined
+      }
+      onClick={() => openCell(row, cell)}
+    >
+      {state === 'solved' && <Icon name="check" size={14} />}
+      {state === 'flagged' ? (
+        <>
+          {look !== null && <i className="look-number">{look.number}</i>}
+          <span>
+            <strong>{flag[0]}</strong> {flag[1]}
+          </span>
+        </>
+      ) : (
+        <span>
+          {best !== null && <span className="unseen">{stateWord(state)}, </span>}
+          {words}
+          {detail !== null && <small> {detail}</small>}
+        </span>
+      )}
+    </button>
+  );
+}
+
+const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  PageUp: [-10, 0],
+  PageDown: [10, 0],
+  Home: [0, -Infinity],
+  End: [0, Infinity],
+};
+
+function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
+  const [down, right] = MOVES[event.key] ?? [];
+  // Untranslated: This is a selector.
+  const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
+  if (down === undefined || right === undefined || from === null) return;
+  // The page's own keys would move time.
+  event.preventDefault();
+  event.stopPropagation();
+  const { rows } = event.currentTarget;
+  const { sectionRowIndex, cells } = from.parentElement as HTMLTableRowElement;
+  const within = (at: number, length: number) => Math.min(Math.max(at, 0), length - 1);
+  const row = rows[within(sectionRowIndex + down, rows.length)];
+  row?.cells[within(from.cellIndex + right, cells.length - 1)]?.querySelector('button')?.focus();
+}
+
+export const MarksTable = memo(function MarksTable({
+  book,
+  phone,
+}: {
+  book: Gradebook;
+  phone: boolean;
+}) {
+  const [most, setMost] = useState(ROWS_AT_ONCE);
+  const { tasks } = book.assignment;
+  const groups = Object.entries(GROUPS)
+    .map(([kind, title]) => ({ title: title(), own: tasks.filter((task) => task.kind === kind) }))
+    .filter(({ own }) => own.length > 0);
+  const order = groups.flatMap(({ own }) => own.map((task) => tasks.indexOf(task)));
+  const cellsOf = (row: Row) => order.flatMap((i) => row.cells[i] ?? []);
+  const rows = book.rows.slice(0, most);
+  const more = book.rows.length > most && (
+    <Button onClick={() => setMost(most + ROWS_AT_ONCE)}>{t('Show more students')}</Button>
+  );
+  if (phone)
+    return (
+      <div className="marks-list">
+        {rows.map((row) => (
+          <FoldedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
+        ))}
+        {more}
+        {tasks.map(
+          (task) =>
+            'answers' in task && (
+              <Button key={keyOf(task)} look="plain" onClick={() => show({ kind: 'class', task })}>
+                {t('The class on “{task}”', { task: taskTitle(task) })}
+              </Button>
+            ),
+        )}
+      </div>
+    );
+  const startsGroup = (task: Task) =>
+    groups.slice(1).some(({ own }) => own[0] === task) || undefined;
+  const ordered = groups.flatMap(({ own }) => own);
+  return (
+    <div className="marks">
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {groups.map(({ title, own }, i) => (
+              <th key={title} scope="colgroup" colSpan={own.length} data-gap={i > 0 || undefined}>
+                <span>{title}</span>
+              </th>
+            ))}
+            <td />
+          </tr>
+          <tr>
+            <th scope="col">{t('Student')}</th>
+            {ordered.map((task) => (
+              <th key={keyOf(task)} scope="col" data-gap={startsGroup(task)}>
+                {'answers' in task ? (
+                  <button
+                    type="button"
+                    title={t('How the class answered')}
+                    onClick={() => show({ kind: 'class', task })}
+                  >
+                    {taskTitle(task)}
+                  </button>
+                ) : (
+                  taskTitle(task)
+                )}
+                <small>{pointsWords(book.assignment, task)}</small>
+              </th>
+            ))}
+            <th scope="col">{t('Score')}</th>
+          </tr>
+        </thead>
+        <tbody onKeyDown={move}>
+          {rows.map((row, r) => (
+            <tr key={row.name}>
+              <th scope="row">
+                <button
+                  type="button"
+                  tabIndex={r === 0 ? 0 : -1}
+                  onClick={() => show({ kind: 'row', row })}
+                >
+                  <bdi>{book.roster.labelOf(row.name)}</bdi>
+                </button>
+              </th>
+              {cellsOf(row).map((cell) => (
+                <td key={keyOf(cell.task)} data-gap={startsGroup(cell.task)}>
+                  <MarkButton book={book} row={row} cell={cell} tabIndex={-1} />
+                </td>
+              ))}
+              <td>
+                {scoreIn(row)}%<small> {t('{count} solved', { count: solvedIn(row) })}</small>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+        <Totals book={book} ordered={ordered} startsGroup={startsGroup} />
+      </table>
+      {more}
+    </div>
+  );
+});
+
+function FoldedRow({ book, row, cells }: { book: Gradebook; row: Row; cells: readonly Cell[] }) {
+  return (
+    <details>
+      <summary>
+        <bdi>{book.roster.labelOf(row.name)}</bdi>
+        <span>
+          {cells.some(isFlagged) && <strong>{t('Needs a look')} · </strong>}
+          {t('{count} of {all}', { count: solvedIn(row), all: cells.length })} · {scoreIn(row)}%
+        </span>
+      </summary>
+      {cells.map((cell) => (
+        <p key={keyOf(cell.task)}>
+          {taskTitle(cell.task)} <MarkButton book={book} row={row} cell={cell} />
+        </p>
+      ))}
+    </details>
+  );
+}
+
+interface TotalsProps {
+  readonly book: Gradebook;
+  readonly ordered: readonly Task[];
+  readonly startsGroup: (task: Task) => true | undefined;
+}
+
+function Totals({ book, ordered, startsGroup }: TotalsProps) {
+  const { tasks } = book.assignment;
+  return (
+    <tfoot>
+      <tr>
+        <th scope="row">{t('Solved')}</th>
+        {ordered.map((task) => {
+          const at = tasks.indexOf(task);
+          const { length } = book.rows
+            .flatMap(({ cells }) => cells[at] ?? [])
+            .filter((cell) => stateIn(cell) === 'solved');
+          return (
+            <td key={keyOf(task)} data-gap={startsGroup(task)}>
+              {sentence('{count} of {all}', {
+                count: <strong>{length}</strong>,
+                all: book.rows.length,
+              })}
+              <Share part={length} of={book.rows.length} />
+            </td>
+          );
+        })}
+        <td />
+      </tr>
+    </tfoot>
+  );
+}
+
+export const Share = ({ part, of }: { part: number; of: number }) => (
+  <span className="share-bar" aria-hidden="true">
+    <i style={{ width: `${(100 * part) / Math.max(1, of)}%` }} />
+  </span>
+);
+
+export function Legend({ book }: { book: Gradebook }) {
+  const cells = book.rows.flatMap((row) => row.cells);
+  const count = (state: string) => cells.filter((cell) => stateIn(cell) === state).length;
+  const flags = [
+    [cells.filter(({ same }) => same.count > 0).length, t('same run as someone else')] as const,
+    ...['copied', 'edited', 'unreadable'].map((state) => [count(state), stateWord(state)] as const),
+  ].filter(([number]) => number > 0);
+  return (
+    <div className="marks-legend">
+      {['solved', 'attempted', 'missing'].map((state) => (
+        <p key={state}>
+          <i className="mark" data-state={state}>
+            {state === 'solved' && <Icon name="check" size={14} />}
+          </i>
+          <strong>{count(state)}</strong> {stateWord(state)}
+        </p>
+      ))}
+      {flags.length > 0 && (
+        <p>
+          <i className="mark" data-state="flagged" />
+          {flags.map(([number, words], i) => (
+            <span key={words}>
+              <strong>{number}</strong> {words}
+              {i < flags.length - 1 && ','}
+            </span>
+          ))}
+        </p>
+      )}
+      <p className="marks-hint">{t('Click a cell to open the run.')}</p>
+    </div>
+  );
+}

@@ -1,0 +1,49 @@
+// What a cell of the gradebook opens: its run, or a dialog with its rule, its answers or the reason for its flag.
+
+import { create } from 'zustand';
+import { keyOf, type LessonTask, type Task } from '../../../grading/assignment.ts';
+import type { ExperimentTask } from '../../../grading/experiment-task.ts';
+import { revisionOf } from '../../../grading/challenge-revision.ts';
+import { isRun } from '../../../grading/diagnosis.ts';
+import type { Entry } from '../../../grading/entry.ts';
+import type { Cell, Outcome, Row } from '../../../grading/gradebook.ts';
+import type { HandIn } from '../../../grading/hand-in.ts';
+import { openHandIn } from '../../actions/lesson/scene-player.ts';
+
+export type Opened =
+  | { readonly kind: 'cell'; readonly row: Row; readonly cell: Cell }
+  | { readonly kind: 'row'; readonly row: Row }
+  | { readonly kind: 'class'; readonly task: LessonTask | ExperimentTask }
+  | { readonly kind: 'roster' };
+
+export const useOpened = create<{ readonly opened: Opened | null }>()(() => ({ opened: null }));
+
+export const show = (opened: Opened | null): void => useOpened.setState({ opened });
+
+export const canReplay = ({ best }: Cell): boolean => isRun(best?.diagnosis);
+
+function handInOf({ work, by }: Entry, task: Task): HandIn | null {
+  const run = work?.tasks[keyOf(task)];
+  if (run?.kind !== 'challenge') return null;
+  const { revision, hints, moment } = run;
+  return { challenge: task.id, revision, by, hints, moment };
+}
+
+export function replay({ task, best }: Cell): void {
+  const handIn = best && handInOf(best.entry, task);
+  if (handIn === null || !isRun(best?.diagnosis)) return;
+  // The student's seed is part of this scene, so it has a revision of its own.
+  const { scene } = best.diagnosis;
+  show(null);
+  openHandIn(scene, { ...handIn, revision: revisionOf(scene) });
+}
+
+/** Opens the run in a line of Hand-ins. */
+export function replayListed({ entry, task, row }: Outcome): void {
+  if (task?.kind !== 'challenge') return;
+  const handIn = handInOf(entry, task);
+  if (handIn !== null) openHandIn(task.scene, { ...handIn, by: handIn.by || row.name });
+}
+
+export const openCell = (row: Row, cell: Cell): void =>
+  canReplay(cell) && cell.look === null ? replay(cell) : show({ kind: 'cell', row, cell });

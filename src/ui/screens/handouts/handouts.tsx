@@ -1,0 +1,184 @@
+// Handouts: a lesson's questions to print, with room for answers or the answers themselves. Each lesson is played for it, so
+// paper says what the cluster does.
+
+import { useMemo, useState } from 'react';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { HandoutQuestion } from '../../../scenes/handout.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { Button } from '../../components/button.tsx';
+import { TeachBar } from '../bars/teach-bar.tsx';
+import { useKnownGroups } from '../../state/library/known-scenes.ts';
+import { isOwn } from '../../state/library/own-scenes.ts';
+import { printPage } from '../../platform/embedding.ts';
+import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
+import { LinkAdvice } from '../../panels/share/link-advice.tsx';
+import { HandoutPicture } from './handout-picture.tsx';
+import { useHandouts, type Made } from './use-handouts.ts';
+
+export function Handouts() {
+  usePublicAddress();
+  const known = useKnownGroups();
+  const groups = useMemo(
+    () =>
+      known.map(({ title, scenes }) => ({
+        title,
+        scenes: scenes.filter(({ challenge }) => challenge === null),
+      })),
+    [known],
+  );
+  /** A lesson's id, or the title of a group. */
+  const [chosen, setChosen] = useState(groups[0]?.scenes[0]?.id ?? '');
+  const [answers, setAnswers] = useState(false);
+  const [apart, setApart] = useState(false);
+  const scenes = useMemo(
+    () =>
+      groups.find(({ title }) => title === chosen)?.scenes ??
+      groups.flatMap((group) => group.scenes).filter(({ id }) => id === chosen),
+    [groups, chosen],
+  );
+  const made = useHandouts(scenes);
+  const ready = scenes.every(({ id }) => made[id] !== undefined);
+  return (
+    <div className="teach-page handouts">
+      <TeachBar page="handouts" />
+      <main className="teach">
+        <div className="teach-line handout-choice">
+          <label>
+            {t('Lesson')}{' '}
+            <select
+              className="input"
+              value={chosen}
+              onChange={({ target }) => setChosen(target.value)}
+            >
+              {groups
+                .filter((group) => group.scenes.length > 0)
+                .map((group) => (
+                  <optgroup key={group.title} label={group.title}>
+                    {group.scenes.map(({ id, title }) => (
+                      <option key={id} value={id}>
+                        {sceneTitle({ id, title })}
+                      </option>
+                    ))}
+                    <option value={group.title}>
+                      {t('All of “{group}”', { group: group.title })}
+                    </option>
+                  </optgroup>
+                ))}
+            </select>
+          </label>
+          <label>
+            <input
+              type="checkbox"
+              checked={answers}
+              onChange={({ target }) => setAnswers(target.checked)}
+            />{' '}
+            {t('With answers')}
+          </label>
+          <label>
+            <input
+              type="checkbox"
+              checked={apart}
+              onChange={({ target }) => setApart(target.checked)}
+            />{' '}
+            {t('One question per page')}
+          </label>
+          <Button look="primary" icon="print" disabled={!ready} onClick={printPage}>
+            {t('Print')}
+          </Button>
+        </div>
+        <LinkAdvice link={addressOf('')} />
+        {scenes.map((scene) => (
+          <Sheet
+            key={scene.id}
+            scene={scene}
+            made={made[scene.id]}
+            answers={answers}
+            apart={apart}
+          />
+        ))}
+      </main>
+    </div>
+  );
+}
+
+interface SheetProps {
+  readonly scene: Scene;
+  readonly made: Made | undefined;
+  readonly answers: boolean;
+  /** Each question has a page of its own. */
+  readonly apart: boolean;
+}
+
+function Sheet({ scene, made, answers, apart }: SheetProps) {
+  return (
+    <article className="paper" aria-label={sceneTitle(scene)} data-apart={apart}>
+      <header>
+        <h1>{sceneTitle(scene)}</h1>
+        <p>{answers ? t('Answers (context: to questions)') : t('Name:')}</p>
+      </header>
+      {made === undefined && <p role="status">{t('Playing the lesson.')}</p>}
+      {made?.ok === false && <p role="alert">{made.reason}</p>}
+      {made?.ok === true && (
+        <>
+          {!answers && made.handout.questions.length > 1 && (
+            <p>
+              <i>{t('Answer each question before you read on.')}</i>
+            </p>
+          )}
+          {made.handout.questions.map((question, i) => (
+            <Question
+              key={question.text}
+              number={i + 1}
+              question={question}
+              scene={scene}
+              answers={answers}
+            />
+          ))}
+          {(answers || made.handout.questions.length === 0) && <p>{paragraph(made.handout.end)}</p>}
+        </>
+      )}
+      <footer>
+        {isOwn(scene.id) || linksLeadNowhere()
+          ? t('Play this lesson in Loom: your teacher has the link or the file.')
+          : t('Play this lesson in Loom: {address}', { address: addressOf(`?scene=${scene.id}`) })}
+      </footer>
+    </article>
+  );
+}
+
+interface QuestionProps {
+  readonly number: number;
+  readonly question: HandoutQuestion;
+  readonly scene: Scene;
+  readonly answers: boolean;
+}
+
+function Question({ number, question, scene, answers }: QuestionProps) {
+  const { narration, text, options, answer, rule } = question;
+  return (
+    <section>
+      {narration.length > 0 && <p>{paragraph(narration)}</p>}
+      <HandoutPicture question={question} scene={scene} />
+      <h2>
+        {number}. {text}
+      </h2>
+      <ul className="paper-options">
+        {options.map((option) => (
+          <li key={option.text} data-right={(answers && option.right) || undefined}>
+            {option.text}
+            {option.note !== null && ` (${option.note})`}
+            {answers && option.right && <span className="unseen">{t(', right')}</span>}
+          </li>
+        ))}
+      </ul>
+      {answers ? (
+        <p>
+          {answer} {rule !== null && <strong>{rule}</strong>}
+        </p>
+      ) : (
+        <p className="paper-room">{t('Why?')}</p>
+      )}
+    </section>
+  );
+}

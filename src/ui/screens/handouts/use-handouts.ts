@@ -1,0 +1,29 @@
+// Lessons played in a thread of their own: only then are the names and numbers in their sentences known.
+
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import { handOut } from '../../../browser/page/replays.ts';
+import type { Handout } from '../../../scenes/handout.ts';
+import type { Read } from '../../../lab/recording/recording-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+
+export type Made = Read<{ readonly handout: Handout }>;
+
+/** By the ids of the lessons, as each has been played. */
+const useMade = create<Readonly<Record<string, Made>>>()(() => ({}));
+
+export function useHandouts(scenes: readonly Scene[]): Readonly<Record<string, Made>> {
+  useEffect(() => {
+    const stop = new AbortController();
+    const missing = scenes.filter(({ id }) => useMade.getState()[id] === undefined);
+    const told = ({ id }: Scene, made: Made) => useMade.setState({ [id]: made });
+    if (missing.length > 0) handOut(missing, { told, signal: stop.signal }).catch(reportFailure);
+    return () => {
+      stop.abort();
+      // One of your own may be another the next time.
+      useMade.setState({}, true);
+    };
+  }, [scenes]);
+  return useMade();
+}

@@ -1,0 +1,244 @@
+// A student's assignment: the name, the tasks with how far each is, and one hand-in for all of them.
+
+import { useState } from 'react';
+import { inLanguage } from '../../../language/authored.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import {
+  assignmentTitle,
+  fileNameOf,
+  keyOf,
+  pointsWords,
+  type Assignment,
+  type Task,
+} from '../../../grading/assignment.ts';
+import { givenIn } from '../../../grading/experiment-work.ts';
+import { isSolved, scoreOf, type Sheet } from '../../../grading/sheet.ts';
+import { writeWork, writeWorkLink } from '../../../grading/work.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import { Icon } from '../../components/icon.tsx';
+import { openList } from '../../navigation/navigate.ts';
+import { copy } from '../../platform/copy.ts';
+import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
+import { saveHandIn } from '../../actions/save-hand-in.ts';
+import { LearnBar } from '../bars/learn-bar.tsx';
+import { report, useHomework } from './homework-store.ts';
+import { AskName, ChangeName } from './name-forms.tsx';
+import { openTask } from './open-task.ts';
+
+/** `body` is the encoded assignment. */
+export function HomeworkScreen({ body }: { readonly body: string }) {
+  const { assignment, sheet, platform, body: loaded } = useHomework();
+  if (assignment === null || loaded !== body) return null;
+  return (
+    <div className="desk-page">
+      <LearnBar
+        back={platform === null ? { words: t('Course'), go: openList } : null}
+        group={t('Assignment')}
+        title={assignmentTitle(assignment)}
+      />
+      <main className="desk-split">
+        <section className="desk-words" aria-label={t('Your hand-in')}>
+          {sheet === null ? (
+            <AskName assignment={assignment} />
+          ) : (
+            <Words assignment={assignment} sheet={sheet} />
+          )}
+        </section>
+        <ol className="desk-sheet tasks" aria-label={t('Tasks')}>
+          {assignment.tasks.map((task) => (
+            <TaskRow
+              key={keyOf(task)}
+              task={task}
+              points={pointsWords(assignment, task)}
+              sheet={sheet}
+              locked={platform === 'finished'}
+            />
+          ))}
+        </ol>
+      </main>
+    </div>
+  );
+}
+
+interface Props {
+  readonly assignment: Assignment;
+  readonly sheet: Sheet;
+}
+
+function Words({ assignment, sheet }: Props) {
+  const platform = useHomework((state) => state.platform);
+  const { tasks, about, title } = assignment;
+  const done = tasks.filter((task) => stateOf(task, sheet) === 'solved' || isAnswered(task, sheet));
+  const inPlatform = platform !== null && platform !== 'missing';
+  const [isRenaming, setRenaming] = useState(false);
+  if (isRenaming)
+    return <ChangeName assignment={assignment} sheet={sheet} close={() => setRenaming(false)} />;
+  return (
+    <>
+      <p className="desk-over">
+        <bdi>{sheet.work.by}</bdi>
+        {!inPlatform && (
+          <button type="button" className="lesson-link" onClick={() => setRenaming(true)}>
+            {t('Change the name')}
+          </button>
+        )}
+      </p>
+      <h1 className="lesson-head">{inLanguage(title)}</h1>
+      {about !== null && <p className="lesson-say">{inLanguage(about)}</p>}
+      <p className="lesson-say">
+        {paragraph([
+          t('{done} of {count, plural, one {# task} other {# tasks}} done.', {
+            done: done.length,
+            count: tasks.length,
+          }),
+          inPlatform ? t('Your score is {score}%.', { score: scoreOf(assignment, sheet) }) : null,
+        ])}
+      </p>
+      {platform !== null && (
+        <p className="desk-note" role="status">
+          {platformWords()[platform]}
+        </p>
+      )}
+      {(platform === 'heard' || platform === 'refused') && (
+        <button type="button" className="big-button big-primary" onClick={() => report(true)}>
+          <Icon name="check" />
+          <strong>{t('Finish')}</strong>
+        </button>
+      )}
+      <HandIn assignment={assignment} sheet={sheet} quiet={inPlatform} />
+    </>
+  );
+}
+
+const platformWords = (): Readonly<
+  Record<'heard' | 'refused' | 'missing' | 'finished', string>
+> => ({
+  heard: t('Your course has your score. You can leave and continue later.'),
+  refused: t('Your course did not accept your score. Try Finish, or save a file and hand that in.'),
+  missing: t(
+    'Loom cannot reach your course, so it reports no score. Open the assignment from the course, or hand in a file.',
+  ),
+  finished: t('Finished. Your course has your score, and you can close this window.'),
+});
+
+function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean }) {
+  const isPackaged = useHomework((state) => state.platform !== null);
+  const [said, setSaid] = useState('');
+  const { work } = sheet;
+  const save = () => {
+    const file = `${work.by}-${fileNameOf(assignment)}`
+      .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
+      .replace(/^-/, '');
+    setSaid(saveHandIn(writeWork(work), file));
+  };
+  const copyLink = async () => {
+    const made = writeWorkLink(work);
+    if (!made.ok) return setSaid(made.reason);
+    const text = addressOf(made.rest);
+    const copied = await copy({
+      text,
+      title: t('Link to hand in'),
+      link: { save },
+      feedback: 'caller',
+    });
+    return setSaid(copied ? t('Copied. Paste it where your teacher collects homework.') : '');
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className={quiet ? 'lesson-link' : 'big-button big-primary'}
+        onClick={save}
+      >
+        {!quiet && <Icon name="download" />}
+        <strong>{t('Save a file to hand in')}</strong>
+      </button>
+      {!isPackaged && !linksLeadNowhere() && (
+        <button type="button" className="big-button" onClick={() => void copyLink()}>
+          <Icon name="link" />
+          <strong>{t('Copy the link to hand in')}</strong>
+        </button>
+      )}
+      <p className="desk-note" role="status">
+        {said}
+      </p>
+      {!quiet && (
+        <p className="desk-note desk-foot">
+          {t(
+            'You can hand in at any time, and again later. One hand-in has all your tasks. Your work is kept in this browser, and Loom sends nothing by itself.',
+          )}
+        </p>
+      )}
+    </>
+  );
+}
+
+function answeredIn(task: Task, sheet: Sheet): number {
+  const work = sheet.work.tasks[keyOf(task)];
+  if (task.kind === 'experiment') return Number(givenIn(task.experiment, work).answer !== null);
+  return work?.kind === 'lesson' ? Object.keys(work.answers).length : 0;
+}
+
+const isAnswered = (task: Task, sheet: Sheet): boolean =>
+  answeredIn(task, sheet) === sheet.standings[keyOf(task)]?.[1];
+
+function stateOf(task: Task, sheet: Sheet | null): 'missing' | 'attempted' | 'solved' {
+  const standing = sheet?.standings[keyOf(task)];
+  if (standing === undefined) return 'missing';
+  return isSolved(standing) ? 'solved' : 'attempted';
+}
+
+function progressWords(task: Task, sheet: Sheet | null): string {
+  const standing = sheet?.standings[keyOf(task)];
+  if (sheet === null || standing === undefined) return t('Not started');
+  const [reached, of] = standing;
+  if (task.kind === 'lesson')
+    return task.answers === 'shown' && isAnswered(task, sheet)
+      ? t('{reached} of {total} right', { reached, total: of })
+      : t('{answered} of {total} answered', { answered: answeredIn(task, sheet), total: of });
+  if (task.kind === 'experiment' && keyOf(task) in sheet.work.tasks) {
+    if (!isAnswered(task, sheet)) return t('Not answered yet');
+    if (task.experiment.ask.answer === null) return t('Answered (context: a question)');
+    return isSolved(standing) ? t('Right answer') : t('Wrong answer');
+  }
+  if (isSolved(standing))
+    return keyOf(task) in sheet.work.tasks ? t('Solved') : t('Solved in another browser');
+  return task.kind === 'rule'
+    ? t('Not solved yet')
+    : t('{reached} of {count, plural, one {# goal} other {# goals}}', { reached, count: of - 1 });
+}
+
+const KINDS: Readonly<Record<Task['kind'], () => string>> = {
+  challenge: () => t('Challenge. Your best run counts.'),
+  rule: () => t('Rule. Test it as often as you like.'),
+  lesson: () => t('Lesson. Your first answers count.'),
+  experiment: () => t('Experiment. Any guess is fine, and your first answer counts.'),
+};
+
+interface RowProps {
+  readonly task: Task;
+  readonly points: string | null;
+  readonly sheet: Sheet | null;
+  readonly locked: boolean;
+}
+
+function TaskRow({ task, points, sheet, locked }: RowProps) {
+  const state = stateOf(task, sheet);
+  return (
+    <li>
+      <button type="button" disabled={sheet === null || locked} onClick={() => openTask(task)}>
+        <span>
+          <strong>{taskTitle(task)}</strong>
+          <small>
+            {points !== null && `${points} · `}
+            {KINDS[task.kind]()}
+          </small>
+        </span>
+        <span className="mark" data-state={state}>
+          {state === 'solved' && <Icon name="check" />}
+          {progressWords(task, sheet)}
+        </span>
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,144 @@
+// Where a student gives a name, corrects it, or makes way for the next person at a shared computer.
+
+import { useState, type ReactNode } from 'react';
+import { assignmentTitle, type Assignment, type Task } from '../../../grading/assignment.ts';
+import { NAME_MAX } from '../../../grading/hand-in.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import type { Renaming } from '../../../grading/rename.ts';
+import type { Sheet } from '../../../grading/sheet.ts';
+import { tidyName } from '../../../grading/work.ts';
+import { inLanguage } from '../../../language/authored.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { listed } from '../../../projections/state/format.ts';
+import { Button } from '../../components/button.tsx';
+import { correctName, namesWithWork, renamingTo, signAs } from './homework-store.ts';
+
+interface FieldProps {
+  readonly name: string;
+  readonly change: (name: string) => void;
+  readonly submit: () => void;
+  readonly autoFocus?: boolean;
+}
+
+const NameField = ({ name, change, submit, autoFocus }: FieldProps): ReactNode => (
+  <label className="result-name">
+    {t('Your name')}
+    <input
+      className="input"
+      value={name}
+      maxLength={NAME_MAX}
+      autoComplete="name"
+      autoFocus={autoFocus}
+      onChange={({ target }) => change(target.value)}
+      onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && submit()}
+    />
+  </label>
+);
+
+export function AskName({ assignment }: { readonly assignment: Assignment }): ReactNode {
+  const [name, setName] = useState('');
+  const { title, about } = assignment;
+  const known = namesWithWork(assignment);
+  return (
+    <>
+      <h1 className="lesson-head">{inLanguage(title)}</h1>
+      {about !== null && <p className="lesson-say">{inLanguage(about)}</p>}
+      <NameField name={name} change={setName} submit={() => signAs(name)} />
+      <p className="desk-note">
+        {t(
+          'Write it as on the class list. If a classmate has the same name, add your student ID or email address after it. Your clusters follow from your name, so work under another name does not count for you.',
+        )}
+      </p>
+      <button
+        type="button"
+        className="big-button big-primary"
+        aria-disabled={name.trim() === ''}
+        onClick={() => signAs(name)}
+      >
+        <strong>{t('Start')}</strong>
+      </button>
+      {known.length > 0 && (
+        <div className="known-names" role="group" aria-labelledby="known-names">
+          <p id="known-names" className="desk-note">
+            {t('Names with work in this browser')}
+          </p>
+          {known.map((each) => (
+            <Button key={each} onClick={() => signAs(each)}>
+              <bdi className="ellipsis">{each}</bdi>
+            </Button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+const titlesOf = (tasks: readonly Task[]): string =>
+  listed(tasks.map((task) => t('“{title}”', { title: taskTitle(task) })));
+
+function renamingWords({ seeded, taken }: Renaming, name: string): string {
+  if (seeded.length + taken.length === 0) return t('You keep all your work.');
+  return paragraph([
+    seeded.length === 0
+      ? null
+      : t(
+          'You will have to play {tasks} again, because a challenge’s cluster follows from your name.',
+          { tasks: titlesOf(seeded) },
+        ),
+    taken.length === 0
+      ? null
+      : t('The new name already has work on {tasks}, and keeps it.', { tasks: titlesOf(taken) }),
+    t('What you did there stays under “{name}”: change the name back to get it.', { name }),
+    t('You keep all other work.'),
+  ]);
+}
+
+interface ChangeProps {
+  readonly assignment: Assignment;
+  readonly sheet: Sheet;
+  readonly close: () => void;
+}
+
+export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode {
+  const { by } = sheet.work;
+  const [name, setName] = useState(by);
+  const isNew = ![by, ''].includes(tidyName(name));
+  const correct = (): void => {
+    if (!isNew) return;
+    correctName(name);
+    close();
+  };
+  const makeWay = (): void => {
+    signAs('');
+    close();
+  };
+  return (
+    <>
+      <p className="desk-over">
+        {assignmentTitle(assignment)}
+        <button type="button" className="lesson-link" onClick={close}>
+          {t('Cancel')}
+        </button>
+      </p>
+      <h1 className="lesson-head">{t('Change the name')}</h1>
+      <NameField name={name} change={setName} submit={correct} autoFocus />
+      <p className="desk-note" role="status">
+        {isNew && renamingWords(renamingTo(assignment, sheet, name), by)}
+      </p>
+      <button
+        type="button"
+        className="big-button big-primary"
+        aria-disabled={!isNew}
+        onClick={correct}
+      >
+        <strong>{t('Correct my name')}</strong>
+      </button>
+      <p className="desk-note">
+        {t('Not you? The work of “{name}” stays in this browser.', { name: by })}
+      </p>
+      <button type="button" className="big-button" onClick={makeWay}>
+        <strong>{t('Start as another person')}</strong>
+      </button>
+    </>
+  );
+}

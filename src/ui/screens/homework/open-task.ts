@@ -1,0 +1,180 @@
+// Opens a task of the assignment on the usual screen, and copies what the student does there to the sheet.
+
+import { startJudges } from '../../../browser/page/judge-pool.ts';
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import { t } from '../../../language/translate.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { revisionOf } from '../../../grading/challenge-revision.ts';
+import {
+  answerKeysFor,
+  keyOf,
+  questionCount,
+  type Assignment,
+  type ChallengeTask,
+  type LessonTask,
+  type RuleTask,
+  type Task,
+} from '../../../grading/assignment.ts';
+import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
+import type { PlayedQuestion } from '../../../grading/marks.ts';
+import { seededScene } from '../../../grading/names.ts';
+import { rightAnswers } from '../../../grading/sheet.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
+import type { RouteTo } from '../../navigation/route.ts';
+import { isCurrent, navigate, redirect, useNavigation } from '../../navigation/navigate.ts';
+import { refuseAddress } from '../../actions/cluster-screen.ts';
+import { hasThread } from '../../actions/lesson/scene-threads.ts';
+import { lendExercise } from '../../state/library/own-exercises.ts';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
+import { playScene } from '../../actions/lesson/scene-player.ts';
+import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+import { hintsOf, useProgress } from '../../state/library/progress.ts';
+import { keepWork, loadHomework, useHomework } from './homework-store.ts';
+
+/** Whose work each visit's scene holds. Back must not add one student's run to the sheet of the next. */
+const opened = new Map<string, { assignment: Assignment; by: string; scene: Scene }>();
+
+export const openTask = (task: Task): void =>
+  navigate({ screen: 'task', body: useHomework.getState().body, task: keyOf(task) });
+
+/** Loads the assignment that the route names, and starts its task. */
+export async function followHomework(
+  route: RouteTo<'assignment' | 'task'>,
+  visit: string,
+): Promise<void> {
+  const loaded = loadHomework(route.body);
+  if (!loaded.ok) return refuseAddress(t('this assignment'), loaded.reason);
+  const { assignment, sheet, platform } = useHomework.getState();
+  const tasks = assignment?.tasks ?? [];
+  if (route.screen === 'assignment') {
+    // The page may have been closed before a verdict.
+    for (const task of tasks) if (task.kind === 'lesson') settle(task);
+    return;
+  }
+  const task = tasks.find((each) => keyOf(each) === route.task);
+  if (assignment === null || sheet === null || task === undefined || platform === 'finished')
+    return redirect({ screen: 'assignment', body: route.body });
+  // An experiment's screen reports the guess and the answer itself.
+  if (task.kind === 'experiment') return;
+  if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, lendExercise(task)));
+  const { by } = sheet.work;
+  const before = opened.get(visit);
+  const isResumed = before?.assignment === assignment && before.by === by && hasThread(visit);
+  const fresh = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, by);
+  const scene = isResumed ? before.scene : fresh;
+  opened.set(visit, { assignment, by, scene });
+  stopOnLeaving(visit, task.kind === 'lesson' ? watchLesson(task) : watchRuns(task, scene));
+  if (!isResumed) await playScene(scene, {});
+}
+
+/** Nothing that the student opens later belongs to this task. */
+function stopOnLeaving(visit: string, stopWatching: () => void): void {
+  const stop = useNavigation.subscribe(() => {
+    if (isCurrent(visit)) return;
+    stop();
+    stopWatching();
+  });
+}
+
+const played = new WeakMap<Scene, Promise<readonly PlayedQuestion[]>>();
+
+function questionsIn(scene: Scene): Promise<readonly PlayedQuestion[]> {
+  const known = played.get(scene);
+  if (known !== undefined) return known;
+  const { judges, end } = startJudges();
+  const questions = judges.questions(scene).finally(end);
+  played.set(scene, questions);
+  return questions;
+}
+
+/** The answers on the sheet, if some of them have earned nothing so far. */
+function unsettled(task: LessonTask) {
+  const { assignment, sheet } = useHomework.getState();
+  const work = sheet?.work.tasks[keyOf(task)];
+  const [reached = 0] = sheet?.standings[keyOf(task)] ?? [];
+  const isOpen = work?.kind === 'lesson' && Object.keys(work.answers).length > reached;
+  return isOpen && assignment?.tasks.includes(task) ? { work, reached } : null;
+}
+
+/** An answer counts also if the student leaves before its verdict, so a thread plays the lesson as the gradebook does. */
+function settle(task: LessonTask): void {
+  if (task.answers === 'hidden' || unsettled(task) === null) return;
+  const count = (questions: readonly PlayedQuestion[]): void => {
+    const now = unsettled(task);
+    if (now === null) return;
+    const key = earlierKeyOf(now.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
+    const right = rightAnswers(key, now.work.answers);
+    if (right > now.reached) keepWork(task, now.work, [right, key.length]);
+  };
+  // Verdicts on the screen still count if the thread fails, and the next answer or visit tries again.
+  questionsIn(task.scene).then(count, () => played.delete(task.scene));
+}
+
+function keepRule(task: RuleTask, name: string): void {
+  const { solved, tested, tries } = workOn(name);
+  const text = solved ?? tested?.text;
+  const kept = useHomework.getState().sheet?.work.tasks[keyOf(task)];
+  // The editor's store changes with every key press, and tests after the right one are not tries.
+  const isKnown = kept?.kind === 'rule' && kept.text === text;
+  if (text !== undefined && !isKnown)
+    keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
+}
+
+function watchRule(task: RuleTask, name: string): () => void {
+  keepRule(task, name);
+  return useRuleWork.subscribe((works, before) => {
+    if (works[name] !== before[name]) keepRule(task, name);
+  });
+}
+
+/** Only the first answer to a question counts, because the lesson then shows the right one. */
+function watchLesson(task: LessonTask): () => void {
+  const keys = answerKeysFor(task, LIBRARY);
+  return useScene.subscribe(({ scene, steps, answers: given }, before) => {
+    if (scene !== task.scene || (steps === before.steps && given === before.answers)) return;
+    const { sheet } = useHomework.getState();
+    const stored = sheet?.work.tasks[keyOf(task)];
+    const kept = stored?.kind === 'lesson' ? stored : null;
+    const work = withAnswers(kept, given, scene, keys);
+    const { answers } = work;
+    const { length: answered } = Object.keys(answers);
+    if (answered === 0) return;
+    const earlier = earlierKeyOf(work, scene, keys);
+    if (earlier !== null)
+      return keepWork(task, work, [rightAnswers(earlier, answers), earlier.length]);
+    const right = steps.filter(
+      ({ id, answer }) => answer !== null && answers[id] === answer,
+    ).length;
+    // What was reached in an earlier revision may include questions that are gone, so `settle` counts again.
+    const hasMoved = kept !== null && earlierKeyOf(kept, scene, keys) !== null;
+    const [known = 0] = hasMoved ? [] : (sheet?.standings[keyOf(task)] ?? []);
+    const reached = Math.max(task.answers === 'hidden' ? answered : right, known);
+    keepWork(task, work, [reached, questionCount(scene)]);
+    settle(task);
+  });
+}
+
+/** Every change of the attempt is kept at once, so that leaving the page at any moment loses nothing. */
+function watchRuns(task: ChallengeTask, scene: Scene): () => void {
+  return useAttempt.subscribe(({ attempt }) => {
+    const state = useScene.getState();
+    if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
+    const isSolved = attempt.solvedAt !== null;
+    if (attempt.actions === 0 && !isSolved) return;
+    // All goals can hold for a moment without solving it, so solving counts as one more.
+    const met = attempt.goals.filter((at) => at !== null).length;
+    const keep = (exported: string): void => {
+      const read = readRecording(exported);
+      if (!read.ok) return;
+      const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
+      const hints = hintsOf(useProgress.getState(), task.id);
+      const run = { kind: 'challenge', revision: revisionOf(task.scene), hints, moment } as const;
+      keepWork(task, run, [met + Number(isSolved), attempt.goals.length + 1]);
+    };
+    state.live?.session
+      .exportRecording()
+      .then(keep, (error: unknown) => useScene.getState().scene === scene && reportFailure(error));
+  });
+}

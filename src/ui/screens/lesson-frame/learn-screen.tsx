@@ -1,0 +1,249 @@
+// The frame of lessons and of the plain cluster: words left, picture right, time below. Everything else is closed, and one
+// click away.
+
+import { Suspense } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Challenge } from '../../../scenes/scene-format.ts';
+import { isTallPicture } from '../../../scenes/scene-picture.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { CloseButton } from '../../components/close-button.tsx';
+import { later } from '../../components/later.ts';
+import { soon } from '../../components/soon.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { openList, setMode } from '../../navigation/navigate.ts';
+import { chooseScreen } from '../../actions/cluster-screen.ts';
+import {
+  isChallengeOpen,
+  pictureShown,
+  useInScene,
+  useScene,
+} from '../../state/lesson/scene-store.ts';
+import { regionStatus } from '../../../projections/status/region-status.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { useWhy } from '../../state/selection/why-store.ts';
+import { LearnStatus } from '../../panels/status-line/learn-status.tsx';
+import { CardStage } from '../../views/cards/card-stage.tsx';
+import { useSides } from '../../views/sides/use-sides.ts';
+import { FirstVisit } from '../first-visit/first-visit.tsx';
+import { LearnBar } from '../bars/learn-bar.tsx';
+import { useLearnTime } from '../../actions/lesson/learn-time.ts';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+
+const BrokenChip = later(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
+const ChallengeColumn = later(() => import('../challenge/challenge-column.tsx'), 'ChallengeColumn');
+const ChallengeTools = later(() => import('../challenge/challenge-tools.tsx'), 'ChallengeTools');
+const ChosenThing = later(() => import('./chosen-thing.tsx'), 'ChosenThing');
+const HandInColumn = later(() => import('../challenge/hand-in-column.tsx'), 'HandInColumn');
+const HistoriesMenu = later(
+  () => import('../../panels/histories/histories-menu.tsx'),
+  'HistoriesMenu',
+);
+const LessonBar = later(() => import('../lesson/lesson-bar.tsx'), 'LessonBar');
+const LessonColumn = later(() => import('../lesson/lesson-column.tsx'), 'LessonColumn');
+const RefereeChip = later(() => import('../challenge/challenge-tools.tsx'), 'RefereeChip');
+const SidesStage = later(() => import('../../views/sides/sides-view.tsx'), 'SidesStage');
+const ActivityList = later(
+  () => import('../../panels/what-happened/activity-list.tsx'),
+  'ActivityList',
+);
+const WhyPanel = later(() => import('../../panels/why/why-panel.tsx'), 'WhyPanel');
+const TimeControls = later(() => import('../../panels/timeline/time-controls.tsx'), 'TimeControls');
+
+const ProgramPicture = soon(() => import('../lesson/scene-picture.tsx'), 'ProgramPicture');
+const ScenePicture = soon(() => import('../lesson/scene-picture.tsx'), 'ScenePicture');
+
+/** The visitor's cluster has no leader, but will elect one. */
+function isLeaderless(world: World, _now: Micros, region: RegionId): boolean {
+  const { kind } = regionStatus(world, region);
+  return kind === 'leaderless' || kind === 'electing';
+}
+
+export function LearnScreen() {
+  const isProgram = useScene(
+    ({ scene }) => scene?.picture === 'program' && scene.challenge === null,
+  );
+  return isProgram ? <ProgramLesson /> : <ClusterScreen />;
+}
+
+/** A lesson about the calls of an outside program. */
+function ProgramLesson() {
+  useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
+  const { phone, narrow, low, threeColumns } = useScreenKind();
+  const timeline = useViewer((viewer) => viewer.timelineOpen);
+  const events = useViewer((viewer) => viewer.panelOpen);
+  const sharesColumn = events && !threeColumns;
+  return (
+    <div
+      className={`learn ${phone ? 'learn-phone' : ''}`}
+      data-timeline={timeline || undefined}
+      data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
+      data-tight={phone || narrow || low || sharesColumn || undefined}
+      data-low={low || undefined}
+    >
+      <LessonBar />
+      <SceneColumn />
+      <main className="learn-picture" aria-label={t('Cluster')}>
+        <ProgramPicture parts={<Parts />} />
+      </main>
+      {events && <Events />}
+      {phone && <Parts />}
+      <Foot timeline={timeline} phone={phone} />
+    </div>
+  );
+}
+
+function ClusterScreen() {
+  const scene = useScene((state) => state.scene);
+  const running = useScene((state) => state.phase === 'running' && !state.touched);
+  const leaderless = useModel(isLeaderless);
+  useLearnTime(scene === null ? leaderless : running);
+  const { phone, narrow, low, lowPanel, threeColumns } = useScreenKind();
+  const timeline = useViewer((viewer) => viewer.timelineOpen);
+  const events = useViewer((viewer) => viewer.panelOpen);
+  const challenge = useOpenChallenge();
+  const world = useScene((state) => state.world !== null);
+  const picture = useScene(pictureShown);
+  const sharesColumn = events && !threeColumns;
+  const tight = phone
+    ? isTallPicture(picture) || timeline
+    : narrow || low || sharesColumn || (lowPanel && timeline);
+  return (
+    <div
+      className={`learn ${phone ? 'learn-phone' : ''} ${scene === null ? 'learn-plain' : ''}`}
+      data-timeline={timeline || undefined}
+      data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
+      data-tight={tight || undefined}
+      data-low={low || undefined}
+    >
+      {scene === null ? <PlainBar /> : <LessonBar />}
+      {scene === null ? <FirstVisit /> : <SceneColumn />}
+      <main className="learn-picture" aria-label={t('Cluster')}>
+        {challenge === null ? (
+          world && <BrokenChip />
+        ) : (
+          <div className="challenge-head">
+            <RefereeChip />
+            {!phone && <Parts />}
+          </div>
+        )}
+        {scene === null ? <PlainPicture /> : <ScenePicture phone={phone} />}
+        {!phone && challenge === null && <Parts />}
+        {challenge !== null && <ChallengeTools challenge={challenge} />}
+      </main>
+      {events && <Events />}
+      {phone && <Parts />}
+      <Foot timeline={timeline} phone={phone} />
+    </div>
+  );
+}
+
+function Foot({ timeline, phone }: { readonly timeline: boolean; readonly phone: boolean }) {
+  const { lowPanel } = useScreenKind();
+  return (
+    <div className="learn-deck">
+      <LearnStatus isKept={timeline && !phone && !lowPanel} />
+      {timeline && <TimeControls phone={phone} />}
+    </div>
+  );
+}
+
+/** What happened, the thing that was chosen, or Why. The last two have close buttons of their own. */
+function Events() {
+  const selection = useViewer((viewer) => viewer.selection);
+  const isWhy = useWhy(({ open }) => open !== null);
+  if (isWhy)
+    return (
+      <div className="learn-events" data-why>
+        <WhyPanel />
+      </div>
+    );
+  return (
+    // The list begins at its top, however far an answer was scrolled.
+    <div key={selection === null ? 'list' : 'chosen'} className="learn-events">
+      {selection === null ? (
+        <>
+          <CloseButton
+            closes={t('Close the panel')}
+            onClose={() => setViewer({ panelOpen: false })}
+          />
+          <ActivityList />
+        </>
+      ) : (
+        <ChosenThing selection={selection} />
+      )}
+    </div>
+  );
+}
+
+/** The script has led to where the visitor takes over. */
+function useOpenChallenge(): Challenge | null {
+  const attempt = useAttempt((state) => state.attempt);
+  const challenge = useScene((state) => (isChallengeOpen(state) ? state.scene?.challenge : null));
+  return attempt === null ? null : (challenge ?? null);
+}
+
+/** The words of a lesson, of its challenge, or of a run that was handed in. */
+export function SceneColumn() {
+  const scene = useScene((state) => state.scene);
+  const challenge = useOpenChallenge();
+  const handIn = useScene((state) => state.handIn);
+  if (scene !== null && handIn !== null) return <HandInColumn scene={scene} handIn={handIn} />;
+  return scene === null || challenge === null ? (
+    <LessonColumn />
+  ) : (
+    <ChallengeColumn scene={scene} challenge={challenge} />
+  );
+}
+
+const PlainPicture = () => (useSides() ? <SidesStage /> : <CardStage />);
+
+function PlainBar() {
+  const { phone } = useScreenKind();
+  return (
+    <LearnBar>
+      <Suspense>
+        <HistoriesMenu short={phone} />
+      </Suspense>
+      <Button look="plain" icon="book" onClick={openList}>
+        {t('Course')}
+      </Button>
+    </LearnBar>
+  );
+}
+
+/** What is closed, and one click away. */
+function Parts() {
+  const scene = useInScene();
+  const timeline = useViewer((viewer) => viewer.timelineOpen);
+  const events = useViewer((viewer) => viewer.panelOpen);
+  return (
+    <div className="learn-parts">
+      <Button
+        look="plain"
+        icon="clock"
+        aria-pressed={timeline}
+        onClick={() => setViewer({ timelineOpen: !timeline })}
+      >
+        {t('Timeline')}
+      </Button>
+      <Button
+        look="plain"
+        icon="list"
+        aria-pressed={events}
+        onClick={() => setViewer({ panelOpen: !events, selection: null })}
+      >
+        {t('Events')}
+      </Button>
+      <Button
+        look="plain"
+        icon="panels"
+        onClick={() => (scene ? setMode({ tools: true }) : chooseScreen('bench'))}
+      >
+        {t('Workbench')}
+      </Button>
+    </div>
+  );
+}

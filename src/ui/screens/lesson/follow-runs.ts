@@ -1,0 +1,45 @@
+// Turns what happens in the open lesson into progress. A run belongs to a visit, and this tab stores it, so that a reload
+// neither forgets a wrong answer nor loses a right one. Opening the lesson again starts a new run.
+
+import { useNavigation } from '../../navigation/navigate.ts';
+import { isRecord, recall, remember } from '../../platform/memory.ts';
+import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type LessonRun } from './lesson-run.ts';
+import { noteAnswer, noteDone, noteMissed } from '../../state/library/progress.ts';
+
+const KEY = 'runs';
+/** A browser keeps about this many entries in a tab's history. */
+const RUNS_MAX = 50;
+
+const isRun = (data: unknown): data is LessonRun =>
+  isRecord(data) && isRecord(data['first']) && typeof data['hasWalked'] === 'boolean';
+
+export function followRuns(): void {
+  const stored = Object.entries(recall('sessionStorage', KEY) ?? {});
+  const runs = new Map(stored.map(([key, data]) => [key, isRun(data) ? data : NEW_RUN]));
+
+  function look({ scene, handIn, steps, answers, phase }: SceneState): void {
+    if (scene === null || handIn !== null) return;
+    const state = { scene, steps, answers, phase };
+    const key = `${useNavigation.getState().visit} ${scene.id}`;
+    const before = runs.get(key) ?? NEW_RUN;
+    const run = runAfter(before, state);
+    if (run !== before) {
+      runs.set(key, run);
+      remember('sessionStorage', KEY, Object.fromEntries([...runs].slice(-RUNS_MAX)));
+    }
+    const misses = missesOf(run, state);
+    if (misses !== null) noteMissed(scene.id, misses);
+    if (!hasReachedEnd(run, state)) return;
+    // A lesson whose questions are all in `answered` counts as seen, so they are noted only at its end.
+    for (const [step, given] of Object.entries(run.first))
+      if (given !== false) noteAnswer(scene.id, step);
+    noteDone(scene.id);
+  }
+
+  useScene.subscribe((now, before) => {
+    const fields = ['steps', 'answers', 'phase'] as const;
+    if (fields.some((field) => now[field] !== before[field])) look(now);
+  });
+  look(useScene.getState());
+}

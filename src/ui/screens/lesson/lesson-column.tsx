@@ -1,0 +1,375 @@
+// The words of a lesson: what happens, the question before it is shown, the answer with its reason, and the world in which
+// another answer is right. One black button is always the next thing to do.
+
+import { useEffect } from 'react';
+import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
+import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
+import { isTallPicture } from '../../../scenes/scene-picture.ts';
+import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
+import { mainText } from '../../../language/authored.ts';
+import { t } from '../../../language/translate.ts';
+import { capital } from '../../../projections/state/format.ts';
+import { Icon } from '../../components/icon.tsx';
+import { Phrased } from '../../components/phrased.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { listenToPages } from './page-keys.ts';
+import { answer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
+import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { LinkNote } from './link-note.tsx';
+import { CloseTools } from '../bars/close-tools.tsx';
+import { LessonTurns } from './lesson-turns.tsx';
+import { StoryTools } from './story-tools.tsx';
+import { Marked } from './marked.tsx';
+import { Terms } from '../../panels/glossary/terms.tsx';
+import { TryIt } from './try-it.tsx';
+
+export function LessonColumn() {
+  const state = useScene();
+  const { scene, steps } = state;
+  useEffect(() => listenToPages(), []);
+  if (scene === null) return null;
+  return (
+    <section
+      className="lesson"
+      aria-label={t('Lesson: {title}', { title: sceneTitle(scene) })}
+      data-phase={state.hastens ? 'ending' : state.phase}
+      data-step={steps.length}
+      data-tried={state.moves.length > 0 || undefined}
+    >
+      <Count {...state} />
+      <LinkNote />
+      <div className="lesson-words" role="status" aria-live="polite">
+        <Words {...state} />
+      </div>
+      <CloseTools />
+      <LessonTurns state={state} isQuiet={worldOfOwnAnswer(state) !== undefined} />
+    </section>
+  );
+}
+
+const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== null;
+
+/** It counts steps, as the address does. A question shares the step that is its premise, until it has its answer. */
+function Count({ scene, steps, asking, phase, world }: SceneState) {
+  if (scene === null) return null;
+  const isOpen =
+    asking || (phase === 'running' && world === null && isAsked(scene.script[steps.length]));
+  const hasAnswer = (steps.at(-1)?.answer ?? null) !== null;
+  const at = Math.max(1, steps.length + Number(isOpen && hasAnswer));
+  return (
+    <div className="lesson-count">
+      <span>{t('Step {at} of {steps}', { at, steps: scene.script.length })}</span>
+      <span className="lesson-dots" aria-hidden="true">
+        {scene.script.map(({ id }, i) => (
+          <i key={id} data-done={i < steps.length} data-now={i === at - 1} />
+        ))}
+      </span>
+    </div>
+  );
+}
+
+function Words(state: SceneState) {
+  const { scene, steps, phase, asking, failure, touched, world, answers } = state;
+  const step = steps.at(-1);
+  const next = scene?.script[steps.length];
+  if (scene === null) return null;
+  if (failure !== null) return <Failed failure={failure} steps={steps} />;
+  if (touched) return <Exploring at={Math.max(1, steps.length)} asking={asking} />;
+  if (world !== null) return <World {...state} />;
+  if (phase === 'coming' && step === undefined)
+    return <p className="lesson-say">{t('The lesson’s cluster is starting.')}</p>;
+  if (next?.ask && (asking || phase === 'running'))
+    return <Question step={next} ask={next.ask} premise={premiseOf(state)} />;
+  const source = scene.script[steps.length - 1];
+  if (step !== undefined && source?.ask && step.answer !== null)
+    return <Answer state={state} ask={source.ask} chosen={answers[step.id] ?? null} />;
+  return (
+    <>
+      {step?.texts.title && (
+        <h2 className="lesson-head">
+          <Phrased text={stepWords(scene, step).title ?? ''} />
+        </h2>
+      )}
+      <p className="lesson-say">
+        <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} />
+      </p>
+      <TryIt />
+      <StoryTools />
+    </>
+  );
+}
+
+/** What was said last, unless it was an answer that has been read. */
+function premiseOf({ steps }: SceneState): StepDone | null {
+  const step = steps.at(-1);
+  return step === undefined || step.answer !== null ? null : step;
+}
+
+/** Texts with the values that were bound up to there. */
+const sayer = (scene: Scene | null, step: StepDone | null | undefined) =>
+  sayerOf(scene ?? { id: '' }, step?.bound);
+
+function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepDone | null }) {
+  const { scene, answers, asking, steps } = useScene();
+  const say = sayer(scene, steps.at(-1));
+  useAnswerKeys(ask, asking);
+  const chosen = answers[step.id];
+  const isGraded = useRoute(({ screen }) => screen === 'task');
+  return (
+    <>
+      {premise !== null && (
+        <p className="lesson-premise">
+          {premise.texts.title && <strong>{say(premise.texts.title)} </strong>}
+          <Marked text={scene?.script[steps.length - 1]?.say ?? ''} bound={premise.bound} />
+        </p>
+      )}
+      <h2 className="lesson-head">
+        <Phrased text={say(ask.question)} />
+      </h2>
+      <div className="answers" role="group" aria-label={say(ask.question)}>
+        {ask.options.map((option, i) => (
+          <button
+            key={option.id}
+            type="button"
+            className="answer"
+            data-chosen={chosen === option.id || undefined}
+            disabled={!asking}
+            onClick={() => answer(option.id)}
+          >
+            <strong>{say(option.text)}</strong>
+            {option.note !== null && <span>{say(option.note)}</span>}
+            <kbd className="key" aria-hidden="true">
+              {keyOf(ask, option, i)}
+            </kbd>
+          </button>
+        ))}
+      </div>
+      {asking && (
+        <div className="lesson-stays">
+          <StoryTools />
+          <button
+            type="button"
+            className="lesson-link lesson-show"
+            aria-describedby={isGraded ? 'lesson-cost' : undefined}
+            onClick={() => answer(null)}
+          >
+            {t('Show me the answer')}
+          </button>
+          {isGraded && (
+            <span id="lesson-cost" className="lesson-cost">
+              {t('That earns no points.')}
+            </span>
+          )}
+        </div>
+      )}
+    </>
+  );
+}
+
+const numberOf = ({ id }: Option): string | null => /^s(\d)$/.exec(id)?.[1] ?? null;
+
+/** A store has its own number, and the one answer beside stores has 0; else options are counted. */
+function keyOf({ options }: Ask, option: Option, i: number): string {
+  const others = options.filter((each) => numberOf(each) === null).length;
+  return others > 1 || others === options.length ? `${i + 1}` : (numberOf(option) ?? '0');
+}
+
+/** The keys beside the answers, before all others: 2 chooses S2. */
+function useAnswerKeys(ask: Ask, asking: boolean): void {
+  useEffect(() => {
+    if (!asking) return undefined;
+    return listenToKeys('answers', (event) => {
+      if (hasModifier(event) || isInside(event, FIELDS)) return null;
+      const option = ask.options.find((each, i) => keyOf(ask, each, i) === event.key);
+      return option === undefined ? null : () => answer(option.id);
+    });
+  }, [ask, asking]);
+}
+
+/** The wrong answer that was just given, if the lesson can show a world in which it is right. */
+function worldOfOwnAnswer({ scene, steps, answers }: SceneState): Option | undefined {
+  const step = steps.at(-1);
+  const chosen = step && answers[step.id];
+  const options = chosen === step?.answer ? [] : scene?.script[steps.length - 1]?.ask?.options;
+  return options?.find(({ id, world }) => id === chosen && world !== null);
+}
+
+interface AnswerProps {
+  readonly state: SceneState;
+  readonly ask: Ask;
+  readonly chosen: string | null;
+}
+
+function Answer({ state, ask, chosen }: AnswerProps) {
+  const step = state.steps.at(-1);
+  if (step === undefined) return null;
+  const own = ask.options.find(({ id }) => id === chosen);
+  const right = chosen === step.answer;
+  const say = sayer(state.scene, step);
+  const title = say(step.texts.title ?? '');
+  const reply = (right ? null : own?.why) ?? state.scene?.script[state.steps.length - 1]?.say;
+  const wanted = worldOfOwnAnswer(state);
+  const other = wanted ?? ask.options.find(({ world }) => world !== null);
+  return (
+    <>
+      <p className="lesson-asked">{say(ask.question)}</p>
+      <h2 className="lesson-head">
+        <Phrased
+          text={
+            right && !/^(?:yes|no)\b/i.test(mainText(step.texts.title ?? ''))
+              ? t('Right. {title}', { title })
+              : title
+          }
+        />
+      </h2>
+      {!right && own !== undefined && (
+        <p className="lesson-asked">
+          {own.note
+            ? t('Not quite. You said: {answer}. {note}.', {
+                answer: say(own.text),
+                note: say(own.note),
+              })
+            : t('Not quite. You said: {answer}.', { answer: say(own.text) })}
+        </p>
+      )}
+      <p className="lesson-say">
+        <Marked text={reply ?? ''} bound={step.bound} />
+      </p>
+      <TryIt />
+      {ask.rule !== null && <Rule text={say(ask.rule)} />}
+      {other !== undefined && <PlayWorld option={other} primary={wanted !== undefined} />}
+    </>
+  );
+}
+
+/** It folds on a phone, where a tall picture leaves little room for words. */
+function Rule({ text }: { text: string }) {
+  const { phone } = useScreenKind();
+  const picture = useScene(pictureShown);
+  const folds = isTallPicture(picture) && phone;
+  const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
+  return (
+    <Box className="lesson-rule">
+      <Label>{t('The rule')}</Label>
+      <span>
+        <Terms>{text}</Terms>
+      </span>
+    </Box>
+  );
+}
+
+function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
+  const { scene, steps } = useScene();
+  const say = sayer(scene, steps.at(-1));
+  const isRule = option.world?.script.some((step) =>
+    step.do.some((line) => line.startsWith('mutate')),
+  );
+  return (
+    <button
+      type="button"
+      className={primary ? 'big-button big-primary' : 'lesson-link'}
+      onClick={() => playWorld(option.id)}
+    >
+      {primary && <Icon name="play" />}
+      <span>
+        <strong>
+          {t('See what happens if {change}', { change: say(option.world?.name ?? '') })}
+        </strong>
+        {primary && (
+          <small>
+            {isRule === true ? t('The same run, without this rule') : t('The same run, changed')}
+          </small>
+        )}
+      </span>
+    </button>
+  );
+}
+
+function World({ scene, steps, world }: SceneState) {
+  const ask = scene?.script[steps.length - 1]?.ask ?? null;
+  const step = world?.step ?? null;
+  const option = ask?.options.find(({ id }) => id === world?.option);
+  const isOff = option?.world?.script.some(({ do: lines }) =>
+    lines.some((line) => line.startsWith('mutate')),
+  );
+  const say = sayer(scene, step ?? steps.at(-1));
+  if (step === null)
+    return (
+      <p className="lesson-say">
+        {t('The same run again, where {change}.', { change: say(option?.world?.name ?? '') })}
+      </p>
+    );
+  return (
+    <>
+      <h2 className="lesson-head">
+        <Phrased text={say(step.texts.title ?? '')} />
+      </h2>
+      <p className="lesson-say">
+        <Marked text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
+      </p>
+      {isOff === true && ask?.rule && (
+        <div className="lesson-rule lesson-rule-off">
+          <small>{t('Switched off in this world')}</small>
+          <s>{say(ask.rule)}</s>
+        </div>
+      )}
+      <button type="button" className="big-button big-primary" onClick={nextStep}>
+        <strong>
+          {steps.length === scene?.script.length ? t('Continue') : t('Next question')}
+        </strong>
+        <Icon name="right" />
+      </button>
+      <button type="button" className="big-button" onClick={() => backTo(steps.length)}>
+        <Icon name="left" />
+        <strong>{t('Back to the real world')}</strong>
+      </button>
+    </>
+  );
+}
+
+function Exploring({ at, asking }: { at: number; asking: boolean }) {
+  return (
+    <>
+      <h2 className="lesson-head">{t('You are exploring.')}</h2>
+      <p className="lesson-say">
+        {asking
+          ? t('The lesson waits at its question. Go back whenever you like.')
+          : t('The lesson waits at step {at}. Go back whenever you like.', { at })}
+      </p>
+      <button type="button" className="big-button big-primary" onClick={() => backTo(at)}>
+        <Icon name="undo" />
+        <strong>{asking ? t('Back to the question') : t('Back to the lesson')}</strong>
+      </button>
+    </>
+  );
+}
+
+function Failed({ failure, steps }: { failure: StepFailed; steps: readonly StepDone[] }) {
+  const { id, place, text, reason, values } = failure;
+  return (
+    <>
+      <h2 className="lesson-head">{t('This lesson cannot go on.')}</h2>
+      <p className="lesson-say">
+        {id === null
+          ? sentence('It could not start: {place} is <code>{text}</code>.', { place, text })
+          : sentence('Step {id} failed: {place} is <code>{text}</code>.', { id, place, text })}{' '}
+        {capital(reason)}
+      </p>
+      {values.map((part) => (
+        <p key={part.text} className="lesson-foot">
+          {sentence('<code>{text}</code> is {value}.', { text: part.text, value: part.value })}
+        </p>
+      ))}
+      <button
+        type="button"
+        className="big-button big-primary"
+        onClick={() => backTo(Math.max(1, steps.length))}
+      >
+        <strong>{steps.length > 0 ? t('Back (context: one step)') : t('Start again')}</strong>
+      </button>
+    </>
+  );
+}

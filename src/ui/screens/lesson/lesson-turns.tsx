@@ -1,0 +1,62 @@
+// Back, Next and Speed up. Each keeps its place at the foot of the lesson, so a late click never lands on another one.
+
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { nextStep, previousStep } from '../../actions/lesson/scene-player.ts';
+import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { LessonEnd } from './lesson-end.tsx';
+
+function footWords({ scene, steps, asking, phase, touched }: SceneState): string {
+  if (touched) return t('This lesson has a cluster of its own. Yours is safe.');
+  if (asking) return t('Time is paused until you answer.');
+  if (phase === 'running') return t('Time is running.');
+  return steps.length === scene?.script.length ? '' : t('Time is paused while you read.');
+}
+
+/** `isQuiet`: the words above have a black button of their own. */
+export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: boolean }) {
+  const { scene, steps, phase, hastens, asking, touched, failure, world } = state;
+  if (scene === null) return null;
+  const words = <p className="lesson-foot">{footWords(state)}</p>;
+  if (asking || touched || failure !== null || world !== null) return words;
+  const isRunning = phase === 'running' || hastens;
+  const isHeld = isRunning || phase === 'coming';
+  const isQuestionNext = (scene.script[steps.length]?.ask ?? null) !== null;
+  // Untranslated: These are class names.
+  const look = isQuiet ? 'big-button' : 'big-button big-primary';
+  return (
+    <div className="lesson-turns lesson-stays">
+      {words}
+      {isRunning && (
+        <button type="button" className="lesson-link lesson-hurry scene-next" onClick={nextStep}>
+          {t('Speed up')}
+        </button>
+      )}
+      <button
+        type="button"
+        className="big-button lesson-back"
+        aria-label={t('Back (context: one step)')}
+        disabled={steps.length < 2 || phase === 'coming' || (isRunning && isQuestionNext)}
+        onClick={previousStep}
+      >
+        <Icon name="left" />
+        <strong>{t('Back (context: one step)')}</strong>
+      </button>
+      {steps.length === scene.script.length && !isRunning ? (
+        <LessonEnd id={scene.id} look={look} />
+      ) : (
+        // It is never `disabled`, because it would lose the focus at every step.
+        <button
+          type="button"
+          className={isHeld ? 'big-button' : `${look} scene-next`}
+          aria-keyshortcuts="PageDown"
+          aria-disabled={isHeld}
+          onClick={isHeld ? undefined : nextStep}
+        >
+          <strong>{isQuestionNext && !isHeld ? t('Next question') : t('Next')}</strong>
+          <Icon name="right" />
+        </button>
+      )}
+    </div>
+  );
+}

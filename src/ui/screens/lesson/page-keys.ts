@@ -1,0 +1,29 @@
+// The keys of a presenter's remote: forward and back. They are heard before all others while a scene is open.
+
+import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { nextStep, previousStep } from '../../actions/lesson/scene-player.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+
+/** Going on from a question gives it up, and in an assignment one key press too many must not cost its points. */
+function forward(): void {
+  const { asking, touched } = useScene.getState();
+  if (!asking || touched || routeNow().screen !== 'task') nextStep();
+}
+
+const TURNS: Readonly<Record<string, () => void>> = {
+  PageDown: forward,
+  ArrowRight: forward,
+  PageUp: previousStep,
+  ArrowLeft: previousStep,
+};
+
+const TAKEN = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
+
+/** Listens until the returned function is called. */
+export const listenToPages = (): (() => void) =>
+  listenToKeys('lesson', (event) => {
+    if (event.defaultPrevented || hasModifier(event) || event.shiftKey) return null;
+    if (useScene.getState().scene === null || isInside(event, TAKEN)) return null;
+    return TURNS[event.key] ?? null;
+  });

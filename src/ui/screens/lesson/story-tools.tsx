@@ -1,0 +1,79 @@
+// What a true story adds to a lesson's words: the detective's tools once the harm is done, and at the end the run with the
+// guard and the real report.
+
+import { t } from '../../../language/translate.ts';
+import { STORIES } from '../../../lessons/stories/all.ts';
+import type { TrueStory } from '../../../lessons/stories/true-story.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { parseNodeId } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { askWhy } from '../../actions/open-why.ts';
+import { openWhatIf } from '../../actions/open-what-if.ts';
+import { closeWhy } from '../../actions/open-why.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { setViewer } from '../../state/selection/viewer-store.ts';
+
+export function StoryTools() {
+  const { scene, steps, phase } = useScene();
+  const story = STORIES.find((each) => each.scene.id === scene?.id);
+  if (story === undefined || phase !== 'standing') return null;
+  if (steps.length === story.scene.script.length) return <Ending story={story} />;
+  return steps.at(-1)?.id === story.clue.step ? <Tools about={story.clue.about} /> : null;
+}
+
+function showActivity(): void {
+  closeWhy();
+  setViewer({ panelOpen: true, selection: null });
+}
+
+function Tools({ about }: { about: string }) {
+  const live = useLive();
+  const why = (): void => {
+    const txn = live.source.world.transactions.list.find(({ name }) => name === about);
+    askWhy(
+      live,
+      txn ? { type: 'transaction', startTs: txn.startTs } : { type: 'node', node: about },
+    );
+  };
+  return (
+    <div className="story-tools" role="group" aria-label={t('Detective’s tools')}>
+      <Button onClick={why}>
+        {t('Ask {name} why', { name: parseNodeId(about) === null ? about : nodeName(about) })}
+      </Button>
+      <Button onClick={() => openWhatIf(live.session, { at: live.source.shownAt() })}>
+        {t('What if')}
+      </Button>
+      <Button onClick={showActivity}>{t('What happened')}</Button>
+    </div>
+  );
+}
+
+function Ending({ story: { guard, reports } }: { story: TrueStory }) {
+  const { session, source } = useLive();
+  const compare = (rule: string): void =>
+    openWhatIf(session, {
+      at: source.shownAt(),
+      command: { type: 'mutate', rule, on: true },
+      question: t('What if the guard had been in place?'),
+    });
+  return (
+    <>
+      {guard !== null && (
+        <button type="button" className="big-button" onClick={() => compare(guard)}>
+          <Icon name="branch" />
+          <strong>{t('See the same run with the guard')}</strong>
+        </button>
+      )}
+      <div className="lesson-rule story-reports">
+        <small>{t('This really happened')}</small>
+        {reports.map(({ name, address }) => (
+          <a key={name} href={address} target="_blank" rel="noreferrer">
+            {name}
+          </a>
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,281 @@
+// The page on a projector: one sentence, large cards, and nothing else. The buttons come when the mouse goes to the lower
+// edge, into the margin below the picture.
+
+import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { t } from '../../../language/translate.ts';
+import { isKeyPicture } from '../../../scenes/scene-format.ts';
+import { bankOf } from '../../../projections/bank/bank.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { usePinned } from '../../state/view/pins.ts';
+import { useView } from '../../state/view/use-view.ts';
+import { isFigure } from '../../../projections/figures/names.ts';
+import { FigureView } from '../../views/figures/figure-view.tsx';
+import { KeyPicture } from '../../views/keys/key-picture.tsx';
+import { Button } from '../../components/button.tsx';
+import type { Box } from '../../drawing/geometry.ts';
+import { useSize, type Size } from '../../components/use-size.ts';
+import { CardsPicture, type Parts, type QuestionProps } from '../../views/cards/cards-picture.tsx';
+import { Chip } from '../lesson/marked.tsx';
+import { plainVisit } from '../first-visit/first-visit-words.ts';
+import { useLearnTime } from '../../actions/lesson/learn-time.ts';
+import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
+import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { useLive, useModel, useSessionState, useStageModel } from '../../state/cluster/live.ts';
+import { BankWall } from './bank-wall.tsx';
+import {
+  arrangeFigure,
+  arrangeKeys,
+  arrangePresent,
+  CARD_SCALE,
+  fitted,
+  LINE_GAP,
+  LINE_HEIGHT,
+  SMALLEST_TYPE,
+  unitOf,
+  wordsAboveBank,
+  type PresentLayout,
+  type Saying,
+} from '../../actions/lesson/present-layout.ts';
+import { isQuestionShown, markedOf, sayingOf } from '../../actions/lesson/sayings.ts';
+import { listenInTalk } from './talk-keys.ts';
+import { choose, endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
+import { back, onward } from '../../actions/lesson/talk-steps.ts';
+import { footOf, wallModelOf } from '../../views/cards/wall-model.ts';
+
+/** How long the buttons stay after the mouse has rested. */
+const BUTTONS_MS = 3000;
+
+export function Present() {
+  const live = useLive();
+  const [ref, size] = useSize<HTMLDivElement>();
+  const { black, spot } = useTalk();
+  const { scene, phase, hastens } = useScene();
+  useLearnTime(phase === 'running');
+  useEffect(() => listenInTalk(live), [live]);
+  return (
+    <main
+      className="present stage"
+      aria-label={t('Cluster')}
+      ref={ref}
+      style={size === null ? undefined : ({ '--unit': `${unitOf(size)}px` } as CSSProperties)}
+      data-phase={scene === null ? undefined : hastens ? 'ending' : phase}
+    >
+      <SceneMarks />
+      {size !== null && size.height > 0 && <Wall size={size} />}
+      {scene !== null && phase === 'running' && <p className="present-runs">{t('Running …')}</p>}
+      <TalkButtons />
+      {spot && <Spotlight />}
+      {black && (
+        <div className="present-black" aria-label={t('Black screen')} onClick={toggleBlack} />
+      )}
+    </main>
+  );
+}
+
+const namesOf = (world: World): string => storesOf(world).join(' ');
+
+function Wall({ size }: { size: Size }) {
+  const names = useModel(namesOf);
+  const pinned = usePinned();
+  const scene = useScene();
+  const { chosen } = useTalk();
+  const view = useView();
+  const plain = useModel(plainVisit);
+  const money = useModel(
+    (world, now) => (pinned.length === 0 ? null : bankHeadline(world, bankOf(world, now, pinned))),
+    [pinned],
+  );
+  const live = {
+    head: money ?? plain.head,
+    lines: money !== null || plain.say === null ? [] : [plain.say],
+  };
+  const saying = sayingOf(scene, chosen, live);
+  const accounts = scene.scene?.cluster.accounts ?? pinned;
+  const { unit, words, picture } = useMemo(
+    () => arrangePresent(size, names === '' ? [] : names.split(' ')),
+    [size, names],
+  );
+  const name = scene.scene === null || isFigure(view) ? view : pictureShown(scene);
+  if (isFigure(name)) {
+    const figure = arrangeFigure(size);
+    return (
+      <>
+        <Words saying={saying} unit={unit} box={figure.words} />
+        <div className="stage-part" style={{ left: figure.left }}>
+          <FigureView name={name} {...figure.picture} />
+        </div>
+      </>
+    );
+  }
+  if (isKeyPicture(name)) {
+    const keys = arrangeKeys(size);
+    return (
+      <>
+        <Words saying={saying} unit={unit} box={keys.words} />
+        <KeyPicture name={name} {...keys.picture} />
+      </>
+    );
+  }
+  if (accounts.length > 0)
+    return (
+      <>
+        <Words saying={saying} unit={unit} box={wordsAboveBank(size)} />
+        <BankWall keys={accounts} />
+      </>
+    );
+  const isOpen = isQuestionShown(scene) && scene.asking;
+  return (
+    <>
+      <WallCards
+        picture={picture}
+        parts={partsOf(scene, chosen)}
+        onAnswer={isOpen ? choose : undefined}
+      />
+      <Words saying={saying} unit={unit} box={words} />
+      <Foot />
+    </>
+  );
+}
+
+/** The smallest type on a card, in the units of the cards. */
+const LEAST_ON_CARDS = Math.ceil(SMALLEST_TYPE / CARD_SCALE);
+
+function WallCards({ picture, ...question }: Pick<PresentLayout, 'picture'> & QuestionProps) {
+  const make = useScene(({ scene }) => wallModelOf(scene));
+  const model = useStageModel(make, [make]);
+  const layout = useMemo(() => ({ ...picture, clients: [], members: [], pd: null }), [picture]);
+  return (
+    <CardsPicture
+      {...question}
+      width={picture.width}
+      height={picture.height}
+      label={t('{count, plural, one {# store} other {# stores}}', { count: model.cards.length })}
+      model={{ ...model, sentences: [] }}
+      layout={layout}
+      messages="none"
+      leastType={LEAST_ON_CARDS}
+    />
+  );
+}
+
+function Foot() {
+  const make = useScene(({ scene }) => wallModelOf(scene));
+  const { clients, dashes } = useStageModel(
+    (world, now, region) => footOf(world, make(world, now, region)),
+    [make],
+  );
+  // A lesson stops at every step, so only a free cluster says that time stands still.
+  const isFree = useScene(({ scene }) => scene === null);
+  const isStopped = !useSessionState().playing && isFree;
+  return (
+    <p className="present-foot">
+      <span>{clients}</span>
+      {isStopped && <span>{t('Time is stopped.')}</span>}
+      {dashes && <small>{t('not committed')}</small>}
+    </p>
+  );
+}
+
+/** In the largest type that fits. */
+function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }) {
+  const type = fitted(saying, box);
+  const style = {
+    left: box.x * unit,
+    top: box.y * unit,
+    width: box.width * unit,
+    lineHeight: LINE_HEIGHT,
+    '--head': `${type.head * unit}px`,
+    '--line': `${type.line * unit}px`,
+    '--gap': `${LINE_GAP}em`,
+  } as CSSProperties;
+  return (
+    <div className="present-words" role="status" aria-live="polite" style={style}>
+      {saying.head !== null && <h1>{saying.head}</h1>}
+      {saying.lines.map((line, i) => (
+        <p key={line} data-chosen={i === saying.marked || undefined}>
+          {saying.stretches?.map((stretch, j) => <Chip key={j} stretch={stretch} />) ?? line}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** Stores that are answers are framed; what the class chose has dashes, and the right one is green. */
+function partsOf(state: SceneState, chosen: string | null): Parts {
+  const { scene, steps, phase, world } = state;
+  const ask = scene?.script[steps.length]?.ask;
+  if (ask && isQuestionShown(state)) {
+    const marked = markedOf(state, chosen);
+    return Object.fromEntries(
+      ask.options.map(({ id }) => [id, { part: id === marked ? 'chosen' : 'option', tag: null }]),
+    );
+  }
+  const right = steps.at(-1)?.answer ?? null;
+  if (right === null || world !== null || phase !== 'standing') return {};
+  return { [right]: { part: 'right', tag: null } };
+}
+
+/** Shown for a moment when the mouse comes to the lower edge, or while one of them has the focus. */
+function TalkButtons() {
+  const live = useLive();
+  const [shown, setShown] = useState(false);
+  const timer = useRef(0);
+  useEffect(() => {
+    const onMove = ({ clientY }: PointerEvent) => {
+      if (clientY < innerHeight * 0.85) return;
+      setShown(true);
+      clearTimeout(timer.current);
+      timer.current = window.setTimeout(() => setShown(false), BUTTONS_MS);
+    };
+    addEventListener('pointermove', onMove);
+    return () => {
+      removeEventListener('pointermove', onMove);
+      clearTimeout(timer.current);
+    };
+  }, []);
+  return (
+    <div
+      className="present-buttons"
+      role="toolbar"
+      aria-label={t('Talk')}
+      data-shown={shown || undefined}
+    >
+      <Button look="small" icon="left" aria-keyshortcuts="PageUp" onClick={() => back(live)}>
+        {t('Back (context: one step)')}
+      </Button>
+      <Button
+        look="small primary"
+        icon="right"
+        aria-keyshortcuts="PageDown"
+        onClick={() => onward(live)}
+      >
+        {t('Next')}
+      </Button>
+      <Button look="small" aria-keyshortcuts="." onClick={toggleBlack}>
+        {t('Black screen')}
+      </Button>
+      <Button look="small" aria-keyshortcuts="Z" onClick={toggleSpot}>
+        {t('Spotlight')}
+      </Button>
+      <Button look="small" icon="close" aria-keyshortcuts="Escape" onClick={endTalk}>
+        {t('End the talk')}
+      </Button>
+    </div>
+  );
+}
+
+/** All but a circle around the pointer is dimmed. */
+function Spotlight() {
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const onMove = ({ clientX, clientY }: PointerEvent) => {
+      ref.current?.style.setProperty('--x', `${clientX}px`);
+      ref.current?.style.setProperty('--y', `${clientY}px`);
+    };
+    addEventListener('pointermove', onMove);
+    return () => removeEventListener('pointermove', onMove);
+  }, []);
+  return <div className="present-spot" ref={ref} aria-hidden="true" />;
+}

@@ -1,0 +1,372 @@
+// Unsafe recovery: it says what will be lost, asks, and then follows PD's stages. Time waits while it asks.
+
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { t, paragraph } from '../../../language/translate.ts';
+import { lostWritesOf, type LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import { journalWords } from '../../../projections/journal/journal-sentences.ts';
+import { capital, counted, listed, nodeNames } from '../../../projections/state/format.ts';
+import { isRecovering } from '../../../projections/state/recovery.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { harmWords, transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
+import {
+  forecastHeadline,
+  mayLoseMore,
+  stageWords,
+  writeWords,
+} from '../../../projections/recovery/recovery-words.ts';
+import type { Command } from '../../../sim/command.ts';
+import { nextStore } from '../../../sim/commands/nodes.ts';
+import { storeNode, type Micros } from '../../../tikv/ids.ts';
+import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { Window } from '../../components/window.tsx';
+import { useLive, useLiveModel } from '../../state/cluster/live.ts';
+import { actAll, giveLogged } from '../../actions/tools.ts';
+import { select, setViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
+import { recoveryModel, type RecoveryModel } from './recovery-model.ts';
+import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
+
+type Request = NonNullable<ViewerState['recovery']>;
+
+const close = (): void => setViewer({ recovery: null });
+
+// Untranslated: this is TiKV’s identifier.
+const UP = 'Up';
+// Untranslated: this is TiKV’s identifier.
+const FAILED = 'Failed';
+// Untranslated: this is TiKV’s identifier.
+const FINISHED = 'Finished';
+/** Lost writes that a sentence lists. */
+const LISTED = 3;
+
+export function RecoveryView({ request }: { readonly request: Request }) {
+  const { session, source } = useLive();
+  // The forecast belongs to the moment at which the screen opened, and stays while the recovery changes the world.
+  const [model] = useState(() => recoveryModel(source.world, source.shownAt(), request.stores));
+  const [startedAt, setStartedAt] = useState<Micros | null>(null);
+  const [refusal, setRefusal] = useState<string | null>(null);
+  const notNow = useRef<HTMLButtonElement>(null);
+  const resumes = useRef(false);
+  useEffect(() => {
+    resumes.current ||= session.state().playing;
+    session.stop();
+    return () => void (resumes.current && session.play());
+  }, [session]);
+  const progress = useLiveModel((world) => progressOf(world, startedAt), [startedAt]);
+  const command: Command = { type: 'pd', request };
+  const recover = async (): Promise<void> => {
+    const { pd, settings } = source.world;
+    // PD gives up no store that it still believes to be connected.
+    if (
+      request.stores.some(
+        (id) => pd.stores[id]?.state === UP && source.world.nodes[storeNode(id)]?.status !== 'up',
+      )
+    )
+      // Untranslated: this is a console line.
+      await session.run(`wait ${settings['pd.max-store-disconnect'] + 100}ms`);
+    const at = source.shownAt();
+    const given = await giveLogged(session, command);
+    setRefusal(given.ok ? null : given.reason);
+    if (!given.ok) return;
+    setStartedAt(at);
+    session.play();
+  };
+  const show = ({ confirmedAt, op }: LostWrite): void => {
+    resumes.current = false;
+    close();
+    source.lookBack.to(confirmedAt);
+    if (op !== null) select({ type: 'operation', op });
+  };
+  const problem = refusal ?? progress?.problem ?? null;
+  const isAsking = progress === null || problem !== null;
+  const [restartable] = model.restartable;
+  const give = (commands: readonly Command[]): void => {
+    close();
+    void actAll(session, commands);
+  };
+  return (
+    <Window
+      open
+      onClose={close}
+      className="recovery"
+      title={
+        progress === null
+          ? questionOf(model)
+          : progress.isFinished
+            ? resultOf(model)
+            : problem === null
+              ? t('PD is recovering the cluster.')
+              : t('The cluster has not recovered.')
+      }
+      onOpenAutoFocus={(event) => {
+        event.preventDefault();
+        notNow.current?.focus();
+      }}
+    >
+      <div
+        className="recovery-words"
+        role="group"
+        aria-label={t('What recovery does')}
+        tabIndex={0}
+      >
+        {progress === null ? (
+          <Cost model={model} />
+        ) : (
+          <ol className="recovery-stages" aria-live="polite">
+            {progress.stages.map((words, i) => (
+              <li key={i}>{t('{clause}.', { clause: words })}</li>
+            ))}
+          </ol>
+        )}
+        {problem !== null && (
+          <p className="recovery-problem" role="alert">
+            {problem}
+          </p>
+        )}
+      </div>
+      <RecoveryPicture model={model} isRecovered={progress?.isFinished === true} onShow={show} />
+      <div className="recovery-buttons">
+        {isAsking && restartable !== undefined && progress === null && (
+          <Big
+            isPrimary
+            onClick={() => give(model.restartable.map((node) => ({ type: 'restart', node })))}
+          >
+            {t('Restart {stores}', { stores: nodeNames(model.restartable) })}
+          </Big>
+        )}
+        {isAsking && (
+          <Big isPrimary={restartable === undefined} onClick={() => void recover()}>
+            {offerOf(model)}
+          </Big>
+        )}
+        {progress?.isFinished === true && progress.joins.length > 0 && (
+          <Big isPrimary onClick={() => give(progress.joins)}>
+            {t('Add {number} {count, plural, one {store} other {stores}}', {
+              number: counted(progress.joins.length),
+              count: progress.joins.length,
+            })}
+          </Big>
+        )}
+        {progress?.isRunning === true && (
+          <Big isPrimary={false} onClick={() => void giveLogged(session, ABORT_RECOVERY)}>
+            {t('Abort the recovery')}
+          </Big>
+        )}
+        <button ref={notNow} type="button" className="big-button" onClick={close}>
+          <strong>{isAsking ? t('Not now') : t('Back to the cluster')}</strong>
+        </button>
+        <p className="recovery-line">
+          {sentence('The same command in the console: <code>{line}</code>', {
+            line: printCommand(command),
+          })}
+        </p>
+      </div>
+      <RecoveryLanes model={model} />
+    </Window>
+  );
+}
+
+const Big = ({
+  isPrimary,
+  onClick,
+  children,
+}: {
+  isPrimary: boolean;
+  onClick: () => void;
+  children: ReactNode;
+}) => (
+  <button
+    type="button"
+    className={`big-button${isPrimary ? ' big-primary' : ''}`}
+    onClick={onClick}
+  >
+    <strong>{children}</strong>
+  </button>
+);
+
+/** Null until the command is given. */
+function progressOf(world: World, startedAt: Micros | null) {
+  if (startedAt === null) return null;
+  const { recovery, pd } = world;
+  const run = (recovery.run?.stages[0]?.at ?? -1) >= startedAt ? recovery.run : null;
+  const last = run?.stages.at(-1);
+  const refused =
+    run === null && pd.refused !== null && pd.refused.at >= startedAt
+      ? journalWords(pd.refused.reason)
+      : null;
+  const isStopped = last?.stage === FAILED || run?.isForgotten === true;
+  const serving = Object.values(pd.stores).filter(({ state }) => state === UP).length;
+  const stores = [...storesOf(world)];
+  const joins: Command[] = [];
+  for (let count = serving; count < (pd.maxReplicas ?? 0); count++) {
+    stores.push(nextStore(stores));
+    joins.push({ type: 'join', node: stores.at(-1) ?? '', labels: [] });
+  }
+  return {
+    stages: run?.stages.map(stageWords) ?? [],
+    isRunning: run !== null && isRecovering(recovery),
+    isFinished: last?.stage === FINISHED,
+    problem: isStopped
+      ? t(
+          'The recovery did not finish. Make sure that PD and the other stores are running, and try again.',
+        )
+      : refused,
+    joins,
+  };
+}
+
+const lostOf = ({ forecast }: RecoveryModel): LostWrite[] => lostWritesOf(forecast);
+const hasMore = ({ forecast }: RecoveryModel): boolean =>
+  forecast.regions.some((region) => region.hasMore);
+const unconfirmedOf = ({ forecast }: RecoveryModel) =>
+  forecast.regions.flatMap(({ unconfirmed }) => unconfirmed);
+const harmsUnconfirmed = (model: RecoveryModel): boolean =>
+  model.forecast.transactions.length + unconfirmedOf(model).length > 0;
+
+/** `ann = 60, bob = 7 and 2 more` */
+function someWrites(writes: readonly (readonly [Bytes, Bytes | null])[]): string {
+  const named = writes.slice(0, LISTED).map(([key, value]) => writeWords(key, value));
+  return listed(
+    writes.length > LISTED
+      ? [...named, t('{count} more', { count: writes.length - LISTED })]
+      : named,
+  );
+}
+
+function questionOf({ restartable, forecast }: RecoveryModel): string {
+  if (restartable.length === 0) return forecastHeadline(forecast);
+  return restartable.length === 1
+    ? t('{stores} still has its disk. Restart it instead.', { stores: nodeNames(restartable) })
+    : t('{stores} still have their disks. Restart them instead.', {
+        stores: nodeNames(restartable),
+      });
+}
+
+function offerOf(model: RecoveryModel): string {
+  const { length } = lostOf(model);
+  if (hasMore(model)) return t('Recover and lose these writes');
+  if (length === 0) return harmsUnconfirmed(model) ? t('Recover anyway') : t('Recover');
+  const number = counted(length);
+  return mayLoseMore(model.forecast)
+    ? t('Recover and lose at least {number} {length, plural, one {write} other {writes}}', {
+        number,
+        length,
+      })
+    : t('Recover and lose {number} {length, plural, one {write} other {writes}}', {
+        number,
+        length,
+      });
+}
+
+function resultOf(model: RecoveryModel): string {
+  const { survivors } = model;
+  const serving = t(
+    '{count, plural, =0 {The cluster is} one {{stores} is} other {{stores} are}} serving again.',
+    { count: survivors.length, stores: nodeNames(survivors) },
+  );
+  return paragraph([serving, lossOf(model)]);
+}
+
+function lossOf(model: RecoveryModel): string {
+  const { length } = lostOf(model);
+  const { transactions } = model.forecast;
+  const number = counted(length);
+  if (length > 0)
+    return mayLoseMore(model.forecast)
+      ? t('At least {number} confirmed {length, plural, one {write is} other {writes are}} lost.', {
+          number,
+          length,
+        })
+      : capital(
+          t('{number} confirmed {length, plural, one {write is} other {writes are}} lost.', {
+            number,
+            length,
+          }),
+        );
+  if (hasMore(model)) return t('Writes are lost.');
+  if (transactions.length > 0)
+    return t('Check {transactions}.', { transactions: transactionNames(transactions) });
+  return harmsUnconfirmed(model) ? t('Only unconfirmed writes are lost.') : t('Nothing is lost.');
+}
+
+function Cost({ model }: { readonly model: RecoveryModel }) {
+  const { forecast, survivors, restartable, columns } = model;
+  const failed = forecast.failed.map(storeNode);
+  const lost = lostOf(model);
+  const unconfirmed = unconfirmedOf(model);
+  const harms = forecast.transactions.map(harmWords).filter((words) => words !== null);
+  const stores = nodeNames(failed);
+  const gone =
+    restartable.length > 0
+      ? t('{stores} would be gone for good.', { stores })
+      : t('{stores} {count, plural, one {is} other {are}} gone for good.', {
+          stores,
+          count: failed.length,
+        });
+  const carries =
+    survivors.length === 0
+      ? null
+      : t(
+          '{stores} can carry on without a majority, but only with what is on {count, plural, one {its own disk} other {their own disks}}.',
+          { stores: nodeNames(survivors), count: survivors.length },
+        );
+  return (
+    <>
+      <p className="recovery-about">{paragraph([gone, carries])}</p>
+      <ul className="recovery-facts">
+        {columns.length > 0 && (
+          <Fact icon="check">
+            {capital(
+              t(
+                '{count, plural, one {The Region} other {{number} Regions}} will serve reads and writes again.',
+                { count: columns.length, number: counted(columns.length) },
+              ),
+            )}
+          </Fact>
+        )}
+        {lost.length > 0 && (
+          <Fact icon="close">
+            {sentence('<strong>{writes} will be lost.</strong> No client will be told.', {
+              writes: someWrites(lost.map(({ key, value }) => [key, value])),
+            })}
+          </Fact>
+        )}
+        {unconfirmed.length > 0 && (
+          <Fact icon="close">
+            {sentence(
+              '<strong>{writes} will be lost.</strong> No client has a confirmation so far, but others may have read {count, plural, one {it} other {them}}.',
+              { writes: someWrites(unconfirmed), count: unconfirmed.length },
+            )}
+          </Fact>
+        )}
+        {harms.map(([what, how], i) => (
+          <Fact key={i} icon="close">
+            <strong>{what}</strong> {how}
+          </Fact>
+        ))}
+        {columns.length > 0 && (
+          <Fact icon="disk">
+            {columns.length === 1
+              ? t('The Region will have fewer replicas until you add stores.')
+              : t('These Regions will have fewer replicas until you add stores.')}
+          </Fact>
+        )}
+      </ul>
+      <aside className="recovery-real">
+        <small>{t('In a real cluster')}</small>
+        {t('TiKV can’t tell you what is lost. The only copies were on the lost disks.')}
+      </aside>
+    </>
+  );
+}
+
+const Fact = ({ icon, children }: { icon: IconName; children: ReactNode }) => (
+  <li data-icon={icon}>
+    <Icon name={icon} size={16} />
+    <span>{children}</span>
+  </li>
+);

@@ -1,0 +1,143 @@
+// Class links: a lesson, a question and a sentence of the teacher's own become an address that opens paused there.
+
+import { useMemo, useState } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { forClass } from '../../../scenes/for-students.ts';
+import { sceneText, sceneTitle } from '../../../scenes/scene-words.ts';
+import { Button } from '../../components/button.tsx';
+import { TeachBar } from '../bars/teach-bar.tsx';
+import { useKnownGroups } from '../../state/library/known-scenes.ts';
+import { saveScene } from '../../actions/lesson/scene-file.ts';
+import { openScene } from '../../actions/lesson/scene-player.ts';
+import { sceneAddress } from '../../actions/lesson/scene-address.ts';
+import { SAY_MAX, type Place } from '../../navigation/route.ts';
+import { copy } from '../../platform/copy.ts';
+import { linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
+import { LinkAdvice } from '../../panels/share/link-advice.tsx';
+import { useHandouts } from '../handouts/use-handouts.ts';
+
+export function ClassLinks() {
+  const groups = useKnownGroups();
+  const [id, setId] = useState('');
+  const scenes = groups.flatMap((group) => group.scenes);
+  const chosen = scenes.find((scene) => scene.id === id) ?? scenes[0];
+  const [question, setQuestion] = useState(0);
+  const [say, setSay] = useState('');
+  if (chosen === undefined) return null;
+  const place: Place = {
+    ...(question > 0 && { question }),
+    ...(say.trim() !== '' && { say: say.trim() }),
+  };
+  const choose = (next: string) => {
+    setId(next);
+    setQuestion(0);
+  };
+  return (
+    <div className="teach-page">
+      <TeachBar page="links" />
+      <main className="teach class-links">
+        <h1>{t('Open a lesson at any question.')}</h1>
+        <p>
+          {t(
+            'Everybody who opens the link sees the same cluster, paused, with your sentence beside it.',
+          )}
+        </p>
+        <label>
+          {t('Lesson or challenge')}
+          <select
+            className="input"
+            value={chosen.id}
+            onChange={({ target }) => choose(target.value)}
+          >
+            {groups.map(({ title, scenes }) => (
+              <optgroup key={title} label={title}>
+                {scenes.map((scene) => (
+                  <option key={scene.id} value={scene.id}>
+                    {sceneTitle(scene)}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+          </select>
+        </label>
+        <label>
+          {t('Begins')}
+          <select
+            className="input"
+            value={question}
+            onChange={({ target }) => setQuestion(Number(target.value))}
+          >
+            <option value={0}>{t('at the beginning')}</option>
+            <Questions scene={chosen} />
+          </select>
+        </label>
+        <label>
+          {t('Your sentence')}
+          <input
+            className="input"
+            value={say}
+            maxLength={SAY_MAX}
+            placeholder={t('Discuss it with your neighbor for two minutes.')}
+            onChange={({ target }) => setSay(target.value)}
+          />
+        </label>
+        <TheLink scene={chosen} place={place} />
+      </main>
+    </div>
+  );
+}
+
+function TheLink({ scene, place }: { scene: Scene; place: Place }) {
+  usePublicAddress();
+  const [copied, setCopied] = useState<string | null>(null);
+  const made = sceneAddress(scene, place);
+  const address = made.ok ? made.address : '';
+  const save = () => saveScene(forClass(scene));
+  const copyLink = async () => {
+    const link = { text: address, title: t('Class link'), link: { save } };
+    setCopied((await copy({ ...link, feedback: 'caller-warns' })) ? address : null);
+  };
+  return (
+    <>
+      {!(made.ok && linksLeadNowhere()) && (
+        <label>
+          {t('The link')}
+          <textarea
+            className="input"
+            readOnly
+            rows={3}
+            value={made.ok ? address : made.reason}
+            onFocus={({ target }) => target.select()}
+          />
+        </label>
+      )}
+      <div className="teach-line">
+        {!linksLeadNowhere() && (
+          <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copyLink()}>
+            {t('Copy the link')}
+          </Button>
+        )}
+        <Button icon="play" onClick={() => openScene(scene, place)}>
+          {t('Try it')}
+        </Button>
+        <span role="status">{copied === address && t('Copied.')}</span>
+      </div>
+      {made.ok && <LinkAdvice link={address} save={save} />}
+    </>
+  );
+}
+
+function Questions({ scene }: { scene: Scene }) {
+  const made = useHandouts(useMemo(() => [scene], [scene]))[scene.id];
+  const texts = made?.ok
+    ? made.handout.questions.map(({ text }) => text)
+    : scene.script.flatMap(({ ask }) =>
+        ask === null ? [] : sceneText(scene, ask.question).replaceAll(/\{\{.*?\}\}/g, '…'),
+      );
+  return texts.map((text, i) => (
+    <option key={i} value={i + 1}>
+      {t('at question {number}: {text}', { number: i + 1, text })}
+    </option>
+  ));
+}

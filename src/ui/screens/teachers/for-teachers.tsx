@@ -1,0 +1,65 @@
+// The teachers' door: their pages, the ways to make a lesson, and the lessons that this browser keeps.
+
+import { useState } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { IconName } from '../../components/icon.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { teachersPageName } from '../../navigation/page-names.ts';
+import type { TeachersPage } from '../../navigation/route.ts';
+import { useOffline } from '../../platform/offline.ts';
+import { DoorPage } from '../course/road-frame.tsx';
+import { ActionRow, Rows } from '../course/rows.tsx';
+import { MakeLessons } from './make-lessons.tsx';
+import { OwnLessons, type Said } from './own-lessons.tsx';
+import { SaveForClass } from './save-for-class.tsx';
+import type { Say } from './stored-rows.tsx';
+
+const PageRow = ({ page, ...row }: { page: TeachersPage; icon: IconName; about: string }) => (
+  <ActionRow
+    {...row}
+    title={teachersPageName(page)}
+    onClick={() => navigate({ screen: 'teachers', page })}
+  />
+);
+
+function OfflineNote() {
+  const works = useOffline((offline) => offline.works);
+  const words = {
+    'not-yet': t('Loom is getting ready for offline use.'),
+    'until-reload': t('Ready for offline use, until you reload.'),
+    always: t('Ready for offline use.'),
+  };
+  return (
+    <p className="teachers-note" role="status">
+      {words[works]}
+    </p>
+  );
+}
+
+export function ForTeachers() {
+  const [said, setSaid] = useState<Said | null>(null);
+  const say: Say = (words, undo) => setSaid({ words, undo });
+  const forget = (): void => setSaid(null);
+  return (
+    <DoorPage
+      title={t('For teachers')}
+      about={t('Your students need only a browser. There is nothing to install, and no account.')}
+    >
+      <SaveForClass />
+      <div className="road-sheet">
+        <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
+          <PageRow page="handouts" icon="print" about={t('Print questions or answers')} />
+          <PageRow page="links" icon="link" about={t('Open a lesson at any question')} />
+          <PageRow page="hand-ins" icon="inbox" about={t('Check single challenges')} />
+        </Rows>
+        <Rows icon="flag" title={t('Homework')} about={t('Loom replays the work to grade it.')}>
+          <PageRow page="assignments" icon="list" about={t('Set homework with one file or link')} />
+          <PageRow page="gradebook" icon="check" about={t('See who has done what')} />
+        </Rows>
+        <MakeLessons say={say} forget={forget} />
+      </div>
+      <OwnLessons said={said} say={say} forget={forget} />
+      <OfflineNote />
+    </DoorPage>
+  );
+}

@@ -1,0 +1,81 @@
+// The shortest way to a class: all of Loom as one file, with the teacher's own lessons if there are any.
+
+import { useState, type ReactNode } from 'react';
+import { classContent } from '../../../grading/class-file.ts';
+import { t } from '../../../language/translate.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { useClassFile } from '../../panels/share/use-class-file.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Window } from '../../components/window.tsx';
+import { useOwnScenes } from '../../state/library/own-scenes.ts';
+
+export function SaveForClass(): ReactNode {
+  const own = useOwnScenes(({ scenes }) => scenes);
+  const [isChoosing, setChoosing] = useState(false);
+  const { said, save } = useClassFile();
+  const saveWith = (scenes: readonly Scene[]): void => {
+    setChoosing(false);
+    save(classContent(null, scenes), scenes.length === 1 ? `loom-${scenes[0]?.id}` : 'loom');
+  };
+  return (
+    <div className="teachers-save">
+      <button
+        type="button"
+        className="big-button big-primary"
+        onClick={() => (own.length === 0 ? saveWith([]) : setChoosing(true))}
+      >
+        <Icon name="download" />
+        <strong>{t('Save for my class')}</strong>
+      </button>
+      <p role="status">
+        {said || t('One file with all of Loom, to mail or post. For homework, use Assignments.')}
+      </p>
+      <Window
+        className="dialog-narrow"
+        title={t('Which of your lessons go into the file?')}
+        about={t(
+          'The built-in course is always there. Your challenges go without their solutions.',
+        )}
+        closes={t('Close')}
+        open={isChoosing}
+        onClose={() => setChoosing(false)}
+      >
+        <LessonChoice own={own} save={saveWith} />
+      </Window>
+    </div>
+  );
+}
+
+interface ChoiceProps {
+  readonly own: readonly Scene[];
+  readonly save: (scenes: readonly Scene[]) => void;
+}
+
+function LessonChoice({ own, save }: ChoiceProps): ReactNode {
+  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
+  const toggle = (id: string): void =>
+    setLeftOut(leftOut.includes(id) ? leftOut.filter((each) => each !== id) : [...leftOut, id]);
+  return (
+    <>
+      <div className="class-lessons">
+        {own.map(({ id, title }) => (
+          <label key={id}>
+            <input type="checkbox" checked={!leftOut.includes(id)} onChange={() => toggle(id)} />
+            {sceneTitle({ id, title })}
+          </label>
+        ))}
+      </div>
+      <div className="dialog-actions">
+        <Button
+          look="primary"
+          icon="download"
+          onClick={() => save(own.filter(({ id }) => !leftOut.includes(id)))}
+        >
+          {t('Save the file')}
+        </Button>
+      </div>
+    </>
+  );
+}

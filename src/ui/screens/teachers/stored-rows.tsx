@@ -1,0 +1,131 @@
+// Rows of "Your own lessons" that cannot be played: drafts, and data that this version cannot read.
+
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon, type IconName } from '../../components/icon.tsx';
+import { sentence } from '../../components/sentence.tsx';
+import { joined } from '../homework/joined.ts';
+import { storedRules } from '../../state/library/rule-work.ts';
+import { storedExercises } from '../../state/library/own-exercises.ts';
+import { storedScenes } from '../../state/library/stored-scenes.ts';
+import type { Collection } from '../../platform/stored-collection.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { removeUnreadableProgress, useUnreadableProgress } from '../../state/library/progress.ts';
+import type { Item, Unreadable } from '../../platform/memory.ts';
+import { drafts, removeDraft } from '../authoring/editor-store.ts';
+
+export type Say = (words: string, undo?: () => void) => void;
+
+interface OwnTitleProps {
+  readonly icon: IconName;
+  readonly title: string;
+  readonly open: () => void;
+}
+
+export const OwnTitle = ({ icon, title, open }: OwnTitleProps) => (
+  <button type="button" className="road-item" onClick={open}>
+    <Icon name={icon} />
+    <span>{title}</span>
+  </button>
+);
+
+interface SaveAndRemoveProps {
+  readonly name: string;
+  readonly save: () => void;
+  /** Returns a function that undoes it. */
+  readonly remove: () => () => void;
+  readonly say: Say;
+}
+
+export const SaveAndRemove = ({ name, save, remove, say }: SaveAndRemoveProps) => (
+  <>
+    <Button
+      look="bare"
+      icon="download"
+      hint={t('Save {name} as a file', { name })}
+      onClick={save}
+    />
+    <Button
+      look="bare"
+      icon="trash"
+      hint={t('Remove {title}', { title: name })}
+      onClick={() => say(t('Removed {name}.', { name }), remove())}
+    />
+  </>
+);
+
+/** `edit` is null where the screen has no room for the editor. */
+export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null; say: Say }) {
+  const { entries } = drafts.use();
+  return entries.map((draft) => {
+    const title = /^title: *["']?(.*?)["']? *$/m.exec(draft.text)?.[1]?.slice(0, 80);
+    const name = title ? t('Draft: {title}', { title }) : t('Draft: untitled');
+    return (
+      <li key={draft.key}>
+        {edit === null ? (
+          <span className="own-text">{name}</span>
+        ) : (
+          <OwnTitle icon="console" title={name} open={() => edit(draft)} />
+        )}
+        <SaveAndRemove
+          name={name}
+          save={() => offerFile(draft.text, 'lesson.yaml')}
+          remove={() => removeDraft(draft)}
+          say={say}
+        />
+      </li>
+    );
+  });
+}
+
+interface UnreadableProps {
+  readonly item: Unreadable;
+  /** The name of the file that saves it. */
+  readonly file: string;
+  readonly remove: () => () => void;
+  readonly say: Say;
+}
+
+const UnreadableRow = ({ item, file, remove, say }: UnreadableProps) => (
+  <li>
+    <span className="own-text">
+      {sentence('<strong>{name}</strong> is unreadable in this version of Loom. {reason}', {
+        name: item.name,
+        reason: item.reason,
+      })}
+    </span>
+    <SaveAndRemove
+      name={item.name}
+      save={() => offerFile(item.text, file)}
+      remove={remove}
+      say={say}
+    />
+  </li>
+);
+
+function UnreadableIn<T>({ list, file, say }: { list: Collection<T>; file: string; say: Say }) {
+  const { unreadable } = list.use();
+  return unreadable.map((item, i) => (
+    <UnreadableRow key={i} item={item} file={file} remove={() => list.remove([item])} say={say} />
+  ));
+}
+
+export function UnreadableRows({ say }: { say: Say }) {
+  const { unreadable: progress } = useUnreadableProgress();
+  return (
+    <>
+      <UnreadableIn list={storedScenes} file="unreadable-lesson.json" say={say} />
+      <UnreadableIn list={storedExercises} file="unreadable-exercise.yaml" say={say} />
+      <UnreadableIn list={storedRules} file="unreadable-rule.json" say={say} />
+      <UnreadableIn list={joined} file="unreadable-assignment.json" say={say} />
+      {progress !== null && (
+        <UnreadableRow
+          item={progress}
+          file="unreadable-progress.json"
+          remove={removeUnreadableProgress}
+          say={say}
+        />
+      )}
+    </>
+  );
+}

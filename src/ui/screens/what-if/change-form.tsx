@@ -1,0 +1,96 @@
+// Chooses the command, and whether it is left out, earlier or later.
+
+import { memo, useMemo } from 'react';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import type { Change } from '../../../lab/verbs/verb.ts';
+import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
+import { t } from '../../../language/translate.ts';
+import { seconds } from '../../../projections/state/format.ts';
+import type { Recording, TimedCommand } from '../../../sim/recording.ts';
+import { Button } from '../../components/button.tsx';
+import { givesAway } from '../../../projections/wording/voice.ts';
+import { sentence } from '../../components/sentence.tsx';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { nudged } from './choose-change.ts';
+
+interface Props {
+  readonly recording: Recording;
+  readonly change: Change;
+  readonly onChange: (change: Change) => void;
+}
+
+/** How many commands before and after the chosen one the list offers. A program can give thousands. */
+const NEIGHBORS = 150;
+
+export const ChangeForm = memo(function ChangeForm({ recording, change, onChange }: Props) {
+  const { index } = change;
+  const { at: given, command } = changedCommand(recording, change);
+  const isRuleSecret = useScene(isCaseOpen);
+  const options = useMemo(() => {
+    const hides = (timed: TimedCommand): boolean => givesAway(timed.command, { isRuleSecret });
+    const first = Math.max(0, index - NEIGHBORS);
+    return recording.commands.slice(first, index + NEIGHBORS).map((timed, i) => (
+      <option key={first + i} value={first + i} disabled={hides(timed)}>
+        {first + i + 1}. {hides(timed) ? t('hidden until you answer') : printCommand(timed.command)}{' '}
+        ({seconds(timed.at)})
+      </option>
+    ));
+  }, [recording, index, isRuleSecret]);
+  const nudge = (by: 1 | -1, word: string) => {
+    const next = nudged(recording, change, by);
+    // A disabled button would lose the focus in the middle of repeated presses.
+    return (
+      <Button aria-disabled={next === null} onClick={() => next !== null && onChange(next)}>
+        {word}
+      </Button>
+    );
+  };
+  const millis = Math.floor((change.type === 'move' ? change.at : given) / 1000);
+  const last = recording.end?.at ?? 0;
+  const moveTo = (field: HTMLInputElement): void => {
+    const typed = Math.round(field.valueAsNumber * 1000);
+    if (typed !== millis && field.reportValidity())
+      onChange({ type: 'move', index, at: Math.min(last, typed * 1000) });
+  };
+  return (
+    <div className="what-if-form" role="group" aria-label={t('The change')}>
+      <select
+        aria-label={t('Command')}
+        value={index}
+        onChange={({ target }) => onChange({ type: 'remove', index: Number(target.value) })}
+      >
+        {options}
+      </select>
+      <Button
+        aria-pressed={change.type === 'remove'}
+        onClick={() => onChange({ type: 'remove', index })}
+      >
+        {t('Leave it out')}
+      </Button>
+      {nudge(-1, t('Earlier'))}
+      {nudge(1, t('Later'))}
+      {stepOf(command) === null && (
+        <label>
+          {sentence('at{field}s', {
+            field: (
+              <input
+                key={`${index} ${millis}`}
+                type="number"
+                aria-label={t('Move it to this time, in seconds')}
+                required
+                min={0}
+                max={Math.floor(last / 1000) / 1000}
+                step={0.001}
+                defaultValue={millis / 1000}
+                onKeyDown={({ key, currentTarget }) => key === 'Enter' && moveTo(currentTarget)}
+                onBlur={({ currentTarget }) =>
+                  currentTarget.validity.valid && moveTo(currentTarget)
+                }
+              />
+            ),
+          })}
+        </label>
+      )}
+    </div>
+  );
+});

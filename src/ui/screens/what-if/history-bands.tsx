@@ -1,0 +1,281 @@
+// The shared past that forks into a band for each history, with the operations below each band and one playhead for both.
+
+import { memo, useMemo, type PointerEvent } from 'react';
+import type { Playable } from '../../../lab/what-if/frames.ts';
+import type { Asked } from '../../../lab/what-if/outcome.ts';
+import { endingOf } from '../../../lab/what-if/verdict.ts';
+import type { Side } from '../../../lab/what-if/what-if.ts';
+import { t } from '../../../language/translate.ts';
+import { shortClock } from '../../../projections/state/format.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { Patterns } from '../../drawing/patterns.tsx';
+import { textWidth } from '../../../language/text-width.ts';
+import { useScreenKind, useSize } from '../../components/use-size.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { layoutTimeline, type TimelineLayout } from '../../panels/timeline/timeline-layout.ts';
+import { nameOf, operationWords, SIDES, stretchesOf, type Stretch } from './what-if-model.ts';
+
+interface Props {
+  readonly result: Playable;
+  /** The end of the part that is shown. */
+  readonly until: Micros;
+  readonly at: Micros;
+  readonly shown: Side | 'both';
+  readonly onSeek: (at: Micros) => void;
+  readonly onShow: (side: Side) => void;
+}
+
+const BAND = 32;
+/** The upper edge of each band. The names beside the bands follow these in history-bands.css. */
+const TOPS = { yours: 52, other: 128, shared: 90 } as const;
+const HEIGHT = 226;
+const PHONE_HEIGHT = 196;
+const OPERATIONS_MAX = 60;
+
+// Untranslated: these are keys.
+const SHORTCUTS = { yours: 'Alt ←', other: 'Alt →' } as const;
+
+export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props) {
+  const scene = useScene();
+  const [ref, size] = useSize<HTMLDivElement>();
+  const { phone } = useScreenKind();
+  const width = size?.width ?? 0;
+  const { fork } = result;
+  const from = Math.max(
+    result.yours.frames[0]?.at ?? 0,
+    fork - Math.max(1000, until - fork) / (phone ? 8 : 3),
+  );
+  const layout = useMemo(
+    () =>
+      layoutTimeline({ from, to: Math.max(until, from + 1) }, { width, left: 8, rightMargin: 8 }),
+    [from, until, width],
+  );
+  const seek = (event: PointerEvent<SVGSVGElement>): void => {
+    if (event.buttons !== 1) return;
+    const { left, top } = event.currentTarget.getBoundingClientRect();
+    const x = event.clientX - left;
+    const y = event.clientY - top;
+    const side = SIDES.find((each) => y >= TOPS[each] && y <= TOPS[each] + BAND);
+    if (event.type === 'pointerdown') event.currentTarget.setPointerCapture(event.pointerId);
+    // A press on the band that is not shown only switches, so that you can compare one moment.
+    if (event.type === 'pointerdown' && side !== undefined && side !== shown && x > layout.x(fork))
+      onShow(side);
+    else onSeek(Math.min(until, Math.max(from, layout.at(x))));
+  };
+  const height = phone ? PHONE_HEIGHT : HEIGHT;
+  return (
+    <section className="what-if-bands" aria-label={t('Both histories')}>
+      <div className="what-if-drawing" ref={ref}>
+        <svg
+          width={width}
+          height={height}
+          aria-hidden="true"
+          onPointerDown={seek}
+          onPointerMove={seek}
+        >
+          {width > 0 && (
+            <Drawing
+              result={result}
+              layout={layout}
+              from={from}
+              until={until}
+              shown={shown}
+              phone={phone}
+            />
+          )}
+          <g className="what-if-playhead" transform={`translate(${layout.x(at)} 0)`}>
+            <path d={`M0 44V${PHONE_HEIGHT - 4}`} />
+            <path d="M-6 37H6V44L0 50L-6 44Z" />
+          </g>
+        </svg>
+        <input
+          type="range"
+          aria-label={t('Playhead of both histories')}
+          aria-valuetext={t('{time} seconds', { time: shortClock(at) })}
+          min={Math.floor(from / 10_000)}
+          max={Math.ceil(until / 10_000)}
+          value={at >= until ? Math.ceil(until / 10_000) : Math.round(at / 10_000)}
+          onChange={({ target }) => onSeek(Math.min(until, target.valueAsNumber * 10_000))}
+        />
+      </div>
+      <div className="what-if-names">
+        {SIDES.map((side) => (
+          <button
+            key={side}
+            type="button"
+            aria-pressed={shown === side}
+            onClick={() => onShow(side)}
+          >
+            {nameOf(scene, result, side)}
+            <small aria-hidden="true">
+              {shown === side || shown === 'both' ? t('shown above') : SHORTCUTS[side]}
+            </small>
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+interface DrawingProps extends Pick<Props, 'result' | 'until' | 'shown'> {
+  readonly layout: TimelineLayout;
+  readonly from: Micros;
+  readonly phone: boolean;
+}
+
+const Drawing = memo(function Drawing({ result, layout, from, until, shown, phone }: DrawingProps) {
+  const { fork, end, firstDifference } = result;
+  const x = layout.x(fork);
+  const stem = Math.max(layout.left, x - 44);
+  const stretches = useMemo(
+    () => ({ yours: stretchesOf(result.yours, end), other: stretchesOf(result.other, end) }),
+    [result, end],
+  );
+  const words = t('First difference: {firstDifference}', { firstDifference });
+  const pill = Math.min(layout.right, textWidth(words, 14, true) + 32);
+  const middle = (stem + x) / 2;
+  const shared = TOPS.shared + BAND / 2;
+  const half = BAND / 2;
+  return (
+    <>
+      <Patterns prefix="what-if" />
+      {SIDES.map((side) => {
+        const y = TOPS[side] + half;
+        const curve = (by: number) => `${middle} ${shared + by} ${middle} ${y + by}`;
+        const back = `${middle} ${y + half} ${middle} ${shared + half}`;
+        return (
+          <g key={side} data-side={side}>
+            <path
+              className="what-if-led"
+              d={`M${stem} ${shared - half}C${curve(-half)} ${x} ${y - half}v${BAND}C${back} ${stem} ${shared + half}Z`}
+            />
+            <Band
+              stretches={stretches[side]}
+              layout={layout}
+              left={x}
+              right={layout.right}
+              y={TOPS[side]}
+            />
+            {(shown === side || shown === 'both') && (
+              <rect
+                className="what-if-shown"
+                x={x}
+                y={TOPS[side]}
+                width={layout.right - x}
+                height={BAND}
+              />
+            )}
+            <Operations
+              operations={result[side].operations.filter(
+                ({ startedAt, endedAt }) => (endedAt ?? end) >= fork && startedAt <= until,
+              )}
+              layout={layout}
+              y={TOPS[side] + BAND + 17}
+            />
+          </g>
+        );
+      })}
+      <Band
+        stretches={stretches.yours.filter((each) => each.from < fork && each.to > from)}
+        layout={layout}
+        left={layout.left}
+        right={stem}
+        y={TOPS.shared}
+      />
+      <g className="what-if-fork">
+        <path d={`M${x} 30V${PHONE_HEIGHT - 4}`} />
+        <g transform={`translate(${Math.max(0, Math.min(x - 14, layout.right - pill))} 4)`}>
+          <rect width={pill} height={30} rx={15} />
+          <text x={16} y={20}>
+            {words}
+          </text>
+        </g>
+      </g>
+      {!phone && (
+        <g className="what-if-axis">
+          {layout.ticks.map((tick) => (
+            <g key={tick.label}>
+              <path d={`M${tick.x} 196v6`} />
+              <text x={Math.min(layout.right - 10, Math.max(18, tick.x))} y={218}>
+                {tick.label}
+              </text>
+            </g>
+          ))}
+        </g>
+      )}
+    </>
+  );
+});
+
+interface BandProps {
+  readonly stretches: readonly Stretch[];
+  readonly layout: TimelineLayout;
+  readonly left: number;
+  readonly right: number;
+  readonly y: number;
+}
+
+function Band({ stretches, layout, left, right, y }: BandProps) {
+  return stretches.map(({ from, to, words, shortWords, look }, i) => {
+    const x = Math.max(left, layout.x(from));
+    const width = Math.min(right, layout.x(to)) - x;
+    if (width <= 0) return null;
+    const fitting = [words, shortWords].find((each) => textWidth(each, 14) + 20 < width);
+    return (
+      <g key={i} transform={`translate(${x} ${y})`}>
+        <rect className={`what-if-${look}`} width={width} height={BAND} />
+        {x > left && <path className="what-if-edge" d={`M0 0v${BAND}`} />}
+        {fitting !== undefined && look === 'nobody' && (
+          <rect
+            className="what-if-plate"
+            x={6}
+            y={5}
+            width={textWidth(fitting, 14) + 12}
+            height={BAND - 10}
+          />
+        )}
+        {fitting !== undefined && (
+          <text x={12} y={21}>
+            {fitting}
+          </text>
+        )}
+      </g>
+    );
+  });
+}
+
+function Operations({
+  operations,
+  layout,
+  y,
+}: {
+  operations: readonly Asked[];
+  layout: TimelineLayout;
+  y: number;
+}) {
+  return operations.slice(0, OPERATIONS_MAX).map((asked, i, all) => {
+    const from = layout.x(asked.startedAt);
+    const to = asked.endedAt === null ? layout.right : layout.x(asked.endedAt);
+    const next = all[i + 1];
+    const room = (next === undefined ? layout.right : layout.x(next.startedAt)) - to - 14;
+    const words = operationWords(asked);
+    const needed = textWidth(words, 13);
+    // The last operation's words may go on top of its line, or before it if it is the only one.
+    const before = all.length === 1 && from - needed - 10 > layout.left ? from - needed - 10 : null;
+    const inside = next === undefined && to - from > needed + 30 ? to - needed - 14 : before;
+    const x = room > needed ? to + 12 : inside;
+    return (
+      <g key={asked.id} className="what-if-operation" data-ending={endingOf(asked)}>
+        <path d={`M${from} ${y - 5}v10m0 -5H${to}`} />
+        {asked.endedAt !== null && asked.endedAt <= layout.window.to && (
+          <circle cx={to} cy={y} r={5} />
+        )}
+        {x !== null && (
+          <text x={x} y={y + 4.5}>
+            {words}
+          </text>
+        )}
+      </g>
+    );
+  });
+}

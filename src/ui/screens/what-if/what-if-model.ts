@@ -1,0 +1,134 @@
+// What the pictures and the bands show of a history.
+
+import { countWhile } from '../../../base/sorted.ts';
+import { must } from '../../../base/assert.ts';
+import type { Change } from '../../../lab/verbs/verb.ts';
+import { changeWords, type ChangeWords } from '../../../lab/what-if/change-words.ts';
+import { changedCommand } from '../../../lab/what-if/change.ts';
+import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
+import type { Asked } from '../../../lab/what-if/outcome.ts';
+import { endingOf } from '../../../lab/what-if/verdict.ts';
+import type { Side } from '../../../lab/what-if/what-if.ts';
+import { t } from '../../../language/translate.ts';
+import { versionsNow } from '../../../projections/transactions/key-home.ts';
+import { hasManyRegions, leaderOf, storesOf } from '../../../projections/cluster/questions.ts';
+import { regionStatus, type RegionStatus } from '../../../projections/status/region-status.ts';
+import { duration, listed, nodeName, seconds, shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { requestWords } from '../../../projections/clients/request-words.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { regionShown } from '../../state/cluster/readings.ts';
+import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { voiceAt, voiceOfRun } from '../../state/lesson/scene-voice.ts';
+
+export const SIDES: readonly Side[] = ['yours', 'other'];
+
+export const opposite = (side: Side): Side => (side === 'yours' ? 'other' : 'yours');
+
+export const isOwnRun = (scene: SceneState): boolean => voiceOfRun(scene).actor === 'you';
+
+export function nameOf(scene: SceneState, { name }: Playable, side: Side): string {
+  if (side === 'other') return name;
+  return isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
+}
+
+/** The lesson may have given the changed command, even if the run as a whole is the visitor's. */
+export const changeInScene = (
+  scene: SceneState,
+  recording: Recording,
+  change: Change,
+): ChangeWords =>
+  changeWords(recording, change, voiceAt(scene, changedCommand(recording, change).at));
+
+export const worldAt = ({ frames }: Filmed, at: Micros): World =>
+  must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;
+
+const CARDS_MAX = 5;
+
+/** Store cards show the raw writes of one Region. Everything else goes on the board. */
+export const fitsCards = ({ yours, other }: Playable): boolean =>
+  [yours, other].every(
+    ({ world }) =>
+      !hasManyRegions(world) &&
+      world.transactions.list.length === 0 &&
+      storesOf(world).length <= CARDS_MAX,
+  );
+
+export interface Stretch {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly words: string;
+  /** The same without the duration, for a narrow band. */
+  readonly shortWords: string;
+  readonly look: 'led' | 'nobody' | 'locked';
+}
+
+const HAS_WORKING_LEADER: Readonly<Record<RegionStatus['kind'], boolean>> = {
+  starting: false,
+  absent: false,
+  forced: false,
+  'no-majority': false,
+  electing: false,
+  leaderless: false,
+  impaired: false,
+  rivals: true,
+  led: true,
+};
+
+/** The most notable thing about a world, in a few words. */
+export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
+  const regions = Object.keys(world.regions).map(Number);
+  const isMany = regions.length > 1;
+  const unled = regions.filter((region) => !HAS_WORKING_LEADER[regionStatus(world, region).kind]);
+  if (regions.length === 0 || unled.some((region) => leaderOf(world, region) === null))
+    return { look: 'nobody', words: isMany ? t('Regions without a leader') : t('no leader') };
+  if (unled.length > 0)
+    return {
+      look: 'nobody',
+      words: isMany ? t('Regions without a working leader') : t('no working leader'),
+    };
+  const locked = versionsNow(world).flatMap(({ key, lock }) => (lock === null ? [] : shown(key)));
+  if (locked.length > 0)
+    return {
+      look: 'locked',
+      words:
+        locked.length > 2
+          ? t('{count, plural, one {# key} other {# keys}} locked', { count: locked.length })
+          : t('{list} locked', { list: listed(locked) }),
+    };
+  const leader = leaderOf(world, regionShown(world, null))?.store ?? '';
+  return {
+    look: 'led',
+    words: isMany
+      ? t('every Region has a leader')
+      : t('{store} is the leader', { store: nodeName(leader) }),
+  };
+}
+
+export function stretchesOf({ frames }: Filmed, end: Micros): Stretch[] {
+  const starts = frames
+    .map(({ at, world }) => ({ from: at, ...stateOf(world) }))
+    .filter(({ words }, i, all) => words !== all[i - 1]?.words);
+  return starts.map((start, i) => {
+    const next = starts[i + 1]?.from;
+    const isTimed = start.look === 'nobody' && next !== undefined && i > 0;
+    const words = isTimed
+      ? t('{state}, about {time}', { state: start.words, time: duration(next - start.from) })
+      : start.words;
+    return { ...start, words, shortWords: start.words, to: next ?? end };
+  });
+}
+
+export function operationWords(asked: Asked): string {
+  const request = requestWords(asked.request);
+  const took = seconds((asked.endedAt ?? asked.startedAt) - asked.startedAt);
+  return {
+    ok: t('{request} took {took}', { request, took }),
+    failed: t('{request} failed after {took}', { request, took }),
+    undetermined: t('{request} has an unknown outcome', { request }),
+    abandoned: t('{request} died with {client}', { request, client: asked.client }),
+    open: t('{request} is still waiting', { request }),
+    refused: t('{request} was refused', { request }),
+  }[endingOf(asked)];
+}

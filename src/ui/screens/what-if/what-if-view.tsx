@@ -1,0 +1,311 @@
+// What if: words on the left, the picture on the right, and both histories below. It covers the page, whose time waits.
+
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import type { Change } from '../../../lab/verbs/verb.ts';
+import { forkOf } from '../../../lab/what-if/change.ts';
+import type { Playable } from '../../../lab/what-if/frames.ts';
+import type { Side } from '../../../lab/what-if/what-if.ts';
+import { nodeName, seconds } from '../../../projections/state/format.ts';
+import { commitMoment } from '../../../projections/transactions/commit-step-words.ts';
+import type { Command } from '../../../sim/command.ts';
+import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Window } from '../../components/window.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { t } from '../../../language/translate.ts';
+import { closeLayer, isCurrent } from '../../navigation/navigate.ts';
+import { listenToKeys } from '../../navigation/keys.ts';
+import { refuseLayer } from '../../actions/cluster-screen.ts';
+import { useAskedWhatIf } from '../../actions/open-what-if.ts';
+import { noteDone } from '../../actions/history-note.ts';
+import { useSession } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceOfRun } from '../../state/lesson/scene-voice.ts';
+import { BoardPicture } from './board-picture.tsx';
+import { CardPicture } from './card-picture.tsx';
+import { ChangeForm } from './change-form.tsx';
+import { HistoryBands } from './history-bands.tsx';
+import { useComparison } from './use-comparison.ts';
+import { usePlayhead } from './use-playhead.ts';
+import {
+  fitsCards,
+  changeInScene,
+  isOwnRun,
+  nameOf,
+  opposite,
+  SIDES,
+  worldAt,
+} from './what-if-model.ts';
+import { showAnswer } from '../../state/selection/viewer-store.ts';
+
+const close = (): void => closeLayer('whatIf');
+
+const LONGER: Micros = 5_000_000;
+/** Of a long run, the bands first show only this much after the change. */
+const ZOOMED: Micros = 15_000_000;
+
+/** `number` counts the run's commands from 1. */
+export function WhatIfView({ number }: { number: number }) {
+  const session = useSession();
+  const [read, setRead] = useState<ReturnType<typeof readRecording> | null>(null);
+  useEffect(() => {
+    const { playing } = session.state();
+    session.stop();
+    void session.exportRecording().then((text) => setRead(readRecording(text)));
+    return () => void (playing && session.play());
+  }, [session]);
+  const count = read?.ok === true ? read.recording.commands.length : null;
+  const isUnknown = count !== null && (number > count || (number === 0 && count > 0));
+  useEffect(() => {
+    if (isUnknown)
+      refuseLayer(
+        'whatIf',
+        t('This run has no command {number}, so What if cannot open.', { number }),
+      );
+  }, [isUnknown, number]);
+  if (read === null || isUnknown) return null;
+  if (read.ok && number > 0) return <Comparison given={read.recording} pointed={number - 1} />;
+  const about = read.ok
+    ? t('There is nothing to change yet. Kill a store or write a key, and then ask again.')
+    : read.reason;
+  return (
+    <Window
+      open
+      onClose={close}
+      title={t('What if')}
+      about={about}
+      className="dialog-narrow"
+      closes={t('Close')}
+    >
+      {null}
+    </Window>
+  );
+}
+
+function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
+  const [recording, setRecording] = useState(given);
+  const ownTitle = useAskedWhatIf(({ asked }) =>
+    asked?.number === pointed + 1 && isCurrent(asked.visit) ? asked.question : null,
+  );
+  const [change, setChange] = useState<Change>({ type: 'remove', index: pointed });
+  const [shown, setShown] = useState<Side | 'both'>('other');
+  const [isZoomed, setZoomed] = useState(true);
+  const [chosen, setChosen] = useState<NodeId | null>(null);
+  const scene = useScene();
+  const {
+    result: compared,
+    progress,
+    failure,
+  } = useComparison(recording, change, voiceOfRun(scene));
+  const result = useMemo(
+    () => compared && { ...compared, ...changeInScene(scene, recording, compared.change) },
+    [scene, recording, compared],
+  );
+  const { fork, end } = result ?? { fork: forkOf(recording, change), end: recording.end?.at ?? 0 };
+  const zoomedEnd = Math.max(fork, result?.change.type === 'move' ? result.change.at : 0) + ZOOMED;
+  const until = isZoomed ? Math.min(end, zoomedEnd) : end;
+  const { at, playing, go } = usePlayhead(fork, until);
+  const { question, noun } = changeInScene(scene, recording, change);
+  const back = isOwnRun(scene) ? t('Back to your run') : t('Back to the lesson’s run');
+  const isAsOpened = change.type === 'remove' && change.index === pointed;
+  const title = isAsOpened ? (ownTitle ?? question) : question;
+  useEffect(
+    () =>
+      listenToKeys('what-if', ({ altKey, key }) =>
+        altKey && (key === 'ArrowLeft' || key === 'ArrowRight')
+          ? () => setShown(key === 'ArrowLeft' ? 'yours' : 'other')
+          : null,
+      ),
+    [],
+  );
+  const playBoth = (): void => {
+    setShown('both');
+    go(playing ? at : fork, !playing);
+  };
+  const runLonger = (): void => {
+    const longer = Math.min(TIME_MAX, (recording.end?.at ?? 0) + LONGER);
+    setRecording({ ...recording, end: { at: longer, after: null } });
+    go(null, false);
+  };
+  return (
+    <Window
+      open
+      onClose={close}
+      title={unbroken(title)}
+      className="what-if"
+      closes={t('Close What if')}
+    >
+      <div className="what-if-words">
+        <Answer result={result} progress={progress} failure={failure} />
+        <button
+          type="button"
+          className="big-button big-primary"
+          disabled={result === null}
+          onClick={playBoth}
+        >
+          <Icon name={playing ? 'pause' : 'play'} />
+          <strong>{playing ? t('Pause') : t('Play both from {noun}', { noun })}</strong>
+        </button>
+        <button type="button" className="big-button" onClick={close}>
+          <strong>{result === null && failure === null ? t('Cancel') : back}</strong>
+        </button>
+        {result !== null && <Details result={result} />}
+      </div>
+      <div className="what-if-tools">
+        <ChangeForm recording={recording} change={change} onChange={setChange} />
+        <div className="what-if-more">
+          {result !== null && (
+            <Keep result={result} isStale={progress !== null} at={at} chosen={chosen} />
+          )}
+          <Button onClick={runLonger}>{t('Run both 5 s longer')}</Button>
+          {end > zoomedEnd && (
+            <Button aria-pressed={!isZoomed} onClick={() => setZoomed(!isZoomed)}>
+              {t('Show up to {time}', { time: seconds(end) })}
+            </Button>
+          )}
+        </div>
+      </div>
+      {result !== null && (
+        <>
+          <Pictures result={result} shown={shown} at={at} chosen={chosen} onChoose={setChosen} />
+          <HistoryBands
+            result={result}
+            until={until}
+            at={at}
+            shown={shown}
+            onSeek={(to) => go(to, false)}
+            onShow={setShown}
+          />
+        </>
+      )}
+    </Window>
+  );
+}
+
+function Answer({ result, progress, failure }: ReturnType<typeof useComparison>) {
+  return (
+    <div className="what-if-answer" data-stale={progress !== null || undefined}>
+      <p role="status">
+        {failure === null
+          ? unbroken(result?.sentence ?? t('Running both histories…'))
+          : t('The two histories could not be compared: {failure}', { failure })}
+      </p>
+      {progress !== null && (
+        <progress aria-label={t('Progress of the comparison')} value={progress} />
+      )}
+    </div>
+  );
+}
+
+function Details({ result: { change, more, dropped, end } }: { result: Playable }) {
+  const list = (head: string, lines: readonly string[]): ReactNode =>
+    lines.length > 0 && (
+      <section className="what-if-note">
+        <h3>{head}</h3>
+        <ul>
+          {lines.map((line, i) => (
+            <li key={i}>{unbroken(line)}</li>
+          ))}
+        </ul>
+      </section>
+    );
+  return (
+    <>
+      {change.type === 'step' && (
+        <p className="what-if-note">
+          {t('Here the client is set to die {commitMoment}.', {
+            commitMoment: commitMoment(change.step),
+          })}
+        </p>
+      )}
+      {list(t('Also'), more)}
+      {list(t('Left out, because it no longer applies'), dropped)}
+      <p className="what-if-note">{t('Both histories end at {time}.', { time: seconds(end) })}</p>
+    </>
+  );
+}
+
+interface KeepProps {
+  readonly result: Playable;
+  readonly isStale: boolean;
+  readonly at: Micros;
+  readonly chosen: NodeId | null;
+}
+
+/** Makes the other history one of the cluster's own: as it is, or with one more command at the playhead. */
+function Keep({ result, isStale, at, chosen }: KeepProps) {
+  const session = useSession();
+  const [isBusy, setBusy] = useState(false);
+  const [refusal, setRefusal] = useState<string | null>(null);
+  const keep = async (command: Command | null): Promise<void> => {
+    setBusy(true);
+    const done = await session.histories.adopt(result.recording, result.name);
+    setBusy(false);
+    if (!done.ok) return setRefusal(done.reason);
+    close();
+    noteDone(session, 'begun', done);
+    if (command === null) return undefined;
+    const answer =
+      at >= result.end
+        ? await session.give(command)
+        : (await session.histories.actAt({ at, records: null }, { command })).answer;
+    return answer?.ok === false ? showAnswer(answer.reason, true) : undefined;
+  };
+  const node = chosen === null ? undefined : worldAt(result.other, at).nodes[chosen];
+  const type = node?.status === 'down' ? 'restart' : 'kill';
+  return (
+    <>
+      <Button disabled={isStale || isBusy} onClick={() => void keep(null)}>
+        {t('Keep this history')}
+      </Button>
+      {node !== undefined && node.status !== 'destroyed' && (
+        <Button
+          icon={type}
+          disabled={isStale || isBusy}
+          onClick={() => void keep({ type, node: node.id })}
+        >
+          {t(
+            '{type, select, restart {Keep it and restart {node} at {time}} other {Keep it and kill {node} at {time}}}',
+            { type, node: nodeName(node.id), time: seconds(at) },
+          )}
+        </Button>
+      )}
+      {refusal !== null && <p role="alert">{refusal}</p>}
+    </>
+  );
+}
+
+interface PicturesProps extends Omit<KeepProps, 'isStale'> {
+  readonly shown: Side | 'both';
+  readonly onChoose: (node: NodeId) => void;
+}
+
+function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
+  const scene = useScene();
+  const runName = isOwnRun(scene) ? t('your run') : t('the lesson’s run');
+  const isCards = fitsCards(result);
+  return (
+    <div className="what-if-pictures" data-shown={shown} data-cards={isCards || undefined}>
+      {(shown === 'both' ? SIDES : [shown]).map((side) => {
+        const props = {
+          world: worldAt(result[side], at),
+          beside: worldAt(result[opposite(side)], at),
+          besideName: shown === 'both' ? null : side === 'other' ? runName : t('what if'),
+          chosen: side === 'other' ? chosen : null,
+          onChoose,
+        };
+        return (
+          <section key={side} aria-label={nameOf(scene, result, side)}>
+            <h3>
+              {nameOf(scene, result, side)} <span>{seconds(at)}</span>
+            </h3>
+            {isCards ? <CardPicture {...props} at={at} /> : <BoardPicture {...props} />}
+          </section>
+        );
+      })}
+    </div>
+  );
+}

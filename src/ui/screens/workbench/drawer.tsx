@@ -1,0 +1,58 @@
+// The drawer below the picture, with an edge that can be dragged.
+
+import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import { typeScale, useScreenKind } from '../../components/use-size.ts';
+import { LinksPart, LogsPart } from '../../panels/drawer-parts.tsx';
+import { usePalette } from '../../state/selection/palette-store.ts';
+import { usePanels } from '../../state/selection/panels.ts';
+
+const USUAL_HEIGHT = 280;
+const LEAST_HEIGHT = 120;
+const KEY_STEP = 24;
+const BY_KEY: Readonly<Record<string, number>> = { ArrowUp: KEY_STEP, ArrowDown: -KEY_STEP };
+
+export function Drawer() {
+  const { phone } = useScreenKind();
+  const parts = usePanels(({ drawer }) => drawer);
+  const height = usePanels(({ drawerHeight }) => drawerHeight ?? USUAL_HEIGHT);
+  const isSheetOpen = usePanels((panels) => panels.isSheetOpen);
+  const isTyping = usePalette(({ opened }) => opened !== null);
+  const ref = useRef<HTMLDivElement>(null);
+  // A phone has room for only what was opened last: the sheet, the palette, or one part.
+  if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
+  const shown = phone ? parts.slice(-1) : parts;
+  // The style sheet keeps room for the picture, so the height on the screen may be less than the one that is stored.
+  const box = () => ref.current?.getBoundingClientRect() ?? new DOMRect();
+  const resize = (pixels: number): void =>
+    usePanels.setState({ drawerHeight: Math.max(LEAST_HEIGHT, Math.round(pixels / typeScale())) });
+  const drag = (event: PointerEvent<HTMLElement>): void => {
+    if (event.currentTarget.hasPointerCapture(event.pointerId))
+      resize(box().bottom - event.clientY);
+  };
+  const nudge = (event: KeyboardEvent): void => {
+    const by = BY_KEY[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    resize(box().height + by);
+  };
+  return (
+    <div className="drawer" ref={ref} style={{ flexBasis: `calc(${height} * var(--px))` }}>
+      <div
+        className="drawer-edge"
+        role="separator"
+        tabIndex={0}
+        aria-label={t('Height of the drawer')}
+        aria-valuenow={height}
+        aria-valuemin={LEAST_HEIGHT}
+        aria-valuemax={Math.max(height, innerHeight)}
+        onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
+        onPointerMove={drag}
+        onKeyDown={nudge}
+        onDoubleClick={() => usePanels.setState({ drawerHeight: null })}
+      />
+      {shown.includes('logs') && <LogsPart />}
+      {shown.includes('links') && <LinksPart />}
+    </div>
+  );
+}

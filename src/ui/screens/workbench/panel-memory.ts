@@ -1,0 +1,75 @@
+// Remembers in this browser which panels are open beside each view. Lessons begin calm, and store nothing.
+
+import { useLayoutEffect, useRef } from 'react';
+import { languageNow } from '../../../language/translate.ts';
+import { isKeyPicture } from '../../../scenes/scene-format.ts';
+import { isRecord, recall, remember } from '../../platform/memory.ts';
+import {
+  CALM,
+  DRAWER_PARTS,
+  openCount,
+  usePanels,
+  type Panels,
+  type SideJob,
+} from '../../state/selection/panels.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useView } from '../../state/view/use-view.ts';
+
+/** The other jobs answer a question of the moment, so they are not stored, and stay when the view changes. */
+const LASTING_JOBS: readonly SideJob[] = ['now', 'activity', 'events', 'pd', 'legend'];
+
+type Kept = Pick<Panels, 'side' | 'drawer' | 'drawerHeight'>;
+
+export function keptPanels(view: string): Kept {
+  const stored = recall('localStorage', 'panels')?.[view];
+  const { side, drawer, drawerHeight } = isRecord(stored) ? stored : {};
+  return {
+    side: LASTING_JOBS.find((job) => job === side) ?? 'now',
+    drawer: DRAWER_PARTS.filter((part) => Array.isArray(drawer) && drawer.includes(part)),
+    drawerHeight: typeof drawerHeight === 'number' && drawerHeight > 0 ? drawerHeight : null,
+  };
+}
+
+export function keepPanels(view: string, { side, drawer, drawerHeight }: Kept): void {
+  remember('localStorage', 'panels', {
+    ...recall('localStorage', 'panels'),
+    [view]: {
+      side: LASTING_JOBS.includes(side) ? side : keptPanels(view).side,
+      drawer,
+      drawerHeight,
+    },
+  });
+}
+
+export function usePanelMemory(): void {
+  const isInScene = useInScene();
+  const shown = useView();
+  const view = isKeyPicture(shown) ? 'map' : shown;
+  const isChosen = useViewer((viewer) => viewer.view !== null);
+  const before = useRef<{ view: string; isChosen: boolean } | null>(null);
+  useLayoutEffect(() => {
+    const last = before.current;
+    before.current = isInScene ? null : { view, isChosen };
+    if (isInScene) return undefined;
+    const open = usePanels.getState();
+    const { side } = open;
+    // The first split changes the view by itself, and must not close what somebody is reading.
+    const isUnasked = last !== null && !last.isChosen && !isChosen;
+    if (last?.view === view || (isUnasked && openCount(open) > 0)) keepPanels(view, open);
+    else {
+      // A job that was asked for on the way here, as Why is by an address, wins over the stored one.
+      const stays = last === null ? side !== 'now' : !LASTING_JOBS.includes(side);
+      usePanels.setState({ ...keptPanels(view), ...(stays && { side }) });
+    }
+    return usePanels.subscribe((panels) => keepPanels(view, panels));
+  }, [isInScene, view, isChosen]);
+  // React runs this cleanup after the one above, so the calm that it restores is not stored.
+  useLayoutEffect(() => {
+    const language = languageNow();
+    return () => {
+      // Another language draws the workbench again, but nobody has left it.
+      if (languageNow() === language) usePanels.setState(CALM);
+    };
+  }, []);
+}

@@ -1,0 +1,66 @@
+// The place of the side panel. On a phone it is a sheet, which its headline opens.
+
+import { Suspense } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { SceneColumn } from '../lesson-frame/learn-screen.tsx';
+import { SidePanel } from '../../panels/side-panel.tsx';
+import { useNarration } from '../../state/view/use-narration.ts';
+import { closeSheet, showSide, usePanels } from '../../state/selection/panels.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { later } from '../../components/later.ts';
+import { useView } from '../../state/view/use-view.ts';
+
+const ProgramColumn = later(() => import('./program-column.tsx'), 'ProgramColumn');
+
+const PROGRAM = (
+  <Suspense>
+    <ProgramColumn />
+  </Suspense>
+);
+
+export function Side({ isOpen }: { readonly isOpen: boolean }) {
+  const { phone } = useScreenKind();
+  const isInScene = useInScene();
+  const job = usePanels(({ side }) => side);
+  const isCalls = useView() === 'calls';
+  if (!isOpen) return phone ? <Headline /> : null;
+  const isLesson = isInScene && job === 'now';
+  return (
+    <aside className="bench-side" aria-label={t('Side panel')} data-job={isLesson ? 'lesson' : job}>
+      <div className="bench-side-job">
+        <SidePanel now={isInScene ? <SceneColumn /> : isCalls ? PROGRAM : undefined} />
+      </div>
+      {phone && !isLesson && (
+        <button
+          type="button"
+          className="bench-sheet-close"
+          aria-expanded
+          aria-label={t('Close the sheet')}
+          onClick={() => (isInScene ? showSide('now') : closeSheet())}
+        >
+          <Icon name="up" />
+        </button>
+      )}
+    </aside>
+  );
+}
+
+function Headline() {
+  const { what, then } = useNarration();
+  return (
+    <aside className="bench-side" aria-label={t('Side panel')}>
+      <button
+        type="button"
+        className="bench-headline"
+        aria-expanded={false}
+        onClick={() => showSide('now')}
+      >
+        <strong>{what}</strong>
+        {then !== null && <span className="ellipsis">{then}</span>}
+        <Icon name="down" />
+      </button>
+    </aside>
+  );
+}

@@ -1,0 +1,79 @@
+// React decides which messages are drawn. Their positions are a function of the instant shown, and are set here in every
+// animation frame, without a render.
+
+import { useLayoutEffect, useRef, useState } from 'react';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Point } from '../../drawing/geometry.ts';
+import { useReducedMotion } from '../../components/use-size.ts';
+import { useFrame, useLive } from './live.ts';
+
+/** With reduced motion, a picture is redrawn at most this often. */
+const CALM_MS = 250;
+
+/** Draws after every render, and in every frame unless the reader prefers reduced motion. */
+export function useMotion(draw: (now: Micros) => void): void {
+  const { source } = useLive();
+  const calm = useReducedMotion();
+  const drawnAt = useRef(0);
+  useFrame((now, wallMs) => {
+    if (calm && wallMs - drawnAt.current < CALM_MS) return;
+    drawnAt.current = wallMs;
+    draw(now);
+  });
+  useLayoutEffect(() => draw(source.shownAt()));
+}
+
+/** Asks in every frame what there is to draw, and renders again only when the answer's `key` changes. */
+export function useVisible<T extends { readonly key: string }>(
+  nothing: T,
+  visibleAt: (now: Micros) => T,
+): T {
+  const [visible, setVisible] = useState(nothing);
+  useFrame((now) => {
+    const next = visibleAt(now);
+    if (next.key !== visible.key) setVisible(next);
+  });
+  return visible;
+}
+
+/** Mounted elements by id. `ref={parts.ref(id)}` keeps an element here until it unmounts. */
+export class Parts<Part extends Element> extends Map<string, Part> {
+  ref(id: string) {
+    return (element: Part) => {
+      this.set(id, element);
+      return () => void this.delete(id);
+    };
+  }
+}
+
+export const useParts = <Part extends Element>(): Parts<Part> =>
+  useState(() => new Parts<Part>())[0];
+
+export interface MessageParts {
+  readonly marks: Parts<SVGGElement>;
+  readonly trails: Parts<SVGPathElement>;
+}
+
+/**
+ * Moves each message's mark to the spot that `locate` gives, and hides the mark and its trail while there is none.
+ * `decorate` then updates whatever follows the marks, such as trails and labels.
+ */
+export function useMessageAnimator<Spot extends Point>(
+  locate: (now: Micros) => ReadonlyMap<string, Spot>,
+  decorate: (spots: ReadonlyMap<string, Spot>, parts: MessageParts, now: Micros) => void,
+): MessageParts {
+  const parts = { marks: useParts<SVGGElement>(), trails: useParts<SVGPathElement>() };
+  useMotion((now) => {
+    const spots = locate(now);
+    place(parts, spots);
+    decorate(spots, parts, now);
+  });
+  return parts;
+}
+
+function place({ marks, trails }: MessageParts, spots: ReadonlyMap<string, Point>): void {
+  for (const [id, element] of [...marks, ...trails])
+    element.style.display = spots.has(id) ? '' : 'none';
+  for (const [id, { x, y }] of spots)
+    marks.get(id)?.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+}

@@ -1,0 +1,156 @@
+// How components reach the session and the world: two contexts and three hooks. A component asks for a model, a plain
+// value made from the world, and is drawn again only when that value has changed.
+
+import {
+  createContext,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useSyncExternalStore,
+} from 'react';
+import { equalPlain } from '../../../base/plain.ts';
+import { must } from '../../../base/assert.ts';
+import type { Session, SessionState } from '../../../browser/protocol/session-types.ts';
+import type { Line } from '../../../projections/wording/line.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { onFrame, stir, type FrameListener } from './frame-loop.ts';
+import { newestLines, type Looking } from './look-back.ts';
+import { regionShown } from './readings.ts';
+import { useViewer } from '../selection/viewer-store.ts';
+import type { WorldSource } from './world-source.ts';
+
+export interface Live {
+  readonly session: Session;
+  readonly source: WorldSource;
+}
+
+/** What a view shows, made from the world at the instant drawn. `region` is the one that all views look at. */
+export type Make<T> = (world: World, now: Micros, region: RegionId) => T;
+
+export const LiveContext = createContext<Live | null>(null);
+
+export const useLive = (): Live => must(useContext(LiveContext), 'the session');
+
+export const useSession = (): Session => useLive().session;
+
+export function useSessionState(): SessionState {
+  const { session } = useLive();
+  return useSyncExternalStore(session.subscribe, session.state);
+}
+
+/**
+ * A value made from the world at the instant shown. `of` is what `make` reads beside the world; without it, `make` must be
+ * the same function from render to render.
+ */
+export const useModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
+  useMade(useLive().source.subscribe, make, of);
+
+/** The same for what stands between moving messages: it changes in the frame in which they do. */
+export const useStageModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
+  useMade(useLive().source.subscribeStage, make, of);
+
+/** A value made from the newest world, even while you view the past. For the timeline and the event log. */
+export const useLiveModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
+  useMade(useLive().source.subscribe, make, of, true);
+
+interface Made<T> {
+  readonly version: number;
+  readonly of: readonly unknown[];
+  readonly region: RegionId | null;
+  readonly value: T;
+}
+
+function useMade<T>(
+  subscribe: (listener: () => void) => () => void,
+  make: Make<T>,
+  of: readonly unknown[],
+  live = false,
+): T {
+  const { source } = useLive();
+  const region = useViewer((viewer) => viewer.region);
+  const last = useRef<Made<T> | null>(null);
+  return useSyncExternalStore(subscribe, () => {
+    const kept = last.current;
+    const version = live ? source.liveVersion : source.version;
+    const same = kept !== null && kept.version === version && kept.region === region;
+    if (same && of.every((each, i) => Object.is(each, kept.of[i]))) return kept.value;
+    const world = live ? source.live : source.world;
+    const now = live ? source.liveAt() : source.shownAt();
+    const made = make(world, now, regionShown(world, region));
+    const value = kept !== null && equalPlain(kept.value, made) ? kept.value : made;
+    if (value !== kept?.value) source.noteRender();
+    last.current = { version, of, region, value };
+    return value;
+  });
+}
+
+/** Which past instant is drawn; null: the newest. */
+export function useLooking(): Looking | null {
+  const { source } = useLive();
+  return useSyncExternalStore(source.subscribe, () => source.looking);
+}
+
+/** Whether you are viewing the past. Changes rarely. */
+export function useIsPast(): boolean {
+  const { source } = useLive();
+  return useSyncExternalStore(source.subscribe, () => source.looking !== null);
+}
+
+/** Draws once an animation frame while anything changes, outside React. */
+export function useFrame(draw: FrameListener): void {
+  const latest = useRef(draw);
+  useEffect(() => {
+    latest.current = draw;
+    stir();
+  });
+  useEffect(() => onFrame((now, wallMs) => latest.current(now, wallMs)), []);
+}
+
+/** Draws once per animation frame, and immediately after React has rendered its target again, so it is never a frame late. */
+export function useFrameAndLayout(draw: (now: Micros) => void): void {
+  const { source } = useLive();
+  useFrame(draw);
+  useLayoutEffect(() => draw(source.shownAt()));
+}
+
+/** Lines that a view may look at. */
+const LINES_SHOWN = 600;
+
+/** The newest lines of the event list at the moment that is drawn, oldest first. */
+export const useLines = (): readonly Line[] =>
+  useSameLines(({ lines, looking }) => newestLines(lines, looking, LINES_SHOWN));
+
+/** All lines that are kept, oldest first. */
+export const useAllLines = (): readonly Line[] => useSameLines(({ lines }) => lines);
+
+/** Another list only when its lines are others. */
+function useSameLines(read: (source: WorldSource) => readonly Line[]): readonly Line[] {
+  const { source } = useLive();
+  const kept = useRef<{ version: number; lines: readonly Line[] } | null>(null);
+  return useSyncExternalStore(source.subscribe, () => {
+    const version = source.version + source.liveVersion;
+    const before = kept.current;
+    if (before?.version === version) return before.lines;
+    const now = read(source);
+    const same =
+      before?.lines.length === now.length &&
+      before.lines[0] === now[0] &&
+      before.lines.at(-1) === now.at(-1);
+    if (!same) source.noteRender();
+    // The source goes on with its own list.
+    kept.current = { version, lines: same ? before.lines : now.slice() };
+    return kept.current.lines;
+  });
+}
+
+/** Calls `then` once, as soon as the session has a running cluster. */
+export function whenRunning(session: Session, then: () => void): void {
+  if (session.state().phase.name === 'running') return then();
+  const stop = session.subscribe(() => {
+    if (session.state().phase.name !== 'running') return;
+    stop();
+    then();
+  });
+}

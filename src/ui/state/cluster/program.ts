@@ -1,0 +1,21 @@
+// Whether a cluster has the calls of an outside program, or waits for them.
+
+import { useSyncExternalStore } from 'react';
+import type { World } from '../../../projections/state/world.ts';
+import { useLive, type Live } from './live.ts';
+
+export const hasProgram = ({ program, cluster }: World): boolean =>
+  program !== undefined || cluster.program !== undefined;
+
+/** A playground has a view of calls before its first program connects. */
+export function hasCalls({ session, source }: Live): boolean {
+  const { playground } = session.state();
+  return hasProgram(source.live) || (playground !== null && playground.link !== 'private');
+}
+
+export function useHasCalls(): boolean {
+  const live = useLive();
+  const read = (): boolean => hasCalls(live);
+  useSyncExternalStore(live.session.subscribe, read);
+  return useSyncExternalStore(live.source.subscribe, read);
+}

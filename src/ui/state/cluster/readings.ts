@@ -1,0 +1,52 @@
+// Small questions to a world that only views ask; what sentences and conditions ask too is in projections/cluster/questions.ts.
+
+import type { NodeState } from '../../../projections/state/cluster.ts';
+import { candidatesOf, leaderOf, replicasOf } from '../../../projections/cluster/questions.ts';
+import type { Replica } from '../../../projections/state/raft.ts';
+import { linkKey, type StableWorld, type World } from '../../../projections/state/world.ts';
+import { nodeRank, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+
+export const nodesOf = (world: StableWorld, kind: NodeState['kind']): NodeState[] =>
+  Object.values(world.nodes)
+    .filter((node) => node.kind === kind)
+    .toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id));
+
+/** The Region that all views look at: the chosen one, else the one with the lowest number; 1 before there is one. */
+export function regionShown(world: World, chosen: RegionId | null): RegionId {
+  if (chosen !== null && world.regions[chosen] !== undefined) return chosen;
+  // Every model asks this, so avoid listing hundreds of Regions. Integer keys come in ascending order.
+  return 1 in world.regions ? 1 : Number(Object.keys(world.regions)[0] ?? 1);
+}
+
+export const statusOf = (world: StableWorld, node: NodeId): NodeState['status'] =>
+  world.nodes[node]?.status ?? 'down';
+
+/** The leader, or the last one with its progress. */
+export function lastLeaderOf(world: World, region: RegionId): Replica | null {
+  const alive = leaderOf(world, region);
+  if (alive !== null) return alive;
+  const led = replicasOf(world, region).filter((replica) => replica.progress.length > 0);
+  return led.toSorted((a, b) => b.term - a.term)[0] ?? null;
+}
+
+/** The candidate in the newest term, or null. */
+export const candidateOf = (world: World, region: RegionId): Replica | null =>
+  candidatesOf(world, region)[0] ?? null;
+
+export const isCut = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
+  world.links[linkKey(from, to)]?.cut ?? false;
+
+/** True where a node is cut off from every other store, both ways. */
+export function isIsolated(world: StableWorld, node: NodeId): boolean {
+  const others = nodesOf(world, 'store').filter((other) => other.id !== node);
+  return (
+    others.length > 0 && others.every(({ id }) => isCut(world, node, id) && isCut(world, id, node))
+  );
+}
+
+export const hasCuts = (world: World): boolean =>
+  Object.values(world.links).some((link) => link.cut);
+
+/** A store whose disk was destroyed does not count. */
+export const storeCount = (world: World): number =>
+  nodesOf(world, 'store').filter(({ status }) => status !== 'destroyed').length;

@@ -1,0 +1,93 @@
+// On a slow machine each frame begins a new round of the panels, before the last one is over.
+
+import { expect, test, vi } from 'vitest';
+import type { RecordListener, Session } from '../../../browser/protocol/session-types.ts';
+import { recorded } from '../../../testing/harness/lab-of.ts';
+import { inScrambled } from '../../../testing/scrambled-language.ts';
+import { loadSoonParts } from '../../components/soon.ts';
+
+vi.stubGlobal('matchMedia', () => ({ matches: false }));
+vi.spyOn(performance, 'now').mockReturnValue(0);
+const { WorldSource } = await import('./world-source.ts');
+
+/** A source over a session without records, and its listeners to that session. */
+function emptySource() {
+  const listeners: RecordListener[] = [];
+  const session = {
+    kept: () => [],
+    onRecords: (listener: RecordListener) => void listeners.push(listener),
+  };
+  const source = new WorldSource(session as unknown as Session);
+  return { source, listeners };
+}
+
+test('every panel hears of changes, also where each frame begins a round', () => {
+  const { source, listeners } = emptySource();
+  const told = new Set<number>();
+  for (let panel = 0; panel < 20; panel++) source.subscribe(() => told.add(panel));
+  for (let frame = 1; frame <= 8; frame++) {
+    for (const listener of listeners) listener.records([], frame);
+    source.beginRound();
+    source.announceSome();
+  }
+  expect(told.size).toBe(20);
+});
+
+test('panels that render get a frame each, and a round still ends in time', () => {
+  const { source, listeners } = emptySource();
+  const noted = vi.spyOn(source, 'noteRender');
+  let changing = 3;
+  for (let panel = 0; panel < 20; panel++)
+    source.subscribe(() => (panel < changing ? source.noteRender() : undefined));
+  const round = (reached: number) => {
+    for (const listener of listeners) listener.records([], reached);
+    source.beginRound();
+    return [1, 2, 3, 4].map(() => {
+      noted.mockClear();
+      source.announceSome();
+      return noted.mock.calls.length;
+    });
+  };
+  expect(round(1)).toEqual([1, 1, 1, 0]);
+  changing = 20;
+  expect(round(2)).toEqual([1, 1, 1, 17]);
+  expect(round(3)).toEqual([5, 5, 5, 5]);
+});
+
+test('what the page knows of a record goes when the record does', async () => {
+  const records = await recorded(3, {}, [10]);
+  const listeners: RecordListener[] = [];
+  const kept = records.slice(500);
+  const session = {
+    kept: () => kept,
+    onRecords: (listener: RecordListener) => void listeners.push(listener),
+  };
+  const source = new WorldSource(session as unknown as Session);
+  for (const listener of listeners) listener.records(records, 10_000_000);
+  const { numbers } = source.told();
+  expect(records.map(({ id }) => numbers.of(id))).toEqual(
+    records.map(({ n }) => (n < 500 ? null : n)),
+  );
+});
+
+test('the event list is worded again in another language', async () => {
+  await loadSoonParts();
+  const records = await recorded(3, {}, [5, 'put a 1', 1, 'kill leader', 5]);
+  const fedSource = () => {
+    const listeners: RecordListener[] = [];
+    const session = {
+      kept: () => records,
+      onRecords: (listener: RecordListener) => void listeners.push(listener),
+    };
+    const source = new WorldSource(session as unknown as Session);
+    for (const listener of listeners) listener.records(records, 11_000_000);
+    return source;
+  };
+  const source = fedSource();
+  const english = [...source.lines];
+  await inScrambled(() => {
+    expect(source.lines).not.toEqual(english);
+    expect(source.lines).toEqual(fedSource().lines);
+  });
+  expect(source.lines).toEqual(english);
+});

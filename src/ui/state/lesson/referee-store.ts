@@ -1,0 +1,89 @@
+// The referee of the open challenge, on the page: it hears the same records as the views, so it judges what is seen. A
+// challenge that is handed in is judged by it again.
+
+import { create } from 'zustand';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { Attempt } from '../../../scenes/attempt.ts';
+import type { Referee } from '../../../scenes/referee.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+
+interface Refereed {
+  /** Null: no challenge is open, or its script is still running. */
+  readonly attempt: Attempt | null;
+}
+
+export const useAttempt = create<Refereed>()(() => ({ attempt: null }));
+
+/** The referee of one scene's thread. It keeps its attempt while another screen is shown. */
+export interface Watch {
+  readonly attempt: () => Attempt | null;
+  /** The referee of the present, or one that has seen only so many records. */
+  readonly at: (records: number | null) => Referee | null;
+  readonly hasActions: () => boolean;
+  readonly stop: () => void;
+}
+
+let shown: Watch | null = null;
+
+/** The page shows this referee's attempt from now on. */
+export function showReferee(watch: Watch | null): void {
+  shown = watch;
+  publish();
+}
+
+function publish(): void {
+  const attempt = shown?.attempt() ?? null;
+  if (attempt !== useAttempt.getState().attempt) useAttempt.setState({ attempt });
+}
+
+/** Watches every history of this session. Returns null for a scene without a challenge. */
+export async function watchChallenge(scene: Scene, session: Session): Promise<Watch | null> {
+  if (scene.challenge === null) return null;
+  const [{ Lab }, { refereeIn }] = await Promise.all([
+    import('../../../lab/lab.ts'),
+    import('../../../scenes/referee.ts'),
+  ]);
+  const newReferee = (records: readonly JournalRecord[]) => {
+    const lab = new Lab({ loom: '', build: '' });
+    const its = refereeIn(lab, scene);
+    lab.take(records);
+    return { lab, referee: its };
+  };
+  let judged = newReferee([]);
+  const attempt = (): Attempt | null =>
+    judged.referee?.hasBegun === true ? judged.referee.attempt : null;
+  const begin = (records: readonly JournalRecord[]): void => {
+    judged = newReferee(records);
+  };
+  const keptBefore = (records: number): readonly JournalRecord[] =>
+    session.kept()[0]?.n === 0 ? session.kept().slice(0, records) : [];
+  const stop = session.onRecords({
+    reset: () => {
+      begin([]);
+      publish();
+    },
+    // A challenge changes history only while the page keeps all its records. The next batch shows the attempt.
+    rewind: () => begin(session.kept()),
+    records: (batch) => {
+      judged.lab.take(batch);
+      publish();
+    },
+  });
+  return {
+    attempt,
+    at: (records) => (records === null ? judged : newReferee(keptBefore(records))).referee,
+    hasActions: () => (attempt()?.actions ?? 0) > 0,
+    stop,
+  };
+}
+
+/** The millisecond at which time alone would win the open challenge; null if it would not. */
+export const challengeDueAt = (): number | null => shown?.at(null)?.dueAt() ?? null;
+
+/** Why the visitor cannot do this in the open challenge, now or after so many records; null if it is allowed. */
+export function challengeRefusal(command: Command, records: number | null = null): string | null {
+  const referee = shown?.at(records);
+  return referee?.hasBegun === true ? referee.refusal(command) : null;
+}

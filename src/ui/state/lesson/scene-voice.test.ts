@@ -1,0 +1,150 @@
+// A true story's tools neither name its rule too early nor blame the reader for its script.
+
+import { beforeAll, expect, test } from 'vitest';
+import { changeWords } from '../../../lab/what-if/change-words.ts';
+import { STORIES } from '../../../lessons/stories/all.ts';
+import { forgottenPromise } from '../../../lessons/stories/forgotten-promise.ts';
+import { commandLine } from '../../../projections/commands/all.ts';
+import { givenAlone } from '../../../projections/commands/given.ts';
+import { listRecord, newEventList } from '../../../projections/events/event-list.ts';
+import { activityLines } from '../../../projections/events/activity-words.ts';
+import { narrate } from '../../../projections/events/narrate.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { stepInVoice } from '../../../projections/why/acts.ts';
+import { lineText, withoutStop } from '../../../projections/wording/line.ts';
+import { brokenWords } from '../../../projections/rules/mutation-words.ts';
+import { secretRuleWords } from '../../../projections/wording/voice.ts';
+import { playScene } from '../../../scenes/play-scene.ts';
+import { readScene } from '../../../scenes/scene-reader.ts';
+import { startInMemory } from '../../../lab/in-memory.ts';
+import { inScrambled } from '../../../testing/scrambled-language.ts';
+import { isCaseOpen, NO_SCENE, type SceneState } from './scene-store.ts';
+import { linesInSceneVoice, voiceAt, voiceOfRun } from './scene-voice.ts';
+
+function sceneOf(source: typeof forgottenPromise.scene) {
+  const read = readScene(source);
+  if (!read.ok) throw new Error(read.problem.message);
+  return read.scene;
+}
+
+const scene = sceneOf(forgottenPromise.scene);
+const RULE = 'raftstore/vote-after-start';
+const list = newEventList();
+let played: Awaited<ReturnType<typeof playScene>>;
+/** A quiet cluster whose newest news is the broken rule. */
+let justBroken: World;
+let open: SceneState;
+let answered: SceneState;
+
+beforeAll(async () => {
+  played = await playScene(scene, {
+    onRecord: ({ world }, record) => {
+      if (record.event.type === 'command/given') listRecord(list, world, record);
+    },
+  });
+  const quiet = await startInMemory({ seed: 1 });
+  await quiet.conductor.advance(3_000_000);
+  await quiet.conductor.give({ type: 'mutate', rule: RULE, on: true });
+  justBroken = quiet.world;
+  const steps = played.steps.flatMap((step) => (step.ok ? [step] : []));
+  answered = { ...NO_SCENE, scene, steps };
+  open = { ...answered, steps: steps.slice(0, -2) };
+});
+
+/** What each tool says about the story's commands. */
+function toldIn(state: SceneState) {
+  const voice = (at: number) => voiceAt(state, at);
+  const recording = played.lab.conductor.recording();
+  return {
+    activity: activityLines(played.lab.world, [], voice).map(({ text }) => text),
+    guide: [Object.values(narrate(justBroken, justBroken.at, [], voice)).join(' ')],
+    events: linesInSceneVoice(state, list.lines).map(lineText),
+    why: recording.commands.map(({ at, command }) =>
+      stepInVoice(
+        { sentence: '', act: { type: 'command', given: givenAlone(command) } },
+        voice(at),
+      ),
+    ),
+    whatIf: recording.commands.flatMap(({ at }, index) =>
+      Object.values(changeWords(recording, { type: 'remove', index }, voice(at))),
+    ),
+  };
+}
+
+/** The tools that name the rule or say what breaking it does. */
+function toolsThatTell(state: SceneState): string[] {
+  const clues = [RULE, withoutStop(brokenWords(RULE))];
+  return Object.entries(toldIn(state))
+    .filter(([, texts]) => clues.some((clue) => texts.join(' ').includes(clue)))
+    .map(([tool]) => tool);
+}
+
+test('every true story begins as an open case', () => {
+  for (const story of STORIES)
+    expect(isCaseOpen({ scene: sceneOf(story.scene), steps: [] }), story.scene.id).toBe(true);
+});
+
+test('the rule is named only after the answer, in any language', async () => {
+  const check = () => {
+    expect(toolsThatTell(open)).toEqual([]);
+    expect(toolsThatTell({ ...open, touched: true, steps: [] })).toEqual([]);
+    expect(toolsThatTell(answered)).toEqual(['activity', 'guide', 'events', 'why', 'whatIf']);
+  };
+  check();
+  await inScrambled(check);
+  expect(toldIn(open).activity).toContain(secretRuleWords());
+});
+
+test('restoring the rule does not name it either', () => {
+  const command = { type: 'mutate', rule: RULE, on: false } as const;
+  const recording = played.lab.conductor.recording();
+  const restored = {
+    ...recording,
+    commands: recording.commands.map((timed) => ({ ...timed, command })),
+  };
+  const voice = voiceOfRun({ ...open, touched: true });
+  expect(changeWords(restored, { type: 'remove', index: 0 }, voice).question).toBe(
+    'What if you had not restored a rule?',
+  );
+  expect(commandLine(givenAlone(command), voice)?.parts[0]?.text).toBe('You restored a rule');
+});
+
+test('“you” is only the visitor', () => {
+  const told = toldIn(open);
+  expect(told.activity).toContain('The lesson killed S3.');
+  expect(told.whatIf).toEqual(
+    expect.arrayContaining([
+      'What if the lesson had not killed S3?',
+      'the lesson kills S3',
+      'What if the lesson had not broken a rule?',
+    ]),
+  );
+  expect(Object.values(told).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
+  expect(voiceOfRun(open).actor).toBe('lesson');
+  const standing = { ...open, phase: 'standing', touched: true } as const;
+  expect(voiceAt(standing, played.lab.world.at + 1).actor).toBe('you');
+});
+
+test('a visitor who acts in the middle of a step takes only that command from the lesson', () => {
+  const steps = open.steps.slice(0, 1);
+  const end = Math.round(steps[0]!.at * 1000);
+  const acted = { ...open, steps, touched: true, ownAt: [end + 5] };
+  const actors = (state: SceneState) => [0, 5, 9].map((by) => voiceAt(state, end + by).actor);
+  expect(actors({ ...acted, phase: 'coming', steps: [] })).toEqual(['lesson', 'you', 'lesson']);
+  expect(actors({ ...acted, phase: 'running' })).toEqual(['lesson', 'you', 'lesson']);
+  expect(actors({ ...acted, phase: 'standing', steps: answered.steps })).toEqual([
+    'lesson',
+    'you',
+    'lesson',
+  ]);
+});
+
+test('what a storm or the bank did on the visitor’s cluster is not said of the visitor', () => {
+  const given = played.lab.conductor.recording().commands.map(({ at }) => at);
+  const instants = [justBroken.history.at(-1)!.at, ...given];
+  const state = { ...NO_SCENE, staged: { actor: 'storm', at: instants } } as const;
+  const told = toldIn(state);
+  expect(told.activity).toContain('The storm killed S3.');
+  expect(Object.values(told).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
+  expect(voiceAt(state, instants.at(-1)! + 1).actor).toBe('you');
+});

@@ -1,0 +1,46 @@
+// Decides in whose voice the page tells a command. In a lesson, the script gave most of them.
+
+import { useMemo } from 'react';
+import { lineInVoice } from '../../../projections/events/all.ts';
+import type { Line } from '../../../projections/wording/line.ts';
+import type { Actor, Voice } from '../../../projections/wording/voice.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { isCaseOpen, useScene, type SceneState } from './scene-store.ts';
+
+type Told = Pick<
+  SceneState,
+  'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'ownAt' | 'staged'
+>;
+
+function actorAt({ scene, steps, phase, touched, handIn, ownAt, staged }: Told, at: Micros): Actor {
+  if (scene === null)
+    return staged !== null && (staged.at === 'all' || staged.at.includes(at))
+      ? staged.actor
+      : 'you';
+  if (handIn !== null || ownAt.includes(at)) return 'you';
+  if (!touched && scene.challenge === null) return 'lesson';
+  // A command through `window.lab` has no noted instant, but it is the visitor's if it came after the script's.
+  const isPlaying = phase === 'running' || phase === 'coming';
+  const end = isPlaying ? Infinity : Math.round((steps.at(-1)?.at ?? 0) * 1000);
+  return at > end || at === Infinity ? 'you' : 'lesson';
+}
+
+/** The rule is secret whoever acts, because the visitor can restore it and break it again without knowing its name. */
+export const voiceAt = (state: Told, at: Micros): Voice => ({
+  actor: actorAt(state, at),
+  isRuleSecret: isCaseOpen(state),
+});
+
+/** The run as a whole is the visitor's only once they have acted. */
+export const voiceOfRun = (state: Told): Voice => voiceAt(state, Infinity);
+
+/** Where every command is the visitor's, the list stays the same object, so that no view renders again. */
+export const linesInSceneVoice = (state: Told, lines: readonly Line[]): readonly Line[] =>
+  state.scene === null && state.staged === null
+    ? lines
+    : lines.map((line) => (line.act === null ? line : lineInVoice(line, voiceAt(state, line.at))));
+
+export function useInSceneVoice(lines: readonly Line[]): readonly Line[] {
+  const state = useScene();
+  return useMemo(() => linesInSceneVoice(state, lines), [state, lines]);
+}

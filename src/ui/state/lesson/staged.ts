@@ -1,0 +1,72 @@
+// Remembers which commands of a cluster Loom gave for the visitor, so that the page does not say “you” of them. A recording
+// does not say who gave a command, so this is kept beside it, by the commands' instants.
+
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import { isRecord, recall, remember } from '../../platform/memory.ts';
+import { setScene, useScene, type Staged } from './scene-store.ts';
+
+/** The oldest clusters are forgotten beyond this number. */
+const CLUSTERS_KEPT = 50;
+const ACTORS = ['storm', 'bank', 'referee'] as const;
+type StagingActor = (typeof ACTORS)[number];
+
+/** While Loom is giving commands, their instants are not known yet. */
+let underWay: Staged | null = null;
+let known: { readonly cluster: string | undefined; readonly staged: Staged | null } | null = null;
+
+function storedFor(cluster = ''): Staged | null {
+  const stored = recall('localStorage', 'staged')?.[cluster];
+  const { actor: name, at } = isRecord(stored) ? stored : {};
+  const actor = ACTORS.find((each) => each === name);
+  return actor === undefined || !Array.isArray(at) ? null : { actor, at: at.map(Number) };
+}
+
+function show(session: Session): void {
+  const cluster = session.state().cluster?.id;
+  if (known === null || known.cluster !== cluster) known = { cluster, staged: storedFor(cluster) };
+  const staged = underWay ?? known.staged;
+  const now = useScene.getState();
+  if (now.live === null && now.staged !== staged) setScene({ staged });
+}
+
+/** Keeps the scene store up to date while the visitor's own cluster is shown. */
+export function followStaged(session: Session): void {
+  session.subscribe(() => show(session));
+  useScene.subscribe(() => show(session));
+  show(session);
+}
+
+async function commandsOf(session: Session): Promise<Recording['commands']> {
+  if (session.state().phase.name !== 'running') return [];
+  return (JSON.parse(await session.exportRecording()) as Pick<Recording, 'commands'>).commands;
+}
+
+/** Runs `work`, and credits its commands to the actor. If it opens another cluster, all of that cluster's are the actor's. */
+export async function asActor<T>(
+  session: Session,
+  actor: StagingActor,
+  work: () => Promise<T>,
+): Promise<T> {
+  const before = session.state().cluster?.id;
+  const earlier = (await commandsOf(session)).length;
+  underWay = { actor, at: 'all' };
+  show(session);
+  try {
+    const done = await work();
+    const cluster = session.state().cluster?.id;
+    const given = (await commandsOf(session)).slice(cluster === before ? earlier : 0);
+    if (cluster !== undefined && given.length > 0) {
+      known = { cluster, staged: { actor, at: [...new Set(given.map(({ at }) => at))] } };
+      const others = Object.entries(recall('localStorage', 'staged') ?? {}).slice(-CLUSTERS_KEPT);
+      remember('localStorage', 'staged', {
+        ...Object.fromEntries(others),
+        [cluster]: known.staged,
+      });
+    }
+    return done;
+  } finally {
+    underWay = null;
+    show(session);
+  }
+}

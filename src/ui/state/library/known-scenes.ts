@@ -1,0 +1,52 @@
+// The scenes that this page can open by their names.
+
+import { useMemo, useState } from 'react';
+import type { Scene, SceneSource } from '../../../scenes/scene-format.ts';
+import { readScene } from '../../../scenes/scene-reader.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import { problemWords } from '../../../lab/syntax/field-path.ts';
+import { BUILT_IN, SCENE_GROUPS, SCENES } from '../../../lessons/catalogue.ts';
+import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
+import { useOwnScenes } from './own-scenes.ts';
+
+/** A scene by its id, read; or which ones there are. */
+export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
+  const own = useOwnScenes.getState().scenes.find((scene) => scene.id === id);
+  if (own !== undefined) return { ok: true, scene: own };
+  const source = BUILT_IN.find((each) => each.id === id);
+  if (source !== undefined) return sceneOf(source);
+  const known = series(SCENES.map((each) => each.id));
+  return refuse(
+    t('There is no scene `{id}`. Use one of: {known}.', { id: id.slice(0, 40), known }),
+  );
+}
+
+function sceneOf(source: SceneSource): Read<{ readonly scene: Scene }> {
+  const read = readScene(source);
+  return read.ok ? read : refuse(problemWords(read.problem, source));
+}
+
+const readAll = (sources: readonly SceneSource[]): Scene[] =>
+  sources.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : []));
+
+export const builtInChallenges = (): Scene[] =>
+  readAll(BUILT_IN.filter(({ challenge }) => challenge !== undefined));
+
+interface Known {
+  readonly title: string;
+  readonly scenes: readonly Scene[];
+}
+
+const builtInGroups = (): Known[] =>
+  SCENE_GROUPS.map(({ title, scenes }) => ({ title: title(), scenes: readAll(scenes) }));
+
+/** Everything that can be opened, by chapter. It follows changes in other tabs. */
+export function useKnownGroups(): readonly Known[] {
+  const [builtIn] = useState(builtInGroups);
+  const scenes = useOwnScenes((own) => own.scenes);
+  return useMemo(
+    () => (scenes.length === 0 ? builtIn : [...builtIn, { title: t('Your own'), scenes }]),
+    [builtIn, scenes],
+  );
+}

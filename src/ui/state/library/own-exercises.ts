@@ -1,0 +1,122 @@
+// Teachers' rule exercises: from a file, a link or the server. Each is kept in this browser as the text that it came in.
+
+import { findExercise, builtInExercises } from '../../../exercises/catalog.ts';
+import { exerciseIn, type ExerciseFile } from '../../../exercises/exercise-file.ts';
+import { readExerciseText } from '../../../exercises/exercise-text.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import { ownFile } from '../../../grading/own-rule.ts';
+import { readBody, writeBody } from '../../../lab/recording/link-body.ts';
+import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
+import type { RuleTask } from '../../../grading/assignment.ts';
+import { storedCollection, type Entry } from '../../platform/stored-collection.ts';
+import { noRoomWords } from '../../platform/memory.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
+import { fetchBeside } from '../../platform/read-body.ts';
+import { addressOf } from '../../platform/public-address.ts';
+
+export interface OwnExercise extends ExerciseFile {
+  readonly text: string;
+}
+
+export type Found = Read<{ readonly exercise: Exercise }>;
+
+const MARK = '#x=';
+
+export const storedExercises = storedCollection<OwnExercise>('exercise', (text, name) => {
+  const read = readExerciseText(text);
+  return read.ok ? { ok: true, value: { ...read, text } } : { ...read, name };
+});
+
+/** The language may have changed since the exercise was read. */
+const reworded = (own: OwnExercise): OwnExercise => ({ ...own, exercise: exerciseIn(own.file) });
+
+export const useOwnExercises = (): OwnExercise[] =>
+  storedExercises.use(({ entries }) => entries).map(({ value }) => reworded(value));
+
+const entryNamed = (name: string): Entry<OwnExercise> | undefined =>
+  storedExercises.use.getState().entries.find(({ value }) => value.exercise.name === name);
+
+/** The exercises of an assignment. They are not stored, or a teacher who tries the link would lose the answer. */
+const lent = new Map<string, OwnExercise>();
+
+/** The name under which the task's exercise opens, and under which the student's rule is kept. */
+export function lendExercise({ id, own }: RuleTask): string {
+  if (own === null) return id;
+  const { forStudents, workName: name } = own;
+  lent.set(name, { ...ownFile(forStudents), text: JSON.stringify(forStudents) });
+  return name;
+}
+
+function ownNamed(name: string): OwnExercise | undefined {
+  const own = lent.get(name) ?? entryNamed(name)?.value;
+  // A lent exercise opens under the name of its work.
+  return own && { ...own, exercise: { ...exerciseIn(own.file), name } };
+}
+
+/** Null if this browser has no exercise with this name or number. */
+export const exerciseTitle = (name: string): string | null =>
+  (findExercise(name) ?? ownNamed(name)?.exercise)?.title ?? null;
+
+/** A new version replaces the one of the same name, which the user can take back. The learner's rule stays. */
+export function keepExercise(text: string): Found {
+  const read = readExerciseText(text);
+  if (!read.ok) return read;
+  const { exercise } = read;
+  const old = ownNamed(exercise.name);
+  if (storedExercises.put(text, { name: exercise.name }).refusal !== null)
+    showNotice({
+      topic: 'lesson',
+      text: t('This exercise is not stored. {reason}', { reason: noRoomWords() }),
+    });
+  else if (old !== undefined && old.text !== text)
+    offerUndo(
+      t('This replaced your earlier version of “{title}”', { title: old.exercise.title }),
+      old,
+    );
+  return read;
+}
+
+export function removeExercise(own: OwnExercise): void {
+  const entry = entryNamed(own.exercise.name);
+  if (entry !== undefined) storedExercises.remove([entry]);
+  offerUndo(t('Removed the exercise “{title}”', { title: own.exercise.title }), own);
+}
+
+const offerUndo = (text: string, old: OwnExercise): void =>
+  showNotice({
+    topic: 'lesson',
+    text,
+    buttons: [{ label: t('Undo'), run: () => void keepExercise(old.text) }],
+  });
+
+/** By name or number, or the path of a file beside Loom. `fragment` may carry a teacher's exercise. */
+export async function exerciseAt(which: string, fragment: string): Promise<Found> {
+  const builtIn = findExercise(which);
+  if (builtIn !== null) return { ok: true, exercise: builtIn };
+  if (fragment.startsWith(MARK)) {
+    const body = readBody(fragment.slice(MARK.length), 'exercise');
+    if (!body.ok) return body;
+    return keepExercise(typeof body.content === 'string' ? body.content : '');
+  }
+  if (/[/.]/.test(which)) {
+    const file = await fetchBeside(which, 'exercise');
+    return file.ok ? keepExercise(file.text) : file;
+  }
+  const own = ownNamed(which);
+  if (own !== undefined) return { ok: true, exercise: own.exercise };
+  const names = series(builtInExercises().map(({ name }) => name));
+  return refuse(
+    t('There is no exercise `{name}`. Use one of: {names}.', { name: which.slice(0, 40), names }),
+  );
+}
+
+/** A link to the exercise, with a rule for it unless that is empty. A teacher's exercise is in the link itself. */
+export function exerciseAddress({ name }: Exercise, answer: string): string {
+  const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
+  const own = ownNamed(name);
+  return addressOf(
+    `?${query}${own === undefined ? '' : MARK + writeBody(JSON.stringify(own.text))}`,
+  );
+}

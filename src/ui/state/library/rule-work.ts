@@ -1,0 +1,80 @@
+// What the learner has written and tried in each rule exercise. It is stored with every key press, one key per exercise.
+
+import { create } from 'zustand';
+import {
+  storedCollection,
+  type Contents,
+  type ItemRead,
+} from '../../platform/stored-collection.ts';
+import { isRecord, noRoomWords, parseJson } from '../../platform/memory.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { askToPersist } from '../../platform/persistence.ts';
+import { t } from '../../../language/translate.ts';
+
+export interface RuleWork {
+  /** What is in the editor, right or wrong. */
+  readonly text: string;
+  /** How many tests have come to a verdict. */
+  readonly tries: number;
+  readonly hints: number;
+  /** The last test. */
+  readonly tested: { readonly text: string; readonly verdict: string } | null;
+  /** The last text that was judged right. */
+  readonly solved: string | null;
+}
+
+const NO_WORK: RuleWork = { text: '', tries: 0, hints: 0, tested: null, solved: null };
+
+const textOf = (data: unknown): string | null => (typeof data === 'string' ? data : null);
+const countOf = (data: unknown): number => (typeof data === 'number' ? data : 0);
+
+/** A damaged field costs only itself. */
+function readWork(stored: string, name: string): ItemRead<RuleWork> {
+  const data = parseJson(stored);
+  if (!isRecord(data))
+    return {
+      ok: false,
+      name: t('Your rule for {name}', { name }),
+      reason: t('It is not a JSON object.'),
+    };
+  const last = isRecord(data['tested']) ? data['tested'] : {};
+  const text = textOf(last['text']);
+  const verdict = textOf(last['verdict']);
+  const value = {
+    text: textOf(data['text']) ?? '',
+    tries: countOf(data['tries']),
+    hints: countOf(data['hints']),
+    tested: text === null || verdict === null ? null : { text, verdict },
+    solved: textOf(data['solved']),
+  };
+  return { ok: true, value };
+}
+
+type Works = Readonly<Record<string, RuleWork>>;
+
+export const storedRules = storedCollection('rule', readWork);
+
+const worksOf = ({ entries }: Contents<RuleWork>): Works =>
+  Object.fromEntries(entries.map(({ name, value }) => [name, value]));
+
+/** By the id of the exercise. */
+export const useRuleWork = create<Works>()(() => worksOf(storedRules.use.getState()));
+
+storedRules.use.subscribe((contents) => useRuleWork.setState(worksOf(contents), true));
+
+export const workOn = (id: string, works: Works = useRuleWork.getState()): RuleWork =>
+  (Object.hasOwn(works, id) ? works[id] : undefined) ?? NO_WORK;
+
+export function noteWork(id: string, change: Partial<RuleWork>): void {
+  const work = { ...workOn(id), ...change };
+  const wasRefused = storedRules.use.getState().entries.some(({ isStored }) => !isStored);
+  if (storedRules.put(JSON.stringify(work), { name: id }).refusal === null) {
+    if (change.tested !== undefined) askToPersist();
+  } else if (!wasRefused)
+    showNotice({
+      topic: 'progress',
+      text: t('Your rule is not stored. {reason} It lasts until you close this tab.', {
+        reason: noRoomWords(),
+      }),
+    });
+}

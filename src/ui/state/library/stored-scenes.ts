@@ -1,0 +1,95 @@
+// How own lessons are laid out in localStorage. Each version of a lesson has a key of its own and is never rewritten, and a
+// tab removes only versions that it has seen. So tabs need no lock, and at worst a lesson is listed twice.
+//
+// Earlier releases kept all lessons in one list. That list is read where it is, because copying it could exceed the quota.
+// It only ever gets shorter.
+
+import { problemWords } from '../../../lab/syntax/field-path.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { readScene, writeScene } from '../../../scenes/scene-reader.ts';
+import { OWN_LESSONS_MAX } from '../../../lab/recording/limits.ts';
+import { storedCollection, type ItemRead } from '../../platform/stored-collection.ts';
+import {
+  forget,
+  isRecord,
+  parseJson,
+  readText,
+  recall,
+  remember,
+  type Item,
+} from '../../platform/memory.ts';
+import { inLanguage, isText } from '../../../language/authored.ts';
+import { t } from '../../../language/translate.ts';
+
+const LIST = 'scenes';
+/** Stands in for the key of an entry in the list, which has none. */
+const IN_LIST = 'scenes[]';
+
+interface Parsed {
+  readonly scene: Scene;
+  readonly canonical: string;
+}
+
+export const storedScenes = storedCollection('scene', parse, {
+  limit: OWN_LESSONS_MAX,
+  earlier: { items: listItems, remove: removeFromList },
+});
+
+export interface ListedScene {
+  readonly scene: Scene;
+  readonly isStored: boolean;
+  /** It has several copies if two tabs stored it at the same time. */
+  readonly items: Item[];
+}
+
+/** Newest first, and each lesson once. An unstored lesson may share its id with the stored one that it could not replace. */
+export function listScenes(): ListedScene[] {
+  const byContent = new Map<string, ListedScene>();
+  const ids = new Set<string>();
+  for (const { value, isStored, ...item } of storedScenes.use.getState().entries) {
+    const scene = isStored ? distinct(value.scene, ids) : value.scene;
+    const content = `${isStored} ${value.canonical}`;
+    const found = byContent.get(content) ?? { scene, isStored, items: [] };
+    found.items.push(item);
+    byContent.set(content, found);
+    if (isStored) ids.add(found.scene.id);
+  }
+  return [...byContent.values()];
+}
+
+/** Two tabs can store different lessons under one id. The older lesson is then listed under another id. */
+function distinct(scene: Scene, taken: ReadonlySet<string>): Scene {
+  let { id } = scene;
+  for (let n = 1; taken.has(id); n++) id = `${scene.id.slice(0, 30)}-older-${n}`;
+  return id === scene.id ? scene : { ...scene, id };
+}
+
+function parse(text: string): ItemRead<Parsed> {
+  const data = parseJson(text);
+  if (data === undefined)
+    return { ok: false, name: t('Lesson data'), reason: t('It is not JSON.') };
+  const read = readScene(data);
+  if (read.ok) return { ok: true, value: { scene: read.scene, canonical: writeScene(read.scene) } };
+  const title = isRecord(data) ? data['title'] : null;
+  const name = isText(title) ? inLanguage(title).slice(0, 80) : t('Lesson data');
+  return { ok: false, name, reason: problemWords(read.problem, data) };
+}
+
+/** A list that cannot be taken apart counts as one item. */
+function listItems(): Item[] {
+  const text = readText('localStorage', LIST);
+  if (text === null) return [];
+  const data = parseJson(text);
+  const entries = isRecord(data) ? data['scenes'] : null;
+  if (!Array.isArray(entries)) return [{ key: LIST, text }];
+  return entries.map((entry) => ({ key: IN_LIST, text: JSON.stringify(entry) }));
+}
+
+function removeFromList({ key, text }: Item): void {
+  if (key !== IN_LIST) return forget(key);
+  const list = recall('localStorage', LIST);
+  const entries: unknown = list?.['scenes'];
+  if (!Array.isArray(entries)) return;
+  const scenes = entries.filter((entry) => JSON.stringify(entry) !== text);
+  remember('localStorage', LIST, { ...list, scenes });
+}

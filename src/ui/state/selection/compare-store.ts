@@ -1,0 +1,32 @@
+// The comparison that lies over the stage.
+
+import { create } from 'zustand';
+import type { Comparison } from '../../../lab/compare/compare.ts';
+import { setViewer, useViewer, type StageView } from './viewer-store.ts';
+import { closeSheet } from './panels.ts';
+
+interface CompareStore {
+  readonly comparison: Comparison | null;
+  /** Counts up each time that it is to be played from its beginning. */
+  readonly played: number;
+  /** What the stage showed before. */
+  readonly before: StageView | null;
+}
+
+export const useCompare = create<CompareStore>()(() => ({
+  comparison: null,
+  played: 0,
+  before: null,
+}));
+
+export const playAgain = (): void => useCompare.setState(({ played }) => ({ played: played + 1 }));
+
+export function showComparison(comparison: Comparison): void {
+  const { view } = useViewer.getState();
+  useCompare.setState({ comparison, ...(view !== 'compare' && { before: view }) });
+  playAgain();
+  setViewer({ view: 'compare', selection: null });
+  closeSheet();
+}
+
+export const closeComparison = (): void => setViewer({ view: useCompare.getState().before });

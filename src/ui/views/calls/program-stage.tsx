@@ -1,0 +1,138 @@
+// The stage of a program: which moment is shown, the cluster at that moment, and the list of calls.
+
+import { useEffect, useRef, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { isCatchingUp, type SessionState } from '../../../browser/protocol/session-types.ts';
+import { clock } from '../../../projections/state/format.ts';
+import { Button } from '../../components/button.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+import { useSaying } from '../../state/selection/view-words.ts';
+import {
+  useFrameAndLayout,
+  useIsPast,
+  useLive,
+  useModel,
+  useSessionState,
+} from '../../state/cluster/live.ts';
+import { isTimeRunning } from '../../actions/playground.ts';
+import { useRunEnd } from '../../actions/program-run.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { CallList } from './call-list.tsx';
+import { ProgramPicture } from './program-picture.tsx';
+import { chooseNothing, useCallLog, useChosen } from './program-store.ts';
+import { programWords } from './program-words.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+
+/** The view Calls, on the workbench. */
+export function CallsView() {
+  const { phone } = useScreenKind();
+  const isChosen = useChosen(({ chosen }) => chosen !== null);
+  const aside = useAside();
+  useForgetting();
+  return (
+    <div className={phone ? 'program program-phone' : 'program'}>
+      <PictureHead title={<Moment />} about={phone ? undefined : aside}>
+        <BackButton />
+      </PictureHead>
+      <Saying />
+      {/* A phone gives the list all of its room until a row is chosen. */}
+      {(!phone || isChosen) && <ProgramPicture />}
+      <CallList bars={!phone} />
+    </div>
+  );
+}
+
+/** The same beside a lesson's words. `parts` are buttons at the end of the first line. */
+export function ProgramStage({ parts }: { readonly parts: ReactNode }) {
+  const { phone } = useScreenKind();
+  useForgetting();
+  // A lesson's words leave a phone no room for the list.
+  if (phone) return <ProgramPicture />;
+  return (
+    <div className="program">
+      <div className="program-head">
+        <p className="program-moment">
+          <strong>
+            <Moment />
+          </strong>
+          <BackButton />
+        </p>
+        {parts}
+      </div>
+      <ProgramPicture />
+      <CallList bars />
+    </div>
+  );
+}
+
+/** It is a component of its own, so that the picture is not drawn again with each change of the log. */
+function Saying(): null {
+  const { chosen } = useChosen();
+  useSessionState();
+  useSaying(programWords(useLive(), useCallLog(), chosen));
+  return null;
+}
+
+/** A return to the present ends the choice of a call. */
+function useForgetting(): void {
+  const { source } = useLive();
+  const isPast = useIsPast();
+  useEffect(() => {
+    if (!isPast && source.lookBack.isLive) chooseNothing();
+  }, [isPast, source]);
+}
+
+function useAside(): string | undefined {
+  const state = useSessionState();
+  const { playground } = state;
+  const isPast = useIsPast();
+  const isInScene = useInScene();
+  const { at: endsAt } = useRunEnd();
+  const isAtEnd = useModel((_world, now) => now === endsAt, [endsAt]);
+  const goesOn =
+    playground?.link === 'following'
+      ? !playground.paused && !playground.isClosed
+      : isTimeRunning(state);
+  if (isPast && goesOn) return t('The cluster keeps running.');
+  return isAtEnd && !isInScene ? t('The recording ends here.') : undefined;
+}
+
+function BackButton() {
+  const { source } = useLive();
+  const isLive = useSessionState().playground?.link === 'following';
+  const isPast = useIsPast();
+  const isChosen = useChosen(({ chosen }) => chosen !== null);
+  if (!isPast && !isChosen) return null;
+  const goBack = (): void => {
+    chooseNothing();
+    source.lookBack.backToNow();
+  };
+  return (
+    <Button look="small" onClick={goBack}>
+      {isLive ? t('Back to live') : t('Back to now')}
+    </Button>
+  );
+}
+
+function momentWords(state: SessionState, isPast: boolean, now: Micros): string {
+  const time = clock(now);
+  if (isPast) return t('You’re viewing {time}\u00a0s.', { time });
+  if (state.phase.name === 'rerunning') return t('Replaying at {time}\u00a0s.', { time });
+  if (!isTimeRunning(state)) return t('Paused at {time}\u00a0s.', { time });
+  if (isCatchingUp(state.playground)) return t('Catching up at {time}\u00a0s.', { time });
+  return state.playground?.link === 'following'
+    ? t('Live at {time}\u00a0s.', { time })
+    : t('Running at {time}\u00a0s.', { time });
+}
+
+function Moment() {
+  const state = useSessionState();
+  const isPast = useIsPast();
+  const ref = useRef<HTMLSpanElement>(null);
+  useFrameAndLayout((now) => {
+    const words = momentWords(state, isPast, now);
+    if (ref.current !== null && ref.current.textContent !== words) ref.current.textContent = words;
+  });
+  return <span ref={ref} className="program-time" />;
+}

@@ -1,0 +1,173 @@
+// The calls of outside programs on this page, and which of them you have chosen.
+
+import { useEffect } from 'react';
+import { create } from 'zustand';
+import {
+  hasTrouble,
+  tookOf,
+  type Call,
+  type CallRequest,
+} from '../../../projections/programs/call.ts';
+import { CallLog } from '../../../projections/programs/program-calls.ts';
+import type { Exchange } from '../../../projections/state/program.ts';
+import { microsOf } from '../../../tikv/config.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import type { WorldSource } from '../../state/cluster/world-source.ts';
+
+/** A call, a request of a call, or a request that belongs to none. */
+export interface Chosen {
+  readonly call: Call | null;
+  readonly request: CallRequest | null;
+  /** The row's key in the list. */
+  readonly row: string;
+}
+
+export const useChosen = create<{ readonly chosen: Chosen | null }>()(() => ({ chosen: null }));
+
+export const chooseNothing = (): void => useChosen.setState({ chosen: null });
+
+const logs = new WeakMap<WorldSource, { log: CallLog }>();
+
+/** The log goes on reading while its screen is closed, so that it misses no call. */
+function logOf({ session, source }: Live): CallLog {
+  const known = logs.get(source);
+  if (known !== undefined) return known.log;
+  const held = { log: new CallLog() };
+  logs.set(source, held);
+  const records = (batch: ReturnType<Live['session']['kept']>): void => {
+    held.log.setLatency(microsOf(source.live.settings['network.latency']));
+    for (const record of batch) held.log.take(record);
+  };
+  const reset = (): void => {
+    held.log = new CallLog();
+    // The first call comes while React renders.
+    queueMicrotask(chooseNothing);
+  };
+  const rewind = (): void => {
+    reset();
+    records(session.kept());
+  };
+  session.onRecords({ reset, rewind, records });
+  return held.log;
+}
+
+/** Starts the log under any screen, before the page forgets the first records. */
+export function CallKeeper(): null {
+  logOf(useLive());
+  return null;
+}
+
+/** The list changes at most this often, however busy the program is. */
+const REFRESH_MS = 250;
+/** Drawing all rows again costs more than replaying their calls, so a tab that is catching up does it seldom. */
+const CATCHING_UP_MS = 4000;
+
+const useSeen = create<{ readonly seen: string }>()(() => ({ seen: '' }));
+/** All readers of the log share one timer, so that the explanation and the list show the same moment. */
+const watch = { readers: 0, stop: (): void => undefined };
+
+function watchLog(live: Live): () => void {
+  const { session, source } = live;
+  let lookedMs = performance.now();
+  const look = (): void => {
+    const rushes = session.rushes() && source.looking === null;
+    if (rushes && performance.now() - lookedMs < CATCHING_UP_MS) return;
+    lookedMs = performance.now();
+    const waits = (source.live.program?.open.length ?? 0) > 0;
+    const isBusy = isBusyAt(logOf(live), source.liveAt());
+    const seen = `${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`;
+    if (seen !== useSeen.getState().seen) useSeen.setState({ seen });
+  };
+  const timer = setInterval(look, REFRESH_MS);
+  return () => clearInterval(timer);
+}
+
+/** Renders again when the log has changed, and while a request waits for its answer. */
+export function useCallLog(): CallLog {
+  const live = useLive();
+  useSeen();
+  useEffect(() => {
+    // The newest reader decides which cluster is watched, because a lesson has one of its own.
+    watch.stop();
+    watch.stop = watchLog(live);
+    watch.readers += 1;
+    return () => {
+      watch.readers -= 1;
+      if (watch.readers === 0) watch.stop();
+    };
+  }, [live]);
+  return logOf(live);
+}
+
+/** Nobody can read along with more calls than this in a second. */
+const BUSY_CALLS = 20;
+
+export const isBusyAt = ({ items }: CallLog, now: Micros): boolean =>
+  (items.at(-BUSY_CALLS)?.at ?? -Infinity) > now - 1_000_000;
+
+const callsOf = ({ items }: CallLog): Call[] => items.filter((item) => item.type === 'call');
+
+function slowestOf(calls: readonly Call[], now: Micros): Call | null {
+  let slowest: Call | null = null;
+  for (const call of calls)
+    if (slowest === null || tookOf(call, now) > tookOf(slowest, now)) slowest = call;
+  return slowest;
+}
+
+export const slowestCall = (log: CallLog, now: Micros): Call | null => slowestOf(callsOf(log), now);
+
+/** What the screen talks about while nothing is chosen: recent trouble, or else the newest commit or call. */
+export function notableCall(log: CallLog, now: Micros): Call | null {
+  const recent = callsOf(log).slice(-12);
+  const commit = recent.slice(-3).findLast(({ name }) => name === 'commit');
+  return slowestOf(recent.filter(hasTrouble), now) ?? commit ?? recent.at(-1) ?? null;
+}
+
+/** The answer is on its way back. Without an answer, the request is on its way there. */
+function momentOf({ sentAt, endedAt, answer }: Exchange, { live }: WorldSource): Micros {
+  const flight = microsOf(live.settings['network.latency']) / 2;
+  return answer === null || endedAt === null ? sentAt + flight : Math.max(sentAt, endedAt - flight);
+}
+
+/** Shows the moment of a row, if the page still has it. */
+export function choose({ source }: Live, chosen: Chosen, at?: Micros): void {
+  useChosen.setState({ chosen });
+  const exchange = (chosen.request ?? tellingRequest(chosen.call))?.exchange;
+  const moment = at ?? (exchange === undefined ? null : momentOf(exchange, source));
+  if (moment !== null && moment >= source.lookBack.begins()) source.lookBack.to(moment);
+  else source.lookBack.backToNow();
+}
+
+/** The first request that had to be repeated, or else the first that does the call's work. */
+const tellingRequest = (call: Call | null): CallRequest | undefined =>
+  call?.requests.find(({ isRetried }) => isRetried) ??
+  call?.requests.find(({ part }) => part === 'call') ??
+  call?.requests[0];
+
+export const chooseCall = (live: Live, call: Call): void =>
+  choose(live, { call, request: null, row: `${call.id}` });
+
+/** A replay shows each request for this long, and each wait between two, in milliseconds. */
+const REQUEST_MS = 2500;
+const WAIT_MS = 500;
+const REPLAY_MS_MAX = 20_000;
+
+/** A client may back off a thousand times longer than a request takes, so time slows down only for requests. */
+export function replaySlowly({ source }: Live, call: Call): void {
+  useChosen.setState({ chosen: { call, request: null, row: `${call.id}` } });
+  const to = call.at + tookOf(call, source.liveAt());
+  const spans = call.requests.map(
+    ({ exchange }) => [exchange.sentAt, exchange.endedAt ?? to] as const,
+  );
+  const edges = [...spans.flat(), to].toSorted((a, b) => a - b);
+  const haste = Math.max(1, (spans.length * (REQUEST_MS + WAIT_MS)) / REPLAY_MS_MAX);
+  const next = (at: Micros, wallMs: number): Micros => {
+    const from = edges.findLast((edge) => edge <= at) ?? at;
+    const until = edges.find((edge) => edge > at) ?? to;
+    const isUnderWay = spans.some(([sent, ended]) => sent <= at && at < ended);
+    const share = (wallMs * haste) / (isUnderWay ? REQUEST_MS : WAIT_MS);
+    return Math.min(until, at + Math.ceil((until - from) * share));
+  };
+  source.lookBack.replay({ from: call.at, to, next });
+}

@@ -1,0 +1,149 @@
+// The picture of one Region: its cards, or the two sides of a partition. A lesson about Raft has the logs beside them.
+
+import { t } from '../../../language/translate.ts';
+import { comesBefore } from '../../../lessons/road.ts';
+import { pdMembers } from '../../../projections/cluster/pd-group.ts';
+import { storesOf } from '../../../projections/cluster/questions.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { sidesAction } from '../../actions/table/one-region-actions.ts';
+import { Button } from '../../components/button.tsx';
+import { placeOf } from '../../drawing/place.ts';
+import { typeScale, type Size } from '../../components/use-size.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { usePanels } from '../../state/selection/panels.ts';
+import { useSidesChoice } from '../../state/selection/sides-store.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { RegionHead } from '../cards/region-head.tsx';
+import { RegionPicture } from '../cards/region-picture.tsx';
+import { LogTableButton } from '../logs/log-table.tsx';
+import { LogView } from '../logs/log-view.tsx';
+import { quorumModel } from '../logs/quorum-model.ts';
+import { QuorumRow } from '../logs/quorum-row.tsx';
+import { hasRoomForPd } from '../ring/cluster-layout.ts';
+import { SidesView } from '../sides/sides-view.tsx';
+import { useSides } from '../sides/use-sides.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
+import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
+import { useManyRegions } from '../../state/view/use-view.ts';
+import { arrangeStage } from './stage-layout.ts';
+
+export const storeCount = (world: World) => storesOf(world).length || world.cluster.stores || 3;
+const memberCount = (world: World): number => pdMembers(world).length;
+
+export interface ArrangedProps {
+  readonly width: number;
+  readonly height: number;
+  readonly phone: boolean;
+}
+
+/** Whether a lesson is open without its tools, and the road has not come to this word yet. */
+function useIsBefore(word: 'region' | 'pd'): boolean {
+  const hasTools = useRoute((route) => route.tools === true);
+  return useScene(({ scene }) => scene !== null && comesBefore(scene.id, word)) && !hasTools;
+}
+
+/** A partition is drawn as two sides. The ring stays a click away, for its links and PD. */
+export function OneRegion({ width, height, phone }: ArrangedProps) {
+  const live = useLive();
+  const hasSides = useSides();
+  const isScene = useScene(({ scene }) => scene !== null);
+  const wantsRing = useSidesChoice((choice) => choice.wantsRing) && !isScene;
+  const hasSwitch = hasSides && !isScene;
+  const hasOthers = useManyRegions();
+  // A phone has no room for a title that says nothing new.
+  const hasHead = !useIsBefore('region') && (!phone || hasOthers || hasSwitch);
+  const type = typeScale();
+  const size = { width: width / type, height: height / type };
+  const { label, run } = sidesAction(wantsRing);
+  return (
+    <>
+      {hasHead && (
+        <RegionHead>
+          {hasSwitch && (
+            <Button look="small" onClick={() => run(live)}>
+              {label}
+            </Button>
+          )}
+        </RegionHead>
+      )}
+      {hasSides && !wantsRing ? (
+        <div className="stage-part" style={placeOf({ x: 0, y: 0, ...size })}>
+          <SidesView {...size} />
+        </div>
+      ) : (
+        <Cards {...size} phone={phone} hasPdRow={hasSides} />
+      )}
+    </>
+  );
+}
+
+interface CardsProps extends Size {
+  readonly phone: boolean;
+  /** The stage shows PD's members in a row, however much room there is. */
+  readonly hasPdRow: boolean;
+}
+
+function Cards({ width, height, phone, hasPdRow }: CardsProps) {
+  const stores = useModel(storeCount);
+  const members = useModel(memberCount);
+  const isScene = useScene(({ scene }) => scene !== null);
+  const isAboutRaft = useScene((state) => state.scene !== null && pictureShown(state) !== 'cards');
+  const isBench = useRoute((route) => route.tools === true) || !isScene;
+  const hasDrawerLogs = usePanels(({ drawer }) => drawer.includes('logs')) && isBench;
+  const isBeforePd = useIsBefore('pd');
+  const { ring, logs, logsBelow, rule } = arrangeStage({
+    width,
+    height,
+    stores,
+    hasLogs: isAboutRaft && !hasDrawerLogs && !phone,
+  });
+  const hasMembers = !hasPdRow && hasRoomForPd(width, stores, members);
+  return (
+    <>
+      <div className="stage-part" style={placeOf(ring)}>
+        <RegionPicture
+          width={ring.width}
+          height={ring.height}
+          isDense={isAboutRaft || hasDrawerLogs}
+          isPhone={phone}
+          hasActions={isBench}
+          cast={isBeforePd ? 'no-pd' : hasMembers ? 'all' : 'no-members'}
+        />
+      </div>
+      {logs !== null && (
+        <div className={logsBelow ? 'stage-part stage-logs' : 'stage-part'} style={placeOf(logs)}>
+          <LogView width={logs.width} height={logs.height} />
+          <LogTableButton />
+        </div>
+      )}
+      {rule !== null && (
+        // It scrolls in a low window, so the keyboard must be able to reach it.
+        <div
+          className="stage-part stage-why"
+          style={placeOf(rule)}
+          tabIndex={0}
+          role="group"
+          aria-label={t('The commit rule')}
+        >
+          <CommitRule />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Why the entry in question is committed, or is not. */
+function CommitRule() {
+  const chosen = useViewer((viewer) =>
+    viewer.selection?.type === 'entry' ? viewer.selection.index : viewer.hoveredIndex,
+  );
+  const model = useModel((world, _now, region) => quorumModel(world, region, chosen), [chosen]);
+  if (model === null) return null;
+  return (
+    <>
+      <h3 className="why-head">{model.head}</h3>
+      <p className="why-text">{model.text}</p>
+      <QuorumRow model={model} />
+    </>
+  );
+}

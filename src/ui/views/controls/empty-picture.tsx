@@ -1,0 +1,28 @@
+// A picture that has nothing to show yet: what will be here, and a button that makes it.
+
+import { runLine } from '../../actions/tools.ts';
+import { Button } from '../../components/button.tsx';
+import { useSession } from '../../state/cluster/live.ts';
+
+interface Props {
+  /** The console lines that the button runs. */
+  readonly lines: readonly string[];
+  readonly button: string;
+  readonly children: string;
+}
+
+export function EmptyPicture({ lines, button, children }: Props) {
+  const session = useSession();
+  const run = async (): Promise<void> => {
+    for (const line of lines) if (!(await runLine(session, line)).answer.ok) return;
+    session.play();
+  };
+  return (
+    <div className="empty-picture">
+      <p>{children}</p>
+      <Button look="primary" icon="send" onClick={() => void run()}>
+        {button}
+      </Button>
+    </div>
+  );
+}

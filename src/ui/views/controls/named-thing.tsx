@@ -1,0 +1,42 @@
+// The name of a node or a Region in a picture, as the thing itself: a press selects it, or uses the tool in hand.
+
+import type { ComponentProps } from 'react';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { useTouch } from './use-touch.ts';
+
+type NameProps = ComponentProps<'button'>;
+
+export function NodeName({ node, className = '', ...rest }: NameProps & { node: NodeId }) {
+  const { chooseNode } = useTouch(null);
+  const isSelected = useViewer(
+    ({ selection }) => selection?.type === 'node' && selection.node === node,
+  );
+  return (
+    <button
+      type="button"
+      className={`named-thing ${className}`}
+      data-node={node}
+      aria-pressed={isSelected}
+      onClick={({ shiftKey }) => chooseNode(node, shiftKey)}
+      {...rest}
+    />
+  );
+}
+
+export function RegionName({ region, className = '', ...rest }: NameProps & { region: RegionId }) {
+  const { chooseRegion } = useTouch(null);
+  const isSelected = useViewer(
+    ({ selection }) => selection?.type === 'region' && selection.region === region,
+  );
+  return (
+    <button
+      type="button"
+      className={`named-thing ${className}`}
+      data-region={region}
+      aria-pressed={isSelected}
+      onClick={({ shiftKey }) => chooseRegion(region, shiftKey)}
+      {...rest}
+    />
+  );
+}

@@ -1,0 +1,81 @@
+// What a scene points at in the picture, as CSS: the drawing is the same, and some of it stands out. A thing and the words
+// that name it light up together.
+// Untranslated file: its strings are CSS.
+
+import { useEffect } from 'react';
+import { NONE } from '../../../base/lists.ts';
+import { useMarks } from '../../state/selection/marks-store.ts';
+import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { placesOf, selectorOf } from './mark-places.ts';
+
+const INK = 'var(--mark, var(--ink))';
+const GLOW = 'drop-shadow(0 0 2px var(--re)) drop-shadow(0 0 5px var(--re))';
+
+const MARKED = {
+  frame: `outline: 3px solid ${INK}; outline-offset: var(--mark-offset, 1px);`,
+  stroke: `stroke: ${INK}; stroke-width: 3px;`,
+  line: 'stroke-width: 7px;',
+};
+
+const LIT = {
+  frame: `${MARKED.frame} box-shadow: 0 0 7px 6px var(--re);`,
+  stroke: `${MARKED.stroke} filter: ${GLOW};`,
+  line: `${MARKED.line} filter: ${GLOW};`,
+};
+
+function styleOf(ref: string, look: typeof MARKED): string {
+  const { framed, stroked, thickened } = placesOf(ref);
+  return [
+    ...framed.map((thing) => `.stage ${thing} { ${look.frame} }`),
+    ...stroked.map(([thing, shape]) => `.stage ${thing} ${shape} { ${look.stroke} }`),
+    ...thickened.map((line) => `.stage ${line} { ${look.line} }`),
+  ].join(' ');
+}
+
+/** The marks go with their sentence. An answer that has been read is no longer shown at the next question. */
+function highlightShown({ phase, steps, world, asking, touched }: SceneState): readonly string[] {
+  const step = world === null ? steps.at(-1) : world.step;
+  const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);
+  return (isShown ? step?.highlight : undefined) ?? NONE;
+}
+
+/** The chip that names the innermost thing around this element. */
+function chipFor(target: Element): string | null {
+  const chips = [...document.querySelectorAll<HTMLElement>('.mark-chip')].flatMap(({ dataset }) => {
+    const ref = dataset['ref'] ?? '';
+    const selector = selectorOf(ref);
+    return selector === null ? [] : [{ ref, selector }];
+  });
+  for (let thing: Element | null = target; thing !== null; thing = thing.parentElement) {
+    const chip = chips.find(({ selector }) => thing.matches(selector));
+    if (chip !== undefined) return chip.ref;
+  }
+  return null;
+}
+
+/** Chips and figures light up by themselves, so this only follows the pointer over the other pictures. */
+function followPointer(): () => void {
+  let own: string | null = null;
+  const onOver = ({ target }: PointerEvent): void => {
+    if (!(target instanceof Element)) return;
+    const lightsItself = target.closest('.mark-chip, .figure-thing') !== null;
+    const lit = lightsItself || target.closest('.stage') === null ? null : chipFor(target);
+    if (lit !== own && !lightsItself) useMarks.setState({ lit });
+    own = lit;
+  };
+  addEventListener('pointerover', onOver);
+  return () => {
+    removeEventListener('pointerover', onOver);
+    // A chip that goes away under the pointer never hears that the pointer left it.
+    useMarks.setState({ lit: null });
+  };
+}
+
+export function SceneMarks() {
+  const highlight = useScene(highlightShown);
+  const lit = useMarks((marks) => marks.lit);
+  useEffect(() => (highlight.length > 0 ? followPointer() : undefined), [highlight]);
+  if (highlight.length === 0) return null;
+  const rules = [...highlight.map((ref) => styleOf(ref, MARKED)), styleOf(lit ?? '', LIT)];
+  return <style data-highlight={highlight.join(' ')}>{`@layer fits { ${rules.join(' ')} }`}</style>;
+}

@@ -1,0 +1,204 @@
+// The pictures of keys against real clusters: what they draw is what a client gets.
+
+import { describe, expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { bytesOf } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { startInMemory } from '../../../lab/in-memory.ts';
+import type { Lab } from '../../../lab/lab.ts';
+import type { SceneSource } from '../../../scenes/scene-format.ts';
+import { oneMap } from '../../../lessons/scenes/one-map.ts';
+import { rangeOrHash } from '../../../lessons/scenes/range-or-hash.ts';
+import { versionsSeek } from '../../../lessons/scenes/versions-seek.ts';
+import { endedOperations, orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
+import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
+import { playScene } from '../../../scenes/play-scene.ts';
+import { runTrial, type Trial } from '../../../scenes/range-or-hash.ts';
+import { readScene } from '../../../scenes/scene-reader.ts';
+import { layOutMap, neighborOf, newestScan, walkOf, type Cursor } from './map-model.ts';
+import {
+  landingOf,
+  newestRead,
+  stayWords,
+  rowsOnDiskModel,
+  withSought,
+} from './rows-on-disk-model.ts';
+
+async function played(source: SceneSource, steps = source.script.length): Promise<Lab> {
+  const read = readScene(source);
+  if (!read.ok) throw new Error(read.problem.message);
+  return (await playScene(read.scene, { steps })).lab;
+}
+
+/** Runs the lines to their end, and gives the outcome of the last. */
+async function run(lab: Lab, ...lines: string[]) {
+  for (const line of lines) expect(await lab.run(line), line).toMatchObject({ ok: true });
+  expect((await lab.until('quiet()')).met).toBe(true);
+  return endedOperations(lab.world).at(-1)?.outcome;
+}
+
+const layoutOf = (lab: Lab, cursor: Cursor | null) =>
+  layOutMap(orderedMap(lab.world), cursor, { pitch: 30, pad: 2, gap: 4, least: 60 });
+
+const walk = (lab: Lab, cursor: Cursor) => must(walkOf(layoutOf(lab, cursor), cursor), 'a walk');
+
+describe('the ordered map', () => {
+  test('shows the lesson’s scan, and any Seek lands where a real scan does', async () => {
+    const lab = await played(oneMap);
+    const ranges = orderedMap(lab.world).regions.map(rangeWords);
+    expect(ranges).toEqual(['[−∞, eve)', '[eve, joe)', '[joe, pam)', '[pam, +∞)']);
+    const { start, visited, next } = walk(lab, must(newestScan(lab.world), 'a scan'));
+    expect([start.key, start.entry, start.region.from]).toEqual(['fay', null, 'eve']);
+    expect([...visited, next].map((row) => row?.key)).toEqual(['gus', 'ivy', 'joe', 'kim', 'max']);
+    expect([...new Set(visited.map(({ region }) => region.id))]).toEqual(
+      endedOperations(lab.world).at(-1)?.scanned,
+    );
+    for (const key of ['', 'Zoe', 'ann', 'jod', 'joe', 'joe0', 'zoe', 'zz', 'é']) {
+      const drawn = walk(lab, { space: 'raw', key: bytesOf(key), count: 3 }).visited;
+      const pairs = drawn.map((row) => [row.key, row.entry?.value]);
+      expect(await run(lab, `scan '${key}' limit 3`), key).toMatchObject({ result: { pairs } });
+    }
+  });
+
+  test('keeps raw and transactional keys apart, and leaves out what is deleted', async () => {
+    const lab = await startInMemory();
+    expect(layoutOf(lab, null).rows).toEqual([]);
+    await run(lab, 'put zoe 1', 'put bob 2');
+    await run(lab, 'begin', 'put ann 3', 'put bob 4', 'put cat 5', 'commit');
+    await run(lab, 'begin', 'delete cat', 'commit', 'wait 3s', 'split bob --txn', 'wait 3s');
+    const layout = layoutOf(lab, null);
+    const rows = layout.rows.map(({ space, key, entry }) => `${space} ${key}=${entry?.value}`);
+    expect(rows).toEqual(['raw bob=2', 'raw zoe=1', 'txn ann=3', 'txn bob=4']);
+    expect(layout.bands.map(({ region }) => rangeWords(region))).toEqual([
+      '[−∞, txn bob)',
+      '[txn bob, +∞)',
+    ]);
+    expect(walk(lab, { space: 'raw', key: 'c', count: 9 })).toMatchObject({
+      visited: [{ key: 'zoe' }],
+      next: null,
+    });
+    const zoe = { space: 'raw', key: 'zoe' } as const;
+    expect([-10, 1, 10].map((by) => neighborOf(layout, zoe, by)?.entry?.value)).toEqual([
+      '2',
+      '3',
+      '4',
+    ]);
+  });
+
+  test('any key can be typed', () => {
+    for (const key of ['ann', '', 'a b', '\x00\n\xff', bytesOf('naïve 鍵'), '\\x41', 'a\\b'])
+      expect(bytesOfPrintable(printable(key))).toBe(key);
+    expect(printable(`${bytesOf('é')}\x00\xff`)).toBe('é\\x00\\xff');
+  });
+});
+
+describe('versions', () => {
+  const lines = (lab: Lab) => {
+    const { rows, safePoint } = rowsOnDiskModel(lab.world);
+    return rows.map((row) =>
+      [`${row.key}${row.suffix}=${row.value}`, row.removed && 'removed', stayWords(row, safePoint)]
+        .filter(Boolean)
+        .join(', '),
+    );
+  };
+
+  test('show what garbage collection removed, and every read finds what a client gets', async () => {
+    const lab = await played(versionsSeek, 4);
+    expect(lines(lab)).toEqual([
+      'ann_13=25',
+      'ann_11=40',
+      'ann_7=70, reads at 8 to 10 need it',
+      'ann_5=90, removed',
+      'ann_3=100, removed',
+      'bob_9=80',
+      'bob_3=100, a read at 8 needs it',
+    ]);
+    const reading = must(newestRead(lab.world), 'a read');
+    expect(reading).toMatchObject({ key: 'ann', at: 10 });
+    const placeAt = (at: number) => withSought(rowsOnDiskModel(lab.world).rows, { key: 'ann', at });
+    expect([10, 11].map((at) => [placeAt(at).place, placeAt(at).rows.length])).toEqual([
+      [2, 8],
+      [1, 7],
+    ]);
+    for (let at = 7; at <= 13; at++) {
+      const { outcome, sentence } = landingOf(lab.world, { key: 'ann', at });
+      expect(await run(lab, `read ann at ${at}`), sentence).toMatchObject(
+        outcome === 'rejected'
+          ? { why: { type: 'aborted-by-gc' } }
+          : { result: { pairs: [['ann', /returns (\d+)/.exec(sentence)?.[1]]] } },
+      );
+    }
+  });
+
+  test('a get in a transaction is drawn at that transaction’s start', async () => {
+    const lab = await startInMemory();
+    await run(lab, 'begin', 'put ann 1', 'commit', 'begin', 'get ann', 'commit');
+    await run(lab, 'begin', 'put ann 2', 'commit');
+    const reading = must(newestRead(lab.world), 'a read');
+    expect(landingOf(lab.world, reading).sentence).toMatch(/returns 1\.$/);
+  });
+
+  test('a delete goes with all that it hides, and a long value is remembered', async () => {
+    const lab = await startInMemory();
+    await run(
+      lab,
+      'begin',
+      `put bob ${'x'.repeat(300)}`,
+      'commit',
+      'begin',
+      'delete bob',
+      'commit',
+    );
+    const { newest } = rowsOnDiskModel(lab.world);
+    expect(landingOf(lab.world, { key: 'bob', at: newest }).sentence).toMatch(
+      /a delete, and finds nothing/,
+    );
+    await run(lab, `gc to ${newest}`);
+    expect(lines(lab).join('; ')).toMatch(/^bob_\d+=deleted, removed; bob_\d+=x+…, removed$/);
+  });
+});
+
+test('the hash lesson’s claims hold on a cluster that hashes its keys', async () => {
+  const live = placementOf((await played(rangeOrHash)).world);
+  const trial = {
+    borders: live.regions.flatMap(({ from }) => from ?? []),
+    keys: live.regions.flatMap(({ keys }) => keys),
+    scan: live.scan,
+    written: live.written,
+  };
+  const tried = async (changes: Partial<Trial>) => {
+    const answer = await runTrial({ ...trial, by: 'hash', ...changes });
+    if (!answer.ok) throw new Error(answer.reason);
+    return answer.placement;
+  };
+  const summary = ({ regions, found }: Placement) => [
+    ...regions.map(
+      ({ keys, asked, written }) => `${keys.join(' ')}${asked ? ', asked' : ''}, ${written.length}`,
+    ),
+    found.join(' '),
+  ];
+  expect(summary(live)).toEqual([
+    'ann bob dan, 0',
+    'eve gus ivy, 0',
+    'joe kim max, asked, 0',
+    'pam tom zoe, 12',
+    'joe kim max',
+  ]);
+  expect(summary(await tried({ by: 'range' }))).toEqual(summary(live));
+  expect(summary(await tried({}))).toEqual([
+    'bob kim, asked, 3',
+    'ivy max pam, asked, 3',
+    'eve gus, asked, 2',
+    'ann dan joe tom zoe, asked, 4',
+    'joe kim max',
+  ]);
+  expect((await tried({ scan: { from: 'max', to: '', limit: 3 } })).found).toEqual([
+    'max',
+    'pam',
+    'tom',
+  ]);
+  expect((await tried({ scan: { from: 'z', to: 'a', limit: 3 } })).found).toEqual([]);
+  expect(await runTrial({ ...trial, by: 'hash', borders: 'abcdefg'.split('') })).toMatchObject({
+    ok: false,
+  });
+});

@@ -1,0 +1,345 @@
+// Two clusters side by side: the page's own, which places keys by range, and a second one that gets the same requests and
+// places keys by their hash.
+
+import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { orderedMap, rangeWords } from '../../../projections/pd/ordered-map.ts';
+import { placementOf, type Placement } from '../../../projections/pd/placement.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Trial } from '../../../scenes/range-or-hash.ts';
+import { sentence } from '../../components/sentence.tsx';
+import { useReducedMotion } from '../../components/use-size.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { useChoice, type PictureProps } from './picture-parts.tsx';
+import { useTrials } from './use-trials.ts';
+import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+import { t } from '../../../language/translate.ts';
+
+const placed = (world: World): Placement => placementOf(world);
+const rangesOf = (world: World): string[] => orderedMap(world).regions.map(rangeWords);
+
+/** A scan's two keys, as they were typed. */
+type Typed = readonly [from: string, to: string];
+
+function trialsOf(live: Placement, typed: Typed | null): Trial[] {
+  const scan =
+    live.scan === null || typed === null
+      ? live.scan
+      : { ...live.scan, from: bytesOfPrintable(typed[0]), to: bytesOfPrintable(typed[1]) };
+  const trial = {
+    borders: live.regions.flatMap(({ from }) => from ?? []),
+    keys: live.regions.flatMap(({ keys }) => keys),
+    scan,
+    written: live.written,
+  };
+  // A typed scan runs on a copy, so that the lesson's own cluster stays as its script left it.
+  return [
+    { ...trial, by: 'hash' },
+    ...(typed === null ? [] : [{ ...trial, by: 'range' } as const]),
+  ];
+}
+
+export function RangeOrHashView({ width, height, question, step, wall }: PictureProps) {
+  const live = useModel(placed);
+  const ranges = useModel(rangesOf);
+  const [edited, setEdited] = useChoice<Typed>(step);
+  const [pointed, point] = useState<Bytes | null>(null);
+  // A phone has room for the scan or for the writes: the writes, until the visitor takes up the scan again.
+  const [prefersScan, setPrefersScan] = useChoice<boolean>(step);
+  const isEditable = question !== 'open' && !wall;
+  const typed = isEditable && live.scan !== null ? edited : null;
+  const [hashed, copy] = useTrials(useMemo(() => trialsOf(live, typed), [live, typed]));
+  const byRange = typed !== null && copy?.ok === true ? copy.placement : live;
+  const byHash = hashed?.ok === true ? hashed.placement : null;
+  const narrow = width < 600;
+  const scan =
+    live.scan && (typed ?? ([printable(live.scan.from), printable(live.scan.to)] as const));
+  const deepest = Math.max(
+    ...[live, byHash].flatMap((side) => side?.regions.map(({ keys }) => keys.length) ?? []),
+    3,
+  );
+  const most = Math.max(1, ...live.regions.map(({ written }) => written.length));
+  // Keys and bars shrink until both clusters fit; what is still too high scrolls.
+  const room = narrow ? height / 2 - 92 : height - 400;
+  const keyPitch = Math.max(
+    wall ? 17 : 20,
+    Math.min(35, (narrow ? room : Math.max(room * 0.55, 130)) / deepest),
+  );
+  const barPitch = Math.max(
+    3,
+    Math.min(11, (narrow ? room - 20 : room - keyPitch * deepest + 20) / most),
+  );
+  const style = {
+    '--key-pitch': `${keyPitch}px`,
+    '--bar-pitch': `${barPitch}px`,
+    '--deepest': deepest,
+    '--most': most,
+  } as CSSProperties;
+  const shared = {
+    scan,
+    narrow,
+    pointed,
+    point,
+    prefersScan: prefersScan === true,
+    onEdit: isEditable ? setEdited : null,
+    onFocus: () => setPrefersScan(true),
+  };
+  return (
+    <div
+      className="keys-sides"
+      role="group"
+      aria-label={t('The same keys, placed in two ways')}
+      tabIndex={0}
+      data-size={narrow ? 'narrow' : width < 820 ? 'medium' : 'wide'}
+      data-low={height < 700 || undefined}
+      style={style}
+    >
+      <Side by="range" placement={byRange} labels={ranges} {...shared} />
+      <Side
+        by="hash"
+        placement={byHash}
+        labels={
+          byHash?.regions.map((_, hash, all) =>
+            all.length === 1 ? t('all keys') : t('hash {hash}', { hash }),
+          ) ?? []
+        }
+        problem={hashed?.ok === false ? hashed.reason : t('The second cluster is starting.')}
+        {...shared}
+      />
+      {/* From the first scan on, each cluster has a verdict of its own. */}
+      {live.scan === null && <PictureVerdict verdict={restingWords(live)} />}
+    </div>
+  );
+}
+
+const restingWords = ({ regions }: Placement): string =>
+  t(
+    'Each cluster holds {keys, plural, one {# key} other {# keys}} in {regions, plural, one {# Region} other {# Regions}}.',
+    {
+      keys: regions.reduce((sum, { keys }) => sum + keys.length, 0),
+      regions: regions.length,
+    },
+  );
+
+interface SideProps {
+  readonly by: 'range' | 'hash';
+  readonly placement: Placement | null;
+  /** Why there is no placement. */
+  readonly problem?: string;
+  readonly labels: readonly string[];
+  readonly scan: Typed | null;
+  readonly narrow: boolean;
+  readonly prefersScan: boolean;
+  readonly onFocus: () => void;
+  readonly pointed: Bytes | null;
+  readonly point: (key: Bytes | null) => void;
+  readonly onEdit: ((scan: Typed) => void) | null;
+}
+
+const EXPLAINED = {
+  range: (): string => t('The key’s place in the order picks the Region, as in TiKV.'),
+  hash: (): string => t('A number computed from the key picks the Region.'),
+};
+
+function Side(props: SideProps) {
+  const { by, placement, problem, scan, narrow, prefersScan, onEdit, onFocus } = props;
+  const regions = placement?.regions ?? [];
+  const hasWrites = (placement?.written.length ?? 0) > 0;
+  const showsScan = !narrow || !hasWrites || prefersScan;
+  const title = by === 'range' ? t('By range') : t('By hash');
+  const asked = regions.filter((region) => region.asked).length;
+  return (
+    <section
+      className="keys-side"
+      data-by={by}
+      aria-label={title}
+      style={{ '--count': regions.length } as CSSProperties}
+    >
+      <header>
+        <h2 data-names={`mark:${by}`}>{title}</h2>
+        <p className="keys-explained">{EXPLAINED[by]()}</p>
+        {scan !== null && <ScanField scan={scan} onEdit={onEdit} onFocus={onFocus} />}
+      </header>
+      {placement === null && <p className="keys-note">{problem}</p>}
+      {placement !== null && showsScan && (
+        <>
+          <Requests placement={placement} />
+          <Columns {...props} placement={placement} />
+          <p className="keys-verdict" role="status">
+            {placement.scan !== null &&
+              sentence(
+                'The scan asks <strong>{isAll, select, true {all } other {}}{count, plural, one {# Region} other {# Regions}}</strong>',
+                { count: asked, isAll: String(asked === regions.length && asked > 1) },
+              )}
+          </p>
+        </>
+      )}
+      {placement !== null && hasWrites && !(narrow && prefersScan) && (
+        <Writes placement={placement} labels={props.labels} />
+      )}
+    </section>
+  );
+}
+
+function ScanField(props: Pick<SideProps, 'onEdit' | 'onFocus'> & { scan: Typed }) {
+  const { scan, onEdit, onFocus } = props;
+  const field = (text: string, name: string, withText: (text: string) => Typed) => (
+    <input
+      className="keys-field"
+      aria-label={name}
+      style={{ width: `${Math.max(3, lengthInLetters(text)) + 0.5}ch` }}
+      value={text}
+      maxLength={64}
+      readOnly={onEdit === null}
+      spellCheck={false}
+      autoCapitalize="none"
+      autoComplete="off"
+      onFocus={({ target }) => {
+        target.select();
+        onFocus();
+      }}
+      onChange={({ target }) => onEdit?.(withText(target.value))}
+    />
+  );
+  return (
+    <p className="keys-pill" data-names="mark:scan">
+      {sentence('Scan {from} up to {to}', {
+        from: field(scan[0], t('Scan from'), (from) => [from, scan[1]]),
+        to: field(scan[1], t('Scan up to'), (to) => [scan[0], to]),
+      })}
+    </p>
+  );
+}
+
+/** One arrow from the scan to each Region that has served it. */
+function Requests({ placement: { regions } }: { placement: Placement }) {
+  const asked = regions.flatMap(({ asked: is }, i) =>
+    is ? [(100 * (i + 0.5)) / regions.length] : [],
+  );
+  return (
+    <div className="keys-requests" aria-hidden="true">
+      <svg viewBox="0 0 100 10" preserveAspectRatio="none">
+        {asked.map((x) => {
+          const from = Math.abs(x - 50) < 15 && asked.length === 1 ? x : 50 + (x - 50) / 4;
+          return <path key={x} d={`M${from} 0C${from} 6 ${x} 2 ${x} 9`} />;
+        })}
+      </svg>
+      {asked.map((x) => (
+        <i key={x} style={{ left: `${x}%` }} />
+      ))}
+    </div>
+  );
+}
+
+function Columns({ placement, labels, pointed, point }: SideProps & { placement: Placement }) {
+  const ref = useFlights();
+  const found = new Set(placement.found);
+  return (
+    <div className="keys-regions" ref={ref}>
+      {placement.regions.map(({ id, keys, asked }, i) => (
+        <div
+          key={id}
+          className="keys-column"
+          data-band={id}
+          data-asked={asked || undefined}
+          data-names={asked ? 'mark:asked' : undefined}
+        >
+          <h3>
+            <span>{t('Region {id}', { id })}</span> <code>{labels[i]}</code>
+          </h3>
+          <ul>
+            {keys.map((key) => (
+              <li
+                key={key}
+                data-key={key}
+                data-found={found.has(key) || undefined}
+                data-pointed={key === pointed || undefined}
+                onPointerEnter={() => point(key)}
+                onPointerLeave={({ pointerType }) => pointerType === 'mouse' && point(null)}
+              >
+                {shown(key)}
+                {found.has(key) && <span className="unseen">{t(', found')}</span>}
+              </li>
+            ))}
+          </ul>
+          {asked && !keys.some((key) => found.has(key)) && (
+            <small>{t('asked, but has no match')}</small>
+          )}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** A key that has changed its Region flies there from where it was. */
+function useFlights() {
+  const ref = useRef<HTMLDivElement>(null);
+  const places = useRef(new Map<string, { x: number; y: number; region: string }>());
+  const still = useReducedMotion();
+  useLayoutEffect(() => {
+    for (const item of ref.current?.querySelectorAll<HTMLElement>('[data-key]') ?? []) {
+      const key = item.dataset['key'] ?? '';
+      const region = item.closest<HTMLElement>('[data-band]')?.dataset['band'] ?? '';
+      const was = places.current.get(key);
+      const x = item.offsetLeft;
+      const y = item.offsetTop;
+      places.current.set(key, { x, y, region });
+      if (still || was === undefined || was.region === region) continue;
+      // Untranslated: this is CSS.
+      const translate = [`${was.x - x}px ${was.y - y}px`, '0 0'];
+      item.animate({ translate }, { duration: 400, easing: 'ease-out' });
+    }
+  });
+  return ref;
+}
+
+function Writes({ placement, labels }: { placement: Placement; labels: readonly string[] }) {
+  const { regions, written } = placement;
+  const grows = written.length > 1 && written.every((key, i) => (written[i - 1] ?? '') < key);
+  const busy = regions.filter((region) => region.written.length > 0).length;
+  const isAll = String(busy === regions.length && busy > 1);
+  return (
+    <div className="keys-writes">
+      <p className="keys-explained">
+        {grows
+          ? t(
+              'Now write {count, plural, one {# key} other {# keys}} that only grow: {first} to {last}',
+              {
+                count: written.length,
+                first: shown(written[0] ?? ''),
+                last: shown(written.at(-1) ?? ''),
+              },
+            )
+          : t('Now write {count, plural, one {# key} other {# keys}}', { count: written.length })}
+      </p>
+      <ul className="keys-regions">
+        {regions.map(({ id, written: own }, i) => (
+          <li
+            key={id}
+            className="keys-pile"
+            data-names={own.length === written.length ? 'mark:busiest' : undefined}
+          >
+            <p>
+              <b data-none={own.length === 0 || undefined}>{own.length}</b>
+              {own.map((key, n) => (
+                <i key={`${n} ${key}`} style={{ animationDelay: `${(own.length - n) * 30}ms` }} />
+              ))}
+            </p>
+            <code>{labels[i]}</code>
+          </li>
+        ))}
+      </ul>
+      <p className="keys-verdict">
+        {busy === 1
+          ? sentence('New keys pile up in <strong>1 Region</strong>')
+          : sentence(
+              'New keys spread over <strong>{isAll, select, true {all } other {}}{busy, number} Regions</strong>',
+              { isAll, busy },
+            )}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,258 @@
+// The versions of all transactional keys as rows of the ordered map, newest first, and where a read's Seek lands among them.
+// The rows are what the stores have applied and removed; what a read finds is asked of the engine's own reader.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { versionsNow } from '../../../projections/transactions/key-home.ts';
+import { endedOperations, versionsGap } from '../../../projections/pd/ordered-map.ts';
+import { readAt } from '../../../projections/transactions/read-at.ts';
+import { shown } from '../../../projections/state/format.ts';
+import {
+  isVersion,
+  placeOf,
+  timestampNear,
+  valueOf,
+  type KeyVersions,
+} from '../../../projections/state/mvcc.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
+import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
+
+export interface VersionRow {
+  readonly id: string;
+  readonly key: Bytes;
+  /** `marker`: a record that reads pass over. `sought`: the key that a read sought, which is not stored. `more`: a count. */
+  readonly kind: 'value' | 'deleted' | 'marker' | 'lock' | 'sought' | 'more';
+  /** `_7`, which follows the key. */
+  readonly suffix: string;
+  readonly value: string;
+  /** Reads from this position up to that one see it; `to` is null for the newest version. */
+  readonly from: number;
+  readonly to: number | null;
+  readonly removed: boolean;
+}
+
+/** A read of a key, at a position among PD's timestamps. */
+export interface Reading {
+  readonly key: Bytes;
+  readonly at: number;
+}
+
+export interface RowsOnDiskModel {
+  readonly rows: readonly VersionRow[];
+  /** Positions: of the safe point, null before the first collection; and of the newest timestamp. */
+  readonly safePoint: number | null;
+  readonly newest: number;
+  readonly gap: string | null;
+}
+
+/** A timestamp that is too old to have a position comes before all that have one. */
+const positionOf = (world: World, ts: PlainTs): number => placeOf(world.transactions, ts) ?? 0;
+
+export function rowsOnDiskModel(world: World): RowsOnDiskModel {
+  const { pd, transactions } = world;
+  return {
+    rows: versionsNow(world).flatMap((versions) => rowsOf(world, versions)),
+    safePoint: pd.safePoint === 0 ? null : Math.ceil(positionOf(world, pd.safePoint)),
+    newest: transactions.given.at(-1)?.n ?? 0,
+    gap: versionsGap(world),
+  };
+}
+
+function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
+  const { key, lock, writes, collected, dropped } = versions;
+  const row = (kind: VersionRow['kind'], ts: PlainTs, value: string): VersionRow => ({
+    id: `${kind} ${ts} ${key}`,
+    key,
+    kind,
+    value,
+    suffix: `_${tsWord(world, ts)}`,
+    from: positionOf(world, ts),
+    to: null,
+    removed: false,
+  });
+  const version = (ts: PlainTs, value: Bytes | null) =>
+    value === null ? row('deleted', ts, t('deleted')) : row('value', ts, shown(value));
+  // Untranslated: this is TiKV’s identifier.
+  const put = 'Put';
+  // Untranslated: this is TiKV’s identifier.
+  const rollback = 'Rollback';
+  const rows = [
+    ...writes.map((write) =>
+      isVersion(write)
+        ? version(write.commitTs, write.writeType === put ? valueOf(versions, write) : null)
+        : row(
+            'marker',
+            write.commitTs,
+            write.writeType === rollback ? t('rollback') : t('no change'),
+          ),
+    ),
+    ...collected.map(({ commitTs, value }) => ({ ...version(commitTs, value), removed: true })),
+  ].toSorted((a, b) => b.from - a.from);
+  return [
+    ...(lock === null ? [] : [{ ...row('lock', lock.startTs, t('locked')), suffix: '' }]),
+    ...rows.map((each, i) => ({ ...each, to: rows.slice(0, i).findLast(hasBar)?.from ?? null })),
+    ...(dropped === 0 ? [] : [{ ...row('more', 0, t('older: not shown')), suffix: '' }]),
+  ];
+}
+
+export const hasBar = ({ kind }: VersionRow): boolean => kind === 'value' || kind === 'deleted';
+
+/** The newest read of a transactional key by any client, if its timestamp is known. */
+export function newestRead(world: World): (Reading & { readonly op: number }) | null {
+  for (const { op, client, request, endedAt } of endedOperations(world).toReversed()) {
+    if (request.type !== 'read' && request.type !== 'txn-get') continue;
+    const key = request.type === 'read' ? request.keys[0] : request.key;
+    const at = endedAt ?? 0;
+    const txn = world.transactions.list.find(
+      (each) => each.client === client && each.begunAt <= at && at <= (each.endedAt ?? Infinity),
+    );
+    const ts = (request.type === 'read' ? request.at : null) ?? txn?.startTs;
+    if (key !== undefined && ts !== undefined)
+      return { op, key, at: Math.floor(positionOf(world, ts)) };
+  }
+  return null;
+}
+
+export interface Landing {
+  readonly outcome: 'found' | 'nothing' | 'locked' | 'rejected';
+  /** The id of the row that answers the read; null: none does. */
+  readonly row: string | null;
+  /** Beside the arrow: `lands on ann_7`. */
+  readonly label: string;
+  readonly sentence: string;
+}
+
+export function landingOf(world: World, { key, at }: Reading): Landing {
+  const ts = timestampNear(world.transactions, at);
+  const read = shown(key);
+  const ended = (outcome: Landing['outcome'], label: string, sentence: string): Landing => ({
+    outcome,
+    label,
+    row: null,
+    sentence,
+  });
+  if (ts < world.pd.safePoint)
+    return ended(
+      'rejected',
+      t('Rejected: older than the safe point.'),
+      t('A read of {key} at {at} is rejected: it is older than the safe point.', { key: read, at }),
+    );
+  const versions = versionsNow(world).find((each) => each.key === key);
+  const result = versions && readAt(versions, ts, { broken: world.broken }).result;
+  if (result?.type === 'locked')
+    return ended(
+      'locked',
+      t('must resolve the lock first'),
+      t('A read of {key} at {at} must resolve the lock first.', { key: read, at }),
+    );
+  const seen = versions?.writes.filter(({ commitTs }) => Number(commitTs) <= ts) ?? [];
+  const write = seen.find(isVersion);
+  if (write === undefined)
+    return (versions?.dropped ?? 0) > 0
+      ? ended(
+          'nothing',
+          t('older than the rows shown'),
+          t('A read of {key} at {at} needs a version that is not shown.', { key: read, at }),
+        )
+      : ended(
+          'nothing',
+          t('finds no version'),
+          t('A read of {key} at {at} finds no version.', { key: read, at }),
+        );
+  const name = `${shown(key)}_${tsWord(world, write.commitTs)}`;
+  const isFirst = write === seen[0];
+  const label = isFirst
+    ? t('lands on {key}', { key: name })
+    : t('walks on to {key}', { key: name });
+  if (result?.type !== 'found')
+    return {
+      ...ended(
+        'nothing',
+        label,
+        isFirst
+          ? t('A read of {key} at {at} lands on {name}, a delete, and finds nothing.', {
+              key: read,
+              at,
+              name,
+            })
+          : t('A read of {key} at {at} walks on to {name}, a delete, and finds nothing.', {
+              key: read,
+              at,
+              name,
+            }),
+      ),
+      // Untranslated: this is an id.
+      row: `deleted ${write.commitTs} ${key}`,
+    };
+  return {
+    ...ended(
+      'found',
+      label,
+      isFirst
+        ? t('A read of {key} at {at} lands on {name} and returns {value}.', {
+            key: read,
+            at,
+            name,
+            value: shown(result.value),
+          })
+        : t('A read of {key} at {at} walks on to {name} and returns {value}.', {
+            key: read,
+            at,
+            name,
+            value: shown(result.value),
+          }),
+    ),
+    // Untranslated: this is an id.
+    row: `value ${result.commitTs} ${key}`,
+  };
+}
+
+/** The rows with the read's own among them, and its place. Where a version has just that timestamp, it is that row. */
+export function withSought(
+  rows: readonly VersionRow[],
+  { key, at }: Reading,
+): { readonly rows: readonly VersionRow[]; readonly place: number } {
+  const after = rows.findIndex(
+    (row) => row.key > key || (row.key === key && row.kind !== 'lock' && row.from <= at),
+  );
+  const place = after < 0 ? rows.length : after;
+  const there = rows[place];
+  if (there?.key === key && there.from === at && !there.removed) return { rows, place };
+  const sought: VersionRow = {
+    id: 'sought',
+    key,
+    kind: 'sought',
+    suffix: `_${at}`,
+    value: t('not stored'),
+    from: at,
+    to: null,
+    removed: false,
+  };
+  return { rows: rows.toSpliced(place, 0, sought), place };
+}
+
+/** Why a replaced version from before the safe point is still there; null for all other rows. */
+export function stayWords(row: VersionRow, safePoint: number | null): string | null {
+  const { kind, removed, from, to } = row;
+  if (safePoint === null || kind !== 'value' || removed || from > safePoint || to === null)
+    return null;
+  const last = Math.ceil(to) - 1;
+  if (last < safePoint) return null;
+  return last === safePoint
+    ? t('a read at {last} needs it', { last })
+    : t('reads at {safePoint} to {last} need it', { safePoint, last });
+}
+
+/** So many timestamps fit on the axis. If there are more, it shows those of the key that is read. */
+const SPAN_MAX = 40;
+
+/** The first and the last position on the axis. */
+export function spanOf({ rows, newest }: RowsOnDiskModel, key: Bytes | null): [number, number] {
+  const firstOf = (some: readonly VersionRow[]) =>
+    Math.floor(some.reduce((least, { from }) => Math.min(least, from), newest));
+  const bars = rows.filter(hasBar);
+  const own = bars.filter((row) => row.key === key);
+  const first = firstOf(newest - firstOf(bars) > SPAN_MAX && own.length > 0 ? own : bars);
+  return [Math.max(1, first - 1), Math.max(newest + 1, first + 8)];
+}

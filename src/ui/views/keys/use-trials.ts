@@ -1,0 +1,45 @@
+// Runs the page's keys, scan and writes on clusters of their own, in a thread that lives as long as the picture.
+
+import { useEffect, useRef, useState } from 'react';
+import type { startReplays } from '../../../browser/page/replays.ts';
+import type { runTrial, Trial } from '../../../scenes/range-or-hash.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+
+export type Tried = Awaited<ReturnType<typeof runTrial>>;
+
+type Thread = Awaited<ReturnType<typeof startReplays>>;
+
+/** While somebody types, or writes come in, only the last state is run. */
+const SETTLE_MS = 120;
+
+/** The results of the newest trials that have ended, in their order. */
+export function useTrials(trials: readonly Trial[]): readonly Tried[] {
+  const thread = useRef<Promise<Thread> | null>(null);
+  const [results, setResults] = useState<readonly Tried[]>([]);
+  useEffect(
+    () => () => {
+      void thread.current?.then(({ end }) => end());
+      thread.current = null;
+    },
+    [],
+  );
+  useEffect(() => {
+    let isWanted = true;
+    const run = async () => {
+      thread.current ??= import('../../../browser/page/replays.ts').then((m) => m.startReplays());
+      const { call } = await thread.current;
+      const tried: Tried[] = [];
+      for (const trial of trials) if (isWanted) tried.push(await call.runTrial(trial));
+      if (isWanted) setResults(tried);
+    };
+    const timer = setTimeout(
+      () => void run().catch((error: unknown) => isWanted && reportFailure(error)),
+      SETTLE_MS,
+    );
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [trials]);
+  return results;
+}

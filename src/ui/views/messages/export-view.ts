@@ -1,0 +1,56 @@
+// Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, the journal for Perfetto.
+
+import { t } from '../../../language/translate.ts';
+import { mermaidOf } from '../../../projections/spacetime/mermaid.ts';
+import { TraceWriter } from '../../../projections/spacetime/perfetto.ts';
+import { clock, commas } from '../../../projections/state/format.ts';
+import { svgOf } from '../../drawing/svg-export.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { showStatus } from '../../state/selection/viewer-store.ts';
+import { showing } from './messages-store.ts';
+
+async function saveSvg({ source }: Live): Promise<void> {
+  // A diagram with many lanes scrolls, so it is taken by itself, at its full height.
+  const part = document.querySelector('.st-picture') ?? document.querySelector('.stage');
+  if (part === null) return showStatus('export', t('No view is open.'), true);
+  const at = clock(source.shownAt());
+  const name = `loom-${at}s.svg`;
+  offerFile(await svgOf(part, t('Loom at {at} s', { at })), name, 'image/svg+xml');
+  return showStatus('export', t('Saved the view as {name}.', { name }));
+}
+
+function saveMermaid(live: Live): void {
+  const { diagram, range, span } = showing(live);
+  offerFile(mermaidOf(diagram, range), 'loom.mmd', 'text/plain');
+  showStatus(
+    'export',
+    t('Saved {from} to {to}\u00a0s as loom.mmd. Choose the range in Messages.', {
+      from: clock(span.from),
+      to: clock(span.to),
+    }),
+  );
+}
+
+function savePerfetto({ session, source }: Live): void {
+  const records = session.kept();
+  const parts: string[] = [];
+  const trace = new TraceWriter((text) => parts.push(text));
+  trace.take(records);
+  trace.end(Math.round(source.liveAt()));
+  offerFile(parts.join(''), 'loom-trace.json');
+  const count = commas(records.length);
+  showStatus(
+    'export',
+    records[0]?.n === 0
+      ? t('Saved all {count} records as loom-trace.json. Open it in Perfetto or Chrome DevTools.', {
+          count,
+        })
+      : t(
+          'Saved the newest {count} records as loom-trace.json. Open it in Perfetto or Chrome DevTools.',
+          { count },
+        ),
+  );
+}
+
+export const SAVE = { svg: saveSvg, mermaid: saveMermaid, perfetto: savePerfetto };

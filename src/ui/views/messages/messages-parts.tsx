@@ -1,0 +1,134 @@
+// The shapes of a space-time diagram: the axis with its folds, the lanes, the messages and the marks.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Diagram, Item } from '../../../projections/spacetime/diagram.ts';
+import type { Lane } from '../../../projections/spacetime/excerpt.ts';
+import type { Shape } from '../../../projections/spacetime/marks.ts';
+import { ticksOf, xAt } from '../../../projections/spacetime/time-axis.ts';
+import { clock, duration, nameAmong } from '../../../projections/state/format.ts';
+import { lookOf, type Tone } from '../../drawing/message-look.ts';
+import { WORDY_FOLD, type Figure, type Layout } from './messages-layout.ts';
+
+export function Axis({ layout, diagram }: { layout: Layout; diagram: Diagram }) {
+  const { axis, top, height } = layout;
+  return (
+    <g aria-hidden="true">
+      {ticksOf(axis, 72).map((at) => (
+        <g key={at} transform={`translate(${Math.round(xAt(axis, at)) + 0.5} 0)`}>
+          <path className="st-tick" d={`M0 ${top}V${height}`} />
+          <text className="st-note" y={14} textAnchor="middle">
+            {clock(at)}
+          </text>
+        </g>
+      ))}
+      {axis.map((stretch) => {
+        const { from, to, left, right, folded } = stretch;
+        if (!folded) return null;
+        const beats = diagram.heartbeatsIn(stretch);
+        const isShort = beats === 0 || height < 220;
+        return (
+          <g key={from} className="st-fold">
+            <rect x={left} y={top} width={right - left} height={height - top} />
+            <path d={`M${left} ${top}V${height}M${right} ${top}V${height}`} />
+            {right - left >= WORDY_FOLD && (
+              <text
+                className="st-note"
+                textAnchor="middle"
+                transform={`translate(${(left + right) / 2 + 4} ${(top + height) / 2}) rotate(-90)`}
+              >
+                {isShort
+                  ? t('{time} folded', { time: duration(to - from) })
+                  : t('{time} folded: {count, plural, one {# heartbeat} other {# heartbeats}}', {
+                      time: duration(to - from),
+                      count: beats,
+                    })}
+              </text>
+            )}
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+/** The lane is left out inside the folds, which keeps their words readable. */
+export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
+  const { axis, left, laneY } = layout;
+  const y = laneY.get(lane.node) ?? 0;
+  const isNarrow = left < 100;
+  return (
+    <g aria-hidden="true" className="st-lane" data-lane={lane.node}>
+      <text className="st-name" x={isNarrow ? 10 : 32} y={y + 6}>
+        {nameAmong([...laneY.keys()], lane.node)}
+      </text>
+      {!isNarrow && (
+        <text className="st-note" x={32} y={y + 22}>
+          {lane.role}
+        </text>
+      )}
+      {lane.stints.map(({ from, to, state }, i) => {
+        const begins = i === 0 ? left : xAt(axis, from);
+        const ends = xAt(axis, to);
+        const d = axis.map((stretch, k) => {
+          const a = Math.max(begins, k === 0 ? left : stretch.left);
+          const b = Math.min(ends, stretch.right);
+          return stretch.folded || a >= b ? '' : `M${a} ${y}H${b}`;
+        });
+        const look = state === 'up' && !lane.node.startsWith('s') ? 'other' : state;
+        return <path key={i} data-state={look} d={d.join('')} />;
+      })}
+    </g>
+  );
+}
+
+const CROSS = <path className="st-stroke" d="M-5.5-5.5l11 11m0-11l-11 11" />;
+
+export const SHAPES: Readonly<Record<Shape, { tone: Tone | 'ink'; body: ReactNode }>> = {
+  step: { tone: 'ink', body: <circle r={4.5} /> },
+  timer: {
+    tone: 'el',
+    body: <path className="st-hollow" d="M-6 0a6 6 0 1 0 12 0 6 6 0 1 0-12 0M0-3.5V0h3" />,
+  },
+  election: { tone: 'el', body: <path d="M0-7l7 7-7 7-7-7z" /> },
+  leader: { tone: 'ink', body: <path className="st-edged" d="M0-9l9 9-9 9-9-9z" /> },
+  disk: { tone: 're', body: <rect className="st-edged" x={-5} y={-5} width={10} height={10} /> },
+  commit: {
+    tone: 'co',
+    body: (
+      <>
+        <circle className="st-edged" r={8} />
+        <path className="st-check" d="M-3.5 0l2.5 2.5 4.5-5" />
+      </>
+    ),
+  },
+  wait: { tone: 'lo', body: <circle className="st-hollow" r={4.5} /> },
+  fault: { tone: 'fa', body: CROSS },
+  repair: { tone: 'ink', body: <path d="M-4-6l10 6-10 6z" /> },
+};
+
+export const toneOf = (item: Item): Tone | 'ink' =>
+  item.type === 'mark'
+    ? SHAPES[item.shape].tone
+    : lookOf({ kind: item.kind, sign: null, beads: 0, doomed: null }).tone;
+
+export function FigureShape({ figure: { item, x1, y1, x2, y2, end } }: { figure: Figure }) {
+  const line = `M${x1} ${y1}L${x2} ${y2}`;
+  if (item.type === 'mark')
+    return item.lane === null ? (
+      <path className="st-command" d={line} />
+    ) : (
+      <g transform={`translate(${x1} ${y1})`}>{SHAPES[item.shape].body}</g>
+    );
+  const angle = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
+  return (
+    <>
+      <path className="st-line" data-kind={item.kind} d={line} />
+      <g transform={`translate(${x2} ${y2})`}>
+        {end === 'arrived' && <path transform={`rotate(${angle})`} d="M-1 0l-10-4v8z" />}
+        {end === 'lost' && <g data-tone="fa">{CROSS}</g>}
+        {end === 'open' && <circle r={3.5} />}
+      </g>
+    </>
+  );
+}

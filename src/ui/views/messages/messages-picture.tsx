@@ -1,0 +1,150 @@
+// The drawing of a space-time diagram. A click selects, a drag chooses a range, and the arrow keys go from item to item.
+
+import { useEffect, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import { t } from '../../../language/translate.ts';
+import { itemWords, type Diagram } from '../../../projections/spacetime/diagram.ts';
+import type { Lane } from '../../../projections/spacetime/excerpt.ts';
+import { instantAt, xAt } from '../../../projections/spacetime/time-axis.ts';
+import { clock } from '../../../projections/state/format.ts';
+import type { Span } from '../../../projections/why/search.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { figureAt, LABEL_HEIGHT, labelsOf, type Figure, type Layout } from './messages-layout.ts';
+import { Axis, FigureShape, LaneLine, toneOf } from './messages-parts.tsx';
+
+interface PictureProps {
+  readonly diagram: Diagram;
+  readonly layout: Layout;
+  readonly lanes: readonly Lane[];
+  readonly width: number;
+  readonly selected: Figure | null;
+  readonly isSolid: (figure: Figure) => boolean;
+  /** Null unless the picture goes on after the playhead. */
+  readonly playhead: Micros | null;
+  readonly onSelect: (figure: Figure | null) => void;
+  readonly onRange: (range: Span) => void;
+  readonly onZoom: (factor: number) => void;
+}
+
+/** A shorter drag is a click. */
+const SHORTEST_DRAG = 10;
+
+const ZOOMS: Readonly<Record<string, number>> = { '+': 0.5, '=': 0.5, '-': 2 };
+
+const idOf = ({ n }: Figure): string => `st-record-${n}`;
+
+export function MessagesPicture(props: PictureProps) {
+  const { diagram, layout, lanes, width, selected, isSolid, playhead, onSelect } = props;
+  const { axis, figures, top, height, right } = layout;
+  const [drag, setDrag] = useState<readonly [number, number] | null>(null);
+  const isRange = drag !== null && Math.abs(drag[1] - drag[0]) >= SHORTEST_DRAG;
+  const selectedId = selected === null ? undefined : idOf(selected);
+  useEffect(() => {
+    document.querySelector(`#${selectedId}`)?.scrollIntoView({ block: 'nearest' });
+  }, [selectedId]);
+
+  const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): [number, number] => {
+    const box = currentTarget.getBoundingClientRect();
+    const scale = width / box.width;
+    return [(clientX - box.left) * scale, (clientY - box.top) * scale];
+  };
+  const press = (event: PointerEvent): void => {
+    if (event.button !== 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    setDrag([pointOf(event)[0], pointOf(event)[0]]);
+  };
+  const release = (event: PointerEvent): void => {
+    setDrag(null);
+    if (isRange) props.onRange({ from: instantAt(axis, drag[0]), to: instantAt(axis, drag[1]) });
+    else if (drag !== null) onSelect(figureAt(layout, ...pointOf(event)));
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    const at = selected === null ? -1 : figures.indexOf(selected);
+    const before = at < 0 ? -1 : Math.max(0, at - 1);
+    const after = Math.min(figures.length - 1, at + 1);
+    const places = { ArrowLeft: before, ArrowUp: before, ArrowRight: after, ArrowDown: after };
+    const place = ({ ...places, Home: 0, End: -1 } as Record<string, number>)[event.key];
+    const zoom = ZOOMS[event.key];
+    if (place !== undefined) onSelect(figures.at(place) ?? null);
+    else if (zoom === undefined) return;
+    else props.onZoom(zoom);
+    event.preventDefault();
+  };
+
+  const solid = figures.filter(isSolid);
+  const option = (figure: Figure) => (
+    <g
+      key={figure.n}
+      id={idOf(figure)}
+      role="option"
+      aria-selected={figure === selected}
+      aria-label={
+        isSolid(figure)
+          ? `${clock(figure.item.at)} ${itemWords(figure.item)}`
+          : t('{time} {event}, did not have to happen first', {
+              time: clock(figure.item.at),
+              event: itemWords(figure.item),
+            })
+      }
+      className="st-figure"
+      data-tone={toneOf(figure.item)}
+      data-faint={!isSolid(figure) || undefined}
+    >
+      <title>{itemWords(figure.item)}</title>
+      <FigureShape figure={figure} />
+    </g>
+  );
+  return (
+    <svg
+      className="st-picture"
+      width={width}
+      height={height}
+      role="listbox"
+      tabIndex={0}
+      aria-label={t('Messages and events, oldest first')}
+      aria-orientation="horizontal"
+      aria-activedescendant={selectedId}
+      onKeyDown={onKeyDown}
+      onPointerDown={press}
+      onPointerMove={(event) => drag !== null && setDrag([drag[0], pointOf(event)[0]])}
+      onPointerUp={release}
+      onPointerCancel={() => setDrag(null)}
+    >
+      <Axis layout={layout} diagram={diagram} />
+      {lanes.map((lane) => (
+        <LaneLine key={lane.node} lane={lane} layout={layout} />
+      ))}
+      {figures.filter(({ item }) => item.type === 'message').map(option)}
+      {figures.filter(({ item }) => item.type === 'mark').map(option)}
+      <g aria-hidden="true" className="st-over">
+        {selected !== null && (
+          <circle
+            className="st-ring"
+            cx={selected.x2}
+            cy={selected.item.type === 'mark' ? selected.y1 : selected.y2}
+            r={13}
+          />
+        )}
+        {labelsOf(layout, solid, selected).map(({ figure, text, x, y, width: wide }) => (
+          <g key={figure.n} className="st-label" data-tone={toneOf(figure.item)}>
+            <rect x={x} y={y} width={wide} height={LABEL_HEIGHT} rx={3} />
+            <text x={x + 2} y={y + 12}>
+              {text}
+            </text>
+          </g>
+        ))}
+        {playhead !== null && (
+          <g className="st-future">
+            <path
+              d={`M${xAt(axis, playhead)} ${top}H${right + 16}V${height}H${xAt(axis, playhead)}z`}
+            />
+            <path className="st-playhead" d={`M${xAt(axis, playhead)} ${top}V${height}`} />
+          </g>
+        )}
+        {isRange && (
+          <path className="st-brush" d={`M${drag[0]} ${top}H${drag[1]}V${height}H${drag[0]}z`} />
+        )}
+      </g>
+    </svg>
+  );
+}

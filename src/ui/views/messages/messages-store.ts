@@ -1,0 +1,101 @@
+// What Messages is asked to show, and the diagram that it keeps up to date for that.
+
+import { create } from 'zustand';
+import { onLanguageChange } from '../../../language/translate.ts';
+import { Diagram } from '../../../projections/spacetime/diagram.ts';
+import { excerptOf, rangeUpTo, type Excerpt } from '../../../projections/spacetime/excerpt.ts';
+import { filterFor, type Focus } from '../../../projections/spacetime/focus.ts';
+import type { Span } from '../../../projections/why/search.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import { useViewer, type Selection } from '../../state/selection/viewer-store.ts';
+import { useMessagesView } from '../../state/selection/messages-store.ts';
+import { useWhy } from '../../state/selection/why-store.ts';
+
+export const MOST_DRAWN = 240;
+
+export interface Wish {
+  /** The history that it was made for. It means nothing in another. */
+  readonly history: number;
+  readonly focus: Focus;
+  /** Null: the picture follows the playhead. */
+  readonly range: Span | null;
+  /** The range only holds the picture still for a selection, and ends with it. */
+  readonly isHeld: boolean;
+  /** How many items fit side by side. */
+  readonly room: number;
+}
+
+export const ALL: Focus = { type: 'all' };
+
+const FRESH = { focus: ALL, range: null, isHeld: false } as const;
+
+const useStore = create<Wish>(() => ({ ...FRESH, history: 0, room: 36 }));
+
+/** Why takes the selection over, so the picture also holds still while Why is open. */
+function release(): void {
+  const about = useViewer.getState().selection ?? useWhy.getState().open?.about ?? null;
+  if (about === null && useStore.getState().isHeld)
+    useStore.setState({ range: null, isHeld: false });
+}
+
+useViewer.subscribe(release);
+useWhy.subscribe(release);
+
+const wishIn = ({ source }: Live, wish: Wish): Wish =>
+  wish.history === source.history ? wish : { ...wish, ...FRESH, history: source.history };
+
+export const useWish = (): Wish => wishIn(useLive(), useStore());
+
+export const setWish = (live: Live, change: Partial<Wish>): void =>
+  useStore.setState((wish) => ({ ...wishIn(live, wish), ...change }));
+
+export const setFocus = (live: Live, focus: Focus): void => setWish(live, { ...FRESH, focus });
+
+/** Keeps the range inside the history, and at least a millisecond long. */
+export function setRange(live: Live, wanted: Span): void {
+  const begins = live.session.kept()[0]?.at ?? 0;
+  const ends = live.source.liveAt();
+  const length = Math.max(1000, Math.abs(wanted.to - wanted.from));
+  const from = Math.max(begins, Math.min(wanted.from, wanted.to, ends - 1000));
+  const range = { from: Math.round(from), to: Math.round(Math.min(ends, from + length)) };
+  setWish(live, { range, isHeld: false });
+}
+
+/** The number of the selected record. */
+export const selectedRecord = (selection: Selection | null): number | null =>
+  selection?.via?.n ?? null;
+
+let built: { history: number; focus: Focus; heartbeats: boolean; diagram: Diagram } | null = null;
+onLanguageChange(() => (built = null));
+
+export interface Showing extends Excerpt {
+  readonly diagram: Diagram;
+  readonly range: Span;
+}
+
+/** What the view shows now, or would show if it were open. */
+export function showing(live: Live): Showing {
+  const { history, focus, range: wanted, room } = wishIn(live, useStore.getState());
+  const { heartbeats } = useMessagesView.getState();
+  const records = live.session.kept();
+  const first = records[0];
+  if (
+    built?.history !== history ||
+    built.focus !== focus ||
+    built.heartbeats !== heartbeats ||
+    built.diagram.next < (first?.n ?? 0)
+  ) {
+    const diagram = new Diagram(filterFor(focus, records), heartbeats);
+    built = { history, focus, heartbeats, diagram };
+  }
+  const diagram = built.diagram.take(records);
+  diagram.forgetBefore(first?.at ?? 0);
+  const now = Math.round(live.source.shownAt());
+  const own = focus.type === 'operation' || focus.type === 'transaction' ? diagram.ownSpan : null;
+  const range =
+    wanted ??
+    (own === null
+      ? rangeUpTo(diagram, now, room)
+      : { from: Math.min(own.from, now), to: Math.min(own.to, now) });
+  return { ...excerptOf(diagram, range, MOST_DRAWN), diagram, range };
+}

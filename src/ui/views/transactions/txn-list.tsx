@@ -1,0 +1,171 @@
+// The transactions under way, or the newest ones: how far each is, what comes next, and why. Below them the locks, with who
+// waits for them.
+
+import { t } from '../../../language/translate.ts';
+import {
+  transactionsInSight,
+  heldLocks,
+  lockedKeys,
+  txnState,
+} from '../../../projections/transactions/transaction.ts';
+import { storeOfKey } from '../../../projections/transactions/key-home.ts';
+import type { Transaction } from '../../../projections/state/mvcc.ts';
+import { nodeName, shown } from '../../../projections/state/format.ts';
+import { txnNextWords } from '../../../projections/transactions/txn-next-words.ts';
+import { tsWord, txnName, txnStateWords } from '../../../projections/transactions/txn-words.ts';
+import { lifeLeft } from '../../../projections/clients/versions-text.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { useModel } from '../../state/cluster/live.ts';
+import { useView } from '../../state/view/use-view.ts';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
+import { toneOf } from './txn-tone.ts';
+
+const LOCKS_SHOWN = 8;
+const TRANSACTIONS_SHOWN = 4;
+
+function modelOf(world: World, now: Micros, withEnded: boolean) {
+  const under = transactionsInSight(world, now).filter(
+    (txn) => txn.endedAt === null || lockedKeys(txn).length > 0,
+  );
+  const newest = withEnded ? world.transactions.list.slice(-TRANSACTIONS_SHOWN).toReversed() : [];
+  const listed = under.length > 0 ? under.slice(0, TRANSACTIONS_SHOWN) : newest;
+  return {
+    title:
+      under.length > 0
+        ? t('{count, plural, one {# transaction} other {# transactions}} under way', {
+            count: under.length,
+          })
+        : t('Transactions, newest first'),
+    transactions: listed
+      .toSorted((a, b) => (under.length > 0 ? a.startTs - b.startTs : b.startTs - a.startTs))
+      .map((txn) => rowOf(world, txn, under.length > 0)),
+    moreTransactions: Math.max(0, under.length - TRANSACTIONS_SHOWN),
+  };
+}
+
+const rowOf = (world: World, txn: Transaction, explains: boolean) => ({
+  startTs: txn.startTs,
+  name: txn.name,
+  words: t('{store}, start {ts}', { store: nodeName(txn.client), ts: tsWord(world, txn.startTs) }),
+  tone: toneOf(txnState(txn)),
+  state: txnStateWords(world, txn),
+  next: explains ? txnNextWords(world, txn) : null,
+});
+
+/** With `withEnded`, it lists the newest transactions while none is under way. */
+export function TxnList({ withEnded = false }: { readonly withEnded?: boolean }) {
+  const isWeave = useView() === 'weave';
+  const { title, transactions, moreTransactions } = useModel(
+    (world, now) => modelOf(world, now, withEnded),
+    [withEnded],
+  );
+  // The picture of transactions by time has the locks below it.
+  const besideTimes = useViewer(({ weaveShows }) => weaveShows === 'transactions') && isWeave;
+  if (transactions.length === 0) return null;
+  return (
+    <section aria-label={t('Transactions')}>
+      <h3 className="job-label">{title}</h3>
+      <ul className="txn-rows">
+        {transactions.map(({ startTs, name, words, tone, state, next }) => (
+          <li key={startTs} className="txn-row">
+            <Button
+              look="text"
+              className="txn-name"
+              aria-label={t('Transaction {name}', { name })}
+              data-txn={startTs}
+              onClick={() => select({ type: 'transaction', startTs })}
+            >
+              {name}
+            </Button>
+            <span>{words}</span>
+            <span className="txn-state" data-tone={tone}>
+              {state}
+            </span>
+            {next !== null && <p className="txn-next">{next}</p>}
+          </li>
+        ))}
+        {moreTransactions > 0 && (
+          <li className="job-note">{t('and {count} more', { count: moreTransactions })}</li>
+        )}
+      </ul>
+      {!besideTimes && <LockedKeys />}
+    </section>
+  );
+}
+
+function locksOf(world: World) {
+  const held = heldLocks(world);
+  return {
+    rows: held.slice(0, LOCKS_SHOWN).map(({ key, region, lock, waiting }) => ({
+      key,
+      place: `R${region}, ${nodeName(storeOfKey(world, key) ?? '')}`,
+      // Untranslated: this is TiKV’s identifier.
+      isPessimistic: lock.lockType === 'Pessimistic',
+      startTs: Number(lock.startTs),
+      by: txnName(world, lock.startTs),
+      left: lifeLeft(world, lock),
+      waiting: waiting.map(({ name }) => name).join(', '),
+    })),
+    more: Math.max(0, held.length - LOCKS_SHOWN),
+  };
+}
+
+/** Who holds which key, for how long at most, and who waits for it. */
+export function LockedKeys({ wide = false }: { wide?: boolean }) {
+  const { rows, more } = useModel(locksOf);
+  if (rows.length === 0)
+    return wide ? <p className="panel-empty">{t('No key is locked.')}</p> : null;
+  const heads = [
+    t('Locked key'),
+    ...(wide ? [t('Region'), t('Kind')] : []),
+    t('By'),
+    t('Expires in'),
+    t('Waiting'),
+  ];
+  return (
+    <table className="inspector-table txn-locks">
+      <thead>
+        <tr>
+          {heads.map((head) => (
+            <th key={head} scope="col">
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ key, place, isPessimistic, startTs, by, left, waiting }) => (
+          <tr key={key}>
+            <td>
+              <Button look="text" className="txn-key" onClick={() => select({ type: 'key', key })}>
+                <code>{shown(key)}</code>
+              </Button>
+            </td>
+            {wide && <td>{place}</td>}
+            {wide && <td>{isPessimistic ? t('pessimistic') : t('prewrite')}</td>}
+            <td>
+              <Button
+                look="text"
+                data-txn={startTs}
+                onClick={() => select({ type: 'transaction', startTs })}
+              >
+                <strong>{by}</strong>
+              </Button>
+            </td>
+            <td data-expired={left === null || undefined}>{left ?? t('expired')}</td>
+            <td>
+              <strong>{waiting}</strong>
+            </td>
+          </tr>
+        ))}
+        {more > 0 && (
+          <tr>
+            <td colSpan={heads.length}>{t('and {count} more', { count: more })}</td>
+          </tr>
+        )}
+      </tbody>
+    </table>
+  );
+}

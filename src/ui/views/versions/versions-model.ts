@@ -1,0 +1,228 @@
+// What Versions shows: the versions of each key in the order of timestamps, and what one read finds. Plain data, made from a
+// world; the engine's own rules read.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t, perLanguage } from '../../../language/translate.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
+import {
+  isVersion,
+  placeOf,
+  timestampAt,
+  valueOf,
+  type KeyVersions,
+  type Transaction,
+} from '../../../projections/state/mvcc.ts';
+import { settledRead } from '../../../projections/transactions/read-at.ts';
+import { shown } from '../../../projections/state/format.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { tsOf, type PlainTs } from '../../../tikv/mvcc/timestamp.ts';
+import type { Range } from '../../state/selection/versions-store.ts';
+
+export interface VersionsShape {
+  /** In their order. */
+  readonly keys: readonly { readonly key: Bytes; readonly region: RegionId }[];
+  /** From the first commit that is known to the newest timestamp. */
+  readonly all: Range;
+  /** Reads before this place are refused; null: garbage was never collected. */
+  readonly safePoint: number | null;
+}
+
+const isShown = ({ lock, writes }: KeyVersions): boolean => lock !== null || writes.some(isVersion);
+
+export function versionsShape(world: World): VersionsShape {
+  const { transactions, pd } = world;
+  const rows = versionsNow(world).filter(isShown);
+  const first = transactions.given[0]?.n ?? 0;
+  const last = transactions.given.at(-1)?.n ?? 0;
+  const begins = rows.map(({ lock, writes }) => {
+    const oldest = writes.findLast(isVersion)?.commitTs ?? lock?.startTs ?? 0;
+    return placeOf(transactions, oldest) ?? first;
+  });
+  return {
+    keys: rows.map(({ key, region }) => ({ key, region })),
+    all: { from: Math.floor(Math.min(last, ...begins)), to: last },
+    safePoint: pd.safePoint === 0 ? null : (placeOf(transactions, pd.safePoint) ?? first),
+  };
+}
+
+/** One version of a key: what every read from `from` up to `to` finds. */
+export interface BarModel {
+  readonly commitTs: number;
+  readonly startTs: number;
+  readonly from: number;
+  /** Null: it is the newest. */
+  readonly to: number | null;
+  /** `collected`: garbage collection has deleted it. */
+  readonly kind: 'value' | 'deleted' | 'collected';
+  readonly value: string;
+  readonly says: string;
+}
+
+export interface LockModel {
+  readonly from: number;
+  readonly by: string;
+  readonly startTs: number;
+}
+
+/** What the read finds in this key. */
+export interface PlateModel {
+  /** `ask`: a lock is in the way, and its primary knows more. */
+  readonly kind: 'value' | 'ask' | 'nothing' | 'forgotten';
+  readonly word: string;
+  readonly says: string;
+}
+
+export interface RowModel {
+  readonly bars: readonly BarModel[];
+  /** From the start of the next writer to its commit. */
+  readonly locked: readonly Range[];
+  readonly lock: LockModel | null;
+  /** The `commitTs` of the version that the read picks. */
+  readonly picked: number | null;
+  readonly plate: PlateModel;
+}
+
+const noRow = perLanguage((): RowModel => ({
+  bars: [],
+  locked: [],
+  lock: null,
+  picked: null,
+  plate: { kind: 'nothing', word: '–', says: t('not found') },
+}));
+
+/** The row of a key, as far as `range` shows it, with what a read at place `at` finds. */
+export function rowModel(world: World, key: Bytes, range: Range, at: number): RowModel {
+  const versions = versionsOfKey(world, key);
+  if (versions === null) return noRow();
+  const { transactions } = world;
+  const place = (ts: PlainTs) => placeOf(transactions, ts) ?? -Infinity;
+  const bars = [...collectedBars(world, versions), ...keptBars(world, versions)];
+  const isInSight = ({ from, to }: { from: number; to: number | null }) =>
+    from <= range.to && (to ?? Infinity) >= range.from;
+  const { lock } = versions;
+  return {
+    bars: bars.filter(isInSight),
+    locked: versions.writes
+      .filter(isVersion)
+      .map(({ startTs, commitTs }) => ({ from: place(startTs), to: place(commitTs) }))
+      .filter(isInSight),
+    // Untranslated: this is TiKV’s identifier.
+    lock:
+      lock === null || lock.lockType === 'Pessimistic'
+        ? null
+        : {
+            from: place(lock.startTs),
+            by: txnOf(world, lock.startTs)?.name ?? tsWord(world, lock.startTs),
+            startTs: Number(lock.startTs),
+          },
+    ...readOf(world, versions, at),
+  };
+}
+
+function keptBars(world: World, versions: KeyVersions): BarModel[] {
+  const kept = versions.writes.filter(isVersion).toReversed();
+  const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
+  return kept.map((write, i) => {
+    const next = kept[i + 1];
+    const by =
+      txnOf(world, write.startTs)?.name ??
+      t('transaction {ts}', { ts: tsWord(world, write.startTs) });
+    // Untranslated: this is TiKV’s identifier.
+    const isPut = write.writeType === 'Put';
+    const value = isPut ? valueOf(versions, write) : null;
+    const word = value === null ? t('deleted') : shown(value);
+    return {
+      commitTs: Number(write.commitTs),
+      startTs: Number(write.startTs),
+      from: place(write.commitTs),
+      to: next === undefined ? null : place(next.commitTs),
+      kind: isPut ? 'value' : 'deleted',
+      value: word,
+      says: t('{word}, committed at {ts} by {by}', { word, ts: tsWord(world, write.commitTs), by }),
+    };
+  });
+}
+
+/** Versions that garbage collection has removed. */
+function collectedBars(world: World, { writes, collected }: KeyVersions): BarModel[] {
+  const oldest = writes.findLast(isVersion);
+  const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
+  const gone = collected.toReversed();
+  return gone.map(({ startTs, commitTs, value }, i) => {
+    const word = value === null ? t('deleted') : shown(value);
+    return {
+      commitTs: Number(commitTs),
+      startTs: Number(startTs),
+      from: place(commitTs),
+      to: place(gone[i + 1]?.commitTs ?? oldest?.commitTs ?? world.pd.safePoint),
+      kind: 'collected',
+      value: word,
+      says: t('{word}, deleted by garbage collection', { word }),
+    };
+  });
+}
+
+/** What the read finds in a key, in words. */
+export function foundIn(world: World, key: Bytes, at: number): string {
+  const versions = versionsOfKey(world, key);
+  return (versions === null ? noRow() : readOf(world, versions, at)).plate.says;
+}
+
+function readOf(
+  world: World,
+  versions: KeyVersions,
+  at: number,
+): Pick<RowModel, 'picked' | 'plate'> {
+  const ts = timestampAt(world.transactions, at) ?? 0;
+  const { value, commitTs, asked } = settledRead(world, versions, ts);
+  if (asked !== null) {
+    const found = value === null ? t('not found') : shown(value);
+    const says = t('locked: the read asks {asked}, and then finds {found}', {
+      asked: shown(asked),
+      found,
+    });
+    return {
+      picked: commitTs,
+      plate: { kind: 'ask', word: t('ask {asked}', { asked: shown(asked) }), says },
+    };
+  }
+  if (value !== null)
+    return { picked: commitTs, plate: { kind: 'value', word: shown(value), says: shown(value) } };
+  const oldest = versions.writes.findLast(isVersion);
+  if (versions.dropped > 0 && (oldest === undefined || tsOf(oldest.commitTs) > ts)) {
+    const says = t('Loom no longer keeps this version');
+    return { picked: null, plate: { kind: 'forgotten', word: '?', says } };
+  }
+  return { picked: null, plate: noRow().plate };
+}
+
+/** A commit as the head of its column, and the row down to which its keys are tied. */
+export interface CommitModel {
+  readonly at: number;
+  readonly name: string;
+  readonly startTs: number;
+  /** The last of its keys. */
+  readonly down: Bytes;
+}
+
+const lastKey = ({ keys }: Transaction): Bytes | null =>
+  keys.reduce<Bytes | null>(
+    (last, { key, end }) => (end === 'committed' && (last === null || key > last) ? key : last),
+    null,
+  );
+
+export function commitsIn(world: World, range: Range): CommitModel[] {
+  return world.transactions.list
+    .flatMap((txn): CommitModel[] => {
+      const { name, startTs, commitTs, committedAt } = txn;
+      const down = lastKey(txn);
+      if (commitTs === null || committedAt === null || down === null) return [];
+      const at = placeOf(world.transactions, commitTs);
+      if (at === null || at < range.from || at > range.to) return [];
+      return [{ at, name, startTs, down }];
+    })
+    .toSorted((a, b) => a.at - b.at);
+}

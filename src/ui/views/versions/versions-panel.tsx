@@ -1,0 +1,105 @@
+// Now beside Versions, below its headline: what the read adds up to, and what is worth a look.
+
+import { t } from '../../../language/translate.ts';
+import { counted } from '../../../projections/state/format.ts';
+import { totalAt, type Total } from '../../../projections/bank/accounts.ts';
+import { timestampAt } from '../../../projections/state/mvcc.ts';
+import { tsWord } from '../../../projections/transactions/txn-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { versionsShape } from './versions-model.ts';
+import { readingOf } from './versions-layout.ts';
+import { setVersions, useVersions } from '../../state/selection/versions-store.ts';
+import { worthALook, type Finding } from './worth-a-look.ts';
+
+function panelModel(world: World, chosen: number | null) {
+  const shape = versionsShape(world);
+  const { read } = readingOf(shape, chosen);
+  const total = totalAt(world, timestampAt(world.transactions, read) ?? 0);
+  return {
+    isEmpty: shape.keys.length === 0,
+    read,
+    total: total === null ? null : totalWords(world, total),
+    findings: worthALook(world),
+  };
+}
+
+function totalWords(world: World, total: Total): { sum: string; why: string } {
+  const { accounts, sum, same, isPartial } = total;
+  return {
+    sum: t('The {accounts} accounts add up to {sum}.', { accounts: counted(accounts), sum }),
+    why: isPartial
+      ? t('This read sees only half a transfer, because a rule was switched off.')
+      : same === null
+        ? t(
+            'A transfer commits both of its keys at one timestamp, so no read sees only half a transfer.',
+          )
+        : t(
+            'They do at every timestamp from {ts} on, because a transfer commits both of its keys at once.',
+            { ts: tsWord(world, same) },
+          ),
+  };
+}
+
+export function VersionsPanel() {
+  const chosen = useVersions(({ read }) => read);
+  const { isEmpty, read, total, findings } = useModel(
+    (world) => panelModel(world, chosen),
+    [chosen],
+  );
+  if (isEmpty) return null;
+  return (
+    <section className="chronicle-panel" aria-label={t('Read at {read}', { read })}>
+      {total === null ? (
+        <p className="job-note">
+          {t(
+            'A snapshot has the newest version of each key that was committed by {read}. Drag the line to read at another timestamp.',
+            { read },
+          )}
+        </p>
+      ) : (
+        <p className="chronicle-total">
+          <strong>{total.sum}</strong> {total.why}
+        </p>
+      )}
+      {findings.length > 0 && (
+        <div>
+          <h3 className="job-label">{t('Worth a look')}</h3>
+          <ul>
+            {findings.map((finding) => (
+              <Entry key={finding.id} finding={finding} />
+            ))}
+          </ul>
+        </div>
+      )}
+    </section>
+  );
+}
+
+const SIGNS: Readonly<Record<Finding['kind'], string>> = {
+  conflict: 'M4 4l8 8M12 4l-8 8',
+  skew: 'M2.5 3l11 10M2.5 13l11 -10M9.8 13h3.7v-3.5M9.8 3h3.7v3.5',
+  lock: 'M8 2.5L13.5 8L8 13.5L2.5 8Z',
+  collected: 'M3.5 4h9a1 1 0 0 1 1 1v6a1 1 0 0 1-1 1h-9a1 1 0 0 1-1-1V5a1 1 0 0 1 1-1z',
+};
+
+function Entry({ finding }: { finding: Finding }) {
+  const { kind, title, text, at, key } = finding;
+  return (
+    <li>
+      <button
+        type="button"
+        className="chronicle-finding"
+        onClick={() => setVersions({ sought: { at, key } })}
+      >
+        <svg className="glyph" viewBox="0 0 16 16" data-kind={kind} aria-hidden="true">
+          <path d={SIGNS[kind]} />
+        </svg>
+        <span>
+          <strong>{title}</strong>
+          {text}
+        </span>
+      </button>
+    </li>
+  );
+}
