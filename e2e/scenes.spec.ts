@@ -133,7 +133,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   const lane = page.locator('[data-link=s2-s3] .lane-hit');
   const red = await page.evaluate(() => {
     const probe = document.createElement('i');
-    probe.style.color = 'var(--fa-soft)';
+    probe.style.color = 'var(--fault-soft)';
     document.body.append(probe);
     return getComputedStyle(probe).color;
   });

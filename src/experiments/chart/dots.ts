@@ -160,7 +160,7 @@ export function dotMarks(dots: readonly Dot[]): Mark[] {
       return {
         kind: 'path',
         d: alike.map(({ x, y }) => `M${rounded(x)},${rounded(y)}${SHAPES[shape]}`).join(''),
-        stroke: shape === 'cross' ? 'fa' : seriesLook(series).paint,
+        stroke: shape === 'cross' ? 'fault' : seriesLook(series).paint,
         strokeWidth: shape === 'dot' ? rounded(size) : 1.5,
         opacity: shape === 'dot' ? 0.62 : 1,
       };

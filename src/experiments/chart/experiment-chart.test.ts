@@ -155,7 +155,7 @@ test('series that coincide are striped, and their markers stand side by side', (
   const fields = { vary: { $n: [1, 2], $m: ['a', 'b'] } };
   const { marks, points } = chartOf(fields, () => 5);
   expect(new Set(points.map(({ marker }) => marker?.x)).size).toBe(4);
-  expect(marks.filter((mark) => 'dash' in mark)).toMatchObject([{ stroke: 'co' }]);
+  expect(marks.filter((mark) => 'dash' in mark)).toMatchObject([{ stroke: 'commit' }]);
   expect(chartOf(fields, () => 5, { series: 1 }).dots.map(({ series }) => series)).toEqual([
     1, 1, 1, 1,
   ]);

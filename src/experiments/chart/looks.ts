@@ -22,13 +22,13 @@ interface SeriesLook {
 }
 
 const SERIES: readonly SeriesLook[] = [
-  { paint: 'el', text: 'el-text', shape: symbolCircle },
-  { paint: 'co', text: 'co-text', shape: symbolSquare },
-  { paint: 'lo', text: 'lo-text', shape: symbolTriangle },
-  { paint: 're', text: 're-text', shape: symbolDiamond },
+  { paint: 'election', text: 'election-text', shape: symbolCircle },
+  { paint: 'commit', text: 'commit-text', shape: symbolSquare },
+  { paint: 'lock', text: 'lock-text', shape: symbolTriangle },
+  { paint: 'replication', text: 'replication-text', shape: symbolDiamond },
   { paint: 'muted', text: 'muted', shape: symbolCross },
-  { paint: 'fa', text: 'fa-text', shape: symbolStar },
-  { paint: 'term2', text: 'el-text', shape: symbolWye },
+  { paint: 'fault', text: 'fault-text', shape: symbolStar },
+  { paint: 'term2', text: 'election-text', shape: symbolWye },
   { paint: 'ink', text: 'ink', shape: symbolSquare },
 ];
 

@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 
 /** The colors of a read, a lock, a commit and a failure. */
-export type ActionTone = 'muted' | 'lo' | 'co' | 'fa';
+export type ActionTone = 'muted' | 'lock' | 'commit' | 'fault';
 
 export interface RequestAction {
   /** `lock ann`. The keys are empty if the request names none, which leaves a space at one end. */
@@ -21,17 +21,17 @@ const READ: RequestAction = {
 };
 const LOCK: RequestAction = {
   label: (keys) => t('lock {keys}', { keys }),
-  tone: 'lo',
+  tone: 'lock',
   changesKeys: true,
 };
 const COMMIT: RequestAction = {
   label: (keys) => t('commit {keys}', { keys }),
-  tone: 'co',
+  tone: 'commit',
   changesKeys: true,
 };
 const UNDO: RequestAction = {
   label: (keys) => t('undo {keys}', { keys }),
-  tone: 'fa',
+  tone: 'fault',
   changesKeys: true,
 };
 
@@ -44,7 +44,11 @@ const ACTIONS: Readonly<Partial<Record<TxnRequest['type'], RequestAction>>> = {
   rollback: UNDO,
   'pessimistic-rollback': { ...UNDO, label: (keys) => t('unlock {keys}', { keys }) },
   'check-txn-status': { ...READ, label: (keys) => t('ask {keys}', { keys }) },
-  'txn-heart-beat': { label: (keys) => t('keep {keys}', { keys }), tone: 'lo', changesKeys: false },
+  'txn-heart-beat': {
+    label: (keys) => t('keep {keys}', { keys }),
+    tone: 'lock',
+    changesKeys: false,
+  },
 };
 
 export function requestAction(request: TxnRequest): RequestAction {

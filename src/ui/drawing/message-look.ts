@@ -3,7 +3,7 @@
 
 import type { Flight, MessageKind } from '../../projections/state/messages.ts';
 
-export type Tone = 're' | 'el' | 'muted' | 'lo' | 'co' | 'fa';
+export type Tone = 'replication' | 'election' | 'muted' | 'lock' | 'commit' | 'fault';
 
 export interface MessageLook {
   readonly body: 'disc' | 'diamond' | 'square' | 'tick' | 'box';
@@ -15,18 +15,18 @@ export interface MessageLook {
 }
 
 const BASE: Record<MessageKind, Omit<MessageLook, 'beads' | 'doomed'>> = {
-  append: { body: 'disc', filled: true, tone: 're', sign: null },
-  'append-answer': { body: 'disc', filled: false, tone: 're', sign: '+' },
+  append: { body: 'disc', filled: true, tone: 'replication', sign: null },
+  'append-answer': { body: 'disc', filled: false, tone: 'replication', sign: '+' },
   heartbeat: { body: 'tick', filled: true, tone: 'muted', sign: null },
   'heartbeat-answer': { body: 'tick', filled: false, tone: 'muted', sign: null },
-  'pre-vote': { body: 'disc', filled: false, tone: 'el', sign: '?' },
-  'pre-vote-answer': { body: 'disc', filled: false, tone: 'el', sign: '+' },
-  vote: { body: 'disc', filled: true, tone: 'el', sign: '?' },
-  'vote-answer': { body: 'disc', filled: false, tone: 'el', sign: '+' },
-  'timeout-now': { body: 'square', filled: true, tone: 'el', sign: '→' },
-  transfer: { body: 'square', filled: true, tone: 'el', sign: '→' },
-  snapshot: { body: 'box', filled: true, tone: 're', sign: null },
-  'snapshot-answer': { body: 'box', filled: false, tone: 're', sign: '+' },
+  'pre-vote': { body: 'disc', filled: false, tone: 'election', sign: '?' },
+  'pre-vote-answer': { body: 'disc', filled: false, tone: 'election', sign: '+' },
+  vote: { body: 'disc', filled: true, tone: 'election', sign: '?' },
+  'vote-answer': { body: 'disc', filled: false, tone: 'election', sign: '+' },
+  'timeout-now': { body: 'square', filled: true, tone: 'election', sign: '→' },
+  transfer: { body: 'square', filled: true, tone: 'election', sign: '→' },
+  snapshot: { body: 'box', filled: true, tone: 'replication', sign: null },
+  'snapshot-answer': { body: 'box', filled: false, tone: 'replication', sign: '+' },
   'read-index': { body: 'disc', filled: true, tone: 'muted', sign: 'r' },
   'read-index-answer': { body: 'disc', filled: false, tone: 'muted', sign: 'r' },
   client: { body: 'diamond', filled: true, tone: 'muted', sign: null },

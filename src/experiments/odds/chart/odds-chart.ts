@@ -73,9 +73,9 @@ function curveMarks({ points, runs }: Odds, layout: Layout, labels: Labels): Mar
     (spot) => spot.y,
   );
   return [
-    { kind: 'path', d: band.digits(1)(points) ?? '', fill: 'el', opacity: 0.15 },
-    { kind: 'path', d: curve.digits(1)(spots) ?? '', stroke: 'el', strokeWidth: 2.5 },
-    ...spots.map((spot): Mark => ({ kind: 'circle', ...spot, radius: 3, fill: 'el' })),
+    { kind: 'path', d: band.digits(1)(points) ?? '', fill: 'election', opacity: 0.15 },
+    { kind: 'path', d: curve.digits(1)(spots) ?? '', stroke: 'election', strokeWidth: 2.5 },
+    ...spots.map((spot): Mark => ({ kind: 'circle', ...spot, radius: 3, fill: 'election' })),
   ];
 }
 
@@ -111,7 +111,7 @@ function biggestMarks({ survey }: Odds, step: Step, layout: Layout, labels: Labe
         {
           text: oddsWords(oddsOf(sample)),
           size: layout.textSize + 4,
-          fill: 'el-text',
+          fill: 'election-text',
           isBold: true,
         },
       ],
@@ -119,7 +119,7 @@ function biggestMarks({ survey }: Odds, step: Step, layout: Layout, labels: Labe
     );
   return [
     lineMark(top, bottom, { stroke: 'ink', strokeWidth: 1.5 }),
-    lineMark(before, after, { stroke: 'el', strokeWidth: 6 }),
+    lineMark(before, after, { stroke: 'election', strokeWidth: 6 }),
     ...pillMarks(t('Biggest step: {draw}', { draw: stepLabel(survey, step) }), after.x, layout),
     ...figure(step.before, before),
     ...figure(step.after, after),
@@ -163,7 +163,7 @@ function commandMarks({ survey }: Odds, layout: Layout, labels: Labels): Mark[] 
       const { at, command } = must(timed, 'a command');
       const { text, kind } = commandMark(command, survey);
       const more = others.length === 0 ? [] : [t('and {count} more', { count: others.length })];
-      const fill = kind === 'fault' ? 'fa-text' : 'muted';
+      const fill = kind === 'fault' ? 'fault-text' : 'muted';
       const x = layout.x(at);
       const places = [18, 38, 58, 78].flatMap((rise) => beside({ x, y: layout.y(0) - rise }, 6));
       const lines = [text, ...more].map((each): Line => ({

@@ -20,7 +20,7 @@ const STOPPED: Look = { fill: 'paper', stroke: 'line2', dash: [4, 3] };
 
 const ROLES: Readonly<Record<Exclude<Stretch['role'], 'none'>, RoleLook>> = {
   follower: { look: { fill: 'cloth' }, ink: 'ink2', word: () => t('follower') },
-  asking: { look: { fill: 'el-text' }, ink: 'paper', word: () => t('asks for votes') },
+  asking: { look: { fill: 'election-text' }, ink: 'paper', word: () => t('asks for votes') },
   leader: { look: { fill: 'ink' }, ink: 'paper', word: () => t('leader') },
   down: { look: STOPPED, ink: 'ink2', word: () => t('down') },
   paused: { look: STOPPED, ink: 'ink2', word: () => t('paused') },
@@ -139,8 +139,8 @@ function headMarks(odds: Odds, { x, width, lanesTop, textSize: size }: Layout): 
   const text = outcomeWords(question.outcome).event;
   return [
     ...marks,
-    { kind: 'path', d: 'M-5,-3H5L0,6Z', at, fill: 'el' },
-    ...labels.place([{ text, size, fill: 'el-text', isBold: true }], beside(at)),
+    { kind: 'path', d: 'M-5,-3H5L0,6Z', at, fill: 'election' },
+    ...labels.place([{ text, size, fill: 'election-text', isBold: true }], beside(at)),
   ];
 }
 

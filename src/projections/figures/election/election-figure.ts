@@ -18,16 +18,16 @@ export const ELECTION: Figure<ElectionFacts> = {
   },
   marks: {
     timers: { hue: 'cloth', about: () => t('The timers that are running') },
-    first: { hue: 'el', about: () => t('The timer that ran out and began the newest round') },
-    ballots: { hue: 'el', about: () => t('The votes counted in the newest round') },
+    first: { hue: 'election', about: () => t('The timer that ran out and began the newest round') },
+    ballots: { hue: 'election', about: () => t('The votes counted in the newest round') },
     requests: { hue: 'cloth', about: () => t('The requests for votes that are on their way') },
-    refusals: { hue: 'fa', about: () => t('The votes that were refused') },
-    majority: { hue: 'el', about: () => t('The line that a stack must reach') },
+    refusals: { hue: 'fault', about: () => t('The votes that were refused') },
+    majority: { hue: 'election', about: () => t('The line that a stack must reach') },
     leader: { hue: 'ink', about: () => t('The leader’s card') },
-    terms: { hue: 'el', about: () => t('The term of each store') },
-    heartbeats: { hue: 're', about: () => t('The leader’s heartbeats') },
-    cut: { hue: 'fa', about: () => t('The time in which a store is cut off') },
-    request: { hue: 'lo', about: () => t('The client’s newest request') },
+    terms: { hue: 'election', about: () => t('The term of each store') },
+    heartbeats: { hue: 'replication', about: () => t('The leader’s heartbeats') },
+    cut: { hue: 'fault', about: () => t('The time in which a store is cut off') },
+    request: { hue: 'lock', about: () => t('The client’s newest request') },
   },
   handles: {
     timer: () => t('The end of a store’s timer. Its values are milliseconds'),
@@ -38,7 +38,7 @@ export const ELECTION: Figure<ElectionFacts> = {
   text: electionText,
   hues: ({ opened, stores }) =>
     Object.fromEntries([
-      ...opened.map(({ term }): [string, Hue] => [`term:${term}`, 'el']),
+      ...opened.map(({ term }): [string, Hue] => [`term:${term}`, 'election']),
       ...stores.map(({ store }): [string, Hue] => [`timer:${store}`, 'cloth']),
     ]),
 };

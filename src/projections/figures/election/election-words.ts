@@ -24,7 +24,7 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
         store,
         voters: nodeNames(deciders),
       }),
-      'el',
+      'election',
     );
   switch (outcome.kind) {
     case 'empty':
@@ -32,12 +32,12 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
     case 'rivals':
       return said(
         rich('<strong>{stores} were elected in the same term.</strong>', { stores }),
-        'fa',
+        'fault',
       );
     case 'no-majority':
-      return said(rich('<strong>Too few stores</strong> can take part in an election.'), 'fa');
+      return said(rich('<strong>Too few stores</strong> can take part in an election.'), 'fault');
     case 'waiting':
-      return said(rich('<strong>Nobody leads</strong>, so nobody can read or write.'), 'fa');
+      return said(rich('<strong>Nobody leads</strong>, so nobody can read or write.'), 'fault');
     case 'asking':
       return said(
         rich(
@@ -47,7 +47,7 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
             count: outcome.stores.length,
           },
         ),
-        'el',
+        'election',
       );
     case 'counting':
       return said(
@@ -56,19 +56,19 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
           votes: outcome.votes,
           voters: outcome.voters,
         }),
-        'el',
+        'election',
       );
     case 'deposed':
       return said(
         rich('<strong>{store} has stepped down</strong>, so nobody leads.', { store }),
-        'fa',
+        'fault',
       );
     case 'tied':
-      return said(rich('<strong>The vote is split</strong>, so nobody leads.'), 'fa');
+      return said(rich('<strong>The vote is split</strong>, so nobody leads.'), 'fault');
     case 'refused':
       return said(
         rich('<strong>{store} did not get enough votes</strong>, so nobody leads.', { store }),
-        'fa',
+        'fault',
       );
     case 'elected':
       return said(
@@ -77,18 +77,18 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
           votes: outcome.votes,
           voters: outcome.voters,
         }),
-        'el',
+        'election',
       );
     case 'tie-broken':
-      return said(rich('The tie cost <strong>{time}</strong> and no data.', { time }), 'el');
+      return said(rich('The tie cost <strong>{time}</strong> and no data.', { time }), 'election');
     case 'replaced':
       return said(
         rich('<strong>{store} leads</strong>, after <strong>{time}</strong> without a leader.', {
           store,
           time,
         }),
-        'el',
-        'fa',
+        'election',
+        'fault',
       );
     case 'outrun':
       return said(
@@ -101,10 +101,10 @@ export function electionVerdict(facts: ElectionFacts): Verdict {
             higher: outcome.higher,
           },
         ),
-        'el',
+        'election',
       );
     case 'undisturbed':
-      return said(rich('<strong>{store} has led the whole time.</strong>', { store }), 'co');
+      return said(rich('<strong>{store} has led the whole time.</strong>', { store }), 'commit');
   }
 }
 

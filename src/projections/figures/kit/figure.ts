@@ -5,7 +5,17 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import type { FigureRun } from './run.ts';
 
 /** Violet elects, blue copies, amber locks or waits, green is safe, and red fails. Terms go from the oldest to the newest. */
-export type Hue = 'ink' | 'cloth' | 'el' | 're' | 'lo' | 'co' | 'fa' | 'term1' | 'term2' | 'term3';
+export type Hue =
+  | 'ink'
+  | 'cloth'
+  | 'election'
+  | 'replication'
+  | 'lock'
+  | 'commit'
+  | 'fault'
+  | 'term1'
+  | 'term2'
+  | 'term3';
 
 /** One sentence about what is true now. Its strong parts take the hues in order. */
 export interface Verdict {

@@ -16,17 +16,20 @@ export const LOGS: Figure<LogsFacts> = {
     winners: () => t('The votes that each log would get in the next election'),
   },
   marks: {
-    committed: { hue: 'co', about: () => t('The entries up to the commit index') },
+    committed: { hue: 'commit', about: () => t('The entries up to the commit index') },
     majority: {
       hue: 'ink',
       about: () => t('The outline around equal entries on a majority of disks'),
     },
-    memory: { hue: 'lo', about: () => t('The entries that are not on disk yet') },
-    lost: { hue: 'fa', about: () => t('The entries that were lost with a store’s memory or disk') },
-    rival: { hue: 'fa', about: () => t('The stores that could win and erase the entry') },
-    votes: { hue: 'el', about: () => t('The votes that each log would get') },
+    memory: { hue: 'lock', about: () => t('The entries that are not on disk yet') },
+    lost: {
+      hue: 'fault',
+      about: () => t('The entries that were lost with a store’s memory or disk'),
+    },
+    rival: { hue: 'fault', about: () => t('The stores that could win and erase the entry') },
+    votes: { hue: 'election', about: () => t('The votes that each log would get') },
     compacted: { hue: 'cloth', about: () => t('The entries that a log has deleted') },
-    snapshot: { hue: 're', about: () => t('A snapshot that is on its way or installed') },
+    snapshot: { hue: 'replication', about: () => t('A snapshot that is on its way or installed') },
   },
   handles: {
     copy: () => t('The leader’s newest entry. The values are the stores that it can be dropped on'),

@@ -18,7 +18,7 @@ function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate
   switch (kind) {
     case 'committed':
       return said(
-        'co',
+        'commit',
         rich(
           '{count} of {voters} {voters, plural, one {disk} other {disks}} {count, plural, one {has} other {have}} {write}, and it is <strong>committed</strong>.',
           { count, voters, write },
@@ -26,12 +26,12 @@ function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate
       );
     case 'lost':
       return said(
-        'fa',
+        'fault',
         rich('Although {write} was committed, <strong>it is lost</strong>.', { write }),
       );
     case 'replaced':
       return said(
-        'fa',
+        'fault',
         rich('Another entry {index} is committed, so <strong>{write} is gone</strong> for good.', {
           index: entry.index,
           write,
@@ -40,21 +40,21 @@ function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate
     case 'old-term':
     case 'uncounted':
       return said(
-        'lo',
+        'lock',
         rich('A majority has {write}, but <strong>no leader has committed it</strong>.', { write }),
       );
     case 'minority':
       return said(
-        'lo',
+        'lock',
         rich(
           'Only {count, plural, one {# disk has} other {# disks have}} {write}. <strong>It takes {needed}</strong> to commit it.',
           { count, write, needed },
         ),
       );
     case 'memory':
-      return said('lo', rich('So far {write} is <strong>only in memory</strong>.', { write }));
+      return said('lock', rich('So far {write} is <strong>only in memory</strong>.', { write }));
     case 'gone':
-      return said('fa', rich('No disk has {write}, so <strong>it is gone</strong>.', { write }));
+      return said('fault', rich('No disk has {write}, so <strong>it is gone</strong>.', { write }));
   }
 }
 
@@ -65,7 +65,7 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null
   if (rivals === '')
     return kind === 'committed' && prospects.some(({ wins }) => wins)
       ? said(
-          'co',
+          'commit',
           rich('Every store that could win has {write}, so <strong>it is safe</strong>.', {
             write,
           }),
@@ -74,7 +74,7 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null
   const isKeptByLeader = prospects.some(({ store, keeps }) => store === leader && keeps);
   if (kind === 'old-term' && leader !== null && isKeptByLeader)
     return said(
-      'fa',
+      'fault',
       rich('{rivals} could <strong>erase {write}</strong>, so {leader} has not committed it.', {
         rivals,
         write,
@@ -82,7 +82,7 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null
       }),
     );
   return said(
-    'fa',
+    'fault',
     rich('{rivals} could win and <strong>erase {write}</strong>.', { rivals, write }),
   );
 }
@@ -95,13 +95,13 @@ function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): Verdict 
   const write = entryName(entry);
   if (rivalsIn(facts).length === 0)
     return said(
-      'co',
+      'commit',
       rich('Every store that could lead next has {write}, so <strong>it will survive</strong>.', {
         write,
       }),
     );
   return said(
-    'lo',
+    'lock',
     rich(
       'Only {stores} {count, plural, one {has} other {have}} {write}. Whether it survives <strong>depends on who leads next</strong>.',
       { stores: nodeNames(disks), count: disks.length, write },
@@ -112,14 +112,17 @@ function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): Verdict 
 function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
   const name = nodeName(store);
   if (snapshot === 'coming')
-    return said('re', rich('<strong>A snapshot</strong> is on its way to {name}.', { name }));
+    return said(
+      'replication',
+      rich('<strong>A snapshot</strong> is on its way to {name}.', { name }),
+    );
   if (last === 0)
     return said(
-      'lo',
+      'lock',
       rich('{name} has no log, so it <strong>needs a snapshot</strong>.', { name }),
     );
   return said(
-    'lo',
+    'lock',
     rich('{name} needs entry {index}, and <strong>the leader no longer has it</strong>.', {
       name,
       index: last + 1,
@@ -151,7 +154,7 @@ export function logsVerdict(facts: LogsFacts): Verdict {
     );
   if (facts.columns.length === 0) return said('ink', rich('No log has an entry yet.'));
   return said(
-    'co',
+    'commit',
     rich('Everything up to entry {commit} is <strong>committed</strong>.', { commit }),
   );
 }

@@ -28,13 +28,13 @@ export const MAJORITY: Figure<MajorityFacts> = {
   title: () => t('Majority'),
   parts: PARTS,
   marks: {
-    saved: { hue: 'co', about: () => t('the stores that saved the last committed write') },
-    elected: { hue: 'el', about: () => t('the stores that elected the leader') },
+    saved: { hue: 'commit', about: () => t('the stores that saved the last committed write') },
+    elected: { hue: 'election', about: () => t('the stores that elected the leader') },
     both: { hue: 'ink', about: () => t('the stores that are in both groups') },
-    voters: { hue: 'el', about: () => t('the voters, or the newest list of them') },
-    'old-voters': { hue: 'lo', about: () => t('the old voters, or another list of them') },
-    open: { hue: 'lo', about: () => t('the values that are not committed') },
-    spare: { hue: 'co', about: () => t('the replicas to spare, in the stacks') },
+    voters: { hue: 'election', about: () => t('the voters, or the newest list of them') },
+    'old-voters': { hue: 'lock', about: () => t('the old voters, or another list of them') },
+    open: { hue: 'lock', about: () => t('the values that are not committed') },
+    spare: { hue: 'commit', about: () => t('the replicas to spare, in the stacks') },
   },
   handles: {
     power: () =>

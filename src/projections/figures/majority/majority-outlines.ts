@@ -54,7 +54,7 @@ function savedOutline(facts: MajorityFacts): Outline[] {
     value,
     stores: nodeNames(stores),
   });
-  return [{ mark: 'saved', hue: 'co', stores, label, sentence }];
+  return [{ mark: 'saved', hue: 'commit', stores, label, sentence }];
 }
 
 function electedOutline(facts: MajorityFacts): Outline[] {
@@ -67,7 +67,7 @@ function electedOutline(facts: MajorityFacts): Outline[] {
     leader,
   });
   const sentence = t('{stores} elected {leader}.', { stores: nodeNames(stores), leader });
-  return [{ mark: 'elected', hue: 'el', stores, label, sentence }];
+  return [{ mark: 'elected', hue: 'election', stores, label, sentence }];
 }
 
 function voterOutlines(facts: MajorityFacts): Outline[] {
@@ -77,7 +77,7 @@ function voterOutlines(facts: MajorityFacts): Outline[] {
     const all = counted(stores.length);
     return {
       mark: i === 0 ? 'voters' : 'old-voters',
-      hue: i === 0 ? 'el' : 'lo',
+      hue: i === 0 ? 'election' : 'lock',
       stores,
       label: t(
         '{side, select, new {New: a} old {Old: a} other {A}} majority is {needed} of {all}',
@@ -95,7 +95,7 @@ function listOutlines(facts: MajorityFacts): Outline[] {
   const lists = shows(facts, 'lists') ? facts.lists : [];
   return lists.map(({ voters, holders }, i) => ({
     mark: i === 0 ? 'voters' : 'old-voters',
-    hue: i === 0 ? 'el' : 'lo',
+    hue: i === 0 ? 'election' : 'lock',
     stores: voters,
     label:
       lists.length === 1

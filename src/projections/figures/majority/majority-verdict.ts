@@ -46,25 +46,25 @@ function marginVerdict(count: Count, write: Request | null): Verdict {
   const isWhole = working === voters.length;
   if (sets.length > 1) {
     const both = t('A write needs both majorities.');
-    return judged(up, both, spare < 0 ? 'fa' : 'lo');
+    return judged(up, both, spare < 0 ? 'fault' : 'lock');
   }
   if (spare < 0)
     return judged(
       up,
       t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
-      'fa',
+      'fault',
     );
   if (spare === 0) {
     const stops = t('{isWhole, select, true {Any} other {One more}} failure stops all writes.', {
       isWhole,
     });
-    return judged(up, stops, 'fa');
+    return judged(up, stops, 'fault');
   }
   const may = t('{isWhole, select, true {{spare}} other {{spare} more}} may fail.', {
     isWhole,
     spare: capital(counted(spare)),
   });
-  return judged(up, may, 'co');
+  return judged(up, may, 'commit');
 }
 
 /** Loom knows a store's zone only from its label, and a label can be wrong. */
@@ -73,14 +73,14 @@ function zoneVerdict({ weakZone, voters }: Count): Verdict {
     return judged(
       t('No zone holds a majority, if the labels are true.'),
       t('Any one zone may fail.'),
-      'co',
+      'commit',
     );
   const share = t('Zone {zone} holds {inside} of {all} voters.', {
     zone: weakZone.zone,
     inside: counted(weakZone.voters),
     all: counted(voters.length),
   });
-  return judged(share, t('Losing it stops all writes.'), 'fa');
+  return judged(share, t('Losing it stops all writes.'), 'fault');
 }
 
 export function majorityVerdict(facts: MajorityFacts): Verdict {
@@ -89,16 +89,24 @@ export function majorityVerdict(facts: MajorityFacts): Verdict {
     return { parts: rich('No store has a replica yet.'), hues: [] };
   const write = request?.type === 'put' && request.isFresh ? request : null;
   if (facts.isChangeBlocked)
-    return judged(upSentence(count, null), t('Changing the members needs a majority too.'), 'fa');
+    return judged(
+      upSentence(count, null),
+      t('Changing the members needs a majority too.'),
+      'fault',
+    );
   if (overlapOf(facts)?.length === 0)
-    return judged(t('No store is in both groups.'), t('The new leader can lack the write.'), 'fa');
+    return judged(
+      t('No store is in both groups.'),
+      t('The new leader can lack the write.'),
+      'fault',
+    );
   if (leaders.length > 1) {
     const rivals = t('{stores} each act as the leader.', { stores: nodeNames(leaders.toSorted()) });
-    return judged(rivals, t('A Region should have only one.'), 'fa');
+    return judged(rivals, t('A Region should have only one.'), 'fault');
   }
   if (write === null && shows(facts, 'lists') && lists.length > 1) {
     const many = t('There are {lists} lists of voters.', { lists: counted(lists.length) });
-    return judged(many, t('Each store goes by its own.'), 'lo');
+    return judged(many, t('Each store goes by its own.'), 'lock');
   }
   const isLabeled = cards.every(
     ({ store, zone }) => zone !== null || !count.voters.includes(store),

@@ -25,13 +25,13 @@ export function statusWord(facts: MajorityFacts, { standing }: StoreCard): strin
 /** The one thing that is most wrong with a store, apart from its status. */
 export function remarkOf(facts: MajorityFacts, card: StoreCard): Remark | null {
   const { isCutOff, cannotReach, copy, atPd } = card;
-  if (isCutOff) return { text: t('cut off'), hue: 'fa' };
+  if (isCutOff) return { text: t('cut off'), hue: 'fault' };
   if (shows(facts, 'pd') && (atPd === 'Disconnected' || atPd === 'Down'))
-    return { text: t('PD: {state}', { state: atPd }), hue: 'fa' };
+    return { text: t('PD: {state}', { state: atPd }), hue: 'fault' };
   if (shows(facts, 'values') && copy?.state === 'open')
-    return { text: t('not committed'), hue: 'lo' };
+    return { text: t('not committed'), hue: 'lock' };
   if (cannotReach !== null && facts.leaders.length === 1)
-    return { text: t('no link to {leader}', { leader: nodeName(cannotReach) }), hue: 'fa' };
+    return { text: t('no link to {leader}', { leader: nodeName(cannotReach) }), hue: 'fault' };
   const hasMissed = shows(facts, 'values') && copy?.state === 'missed';
   return hasMissed ? { text: t('lacks the write'), hue: 'cloth' } : null;
 }
@@ -46,7 +46,7 @@ export function placeLines(facts: MajorityFacts, { zone, delay }: StoreCard): st
 export function requestRemark({ type, status, ...request }: Request): Remark {
   const key = shown(request.key);
   const value = request.value === null ? t('nothing') : shown(request.value);
-  const hue = status === 'ok' ? 'co' : status === 'failed' ? 'fa' : 'lo';
+  const hue = status === 'ok' ? 'commit' : status === 'failed' ? 'fault' : 'lock';
   const text =
     type === 'put'
       ? t(
@@ -64,9 +64,10 @@ export function moveRemark({ move }: MajorityFacts): Remark {
   if (move === null) return { text: t('Moves no replica'), hue: 'cloth' };
   const from = nodeName(move.from ?? '');
   const to = nodeName(move.to ?? '');
-  if (move.from === null) return { text: t('Adds a replica on {to}', { to }), hue: 're' };
-  if (move.to === null) return { text: t('Removes the replica on {from}', { from }), hue: 're' };
-  return { text: t('Moves a replica from {from} to {to}', { from, to }), hue: 're' };
+  if (move.from === null) return { text: t('Adds a replica on {to}', { to }), hue: 'replication' };
+  if (move.to === null)
+    return { text: t('Removes the replica on {from}', { from }), hue: 'replication' };
+  return { text: t('Moves a replica from {from} to {to}', { from, to }), hue: 'replication' };
 }
 
 /** The heading says which Region this is, and what the numbers on the cards mean. */

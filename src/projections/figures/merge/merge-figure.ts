@@ -17,13 +17,13 @@ export const MERGE: Figure<MergeFacts> = {
   marks: {
     source: { hue: 'ink', about: () => t('The source before it freezes') },
     target: { hue: 'ink', about: () => t('The target before it changes') },
-    freeze: { hue: 'lo', about: () => t('The source while it is frozen') },
+    freeze: { hue: 'lock', about: () => t('The source while it is frozen') },
     epoch: { hue: 'ink', about: () => t('The epoch of the target, or of the Region that splits') },
-    changed: { hue: 'fa', about: () => t('That Region’s epoch after a split') },
-    ballots: { hue: 'el', about: () => t('The requests to roll back') },
-    merged: { hue: 'co', about: () => t('The Region that has taken over all the keys') },
-    rejection: { hue: 'fa', about: () => t('The requests that a store has rejected') },
-    lease: { hue: 'fa', about: () => t('The lease that outlives the freeze') },
+    changed: { hue: 'fault', about: () => t('That Region’s epoch after a split') },
+    ballots: { hue: 'election', about: () => t('The requests to roll back') },
+    merged: { hue: 'commit', about: () => t('The Region that has taken over all the keys') },
+    rejection: { hue: 'fault', about: () => t('The requests that a store has rejected') },
+    lease: { hue: 'fault', about: () => t('The lease that outlives the freeze') },
   },
   handles: {
     split: () => t('When a split at this key is asked for, in milliseconds after the fork'),
@@ -32,5 +32,5 @@ export const MERGE: Figure<MergeFacts> = {
   facts: mergeFacts,
   verdict: verdictOn,
   text: textOf,
-  hues: ({ locks }) => Object.fromEntries(locks.map(({ key }) => [`lock:${key}`, 'lo'])),
+  hues: ({ locks }) => Object.fromEntries(locks.map(({ key }) => [`lock:${key}`, 'lock'])),
 };

@@ -37,26 +37,26 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): Verdict {
             '<strong>{count} of {total}</strong> {count, plural, one {has} other {have}} asked, so the rollback is on its way through the log.',
             { count: doubts.length, total: voters.length },
           ),
-          'el',
+          'election',
         );
       return doubts.length === 0 || !hasBallots
-        ? said(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lo')
+        ? said(rich('Region {source} is <strong>frozen</strong>.', { source }), 'lock')
         : said(
             rich(
               'Still frozen: <strong>{count} of {total}</strong> replicas {count, plural, one {asks} other {ask}} to roll back.',
               { count: doubts.length, total: voters.length },
             ),
-            'el',
+            'election',
           );
     case 'merged':
       return late.length === 0
-        ? said(rich('<strong>The merge went through.</strong>'), 'co')
+        ? said(rich('<strong>The merge went through.</strong>'), 'commit')
         : said(
             rich(
               'The merge is committed, but <strong>{stores} {count, plural, one {has} other {have}} not applied it</strong>.',
               { stores: nodeNames(late), count: late.length },
             ),
-            'lo',
+            'lock',
           );
   }
 }
@@ -73,12 +73,12 @@ function errandVerdict(errand: Errand): Verdict {
   const { client, outcome, request } = errand;
   if (outcome === null)
     return errand.to === null
-      ? said(rich('{client} <strong>is waiting</strong>.', { client }), 'lo')
-      : said(rich('{client} <strong>lost power</strong>.', { client }), 'fa');
+      ? said(rich('{client} <strong>is waiting</strong>.', { client }), 'lock')
+      : said(rich('{client} <strong>lost power</strong>.', { client }), 'fault');
   if (outcome.status === 'failed')
-    return said(rich('{client}’s request <strong>failed</strong>.', { client }), 'fa');
+    return said(rich('{client}’s request <strong>failed</strong>.', { client }), 'fault');
   if (outcome.status === 'undetermined')
-    return said(rich('{client} <strong>does not know the outcome</strong>.', { client }), 'lo');
+    return said(rich('{client} <strong>does not know the outcome</strong>.', { client }), 'lock');
   const { result } = outcome;
   if (result.type === 'get' && result.value !== null && 'key' in request)
     return said(
@@ -87,16 +87,16 @@ function errandVerdict(errand: Errand): Verdict {
         key: shown(request.key),
         value: shown(result.value),
       }),
-      'co',
+      'commit',
     );
   if (errand.isRead)
-    return said(rich('{client} <strong>got its answer</strong>.', { client }), 'co');
+    return said(rich('{client} <strong>got its answer</strong>.', { client }), 'commit');
   return said(
     rich(
       '{count, plural, =0 {{client}’s write is <strong>saved</strong> without a rejection.} one {{client}’s write is <strong>saved</strong> after # rejection.} other {{client}’s write is <strong>saved</strong> after # rejections.}}',
       { client, count: rejectionsOf(errand) },
     ),
-    'co',
+    'commit',
   );
 }
 
@@ -106,7 +106,10 @@ function sequelOf(
   errand: Errand | undefined,
 ): Verdict | null {
   if (subject.kind === 'merge' && subject.state === 'merged' && subject.hasRefusedSplit)
-    return said(rich('It was in the log first, so <strong>the split was refused</strong>.'), 'fa');
+    return said(
+      rich('It was in the log first, so <strong>the split was refused</strong>.'),
+      'fault',
+    );
   return errand === undefined ? null : errandVerdict(errand);
 }
 
@@ -129,7 +132,7 @@ export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts)
           isGone: subject.state === 'merged' && breach.at > (subject.endedAt ?? Infinity),
         },
       ),
-      'fa',
+      'fault',
     );
   const first =
     subject.kind === 'merge'

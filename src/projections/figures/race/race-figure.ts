@@ -16,19 +16,22 @@ export const RACE: Figure<RaceFacts> = {
     compare: () => t('The two newest rounds, one above the other, each from its own start'),
   },
   marks: {
-    read: { hue: 're', about: () => t('The newest read') },
-    reads: { hue: 're', about: () => t('Every read of a transaction that has written nothing') },
-    ask: { hue: 'lo', about: () => t('A reader’s question to the primary of a lock') },
+    read: { hue: 'replication', about: () => t('The newest read') },
+    reads: {
+      hue: 'replication',
+      about: () => t('Every read of a transaction that has written nothing'),
+    },
+    ask: { hue: 'lock', about: () => t('A reader’s question to the primary of a lock') },
     prewrite: { hue: 'ink', about: () => t('The newest prewrite') },
-    commit: { hue: 'co', about: () => t('The newest commit') },
-    wasted: { hue: 'fa', about: () => t('An attempt that failed') },
-    again: { hue: 'fa', about: () => t('The start of the attempt that follows a failed one') },
-    refused: { hue: 'fa', about: () => t('A check, a lock or a commit that a store refused') },
-    wait: { hue: 'lo', about: () => t('A wait for a lock') },
-    unknown: { hue: 'lo', about: () => t('An attempt whose client does not know its outcome') },
-    lost: { hue: 'fa', about: () => t('The messages of a client that the network lost') },
-    dead: { hue: 'fa', about: () => t('The time since a client died') },
-    time: { hue: 'co', about: () => t('How long a round took, with `way` or `compare`') },
+    commit: { hue: 'commit', about: () => t('The newest commit') },
+    wasted: { hue: 'fault', about: () => t('An attempt that failed') },
+    again: { hue: 'fault', about: () => t('The start of the attempt that follows a failed one') },
+    refused: { hue: 'fault', about: () => t('A check, a lock or a commit that a store refused') },
+    wait: { hue: 'lock', about: () => t('A wait for a lock') },
+    unknown: { hue: 'lock', about: () => t('An attempt whose client does not know its outcome') },
+    lost: { hue: 'fault', about: () => t('The messages of a client that the network lost') },
+    dead: { hue: 'fault', about: () => t('The time since a client died') },
+    time: { hue: 'commit', about: () => t('How long a round took, with `way` or `compare`') },
   },
   handles: {
     start: () => t('A client’s start, such as `start:c2`, in seconds after the round’s start'),
@@ -39,7 +42,7 @@ export const RACE: Figure<RaceFacts> = {
   hues: ({ rounds }) =>
     Object.fromEntries(
       rounds.flatMap(({ keys }) =>
-        keys.map(({ key }): [string, Hue] => [`lock:${textOf(key)}`, 'lo']),
+        keys.map(({ key }): [string, Hue] => [`lock:${textOf(key)}`, 'lock']),
       ),
     ),
 };

@@ -39,8 +39,8 @@ function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
           locked: seconds(locks.last.to - locks.last.from),
         },
       ),
-      'co',
-      'co',
+      'commit',
+      'commit',
     );
   const values = pairsWords(finalValues(checks));
   if (values === '' || values !== pairsWords(finalValues(locks))) return null;
@@ -50,8 +50,8 @@ function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
         'Either way, {values} in the end. The price is <strong>wasted work</strong> or <strong>a wait</strong>.',
         { values },
       ),
-      'fa',
-      'lo',
+      'fault',
+      'lock',
     );
   if (first === 'wasted' && second === 'committed')
     return said(
@@ -61,14 +61,14 @@ function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
           values,
         },
       ),
-      'fa',
+      'fault',
     );
   if (first === 'committed' && second === 'waited')
     return said(
       rich('Either way, {values} in the end. Only locking first causes <strong>a wait</strong>.', {
         values,
       }),
-      'lo',
+      'lock',
     );
   return null;
 }
@@ -95,14 +95,14 @@ function roundVerdict(round: RaceRound): Verdict {
             count: outcome.keys.length,
           },
         ),
-        'lo',
+        'lock',
       );
     case 'unanswered':
       return said(
         rich('{client} gets <strong>no answer</strong>, and tries again.', {
           client: outcome.client,
         }),
-        'lo',
+        'lock',
       );
     case 'torn':
       return said(
@@ -110,12 +110,12 @@ function roundVerdict(round: RaceRound): Verdict {
           client: outcome.client,
           now,
         }),
-        'fa',
+        'fault',
       );
     case 'failed':
       return said(
         rich('{client} reports <strong>a failure</strong>. {now}', { client: outcome.client, now }),
-        'fa',
+        'fault',
       );
     case 'deadlock':
       return afterDeadlock(outcome);
@@ -125,7 +125,7 @@ function roundVerdict(round: RaceRound): Verdict {
           client: outcome.client,
           key: shown(outcome.key),
         }),
-        'lo',
+        'lock',
       );
     case 'died':
       return afterDeath(outcome.client, outcome.fate, now);
@@ -138,7 +138,7 @@ function roundVerdict(round: RaceRound): Verdict {
           time: seconds(outcome.time),
           now,
         }),
-        'fa',
+        'fault',
       );
     case 'waited':
       // A cycle takes two keys, so with one there is nothing to explain.
@@ -151,7 +151,7 @@ function roundVerdict(round: RaceRound): Verdict {
               time: seconds(outcome.time),
             },
           ),
-          'lo',
+          'lock',
         );
       return said(
         rich('{client} <strong>waits {time}</strong>, and no work is lost. {now}', {
@@ -159,7 +159,7 @@ function roundVerdict(round: RaceRound): Verdict {
           time: seconds(outcome.time),
           now,
         }),
-        'lo',
+        'lock',
       );
     case 'read':
       return said(
@@ -172,7 +172,7 @@ function roundVerdict(round: RaceRound): Verdict {
             now: pairsWords(outcome.values) === values ? '' : now,
           },
         ),
-        're',
+        'replication',
       );
     case 'committed':
       return said(
@@ -180,7 +180,7 @@ function roundVerdict(round: RaceRound): Verdict {
           '{clients} <strong>{count, plural, one {commits} other {commit}}</strong> without a conflict. {now}',
           { clients: listed(outcome.clients), count: outcome.clients.length, now },
         ),
-        'co',
+        'commit',
       );
   }
 }
@@ -195,7 +195,7 @@ function afterDeadlock({
       rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
         client,
       }),
-      'co',
+      'commit',
     );
   return said(
     rival === null
@@ -206,7 +206,7 @@ function afterDeadlock({
           '<strong>Deadlock</strong>: {rival} waits for {client}, and {client} would wait for {rival}. So {client} is refused.',
           { client, rival: rival.client },
         ),
-    'fa',
+    'fault',
   );
 }
 
@@ -215,7 +215,10 @@ function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
     case 'untouched':
       return said(rich('{client} died before it locked anything. {now}', { client, now }));
     case 'locked':
-      return said(rich('{client} is dead, and <strong>a lock remains</strong>.', { client }), 'lo');
+      return said(
+        rich('{client} is dead, and <strong>a lock remains</strong>.', { client }),
+        'lock',
+      );
     case 'committed':
       return said(
         rich(
@@ -224,18 +227,18 @@ function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
             client,
           },
         ),
-        'co',
-        'lo',
+        'commit',
+        'lock',
       );
     case 'undone':
       return said(
         rich('{client}’s transaction is <strong>undone</strong>. {now}', { client, now }),
-        'fa',
+        'fault',
       );
     case 'finished':
       return said(
         rich('{client}’s transaction is <strong>complete</strong>. {now}', { client, now }),
-        'co',
+        'commit',
       );
   }
 }
@@ -249,14 +252,14 @@ const afterSilence = (client: NodeId, fate: Fate): Verdict =>
             client,
           },
         ),
-        'lo',
-        'co',
+        'lock',
+        'commit',
       )
     : said(
         rich(
           '{client} <strong>cannot know</strong> that its transaction <strong>is not committed</strong>.',
           { client },
         ),
-        'lo',
-        'fa',
+        'lock',
+        'fault',
       );

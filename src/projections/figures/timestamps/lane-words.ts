@@ -94,9 +94,9 @@ export function deedWords(deed: Deed, isTerse = false): string[] {
 }
 
 export function deedHue({ kind, state, missed }: Deed): Hue {
-  if (missed !== null || state === 'failed') return 'fa';
-  if (state !== 'ok' || kind === 'timestamp') return 'lo';
-  return kind === 'write' ? 're' : 'co';
+  if (missed !== null || state === 'failed') return 'fault';
+  if (state !== 'ok' || kind === 'timestamp') return 'lock';
+  return kind === 'write' ? 'replication' : 'commit';
 }
 
 /** These say why a new leader waits although the old lease has ended. */

@@ -20,7 +20,7 @@ function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Verdi
       '{client} read {pair}. <strong>That is correct:</strong> {rival} was not confirmed when the read began.',
       { client, pair, rival: pairWords(rival) },
     );
-    return { parts, hues: ['co'] };
+    return { parts, hues: ['commit'] };
   }
 
   const parts =
@@ -31,7 +31,7 @@ function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Verdi
           store: nodeName(store),
         })
       : rich('{client} read <strong>{pair}.</strong>', { client, pair });
-  return { parts, hues: ['co'] };
+  return { parts, hues: ['commit'] };
 }
 
 function unansweredVerdict(client: string, store: string | null): Verdict {
@@ -42,7 +42,7 @@ function unansweredVerdict(client: string, store: string | null): Verdict {
           store: nodeName(store),
           client,
         });
-  return { parts, hues: ['lo'] };
+  return { parts, hues: ['lock'] };
 }
 
 function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>): Verdict {
@@ -50,18 +50,18 @@ function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>):
   if (holders.length === 0)
     return {
       parts: rich('<strong>No store has a lease,</strong> so none may answer a read alone.'),
-      hues: ['lo'],
+      hues: ['lock'],
     };
   if (holders.length > 1)
     return {
       parts: rich('{stores} <strong>have a lease at the same time.</strong>', { stores }),
-      hues: ['fa'],
+      hues: ['fault'],
     };
   const parts = rich('<strong>Only {stores} has a lease,</strong> for another {time}.', {
     stores,
     time: duration(left),
   });
-  return { parts, hues: ['co'] };
+  return { parts, hues: ['commit'] };
 }
 
 function noLeaderVerdict(client: string | null): Verdict {
@@ -69,7 +69,7 @@ function noLeaderVerdict(client: string | null): Verdict {
     client === null
       ? rich('PD has no leader, so <strong>nobody gets a timestamp.</strong>')
       : rich('PD has no leader, so <strong>{client} waits for a timestamp.</strong>', { client });
-  return { parts, hues: ['lo'] };
+  return { parts, hues: ['lock'] };
 }
 
 function risingVerdict(newest: number | null): Verdict {
@@ -77,7 +77,7 @@ function risingVerdict(newest: number | null): Verdict {
   const parts = rich('The newest timestamp is {newest}, <strong>above all before it.</strong>', {
     newest: commas(newest),
   });
-  return { parts, hues: ['co'] };
+  return { parts, hues: ['commit'] };
 }
 
 export function timestampsVerdict(facts: TimestampsFacts): Verdict {
@@ -94,7 +94,7 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
           newer: pairWords(finding.missed),
         },
       );
-      return { parts, hues: ['fa'] };
+      return { parts, hues: ['fault'] };
     }
     case 'unanswered':
       return unansweredVerdict(finding.read.client, finding.store);
@@ -114,7 +114,7 @@ export function timestampsVerdict(facts: TimestampsFacts): Verdict {
               before,
               after,
             });
-      return { parts, hues: [finding.kind === 'gap' ? 'co' : 'fa'] };
+      return { parts, hues: [finding.kind === 'gap' ? 'commit' : 'fault'] };
     }
     case 'no-leader':
       return noLeaderVerdict(finding.waiting);

@@ -3,11 +3,11 @@
 import { memo } from 'react';
 import type { Glyph } from '../../../projections/wording/line.ts';
 
-const EL = 'var(--el)';
-const RE = 'var(--re)';
-const FA = 'var(--fa)';
-const CO = 'var(--co)';
-const LO = 'var(--lo)';
+const EL = 'var(--election)';
+const RE = 'var(--replication)';
+const FA = 'var(--fault)';
+const CO = 'var(--commit)';
+const LO = 'var(--lock)';
 const INK = 'var(--ink2)';
 const MUTED = 'var(--muted)';
 

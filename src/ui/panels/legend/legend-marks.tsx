@@ -73,17 +73,17 @@ const stores = (): Mark[] => [
   mark('leader', t('Leader'), box('var(--inv)', 'var(--inv)')),
   mark('follower', t('Follower'), box('var(--raised)', 'var(--ink2)')),
   // Untranslated: these are the names of marks.
-  mark('candidate pre-candidate', t('Candidate'), box('var(--raised)', 'var(--el)', '4 2.4')),
+  mark('candidate pre-candidate', t('Candidate'), box('var(--raised)', 'var(--election)', '4 2.4')),
   mark('learner', t('Learner, which has no vote'), box('var(--raised)', 'var(--ink2)', '1.5 3')),
   // Untranslated: these are the names of marks.
   mark('down destroyed', t('Down'), box(HATCH, 'var(--muted)', '2 2')),
   mark(
     'paused',
     t('Paused'),
-    both(box('var(--raised)', 'var(--ink2)'), line('M13.5 6v10M18.5 6v10', 'var(--lo)', 2.5)),
+    both(box('var(--raised)', 'var(--ink2)'), line('M13.5 6v10M18.5 6v10', 'var(--lock)', 2.5)),
   ),
   mark('key', t('A key and its value'), tile('var(--cloth)', 'var(--ink2)')),
-  mark('fresh', t('Just written'), tile('var(--co-soft)', 'var(--co)')),
+  mark('fresh', t('Just written'), tile('var(--commit-soft)', 'var(--commit)')),
   mark('missed', t('A write that this store missed'), box('none', 'var(--line2)', '3 2.5')),
   mark(
     'votes',
@@ -100,13 +100,13 @@ const stores = (): Mark[] => [
   mark(
     'lease',
     t('The leader’s lease'),
-    both(box('var(--inv)'), dial('var(--inv-line)', 'var(--inv-co)')),
+    both(box('var(--inv)'), dial('var(--inv-line)', 'var(--inv-commit)')),
   ),
   mark(
     'writing',
     t('Writing to disk'),
     both(
-      <rect x="10.5" y="10" width="11" height="7" fill="var(--re)" />,
+      <rect x="10.5" y="10" width="11" height="7" fill="var(--replication)" />,
       line('M10 6c0-2.6 12-2.6 12 0v10c0 2.6-12 2.6-12 0zM10 6c0 2.6 12 2.6 12 0', 'var(--muted)'),
     ),
   ),
@@ -146,7 +146,7 @@ const messages = (): Mark[] => [
   mark(
     'cut',
     t('A link that is cut'),
-    both(line('M1 11H31', 'var(--fa)', 1.5, '5 3.4'), line(CROSS, 'var(--fa)', 2)),
+    both(line('M1 11H31', 'var(--fault)', 1.5, '5 3.4'), line(CROSS, 'var(--fault)', 2)),
   ),
   mark('request', t('A request'), message({})),
   mark(
@@ -156,8 +156,8 @@ const messages = (): Mark[] => [
   ),
   mark('client', t('To or from a client'), message({ body: 'diamond' })),
   mark('pd', t('To or from PD'), message({ body: 'square' })),
-  mark('doomed', t('A message that will be lost'), message({ doomed: true, tone: 'fa' })),
-  mark('lost', t('A message was lost here'), line(CROSS, 'var(--fa)', 2)),
+  mark('doomed', t('A message that will be lost'), message({ doomed: true, tone: 'fault' })),
+  mark('lost', t('A message was lost here'), line(CROSS, 'var(--fault)', 2)),
   mark('held', t('A message that is held'), ringed('message-held')),
   mark('delayed', t('A message that is delayed'), ringed('message-delayed')),
   mark(
@@ -170,8 +170,12 @@ const messages = (): Mark[] => [
 const logs = (): Mark[] => [
   mark('applied', t('A log entry, committed and applied'), tile('var(--cloth)', 'var(--ink2)')),
   mark('committed', t('Committed, but not applied yet'), tile('var(--cloth)', 'var(--cloth)')),
-  mark('on-disk', t('On disk, but not committed'), box('var(--paper)', 'var(--re)', '4 2.5')),
-  mark('memory', t('Only in memory'), box('none', 'var(--re)', '1.5 2.5')),
+  mark(
+    'on-disk',
+    t('On disk, but not committed'),
+    box('var(--paper)', 'var(--replication)', '4 2.5'),
+  ),
+  mark('memory', t('Only in memory'), box('none', 'var(--replication)', '1.5 2.5')),
   mark('compacted', t('Older entries, compacted away'), box(HATCH, 'var(--line2)')),
 ];
 
@@ -186,7 +190,7 @@ const regions = (): Mark[] => [
         y="6"
         width="10"
         height="10"
-        fill="var(--re)"
+        fill="var(--replication)"
         opacity={opacity}
       />
     )),
@@ -194,15 +198,27 @@ const regions = (): Mark[] => [
   mark(
     'knot',
     t('A lock, and who holds it'),
-    <path d="M16 4l7 7-7 7-7-7z" fill="var(--lo-text)" />,
+    <path d="M16 4l7 7-7 7-7-7z" fill="var(--lock-text)" />,
   ),
-  mark('settled', t('A key that is committed'), <circle cx="16" cy="11" r="6" fill="var(--co)" />),
-  mark('wait', t('Waiting for a lock'), line('M2 11H30', 'var(--lo)', 2.5, '4 4')),
+  mark(
+    'settled',
+    t('A key that is committed'),
+    <circle cx="16" cy="11" r="6" fill="var(--commit)" />,
+  ),
+  mark('wait', t('Waiting for a lock'), line('M2 11H30', 'var(--lock)', 2.5, '4 4')),
 ];
 
 const bar = (end: ReactNode) => (
   <>
-    <rect x="1" y="4" width="23" height="14" rx="2" fill="var(--re-soft)" stroke="var(--re)" />
+    <rect
+      x="1"
+      y="4"
+      width="23"
+      height="14"
+      rx="2"
+      fill="var(--replication-soft)"
+      stroke="var(--replication)"
+    />
     {end}
   </>
 );
@@ -217,18 +233,30 @@ const ended = (fill: string, sign: string) =>
 
 const timeline = (): Mark[] => [
   mark('write-waiting', t('A write that waits'), bar(null)),
-  mark('write-done', t('A write that is done'), ended('var(--co-text)', 'M21 11l2 2.5 4-5')),
-  mark('write-failed', t('A write that failed'), ended('var(--fa-text)', 'M21 8l6 6m0-6l-6 6')),
+  mark('write-done', t('A write that is done'), ended('var(--commit-text)', 'M21 11l2 2.5 4-5')),
+  mark('write-failed', t('A write that failed'), ended('var(--fault-text)', 'M21 8l6 6m0-6l-6 6')),
   mark(
     'write-unknown',
     t('A write whose outcome is unknown'),
-    ended('var(--lo-text)', 'M22 9a2 2 0 1 1 2 2v1.5m0 1.5v1.5'),
+    ended('var(--lock-text)', 'M22 9a2 2 0 1 1 2 2v1.5m0 1.5v1.5'),
   ),
-  mark('writes', t('Many writes that are done'), line('M8 20v-9m8 9V3m8 17v-13', 'var(--co)', 6)),
-  mark('elected', t('A leader was elected'), line('M16 1v20', 'var(--el)', 3)),
-  mark('campaign', t('A store asked for votes'), line('M16 6l5 5-5 5-5-5z', 'var(--el)', 1.6)),
-  mark('elections', t('Elections in all Regions'), line('M8 20v-9m8 9V3m8 17v-5', 'var(--el)', 6)),
-  mark('fault', t('A fault'), line('M16 1v20', 'var(--fa)', 2)),
+  mark(
+    'writes',
+    t('Many writes that are done'),
+    line('M8 20v-9m8 9V3m8 17v-13', 'var(--commit)', 6),
+  ),
+  mark('elected', t('A leader was elected'), line('M16 1v20', 'var(--election)', 3)),
+  mark(
+    'campaign',
+    t('A store asked for votes'),
+    line('M16 6l5 5-5 5-5-5z', 'var(--election)', 1.6),
+  ),
+  mark(
+    'elections',
+    t('Elections in all Regions'),
+    line('M8 20v-9m8 9V3m8 17v-5', 'var(--election)', 6),
+  ),
+  mark('fault', t('A fault'), line('M16 1v20', 'var(--fault)', 2)),
   mark('mend', t('A repair'), line('M16 1v20', 'var(--ink2)', 1.5, '2 2')),
   mark('asked', t('Another command'), <path d="M11 7h10l-5 9z" fill="var(--muted)" />),
   mark('split', t('A split or a merge'), line('M16 1v20', 'var(--ink)', 1.5, '3 2.5')),

@@ -148,5 +148,5 @@ function fadeAllBut({ names }: Mark): string {
   // The cells of All Regions are painted on a canvas, which cannot fade in parts, so they are outlined.
   // Untranslated: this is CSS.
   return `${PICTURE} [data-mark]:not(${own}, :has(${own}), ${own} *) { opacity: 0.22; }
-    .weave-cell${own} { outline: 2px solid var(--re); }`;
+    .weave-cell${own} { outline: 2px solid var(--replication); }`;
 }

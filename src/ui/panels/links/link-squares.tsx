@@ -202,7 +202,7 @@ function Square(props: SquareProps) {
   if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
   const way = `${from}>${to}`;
   // Untranslated: this is a CSS value.
-  const ground = `color-mix(in srgb, var(--re) ${Math.min(12, rate / 8)}%, var(--re-soft))`;
+  const ground = `color-mix(in srgb, var(--replication) ${Math.min(12, rate / 8)}%, var(--replication-soft))`;
   return (
     <button
       type="button"

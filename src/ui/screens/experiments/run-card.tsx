@@ -49,7 +49,7 @@ export function RunCard({ plotted, dot, size }: Props): ReactNode {
   const marks: Mark[] = [
     lineMark(dot, edge, { stroke: 'ink', strokeWidth: 1.5 }),
     { kind: 'circle', x, y, radius: 9, fill: 'paper', stroke: 'ink', strokeWidth: 2 },
-    { kind: 'circle', x, y, radius: 4, fill: run.ok ? seriesLook(dot.series).paint : 'fa' },
+    { kind: 'circle', x, y, radius: 4, fill: run.ok ? seriesLook(dot.series).paint : 'fault' },
   ];
   return (
     <>

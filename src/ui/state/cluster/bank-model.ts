@@ -203,8 +203,8 @@ function cleanedBy(client: NodeId, { state, txn }: Account): Thread | null {
 export const TONES: Readonly<Record<Tone, string>> = {
   quiet: 'muted',
   plain: 'ink',
-  lock: 'lo-text',
-  wait: 'lo-text',
-  commit: 'co-text',
-  fault: 'fa-text',
+  lock: 'lock-text',
+  wait: 'lock-text',
+  commit: 'commit-text',
+  fault: 'fault-text',
 };

@@ -93,5 +93,5 @@ function answerTraits({ sign, message }: Flight) {
   const locked = message.type === 'txn-response' && refusalOf(message) === 'KeyIsLocked';
   const refused = sign === '−';
   const word = locked ? t('it is locked') : refused ? t('refused') : t('answer');
-  return { letter: '', word, tone: refused ? ('fa' as const) : ('muted' as const) };
+  return { letter: '', word, tone: refused ? ('fault' as const) : ('muted' as const) };
 }

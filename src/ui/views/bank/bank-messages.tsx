@@ -78,13 +78,13 @@ function locate(world: World, { id, way, lane, halfWidth }: Route, now: Micros) 
 
 const INKS: Readonly<Record<ActionTone, string>> = {
   muted: 'var(--muted)',
-  lo: 'var(--lo-text)',
-  co: 'var(--co-text)',
-  fa: 'var(--fa-text)',
+  lock: 'var(--lock-text)',
+  commit: 'var(--commit-text)',
+  fault: 'var(--fault-text)',
 };
 
 /** What it changes it has changed behind it. */
-const LEAVES: readonly ActionTone[] = ['co', 'fa'];
+const LEAVES: readonly ActionTone[] = ['commit', 'fault'];
 
 interface MessageProps {
   readonly route: Route;

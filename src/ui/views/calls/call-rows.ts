@@ -32,7 +32,7 @@ export interface Row extends Chosen {
   readonly answer: string;
   readonly fate: Fate | null;
   /** The color of its bar. */
-  readonly tone: 'pd' | 're' | 'lo' | 'co' | 'fa' | 'el';
+  readonly tone: 'pd' | 'replication' | 'lock' | 'commit' | 'fault' | 'election';
   readonly tip: string | null;
   readonly from: Micros;
   readonly until: Micros;
@@ -74,7 +74,7 @@ export function rowsOf(item: CallItem, source: RowSource): Row[] {
   const { world, now, toggled, focus, isShort } = source;
   const row = `${item.id}`;
   if (item.type === 'note') {
-    const tone = item.what === 'leads' ? 'el' : item.what.startsWith('res') ? 'pd' : 'fa';
+    const tone = item.what === 'leads' ? 'election' : item.what.startsWith('res') ? 'pd' : 'fault';
     const subject = noteWords(world, item);
     return [{ ...BLANK, kind: 'note', row, subject, tone, from: item.at, until: item.at }];
   }
@@ -87,7 +87,7 @@ export function rowsOf(item: CallItem, source: RowSource): Row[] {
     call: item,
     isOpen,
     name: item.name,
-    tone: item.name === 'commit' ? 'co' : 'pd',
+    tone: item.name === 'commit' ? 'commit' : 'pd',
     subject: callSubject(item),
     answer: callAnswer(world, item),
     fate: fateOfCall(item),
@@ -145,9 +145,10 @@ function requestRow(
 
 export function toneOf({ exchange: { message } }: CallRequest): Row['tone'] {
   if (message.type === 'pd-request') return 'pd';
-  if (message.type === 'kv-request') return /get|scan/.test(message.request.type) ? 're' : 'co';
+  if (message.type === 'kv-request')
+    return /get|scan/.test(message.request.type) ? 'replication' : 'commit';
   const { tone } = requestAction(message.request);
-  return tone === 'muted' ? 're' : tone;
+  return tone === 'muted' ? 'replication' : tone;
 }
 
 export interface Axis {

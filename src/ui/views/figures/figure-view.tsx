@@ -104,7 +104,7 @@ export function FigureView({ name, width, height, scale }: FigureViewProps) {
   const isRead = state.phase !== 'running' && !state.touched;
   const refusal = state.refused && {
     parts: [{ text: state.refused, tone: 'strong' as const }],
-    hues: ['fa' as const],
+    hues: ['fault' as const],
   };
   return (
     <figure

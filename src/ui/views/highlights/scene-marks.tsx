@@ -9,7 +9,7 @@ import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { placesOf, selectorOf } from './mark-places.ts';
 
 const INK = 'var(--mark, var(--ink))';
-const GLOW = 'drop-shadow(0 0 2px var(--re)) drop-shadow(0 0 5px var(--re))';
+const GLOW = 'drop-shadow(0 0 2px var(--replication)) drop-shadow(0 0 5px var(--replication))';
 
 const MARKED = {
   frame: `outline: 3px solid ${INK}; outline-offset: var(--mark-offset, 1px);`,
@@ -18,7 +18,7 @@ const MARKED = {
 };
 
 const LIT = {
-  frame: `${MARKED.frame} box-shadow: 0 0 7px 6px var(--re);`,
+  frame: `${MARKED.frame} box-shadow: 0 0 7px 6px var(--replication);`,
   stroke: `${MARKED.stroke} filter: ${GLOW};`,
   line: `${MARKED.line} filter: ${GLOW};`,
 };

@@ -33,7 +33,7 @@ export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
   const asked = regionsAsked(map, walk);
   const leaders = [...new Set(asked.flatMap(({ leader }) => leader ?? []))];
   if (asked.some(({ leader }) => leader === null))
-    return verdict(rich('A Region on this scan’s way <strong>has no leader</strong>.'), 'fa');
+    return verdict(rich('A Region on this scan’s way <strong>has no leader</strong>.'), 'fault');
   return verdict(
     rich(
       'To read {keys, plural, one {# key} other {# keys}}, this scan asks {regions, plural, one {# Region} other {# Regions}} on <strong>{count, plural, one {# store} other {# stores}}</strong>: {stores}.',
@@ -44,7 +44,7 @@ export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
         stores: nodeNames(leaders),
       },
     ),
-    'co',
+    'commit',
   );
 }
 
@@ -65,7 +65,7 @@ export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): V
         '{client}’s map is <strong>wrong about {wrong, plural, one {# Region} other {# Regions}}</strong>.',
         { client, wrong },
       ),
-      'lo',
+      'lock',
     );
   if (cache.length === 0) return verdict(rich('{client} knows no Region yet.', { client }));
   return verdict(
@@ -73,7 +73,7 @@ export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): V
       '{client} knows <strong>{all, plural, one {the only Region} other {{known} of # Regions}}</strong>, and its map is right.',
       { client, known: cache.length, all: regions.length },
     ),
-    'co',
+    'commit',
   );
 }
 
@@ -86,7 +86,7 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
         '<strong>{done} of {all} stores</strong> {done, plural, one {has} other {have}} applied the split.',
         { done, all: stores.length },
       ),
-      're',
+      'replication',
     );
   const [largest] = regions.toSorted((a, b) => b.count - a.count);
   if (largest === undefined) return verdict(rich('There is no Region yet.'));
@@ -98,7 +98,7 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
         count,
         limit,
       }),
-      'lo',
+      'lock',
     );
   const spans = holders.flatMap((holder) => holder.spans);
   const unled = regions.find(
@@ -109,7 +109,7 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
       rich('Every store knows Region {id}, but it has <strong>no leader</strong>.', {
         id: unled.id,
       }),
-      'el',
+      'election',
     );
   // Untranslated: this is a state.
   const stale = holders.find((each) => each.spans.some(({ state }) => state === 'out of date'));
@@ -118,7 +118,7 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
       rich('Every Region has a leader, but {client}’s map is <strong>out of date</strong>.', {
         client: stale.node,
       }),
-      'lo',
+      'lock',
     );
   return verdict(
     regions.length > 1 && more === 0
@@ -133,7 +133,7 @@ export function splitsVerdict({ regions, more, limit, holders }: Splits): Verdic
           'Region {id} holds {count, plural, one {# key} other {# keys}}, <strong>below its limit</strong> of {limit}.',
           { id, count, limit },
         ),
-    'co',
+    'commit',
   );
 }
 
@@ -142,14 +142,17 @@ export function readsVerdict({ rows, head }: Reads): Verdict {
   const kinds = [...new Set(rows.map(({ data }) => data))];
   const [only = ''] = kinds;
   if (kinds.length <= 1)
-    return verdict(rich('The stores’ data <strong>agrees</strong>: {data}.', { data: only }), 'co');
+    return verdict(
+      rich('The stores’ data <strong>agrees</strong>: {data}.', { data: only }),
+      'commit',
+    );
   const groups = kinds.map((data) => {
     const stores = rows.filter((row) => row.data === data).map(({ store }) => store);
     return t('{data} on {stores}', { data, stores: nodeNames(stores) });
   });
   return verdict(
     rich('The stores’ data <strong>differs</strong>: {groups}.', { groups: series(groups) }),
-    'lo',
+    'lock',
   );
 }
 
@@ -164,18 +167,18 @@ export function locksVerdict({ cards }: Locks): Verdict {
         'With <strong>{count, plural, one {# lock} other {# locks}}</strong> in place, the stores hold {values}.',
         { count, values },
       ),
-      'lo',
+      'lock',
     );
   // Untranslated: this is a state.
   if (has('rolled back'))
     return verdict(
       rich('After the <strong>rollback</strong>, the stores hold {values}.', { values }),
-      'fa',
+      'fault',
     );
   return has('committed')
     ? verdict(
         rich('After the <strong>commit</strong>, the stores hold {values}.', { values }),
-        'co',
+        'commit',
       )
     : verdict(rich('No key is locked yet, and the stores hold {values}.', { values }));
 }

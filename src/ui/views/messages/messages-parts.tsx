@@ -87,14 +87,17 @@ const CROSS = <path className="st-stroke" d="M-5.5-5.5l11 11m0-11l-11 11" />;
 export const SHAPES: Readonly<Record<Shape, { tone: Tone | 'ink'; body: ReactNode }>> = {
   step: { tone: 'ink', body: <circle r={4.5} /> },
   timer: {
-    tone: 'el',
+    tone: 'election',
     body: <path className="st-hollow" d="M-6 0a6 6 0 1 0 12 0 6 6 0 1 0-12 0M0-3.5V0h3" />,
   },
-  election: { tone: 'el', body: <path d="M0-7l7 7-7 7-7-7z" /> },
+  election: { tone: 'election', body: <path d="M0-7l7 7-7 7-7-7z" /> },
   leader: { tone: 'ink', body: <path className="st-edged" d="M0-9l9 9-9 9-9-9z" /> },
-  disk: { tone: 're', body: <rect className="st-edged" x={-5} y={-5} width={10} height={10} /> },
+  disk: {
+    tone: 'replication',
+    body: <rect className="st-edged" x={-5} y={-5} width={10} height={10} />,
+  },
   commit: {
-    tone: 'co',
+    tone: 'commit',
     body: (
       <>
         <circle className="st-edged" r={8} />
@@ -102,8 +105,8 @@ export const SHAPES: Readonly<Record<Shape, { tone: Tone | 'ink'; body: ReactNod
       </>
     ),
   },
-  wait: { tone: 'lo', body: <circle className="st-hollow" r={4.5} /> },
-  fault: { tone: 'fa', body: CROSS },
+  wait: { tone: 'lock', body: <circle className="st-hollow" r={4.5} /> },
+  fault: { tone: 'fault', body: CROSS },
   repair: { tone: 'ink', body: <path d="M-4-6l10 6-10 6z" /> },
 };
 
@@ -126,7 +129,7 @@ export function FigureShape({ figure: { item, x1, y1, x2, y2, end } }: { figure:
       <path className="st-line" data-kind={item.kind} d={line} />
       <g transform={`translate(${x2} ${y2})`}>
         {end === 'arrived' && <path transform={`rotate(${angle})`} d="M-1 0l-10-4v8z" />}
-        {end === 'lost' && <g data-tone="fa">{CROSS}</g>}
+        {end === 'lost' && <g data-tone="fault">{CROSS}</g>}
         {end === 'open' && <circle r={3.5} />}
       </g>
     </>

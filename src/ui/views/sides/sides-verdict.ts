@@ -28,14 +28,14 @@ export function sidesVerdict(world: World, _now: Micros, region: RegionId): Verd
           store,
           all,
         }),
-        hues: ['co'],
+        hues: ['commit'],
       };
     return {
       parts: rich(
         '{store} is the leader, and the {count, plural, one {log of <strong>{stores}</strong> differs} other {logs of <strong>{stores}</strong> differ}} from its own.',
         { store, stores: nodeNames(behind), count: behind.length },
       ),
-      hues: ['re'],
+      hues: ['replication'],
     };
   }
   const reachOf = (from: Replica) => {
@@ -45,7 +45,7 @@ export function sidesVerdict(world: World, _now: Micros, region: RegionId): Verd
     );
     return {
       count: reached.length,
-      hue: holdsMajority(world, region, side) ? 'co' : 'lo',
+      hue: holdsMajority(world, region, side) ? 'commit' : 'lock',
     } as const;
   };
   const own = reachOf(leader);

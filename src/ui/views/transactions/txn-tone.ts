@@ -2,21 +2,21 @@
 
 import type { TxnState } from '../../../projections/transactions/transaction.ts';
 
-export type TxnTone = 'lo' | 'co' | 'fa' | 'muted';
+export type TxnTone = 'lock' | 'commit' | 'fault' | 'muted';
 
 const TONES: Readonly<Record<TxnState, TxnTone>> = {
   open: 'muted',
-  locking: 'lo',
-  locked: 'lo',
-  waiting: 'lo',
-  deadlocked: 'fa',
-  committing: 'lo',
-  committed: 'co',
-  done: 'co',
-  failed: 'fa',
-  'rolled-back': 'fa',
-  undetermined: 'fa',
-  abandoned: 'fa',
+  locking: 'lock',
+  locked: 'lock',
+  waiting: 'lock',
+  deadlocked: 'fault',
+  committing: 'lock',
+  committed: 'commit',
+  done: 'commit',
+  failed: 'fault',
+  'rolled-back': 'fault',
+  undetermined: 'fault',
+  abandoned: 'fault',
 };
 
 export const toneOf = (state: TxnState): TxnTone => TONES[state];

@@ -182,7 +182,7 @@ function Rows({ axis, reading, keys, safePoint, all, width, phone }: RowsProps) 
             patternUnits="userSpaceOnUse"
             patternTransform="rotate(45)"
           >
-            <line x1="1" x2="1" y2="6" stroke="var(--lo)" strokeWidth="1.6" />
+            <line x1="1" x2="1" y2="6" stroke="var(--lock)" strokeWidth="1.6" />
           </pattern>
         </defs>
         <Collected axis={axis} safePoint={safePoint} height={height} />

@@ -120,10 +120,10 @@ function paintTorn(pen: Pen, way: Way, tear: Box): void {
 }
 
 const TONES: Readonly<Record<string, Token>> = {
-  el: 'el-text',
-  re: 're-text',
-  lo: 'lo-text',
-  fa: 'fa-text',
+  election: 'election-text',
+  replication: 'replication-text',
+  lock: 'lock-text',
+  fault: 'fault-text',
 };
 
 /** Words for what is in focus, for elections, and for what will be lost. */
@@ -134,7 +134,7 @@ function labelOf(
 ): Label | null {
   if (isHeartbeat(flight.kind)) return null;
   const doom = flight.doomed === null ? null : doomWords(flight);
-  if (!focused && doom === null && look.tone !== 'el' && look.beads === 0) return null;
+  if (!focused && doom === null && look.tone !== 'election' && look.beads === 0) return null;
   const text =
     doom === null
       ? shortLabel(flight)
@@ -143,7 +143,7 @@ function labelOf(
         : t('will be lost');
   if (text === null) return null;
   const words =
-    look.tone === 'el' && doom === null
+    look.tone === 'election' && doom === null
       ? flight.kind.endsWith('answer')
         ? flight.sign === '−'
           ? t('vote refused')
@@ -152,8 +152,8 @@ function labelOf(
       : look.beads > 0 && doom === null
         ? t('append {entries}', { entries: text })
         : text;
-  const rank = doom !== null ? 0 : look.tone === 'el' ? 1 : 2;
-  const color = doom === null ? (TONES[look.tone] ?? 'muted') : 'fa-text';
+  const rank = doom !== null ? 0 : look.tone === 'election' ? 1 : 2;
+  const color = doom === null ? (TONES[look.tone] ?? 'muted') : 'fault-text';
   return { rank, text: words, color, x, y };
 }
 

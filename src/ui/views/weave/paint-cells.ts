@@ -42,7 +42,7 @@ function paintGround({ ctx, ink, hatch }: Pen, box: Box, cell: CellModel): void 
   ctx.fill();
   if (isLead(cell)) return paintBars({ ctx, ink, hatch }, box, cell);
   ctx.lineWidth = asks(cell) ? 2 : 1;
-  ctx.strokeStyle = asks(cell) ? ink.el : cell.look === 'down' ? ink.line2 : ink.muted;
+  ctx.strokeStyle = asks(cell) ? ink.election : cell.look === 'down' ? ink.line2 : ink.muted;
   if (asks(cell)) ctx.setLineDash([6, 4]);
   if (cell.look === 'down') ctx.setLineDash([2, 3]);
   if (cell.look === 'learner' || cell.look === 'empty') ctx.setLineDash([1.5, 3]);
@@ -54,7 +54,7 @@ function paintGround({ ctx, ink, hatch }: Pen, box: Box, cell: CellModel): void 
 /** Two bars in the corner of a store that stands still. */
 function paintBars({ ctx, ink }: Pen, box: Box, cell: CellModel): void {
   if (!cell.paused) return;
-  ctx.fillStyle = ink.lo;
+  ctx.fillStyle = ink.lock;
   for (const x of [box.x + box.width / 2 - 4, box.x + box.width / 2 + 2])
     ctx.fillRect(x, box.y + 5, 3, 10);
 }
@@ -80,7 +80,7 @@ function paintWords(pen: Pen, box: Box, cell: CellModel): void {
   const top = box.y + (flat ? box.height / 2 + 4.5 : box.height < LOW ? 16 : 19);
   const foot = box.y + box.height - (box.height < SHORT ? 9 : 13);
   const role = {
-    color: lead ? ink['inv-text'] : asks(cell) ? ink['el-text'] : ink.muted,
+    color: lead ? ink['inv-text'] : asks(cell) ? ink['election-text'] : ink.muted,
     weight: asks(cell) ? 600 : lead ? 500 : 400,
   } as const;
   write(
@@ -110,7 +110,12 @@ function paintWords(pen: Pen, box: Box, cell: CellModel): void {
   const room = right - left - (lag === '' ? 0 : textWidth(lag, 12, true) + 4);
   if (textWidth(cell.note, 12) <= room) write(pen, cell.note, { x: left, y: foot }, muted);
   if (lag !== '')
-    write(pen, lag, { x: right, y: foot }, { color: ink['fa-text'], weight: 600, align: 'right' });
+    write(
+      pen,
+      lag,
+      { x: right, y: foot },
+      { color: ink['fault-text'], weight: 600, align: 'right' },
+    );
 }
 
 const LAG_WORTH_A_WORD = 4;
@@ -127,7 +132,7 @@ function paintCard(pen: Pen, box: Box, cell: CellModel): void {
   const foot = box.y + box.height - 15;
   const muted = { color: lead ? ink['inv-muted'] : ink.muted, size: 13 };
   const role = cell.frozen && !asks(cell) ? t('frozen') : standingWord(cell.look);
-  const color = lead ? ink['inv-text'] : asks(cell) ? ink['el-text'] : ink.ink2;
+  const color = lead ? ink['inv-text'] : asks(cell) ? ink['election-text'] : ink.ink2;
   write(
     pen,
     role,
@@ -149,7 +154,7 @@ function paintCard(pen: Pen, box: Box, cell: CellModel): void {
   const lag = cell.lag > LAG_WORTH_A_WORD ? `−${cell.lag}` : '';
   const room = right - left - textWidth(lag, 13, true);
   if (textWidth(cell.note, 13) <= room) write(pen, cell.note, { x: left, y: foot }, muted);
-  const late = { color: ink['fa-text'], size: 13, weight: 600, align: 'right' } as const;
+  const late = { color: ink['fault-text'], size: 13, weight: 600, align: 'right' } as const;
   write(pen, lag, { x: right, y: foot }, late);
 }
 
@@ -167,15 +172,15 @@ function paintVotes(
     const x = end.x - (votes.length - 1 - i) * pitch - r;
     ctx.beginPath();
     ctx.arc(x, end.y, r, 0, 2 * Math.PI);
-    ctx.fillStyle = state === 'has' ? ink.el : ink.paper;
+    ctx.fillStyle = state === 'has' ? ink.election : ink.paper;
     ctx.fill();
     ctx.lineWidth = 1.2;
-    ctx.strokeStyle = ink.el;
+    ctx.strokeStyle = ink.election;
     ctx.stroke();
     if (state === 'coming') {
       ctx.beginPath();
       ctx.arc(x, end.y, r, -Math.PI / 2, Math.PI / 2);
-      ctx.fillStyle = ink.el;
+      ctx.fillStyle = ink.election;
       ctx.fill();
     }
     if (state === 'refused') {
@@ -235,8 +240,8 @@ function paintEntry({ ctx, ink, hatch }: Pen, box: Box, state: EntryState, lead:
     ctx.lineWidth = active ? 1.5 : 1;
     ctx.strokeStyle = active
       ? lead
-        ? ink['inv-re']
-        : ink.re
+        ? ink['inv-replication']
+        : ink.replication
       : lead
         ? ink['inv-line']
         : state === 'compacted'
@@ -293,12 +298,12 @@ function paintTone({ ctx, ink, hatch }: Pen, box: Box, cell: CellModel): void {
       },
       3,
     );
-    ctx.strokeStyle = ink.fa;
+    ctx.strokeStyle = ink.fault;
     ctx.lineWidth = 1.5;
     ctx.stroke();
   }
   if (!asks(cell)) return;
-  ctx.strokeStyle = ink.el;
+  ctx.strokeStyle = ink.election;
   ctx.lineWidth = 2;
   ctx.setLineDash([4, 3]);
   ctx.strokeRect(box.x + 1, box.y + 1, box.width - 2, box.height - 2);
@@ -306,7 +311,7 @@ function paintTone({ ctx, ink, hatch }: Pen, box: Box, cell: CellModel): void {
 }
 
 function paintStripe({ ctx, ink }: Pen, box: Box, cell: CellModel): void {
-  ctx.fillStyle = isLead(cell) ? ink.inv : asks(cell) ? ink.el : ink.cloth;
+  ctx.fillStyle = isLead(cell) ? ink.inv : asks(cell) ? ink.election : ink.cloth;
   // What is down stays visible under the hatch of its row.
   ctx.fillRect(box.x, box.y, box.width, box.height);
 }

@@ -64,7 +64,7 @@ function paintHeat(
     ctx.fillRect(cloth.x, y, cloth.width, height);
   }
   const most = Math.max(FULL, ...heats);
-  ctx.fillStyle = ink.re;
+  ctx.fillStyle = ink.replication;
   for (const [i, column] of columns.entries()) {
     const heat = heats[i] ?? 0;
     if (heat === 0) continue;

@@ -17,7 +17,7 @@ export interface ThreadModel {
 const PLAIN: Partial<Record<ThreadLook, { color: Token; width: number; dash: number[] }>> = {
   idle: { color: 'line2', width: 1, dash: [] },
   down: { color: 'line2', width: 1, dash: [2, 4] },
-  cut: { color: 'fa', width: 1.5, dash: [4, 4] },
+  cut: { color: 'fault', width: 1.5, dash: [4, 4] },
 };
 
 export function paintThread({ ctx, ink }: Pen, { way, look }: ThreadModel): void {
@@ -38,7 +38,7 @@ export function paintThread({ ctx, ink }: Pen, { way, look }: ThreadModel): void
 
 /** Where a thread that crossed the tear ends, on both edges: four hairs. */
 export function paintFray({ ctx, ink }: Pen, x: number, y: number, down: 1 | -1): void {
-  ctx.strokeStyle = ink.fa;
+  ctx.strokeStyle = ink.fault;
   ctx.lineWidth = 1.5;
   ctx.beginPath();
   ctx.moveTo(x, y - 10 * down);
@@ -84,8 +84,8 @@ function markOf(look: MessageLook, radius: number): Mark {
 
 export function paintMessage({ ctx, ink }: Pen, { way, part, look, radius }: FlyingModel): Spot {
   const spot = spotOn(way, part);
-  const isAnswer = look.filled && look.beads === 0 && look.tone === 're';
-  const colours = { tone: ink[look.doomed ? 'fa' : look.tone], paper: ink.paper };
+  const isAnswer = look.filled && look.beads === 0 && look.tone === 'replication';
+  const colours = { tone: ink[look.doomed ? 'fault' : look.tone], paper: ink.paper };
   const heading = (spot.heading * Math.PI) / 180;
   let turned = 0;
   // Saving the canvas state costs more than drawing a part, so all parts share one.

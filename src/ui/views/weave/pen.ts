@@ -12,22 +12,22 @@ const TOKENS = [
   'ink',
   'ink2',
   'muted',
-  'el',
-  'el-text',
-  're',
-  're-text',
-  'lo',
-  'lo-text',
-  'co',
-  'fa',
-  'fa-text',
-  'fa-soft',
+  'election',
+  'election-text',
+  'replication',
+  'replication-text',
+  'lock',
+  'lock-text',
+  'commit',
+  'fault',
+  'fault-text',
+  'fault-soft',
   'inv',
   'inv-text',
   'inv-muted',
   'inv-cloth',
   'inv-line',
-  'inv-re',
+  'inv-replication',
   'font-text',
 ] as const;
 
@@ -127,7 +127,7 @@ export function write(
 
 /** A diagonal cross, the mark of what is lost. */
 export function cross({ ctx, ink }: Pen, x: number, y: number, arm: number): void {
-  ctx.strokeStyle = ink.fa;
+  ctx.strokeStyle = ink.fault;
   ctx.lineWidth = 2;
   ctx.beginPath();
   ctx.moveTo(x - arm, y - arm);

@@ -54,7 +54,7 @@ export function ThreadFlights({ threads, pointed, left, width, height }: Flights
             key={flight.id}
             className="weft"
             data-on={pointed === null || pointed === startTs}
-            data-tone={doomed ? 'fa' : tone}
+            data-tone={doomed ? 'fault' : tone}
             data-doomed={doomed}
           >
             <path ref={trails.ref(flight.id)} className="weft-trail" />
@@ -134,6 +134,6 @@ function wayOf(
   const to = place?.knots.find((knot) => knot.key === key);
   if (place === undefined || to === undefined) return null;
   const primary = place.knots.find((knot) => knot.primary && knot.end === 'committed');
-  const from = tone === 'co' && primary !== undefined && primary !== to ? primary.x : left;
+  const from = tone === 'commit' && primary !== undefined && primary !== to ? primary.x : left;
   return { from, to: to.x, y: place.y, knots: place.knots.map(({ x }) => x) };
 }

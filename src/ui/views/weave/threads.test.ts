@@ -47,7 +47,7 @@ test('three transactions: what ties their keys, who waits for whom, and the mess
 
   const starts = threads.map(({ thread }) => thread.startTs);
   const flights = threadFlights(world, at, starts);
-  expect(flights.map(({ does, tone }) => `${does} ${tone}`)).toEqual(['commit joe co']);
+  expect(flights.map(({ does, tone }) => `${does} ${tone}`)).toEqual(['commit joe commit']);
   // Replicas that have applied a lock have its holder's letter; of ann, those that have not applied the commit.
   const locked = lockShape(world, at).locks.map(({ key, holder }) => `${holder} ${key}`);
   expect(locked.toSorted()).toEqual(['A ann', 'A joe', 'B max', 'B pam', 'B tom', 'C dan']);

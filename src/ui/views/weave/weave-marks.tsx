@@ -156,14 +156,14 @@ function namedColumns(
 }
 
 const FLAG_TONES: Readonly<Record<AlarmKind, string>> = {
-  'no-majority': 'fa',
-  forced: 'fa',
-  impaired: 'fa',
-  leaderless: 'el',
-  electing: 'el',
-  rivals: 'fa',
-  'old-lock': 'lo',
-  lag: 'fa',
+  'no-majority': 'fault',
+  forced: 'fault',
+  impaired: 'fault',
+  leaderless: 'election',
+  electing: 'election',
+  rivals: 'fault',
+  'old-lock': 'lock',
+  lag: 'fault',
 };
 
 /** The flags that find a place. */

@@ -40,7 +40,7 @@ function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks 
       return { ...plain, labels: [t('waits {time}', { time }), time], refs };
     const labels =
       facts.firsts.length > 1 ? [t('waits {time}', { time }), time] : [t('Ends first'), t('First')];
-    return { hue: 'el', look: 'solid', labels, refs, isMarked: true };
+    return { hue: 'election', look: 'solid', labels, refs, isMarked: true };
   }
   if (wait.end === 'ran-out') return { ...plain, labels: [t('waits {time}', { time }), time] };
   if (isOvertaken(wait, facts))
@@ -62,9 +62,14 @@ function looksOf(span: Span, elector: Elector, props: ElectionProps): Looks {
     case 'leads':
       return { hue: 'ink', look: 'solid', labels: [t('leads')] };
     case 'down':
-      return { hue: 'fa', look: 'dashed', labels: [t('down')], refs: [`store:${elector.store}`] };
+      return {
+        hue: 'fault',
+        look: 'dashed',
+        labels: [t('down')],
+        refs: [`store:${elector.store}`],
+      };
     case 'paused':
-      return { hue: 'lo', look: 'dashed', labels: [t('paused')] };
+      return { hue: 'lock', look: 'dashed', labels: [t('paused')] };
     case 'asleep':
       return { hue: 'cloth', look: 'dashed', labels: [t('asleep')] };
   }
@@ -104,7 +109,7 @@ export function clientBars({ facts, isMarked }: ElectionProps): Bar[] {
       key: `${request.op}`,
       from: request.from,
       to: request.to,
-      hue: request.state === 'failed' ? 'fa' : 'lo',
+      hue: request.state === 'failed' ? 'fault' : 'lock',
       look: 'soft',
       labels: requestLabels(request),
       ...(isNewest && { refs: ['mark:request'], isMarked: isMarked('mark:request') }),

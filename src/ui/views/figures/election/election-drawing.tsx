@@ -30,14 +30,14 @@ function StoreTerms({
     const text = {
       x: box.x + box.width / 2,
       anchor: 'middle',
-      hue: 'el',
+      hue: 'election',
       ink: isSolid ? 'on' : 'hue',
     } as const;
     const size = Math.min(isMarked('mark:terms') ? 30 : 22, box.height - small - 8);
     const y = box.y + box.height / 2;
     return (
       <Thing key={store} refs={['mark:terms']}>
-        <Tile {...box} hue="el" look={isSolid ? 'solid' : 'wash'} radius={7} />
+        <Tile {...box} hue="election" look={isSolid ? 'solid' : 'wash'} radius={7} />
         {size < small ? (
           <Label {...text} y={y} size={small} weight={600}>
             {t('term {term}', { term })}
@@ -60,9 +60,9 @@ function StoreTerms({
 function Cuts({ narrow, isMarked, cuts }: ElectionProps & Pick<Overlay, 'cuts'>) {
   return cuts.map(({ box, label }) => (
     <Thing key={`${box.x} ${box.y}`} refs={['mark:cut']}>
-      <Tile {...box} hue="fa" look="soft" isMarked={isMarked('mark:cut')} radius={7} />
+      <Tile {...box} hue="fault" look="soft" isMarked={isMarked('mark:cut')} radius={7} />
       {label !== null && (
-        <Label {...label} size={leastType(narrow)} weight={600} hue="fa" ink="hue">
+        <Label {...label} size={leastType(narrow)} weight={600} hue="fault" ink="hue">
           {t('cut off')}
         </Label>
       )}
@@ -82,20 +82,20 @@ function OnLanes({ narrow, isMarked, overlay }: ElectionProps & { overlay: Overl
         </Thing>
       ))}
       {requests.map((request) => (
-        <Arrow key={request.to.y} {...request} hue="el" />
+        <Arrow key={request.to.y} {...request} hue="election" />
       ))}
       <Thing refs={['mark:heartbeats']}>
         {beats.map((beat) => (
           <Arrow
             key={`${beat.to.x} ${beat.to.y}`}
             {...beat}
-            hue="re"
+            hue="replication"
             weight={isMarked('mark:heartbeats') && !narrow ? 3 : 1.5}
           />
         ))}
       </Thing>
       {clocks.map((at) => (
-        <Badge key={`${at.x} ${at.y}`} {...at} icon="clock" hue="el" radius={radius} />
+        <Badge key={`${at.x} ${at.y}`} {...at} icon="clock" hue="election" radius={radius} />
       ))}
       {note?.lines.map((text, i) => (
         <Label
@@ -104,7 +104,7 @@ function OnLanes({ narrow, isMarked, overlay }: ElectionProps & { overlay: Overl
           y={note.y + (i - 0.5) * (small + 6)}
           size={small + 1 - i}
           weight={i === 0 ? 700 : 400}
-          hue="el"
+          hue="election"
           ink="hue"
         >
           {text}

@@ -27,7 +27,7 @@ const STATES = {
 
 function StackedBallot({ ballot }: { ballot: PlacedBallot }) {
   const { vote, box, words, mark, isMarked } = ballot;
-  const hue = vote.state === 'refused' ? 'fa' : 'el';
+  const hue = vote.state === 'refused' ? 'fault' : 'election';
   const drawn =
     isMarked && vote.state !== 'asked' ? (
       <>
@@ -74,7 +74,7 @@ export function RoundPanel({ panel, isMarked }: RoundPanelProps) {
           size={caption.size}
           weight={600}
           anchor="middle"
-          hue="el"
+          hue="election"
           ink="hue"
         >
           {caption.text}
@@ -135,7 +135,7 @@ export function RoundPanel({ panel, isMarked }: RoundPanelProps) {
               y={majority.words.y}
               size={majority.words.size}
               weight={600}
-              hue="el"
+              hue="election"
               ink="hue"
             >
               {majority.words.text}

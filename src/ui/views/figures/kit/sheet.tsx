@@ -181,7 +181,7 @@ interface BallotProps extends Box {
 
 /** One vote, or the empty place for one. */
 export function Ballot({ state, size, children, ...box }: BallotProps) {
-  const hue = state === 'refused' ? 'fa' : state === 'missing' ? 'cloth' : 'el';
+  const hue = state === 'refused' ? 'fault' : state === 'missing' ? 'cloth' : 'election';
   const look = state === 'given' ? 'outline' : state === 'refused' ? 'soft' : 'dashed';
   return (
     <>

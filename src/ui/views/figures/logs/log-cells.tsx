@@ -84,7 +84,7 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
     const { count, term } = cell;
     const main = [t('{count, plural, one {# entry} other {# entries}}', { count })];
     const refs = [`log:${store}`];
-    if (term === null) return { hue: 'el', look: 'outline', main, note: [], refs };
+    if (term === null) return { hue: 'election', look: 'outline', main, note: [], refs };
     const note = [t('term {term}', { term })];
     return { hue: termHue(facts, term), look: 'solid', main, note, refs };
   }
@@ -101,17 +101,17 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
     case 'disk':
       return { hue: termHue(facts, term), look: 'solid', main: [main], note: [note], refs };
     case 'memory':
-      return absent('lo', 'dashed', [t('in memory'), t('memory')], 'mark:memory');
+      return absent('lock', 'dashed', [t('in memory'), t('memory')], 'mark:memory');
     case 'gone':
-      return absent('fa', 'dashed', [t('lost from memory'), t('lost')], 'mark:lost');
+      return absent('fault', 'dashed', [t('lost from memory'), t('lost')], 'mark:lost');
     case 'lost':
-      return absent('fa', 'soft', [t('lost')], 'mark:lost');
+      return absent('fault', 'soft', [t('lost')], 'mark:lost');
     case 'wiped':
       return absent('cloth', 'dashed', [t('destroyed')], `log:${store}`);
     case 'coming':
-      return absent('re', 'dashed', [t('on its way'), t('sent')], 'message:append');
+      return absent('replication', 'dashed', [t('on its way'), t('sent')], 'message:append');
     case 'held':
-      return absent('re', 'dashed', [t('held back'), t('held')], 'message:append');
+      return absent('replication', 'dashed', [t('held back'), t('held')], 'message:append');
   }
 }
 
@@ -120,7 +120,13 @@ function compactedFace({ store, first, isFromSnapshot }: Row): Face {
   const note = [t('up to entry {index}', { index }), t('up to {index}', { index })];
   const log = `log:${store}`;
   return isFromSnapshot
-    ? { hue: 're', look: 'soft', main: [t('snapshot')], note, refs: ['mark:snapshot', log] }
+    ? {
+        hue: 'replication',
+        look: 'soft',
+        main: [t('snapshot')],
+        note,
+        refs: ['mark:snapshot', log],
+      }
     : { hue: 'cloth', look: 'solid', main: [t('compacted')], note, refs: ['mark:compacted', log] };
 }
 
@@ -130,7 +136,13 @@ function comingFace({ facts }: LogsSheet): Face {
     t('on its way from {store}', { store: nodeName(facts.leader ?? '') }),
     t('on its way'),
   ];
-  return { hue: 're', look: 'dashed', main: [t('snapshot')], note, refs: ['mark:snapshot'] };
+  return {
+    hue: 'replication',
+    look: 'dashed',
+    main: [t('snapshot')],
+    note,
+    refs: ['mark:snapshot'],
+  };
 }
 
 interface RowCellsProps {
@@ -176,7 +188,12 @@ export function RowCells({ sheet, row, at, reserved }: RowCellsProps) {
   );
 }
 
-const HEARD_HUES = { waiting: 'lo', confirmed: 'co', failed: 'fa', unknown: 'fa' } as const;
+const HEARD_HUES = {
+  waiting: 'lock',
+  confirmed: 'commit',
+  failed: 'fault',
+  unknown: 'fault',
+} as const;
 
 export function ClientRow({ sheet }: { readonly sheet: LogsSheet }) {
   const { facts, columns, marked, layout, isMarked } = sheet;

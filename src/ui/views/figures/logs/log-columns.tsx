@@ -36,7 +36,7 @@ export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
   const tabWidth = Math.max(width, textWidth(words, size, true) + 10);
   return (
     <Thing refs={['mark:committed']}>
-      <Tile x={x} y={tab.y} width={width} height={bottom - tab.y} hue="co" look="wash" />
+      <Tile x={x} y={tab.y} width={width} height={bottom - tab.y} hue="commit" look="wash" />
       <line
         className="logs-commit-line"
         x1={x + width - 1}
@@ -44,7 +44,7 @@ export function CommitBand({ sheet }: { readonly sheet: LogsSheet }) {
         y1={tab.y + 3}
         y2={bottom}
       />
-      <Tab box={{ ...tab, x: x + width - tabWidth, width: tabWidth }} hue="co" size={size}>
+      <Tab box={{ ...tab, x: x + width - tabWidth, width: tabWidth }} hue="commit" size={size}>
         {words}
       </Tab>
     </Thing>
@@ -109,7 +109,7 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
     ? [t('{write} is lost', { write: entryName(lost.entry) }), fateLabel(lost, facts.needed)]
     : [fateLabel(fate, facts.needed), ''];
   const note = fitted(words, 15, room, narrow);
-  const hue = lost ? 'fa' : fate.kind === 'committed' ? 'co' : 'cloth';
+  const hue = lost ? 'fault' : fate.kind === 'committed' ? 'commit' : 'cloth';
   return (
     <>
       <Label x={x} y={foot.y + (narrow ? 12 : 14)} size={disks.size} weight={600} anchor="middle">

@@ -58,19 +58,19 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
         <Arrow
           from={{ x: home.x, y: source.y + source.height }}
           to={{ x: home.x, y: end }}
-          hue="re"
+          hue="replication"
         />
       )}
       {copy.home === null && (
-        <Arrow from={{ x: source.x + source.width, y: home.y }} to={home} hue="re" />
+        <Arrow from={{ x: source.x + source.width, y: home.y }} to={home} hue="replication" />
       )}
       {boxes.map((box) => {
         const wordings = [t('Drop it here'), t('Drop here'), t('Here')];
         const { text, size } = fitted(wordings, leastType(narrow) + 1, box.width - 4, narrow);
         return (
           <g key={box.y}>
-            <Tile {...box} hue="re" look="dashed" />
-            <Label {...middle(box)} size={size} anchor="middle" hue="re" ink="hue">
+            <Tile {...box} hue="replication" look="dashed" />
+            <Label {...middle(box)} size={size} anchor="middle" hue="replication" ink="hue">
               {text}
             </Label>
           </g>

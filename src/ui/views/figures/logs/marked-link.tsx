@@ -15,7 +15,7 @@ export function LinkBetween({ sheet, link }: { sheet: LogsSheet; link: MarkedLin
   );
   if (from === undefined || to === undefined) return null;
   const ref = `link:${link.from}-${link.to}`;
-  const hue = link.isCut ? 'fa' : 'lo';
+  const hue = link.isCut ? 'fault' : 'lock';
   const start = { x: side.x + side.width / 2, y: from.y + from.height / 2 };
   return (
     <>

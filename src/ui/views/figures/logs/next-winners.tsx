@@ -59,7 +59,7 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
       {isRival && (
         <Tile
           {...grown(box, 0, 2)}
-          hue="fa"
+          hue="fault"
           look="soft"
           radius={7}
           isMarked={isMarked('mark:rival')}
@@ -70,7 +70,9 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
         const place = { x: xOf(i), y, width, height };
         if (!hasNames) {
           const [hue, look] =
-            voter === undefined ? (['cloth', 'outline'] as const) : (['el', 'solid'] as const);
+            voter === undefined
+              ? (['cloth', 'outline'] as const)
+              : (['election', 'solid'] as const);
           return <Tile key={i} {...place} hue={hue} look={look} radius={2} />;
         }
         if (voter === undefined) return <Ballot key={i} {...place} state="missing" size={least} />;
@@ -87,7 +89,7 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
           y={y + height + least / 2 + 7}
           size={words.size}
           weight={isRival ? 600 : 400}
-          hue={isRival ? 'fa' : 'cloth'}
+          hue={isRival ? 'fault' : 'cloth'}
           ink="hue"
         >
           {words.text}
@@ -121,7 +123,15 @@ export function NextWinners({ sheet }: { readonly sheet: LogsSheet }) {
       )}
       {!narrow && (
         <>
-          <Label x={line} y={heading} size={15} weight={600} anchor="middle" hue="el" ink="hue">
+          <Label
+            x={line}
+            y={heading}
+            size={15}
+            weight={600}
+            anchor="middle"
+            hue="election"
+            ink="hue"
+          >
             {t('{needed, plural, one {# vote} other {# votes}} to win', { needed: facts.needed })}
           </Label>
           <line

@@ -39,7 +39,7 @@ function Legend({ x, y, narrow }: { x: number; y: number; narrow: boolean }) {
   const title = t('How many may fail?');
   const kinds = [
     { hue: 'cloth', words: narrow ? t('majority') : t('needed for a majority') },
-    { hue: 'co', words: t('to spare') },
+    { hue: 'commit', words: t('to spare') },
   ] as const;
   const [first, apart] = narrow ? [26, 16] : [44, 24];
   return (
@@ -122,7 +122,7 @@ export function Stacks(props: StacksProps & { isMarked: boolean; held: Held | un
                 y={floor - (i + 1) * step + (step > 14 ? 3 : 1.5)}
                 width={width}
                 height={step - (step > 14 ? 3 : 1.5)}
-                hue={i < spareOf(replicas) ? 'co' : 'cloth'}
+                hue={i < spareOf(replicas) ? 'commit' : 'cloth'}
                 look="solid"
                 radius={3}
               />
@@ -136,7 +136,7 @@ export function Stacks(props: StacksProps & { isMarked: boolean; held: Held | un
               }
               weight={isPaired(replicas) ? 700 : 500}
               anchor="middle"
-              hue={spareOf(replicas) > 0 ? 'co' : 'cloth'}
+              hue={spareOf(replicas) > 0 ? 'commit' : 'cloth'}
               ink="hue"
             >
               {`${spareOf(replicas)}`}

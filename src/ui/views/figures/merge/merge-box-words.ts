@@ -102,7 +102,7 @@ function frozenStacks({ facts, narrow, isSecret }: MergeProps, box: PlacedBox): 
     notes.flatMap((lines) =>
       heads.flatMap((text) =>
         some.map((size): Line[] => [
-          { text, size, weight: 700, hue: 'lo' },
+          { text, size, weight: 700, hue: 'lock' },
           ...lines.map((line) => ({ text: line, size: narrow ? small : small + 1 })),
         ]),
       ),
@@ -131,7 +131,7 @@ export function epochStacks({ facts, narrow, isMarked }: MergeProps, box: Placed
   const isChanged = box.origin === 'split' && box.from > facts.from;
   const ref = isChanged ? 'mark:changed' : 'mark:epoch';
   const text = t('epoch {epoch}', { epoch: box.epoch });
-  const hue = isChanged ? 'fa' : 'ink';
+  const hue = isChanged ? 'fault' : 'ink';
   return sizesOf(narrow, isMarked(ref)).map((size) => [
     { text, size, weight: 700, hue, refs: [ref] },
   ]);

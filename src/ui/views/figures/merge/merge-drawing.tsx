@@ -65,7 +65,7 @@ export function MergeDrawing(props: MergeProps) {
 function RegionTile({ placed, narrow }: { placed: PlacedBox; narrow: boolean }) {
   const { box, origin, refs, isMarked } = placed;
   const isFrozen = origin === 'frozen';
-  const hue = isFrozen ? 'lo' : origin === 'merged' ? 'co' : 'ink';
+  const hue = isFrozen ? 'lock' : origin === 'merged' ? 'commit' : 'ink';
   const rim = narrow ? 4 : 8;
   return (
     <Thing refs={refs}>
@@ -158,7 +158,7 @@ function TallyRow({
           </Ballot>
         </Thing>
       );
-    const hue = isDone ? 'co' : 'lo';
+    const hue = isDone ? 'commit' : 'lock';
     return (
       <Thing key={store} refs={[ref]}>
         <Tile {...tile} hue={hue} look={isDone ? 'soft' : 'dashed'} isMarked={isMarked(ref)} />

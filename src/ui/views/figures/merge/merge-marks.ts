@@ -63,7 +63,7 @@ function leaseBand({ facts, narrow, isSecret, isMarked }: MergeProps, layout: Me
   const { source } = subject;
   return {
     box: { x: x + 2, y: y + height - thick - 6, width, height: thick },
-    hue: 'fa',
+    hue: 'fault',
     refs: ['mark:lease'],
     isMarked: isMarked('mark:lease'),
     labels: [
@@ -84,7 +84,7 @@ function lockBands({ facts, narrow, isMarked }: MergeProps, { keys }: MergeLayou
     const width = Math.max(3, keys.x(to ?? Infinity) - x - 6);
     const box = { x, y: card.y + 0.7 * (card.height - height), width, height };
     const labels = [t('{key} is locked', { key }), t('locked')];
-    return [{ box, hue: 'lo', refs: [`lock:${key}`], isMarked: isBig, labels }];
+    return [{ box, hue: 'lock', refs: [`lock:${key}`], isMarked: isBig, labels }];
   });
 }
 
@@ -104,19 +104,19 @@ function attemptStrokes(props: MergeProps, layout: MergeLayout, lease: Band | nu
       if (attempt.answer !== 'accepted') {
         const to = { x, y: y + height - radius - 3 };
         const badge = { icon: 'close', radius } as const;
-        return [{ ...shared, to, hue: 'fa', badge, refs: ['mark:rejection'] }];
+        return [{ ...shared, to, hue: 'fault', badge, refs: ['mark:rejection'] }];
       }
       const isStale = lease !== null && attempt === facts.breach;
       const to = { x, y: isStale ? lease.box.y : ground.y };
-      return [{ ...shared, to, hue: isStale ? 'fa' : 'co', refs: [] }];
+      return [{ ...shared, to, hue: isStale ? 'fault' : 'commit', refs: [] }];
     });
   });
 }
 
 function endingOf({ outcome, attempts }: Errand, breach: Attempt | null): [IconName, Hue] {
-  if (outcome?.status === 'undetermined') return ['question', 'lo'];
-  if (outcome?.status !== 'ok') return ['close', 'fa'];
-  return attempts.some((attempt) => attempt === breach) ? ['alert', 'fa'] : ['check', 'co'];
+  if (outcome?.status === 'undetermined') return ['question', 'lock'];
+  if (outcome?.status !== 'ok') return ['close', 'fault'];
+  return attempts.some((attempt) => attempt === breach) ? ['alert', 'fault'] : ['check', 'commit'];
 }
 
 /** The edge of one box that faces another, and the direction from there. */
@@ -146,7 +146,7 @@ function mergeStrokes({ facts, narrow }: MergeProps, layout: MergeLayout) {
   const doubt = {
     from: { x: layout.keys.x(at), y },
     to: { x: layout.keys.x(at), y: centreOf(found.box).y },
-    hue: 'fa',
+    hue: 'fault',
     badge: { icon: 'close', radius: narrow ? 9 : 13 },
     refs: ['mark:changed'],
     found,

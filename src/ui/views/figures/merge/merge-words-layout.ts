@@ -100,9 +100,9 @@ function putArrowWords({ props: { facts, narrow }, layout, marks, placer }: Scen
   if (doubt === null || doubt.found.epoch === subject.epoch) return;
   const { epoch } = subject;
   const found = doubt.found.epoch;
-  const head = (text: string): Words => ({ text, size, weight: 600, hue: 'fa' });
+  const head = (text: string): Words => ({ text, size, weight: 600, hue: 'fault' });
   const finds = head(t('The source finds epoch {found}, not {epoch}.', { found, epoch }));
-  const never: Words = { text: t('This merge can never finish.'), size, hue: 'fa' };
+  const never: Words = { text: t('This merge can never finish.'), size, hue: 'fault' };
   const stacks = [[finds, never], [finds], [head(t('Not epoch {epoch}', { epoch }))]];
   const near = { x: doubt.to.x + 1, y: doubt.to.y };
   placer.put({ stacks, area: grown(doubt.found.box, -4), near, reach: 40 });

@@ -52,12 +52,14 @@ function refsOf(stage: Stage, { writes }: RaceAttempt, { attempts }: RaceRound):
 function lookOf(stage: Stage, attempt: RaceAttempt, isMarked: boolean): Pick<Bar, 'hue' | 'look'> {
   const { does, trouble } = stage;
   if (trouble === 'silence' || attempt.isWasted)
-    return { hue: attempt.end === 'failed' || attempt.isWasted ? 'fa' : 'lo', look: 'dashed' };
-  if (trouble !== null) return { hue: 'fa', look: 'soft' };
-  if (does === 'wait') return { hue: 'lo', look: 'wash' };
-  if (does === 'meet' || does === 'ask') return { hue: 'lo', look: 'soft' };
-  if (does === 'commit') return { hue: 'co', look: attempt.isCommitted ? 'soft' : 'dashed' };
-  return isMarked && isRead(stage) ? { hue: 're', look: 'soft' } : { hue: 'cloth', look: 'solid' };
+    return { hue: attempt.end === 'failed' || attempt.isWasted ? 'fault' : 'lock', look: 'dashed' };
+  if (trouble !== null) return { hue: 'fault', look: 'soft' };
+  if (does === 'wait') return { hue: 'lock', look: 'wash' };
+  if (does === 'meet' || does === 'ask') return { hue: 'lock', look: 'soft' };
+  if (does === 'commit') return { hue: 'commit', look: attempt.isCommitted ? 'soft' : 'dashed' };
+  return isMarked && isRead(stage)
+    ? { hue: 'replication', look: 'soft' }
+    : { hue: 'cloth', look: 'solid' };
 }
 
 export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarked): Bar[] {
@@ -81,7 +83,7 @@ export function clientBars(lane: ClientLane, round: RaceRound, isMarked: IsMarke
     key: 'dead',
     from: lane.diedAt,
     to: Infinity,
-    hue: 'fa',
+    hue: 'fault',
     look: 'dashed',
     labels: [t('{client} is dead', { client: lane.client }), t('Dead')],
     refs: ['mark:dead'],
@@ -96,7 +98,7 @@ export function lockBars({ key, locks }: KeyLane, round: RaceRound, isMarked: Is
     key: `${startTs}`,
     from,
     to: to ?? round.to,
-    hue: 'lo',
+    hue: 'lock',
     look: isExpired ? 'soft' : 'solid',
     labels: [
       ...(isExpired
@@ -124,18 +126,18 @@ function framesOf(attempt: RaceAttempt, round: RaceRound): Omit<Note, 'isFramed'
       t('Wastes {time}', { time }),
       t('Wasted'),
     ];
-    return [{ ...span, hue: 'fa', labels, ref: 'mark:wasted' }];
+    return [{ ...span, hue: 'fault', labels, ref: 'mark:wasted' }];
   }
   if (attempt.end === 'failed')
-    return [{ ...span, hue: 'fa', labels: [t('Reports “failed”')], ref: 'mark:wasted' }];
+    return [{ ...span, hue: 'fault', labels: [t('Reports “failed”')], ref: 'mark:wasted' }];
   if (attempt.end === 'undetermined')
-    return [{ ...span, hue: 'lo', labels: [t('Reports “unknown”')], ref: 'mark:unknown' }];
+    return [{ ...span, hue: 'lock', labels: [t('Reports “unknown”')], ref: 'mark:unknown' }];
   return attempt.stages
     .filter(({ does }) => does === 'wait')
     .map((stage) => ({
       from: stage.from,
       to: stage.to ?? round.to,
-      hue: 'lo',
+      hue: 'lock',
       labels: waitLabels(lengthOf(stage, round)),
       ref: 'mark:wait',
     }));
@@ -155,7 +157,9 @@ function refusalOf(client: NodeId, round: RaceRound): Omit<Note, 'isFramed' | 'i
     t('asked for {key}, which {rival} holds', { key, rival }),
     t('{rival} holds {key}', { key, rival }),
   ];
-  return [{ from: stage.from, to: stage.to ?? round.to, hue: 'fa', labels, ref: 'mark:refused' }];
+  return [
+    { from: stage.from, to: stage.to ?? round.to, hue: 'fault', labels, ref: 'mark:refused' },
+  ];
 }
 
 export function notesOf(
@@ -174,7 +178,7 @@ export function notesOf(
         : t('done at {time}', { time: seconds(last.to - round.from) });
     const from =
       outcome.kind === 'committed' ? last.from : (attempts.at(-1)?.stages.at(-1)?.from ?? last.to);
-    plain.push({ from, to: last.to, hue: 'co', labels: [label], ref: 'mark:time' });
+    plain.push({ from, to: last.to, hue: 'commit', labels: [label], ref: 'mark:time' });
   }
   plain.push(...refusalOf(client, round));
   const lost = losses.at(-1);
@@ -185,12 +189,12 @@ export function notesOf(
       { isAnswer: lost.what === 'answer', count: run.length },
     );
     const from = run[0]?.at ?? lost.at;
-    plain.push({ from, to: lost.at, hue: 'fa', labels: [label], ref: 'mark:lost' });
+    plain.push({ from, to: lost.at, hue: 'fault', labels: [label], ref: 'mark:lost' });
   }
   for (const [i, { from, stages }] of attempts.entries()) {
     const to = stages[0]?.to ?? from;
     if (attempts[i - 1]?.isWasted === true)
-      plain.push({ from, to, hue: 'fa', labels: [t('starts over')], ref: 'mark:again' });
+      plain.push({ from, to, hue: 'fault', labels: [t('starts over')], ref: 'mark:again' });
   }
   return [
     ...frames.map((note) => ({ ...note, isFramed: true, isMarked: isMarked(note.ref) })),

@@ -59,7 +59,7 @@ export function RaceDrawing(props: DrawingProps<RaceFacts>) {
                   key={`${x} ${y}`}
                   className="race-padlock"
                   d={PATHS.lock}
-                  data-hue="lo"
+                  data-hue="lock"
                   transform={`translate(${x - 8} ${y - 8})`}
                 />
               )),
@@ -73,7 +73,7 @@ export function RaceDrawing(props: DrawingProps<RaceFacts>) {
                   key={k}
                   {...point}
                   icon="close"
-                  hue="fa"
+                  hue="fault"
                   radius={isMarked('mark:lost') && !narrow ? 11 : 8}
                 />
               ))}

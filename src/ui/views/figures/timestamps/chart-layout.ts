@@ -29,7 +29,7 @@ export interface ChartAsk {
 export interface Dot extends Point {
   readonly stamp: Stamp;
   readonly radius: number;
-  readonly hue: 'ink' | 'co' | 'fa';
+  readonly hue: 'ink' | 'commit' | 'fault';
   readonly refs: readonly string[];
 }
 
@@ -86,7 +86,7 @@ function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
     // One millisecond is less than a pixel, but a timestamp above the bound must be seen above it.
     const isAbove = level !== null && stamp.ms > level.bound.ms;
     const lowest = isAbove ? level.from.y - radius - 3 : Infinity;
-    const hue = stamp.isBack ? 'fa' : isNewest ? 'co' : 'ink';
+    const hue = stamp.isBack ? 'fault' : isNewest ? 'commit' : 'ink';
     return { stamp, x: x(stamp.at), y: Math.min(y(stamp.ms), lowest), radius, hue, refs };
   });
 }

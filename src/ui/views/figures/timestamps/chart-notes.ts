@@ -76,7 +76,7 @@ function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box):
       key: 'clock',
       texts: isJump ? [danger, says] : [says],
       sizes: [leastType(ask.narrow) + (ask.narrow ? 0 : 1)],
-      hue: isJump || isBehind ? 'fa' : 'ink',
+      hue: isJump || isBehind ? 'fault' : 'ink',
       isBold: true,
       spots: (size) => [
         ...leftOf(x, ...near)(size),
@@ -87,7 +87,7 @@ function startWishes(ask: ChartAsk, { takeover, ring, room }: Start, plot: Box):
       key: 'jump',
       texts: headline,
       sizes: sizesOf(ask, refs),
-      hue: isBehind ? 'fa' : 'co',
+      hue: isBehind ? 'fault' : 'commit',
       isBold: true,
       refs,
       spots: leftOf(x, ...(isJump ? heights.slice(0, 7) : [ring.y - 40]), ...heights.slice(7)),
@@ -157,7 +157,7 @@ export function chartNotes(ask: ChartAsk, chart: Chart): Note[] {
     key: 'fall',
     texts: [t('back in time')],
     sizes: sizesOf(ask, []),
-    hue: 'fa',
+    hue: 'fault',
     isBold: true,
     spots: beside(around({ x: from.x, y: (from.y + to.y) / 2 }, 2), 'right', 'left'),
   }));

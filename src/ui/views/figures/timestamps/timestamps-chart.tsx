@@ -36,7 +36,7 @@ function Stairs({ chart: { stairs, plot, start } }: { chart: Chart }) {
   return (
     <>
       <path className="timestamps-taken" d={below(stairs) ?? ''} />
-      {start !== null && <Tile {...start.room} hue="co" look="wash" radius={0} />}
+      {start !== null && <Tile {...start.room} hue="commit" look="wash" radius={0} />}
       <path className="timestamps-line" data-kind="stairs" d={outline(stairs) ?? ''} />
     </>
   );
@@ -48,10 +48,10 @@ function Takeover({ start: { takeover, clock, ring, jump } }: { start: Start }) 
     <>
       <Line from={clock.from} to={clock.to} kind="clock" />
       <Thing refs={['mark:jump']}>
-        {jump !== null && <Arrow {...jump} hue="co" weight={5} />}
+        {jump !== null && <Arrow {...jump} hue="commit" weight={5} />}
         <circle
           className="timestamps-ring"
-          data-hue={isSafe ? 'co' : 'fa'}
+          data-hue={isSafe ? 'commit' : 'fault'}
           cx={ring.x}
           cy={ring.y}
           r={7}
@@ -92,7 +92,7 @@ export function TimestampsChart({ chart, notes, isBoundMarked }: ChartProps) {
       {fall !== null && (
         <>
           <Line {...fall.ledge} kind="clock" />
-          <Arrow from={fall.from} to={fall.to} hue="fa" weight={3} />
+          <Arrow from={fall.from} to={fall.to} hue="fault" weight={3} />
         </>
       )}
       {dots.map(({ x, y, radius, hue, refs }, i) => (

@@ -61,7 +61,7 @@ function LanesPart({
         <Thing refs={['mark:overlap']}>
           <Tile
             {...overlap}
-            hue="fa"
+            hue="fault"
             look={isOverlapMarked ? 'soft' : 'wash'}
             isMarked={isOverlapMarked}
             radius={0}

@@ -66,22 +66,22 @@ export interface TimestampsLanes {
 }
 
 const SPANS: Readonly<Record<SpanKind, readonly [Hue, Look]>> = {
-  election: ['el', 'soft'],
+  election: ['election', 'soft'],
   down: ['cloth', 'wash'],
   leads: ['ink', 'solid'],
   'lease-left': ['ink', 'dashed'],
-  'waits-out': ['lo', 'soft'],
-  lease: ['co', 'soft'],
+  'waits-out': ['lock', 'soft'],
+  lease: ['commit', 'soft'],
   'no-lease': ['ink', 'outline'],
-  suspended: ['lo', 'soft'],
-  order: ['el', 'dashed'],
+  suspended: ['lock', 'soft'],
+  order: ['election', 'dashed'],
 };
 
 const BADGES: Readonly<Record<Instant['kind'], readonly [Hue, IconName]>> = {
-  died: ['fa', 'close'],
+  died: ['fault', 'close'],
   restart: ['ink', 'restart'],
-  vote: ['el', 'check'],
-  cut: ['fa', 'cut'],
+  vote: ['election', 'check'],
+  cut: ['fault', 'cut'],
 };
 
 const LOOKS: Readonly<Record<Party['role'], Named['look']>> = {
@@ -302,7 +302,7 @@ function wishesOf(ask: LanesAsk, placed: Omit<TimestampsLanes, 'notes'>): Wish[]
       key: 'overlap',
       texts: overlapWords(),
       sizes: sizesOf(refs),
-      hue: 'fa',
+      hue: 'fault',
       isBold: true,
       refs,
       spots,
