@@ -101,7 +101,8 @@ export function useIsPast(): boolean {
 /** Draws once an animation frame while anything changes, outside React. */
 export function useFrame(draw: FrameListener): void {
   const latest = useRef(draw);
-  useEffect(() => {
+  // A frame can come before a passive effect, and would then draw with the last render's layout.
+  useLayoutEffect(() => {
     latest.current = draw;
     stir();
   });
