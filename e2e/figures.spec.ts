@@ -2,14 +2,14 @@
 
 import { must } from '../src/base/assert.ts';
 import { SCRIPTED } from '../src/lessons/catalogue.ts';
-import { FIGURE_NAMES } from '../src/projections/figures/names.ts';
 import { playScene } from '../src/scenes/play-scene.ts';
 import { playTry, sceneOf } from '../src/testing/harness/figure-runs.ts';
+import { FIGURE_NAMES } from '../src/projections/views/names.ts';
 import { fromPanels } from './support/bench.ts';
 import { openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
-import { PICTURED } from './support/sweep.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
+import { PICTURED } from './support/moments.ts';
 
 const fast = '?host=one&storage=memory';
 const hashOf = (page: Page) => page.evaluate(() => window.lab.hash());

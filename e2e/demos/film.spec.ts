@@ -1,5 +1,7 @@
 // The kit for films: a caption covers nothing, and waiting for something ends in a sentence where it never comes.
 
+import { PICTURES, type Picture } from '../../src/projections/views/names.ts';
+import { OUTSIDE } from '../../src/lab/verbs/program.ts';
 import { expect, freshTest as test } from '../support/test.ts';
 import { Demo } from './film.mjs';
 
@@ -37,6 +39,36 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   await demo.view('keys', 'bob');
   await expect(demo.loom.locator('.bank-wall-value')).toHaveText('130');
   await expect(demo.view('keys')).rejects.toThrow('needs 1 to 4 keys');
-  await expect(demo.view('rign' as 'ring')).rejects.toThrow('Use one of: auto, cards');
+  await expect(demo.view('rign' as 'ring')).rejects.toThrow(/Use one of: .*auto, cards/);
   await expect(demo.next()).rejects.toThrow('No scene is open');
+});
+
+/** What only this picture draws. A figure is known by its name. */
+const DRAWN: Partial<Record<Picture, string>> = {
+  cards: '.present .learn-card',
+  sides: '.sides',
+  regions: '.weave',
+  bank: '.bank',
+  program: '.program',
+};
+
+test('a demo can show every picture of a lesson, also inside another lesson', async ({
+  page,
+  baseURL,
+}) => {
+  const demo = new Demo(page, baseURL ?? '', 50);
+  const show = async (name: Picture): Promise<void> => {
+    await demo.view(name, ...(name === 'bank' ? ['ann'] : []));
+    const drawn = DRAWN[name] ?? `[data-figure=${name}], [data-view=${name}]`;
+    await expect(demo.loom.locator(drawn).first(), name).toBeVisible();
+  };
+  await demo.open('?seed=7&host=one');
+  for (const line of ['stop', 'wait 3s', 'put bob 1', 'begin', 'put ann 70', 'commit', 'wait 1s'])
+    await demo.run(line);
+  await expect(demo.view('program')).rejects.toThrow("needs a program's calls");
+  await demo.run(OUTSIDE.example);
+  for (const name of PICTURES) await show(name);
+
+  await demo.open('?scene=first-split&host=one');
+  for (const name of ['locks', 'logs', 'sides', 'splits'] as const) await show(name);
 });

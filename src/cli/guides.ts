@@ -14,6 +14,7 @@ import { settingParts } from './reference/settings.ts';
 import { SHAPES_FILE, shapesSource } from './reference/shapes.ts';
 import { subcommandParts } from './reference/subcommands.ts';
 import { SUBCOMMANDS } from './subcommands.ts';
+import { viewParts } from './reference/views.ts';
 
 const MANUAL = 'src/manual';
 /** A marker begins its line, so a page can quote one in a sentence. */
@@ -28,6 +29,7 @@ const allParts = async (): Promise<Parts> => ({
   ...playgroundParts(),
   ...invariantParts(),
   ...lessonParts(),
+  ...viewParts(),
   ...subcommandParts(SUBCOMMANDS),
 });
 

@@ -1,9 +1,9 @@
 // The demo kit: a script drives Loom's page, and waits until viewers have seen each thing. Films and the fixture share it.
 
-import { isFigure } from '../projections/figures/names.ts';
 import type { Frame, Locator, Page } from 'playwright';
-import { VIEWS, type Remote, type ScenePlace, type View } from '../browser/protocol/remote.ts';
+import type { Remote, ScenePlace } from '../browser/protocol/remote.ts';
 import type { RunAnswer } from '../lab/verbs/answers.ts';
+import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/views/names.ts';
 import './page.ts';
 
 const WIDTH = 1280;
@@ -96,13 +96,13 @@ export class Demo {
   }
 
   /** Chooses what the picture shows. `keys` and `bank` take one to four keys. */
-  async view(view: View, ...keys: string[]): Promise<void> {
-    if (!VIEWS.includes(view))
-      throw new Error(`Unknown view \`${view}\`. Use one of: ${VIEWS.join(', ')}.`);
+  async view(view: DemoView, ...keys: string[]): Promise<void> {
+    if (!DEMO_VIEWS.includes(view))
+      throw new Error(`Unknown view \`${view}\`. Use one of: ${DEMO_VIEWS.join(', ')}.`);
     const problem = await this.#remote('view', view, keys);
     if (problem !== null) throw new Error(problem);
-    const isLarge = view === 'auto' || view === 'cards' || view === 'keys' || isFigure(view);
-    await this.loom.locator(isLarge ? '.present-words' : '.bench').waitFor();
+    await this.loom.locator(isLarge(view) ? '.present-words' : '.bench').waitFor();
+    await this.loom.locator('[data-loading]').first().waitFor({ state: 'detached' });
   }
 
   /** Shows a sentence below the picture, and waits for as long as it takes to read. */

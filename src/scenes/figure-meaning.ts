@@ -5,17 +5,9 @@ import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
 import { FIGURES } from '../projections/figures/all.ts';
-import { FIGURE_NAMES, isFigure } from '../projections/figures/names.ts';
 import { series } from '../projections/state/format.ts';
-import { KEY_PICTURE_MARKS } from './picture-marks.ts';
-import {
-  isKeyPicture,
-  type Handle,
-  type Picture,
-  type Scene,
-  type Step,
-  type Try,
-} from './scene-format.ts';
+import { FIGURE_NAMES, isFigure, named, type Picture } from '../projections/views/names.ts';
+import type { Handle, Scene, Step, Try } from './scene-format.ts';
 import { partsOf, pictureOf } from './scene-picture.ts';
 import { stretchesOf } from './scene-words.ts';
 import { hasLabelList } from './scene-texts.ts';
@@ -75,11 +67,8 @@ function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
   );
 }
 
-function marksOf(picture: Picture | null): string[] {
-  if (isFigure(picture)) return Object.keys(FIGURES[picture].marks);
-  const hasMarks = isKeyPicture(picture) || picture === 'bank';
-  return hasMarks ? Object.keys(KEY_PICTURE_MARKS[picture]) : [];
-}
+const marksOf = (picture: Picture | null): string[] =>
+  Object.keys((isFigure(picture) ? FIGURES[picture] : named(picture)).marks ?? {});
 
 function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Problem {
   const wrong = (ref: string | null, place: FieldPath): Problem => {

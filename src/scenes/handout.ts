@@ -1,11 +1,11 @@
 // The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
 
 import { figureText } from '../projections/figures/figure-text.ts';
-import { isFigure } from '../projections/figures/names.ts';
 import type { World } from '../projections/state/world.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { Picture, Scene } from './scene-format.ts';
+import { isFigure, type Picture } from '../projections/views/names.ts';
+import type { Scene } from './scene-format.ts';
 import { askOf, partsOf, pictureOf } from './scene-picture.ts';
 import { failureWords, type StepDone } from './scene-run.ts';
 import { sayerOf, stepWords } from './scene-words.ts';

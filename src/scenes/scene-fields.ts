@@ -2,6 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
+import { named, PICTURES, FIGURE_NAMES } from '../projections/views/names.ts';
 import type {
   AskSource,
   ChallengeSource,
@@ -32,9 +33,15 @@ const scene: Says<SceneSource> = {
     ),
   steer: () => t('what chance would decide: election timeouts, latencies, held and lost messages'),
   picture: () =>
-    t(
-      'a figure: `logs`, `election`, `majority`, `timestamps`, `race` or `merge`. `cards` shows large cards with the newest writes, `bank` the cluster’s accounts, `sides` the two sides of a partition, `map` all keys in order, `versions` their versions, `range-or-hash` the keys beside a cluster that hashes them, `client-map` a client’s cached Regions, `splits` the size of each Region, `reads` what a read waits for, `locks` a transaction’s locks. With `regions` or none, you get One Region or All Regions',
-    ),
+    t('a figure: {figures}. Or {others}. With none, you get One Region or All Regions', {
+      figures: series(FIGURE_NAMES.map((name) => `\`${name}\``)),
+      others: series(
+        PICTURES.flatMap((name) => {
+          const about = named(name).about?.();
+          return about === undefined ? [] : t('`{name}` ({about})', { name, about });
+        }),
+      ),
+    }),
   show: () => t('the optional parts of the figure to draw'),
   script: () => t('the steps, one idea each'),
   challenge: () => t('what the visitor has to reach, from the end of the script on'),

@@ -42,9 +42,9 @@
 //       say: S3 did ask first. But S2 did not vote for it, because S3 does not have joe.
 //   challenge: { task: …, goals: […], allow: […], solution: […] }
 
-import { FIGURE_NAMES } from '../projections/figures/names.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Text } from '../language/authored.ts';
+import type { Picture } from '../projections/views/names.ts';
 
 export const SCENE_FORMAT = 'loom/1';
 
@@ -56,35 +56,6 @@ export const WITHHELD_SAY = 'The picture shows what the cluster did. Your teache
 
 /** Virtual time that one wait of a scene may take: an hour. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
-
-/** Pictures that follow keys instead of the messages between stores. (writing-lessons.md#pictures-of-keys) */
-export const KEY_PICTURES = [
-  'map',
-  'versions',
-  'range-or-hash',
-  'client-map',
-  'splits',
-  'reads',
-  'locks',
-] as const;
-
-export type KeyPicture = (typeof KEY_PICTURES)[number];
-
-export const isKeyPicture = (name: unknown): name is KeyPicture =>
-  KEY_PICTURES.includes(name as KeyPicture);
-
-/** What a scene can name as its `picture`. */
-export const PICTURES = [
-  ...FIGURE_NAMES,
-  'cards',
-  'regions',
-  'bank',
-  'sides',
-  'program',
-  ...KEY_PICTURES,
-] as const;
-
-export type Picture = (typeof PICTURES)[number];
 
 /** Fixes, before the first step, what would otherwise be random. */
 export type Steer =
@@ -120,11 +91,7 @@ export interface SceneSource {
   /** The first step begins at the very first instant; else once the first Region has its replicas. */
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
-  /**
-   * A figure, or one of `KEY_PICTURES`. `cards`: large cards with the newest writes. `bank`: the cluster's accounts over
-   * their Regions, with the clients between them. `sides`: the two sides of a partition. `program`: the calls that `outside`
-   * requests make up. With `regions` or none, the page chooses between One Region and All Regions.
-   */
+  /** Without one, the page chooses between One Region and All Regions. */
   readonly picture?: Picture;
   /** The optional parts of the figure to draw. */
   readonly show?: readonly string[];

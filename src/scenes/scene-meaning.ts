@@ -15,6 +15,7 @@ import { VERBS } from '../lab/console/all.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
+import { named, type Picture } from '../projections/views/names.ts';
 
 type Problem = FieldProblem | null;
 
@@ -35,12 +36,14 @@ export function meaningProblem(scene: Scene): Problem {
 
 const ACCOUNTS_SHOWN = 4;
 
+const hasAccounts = (picture: Picture | null = null): boolean => named(picture).pins === 'given';
+
 function pictureWrong({ picture, script, cluster: { accounts } }: Scene): Problem {
-  const step = script.findIndex((each) => each.picture === 'bank');
-  const hasBank = picture === 'bank' || step >= 0;
+  const step = script.findIndex((each) => hasAccounts(each.picture));
+  const hasBank = hasAccounts(picture) || step >= 0;
   if (!hasBank || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
   return at(
-    picture === 'bank' ? ['picture'] : ['script', step, 'picture'],
+    hasAccounts(picture) ? ['picture'] : ['script', step, 'picture'],
     t(
       'The bank shows 1 to {most} accounts, and this cluster has {count}. Write them in the cluster: accounts: [ann, bob].',
       { most: ACCOUNTS_SHOWN, count: accounts.length },

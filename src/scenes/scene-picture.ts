@@ -1,9 +1,9 @@
 // Which picture a step has, and what it asks of a figure.
 
-import { isFigure } from '../projections/figures/names.ts';
 import type { FigureAsk } from '../projections/figures/kit/figure.ts';
 import type { RegionId } from '../tikv/ids.ts';
-import { isKeyPicture, type Picture, type Scene, type Step } from './scene-format.ts';
+import type { Picture } from '../projections/views/names.ts';
+import type { Scene, Step } from './scene-format.ts';
 
 export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>
   step?.picture ?? scene.picture;
@@ -21,7 +21,3 @@ export function askOf(
   const named = highlight.map((ref) => /^region:r(\d+)$/.exec(ref)?.[1]).find(Boolean);
   return { region: named === undefined ? region : Number(named), show, highlight };
 }
-
-/** A figure or a picture of keys, which leaves little room for words on a phone. */
-export const isTallPicture = (picture: Picture | null): boolean =>
-  isKeyPicture(picture) || isFigure(picture);

@@ -8,6 +8,7 @@ import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
+import { PICTURES } from '../projections/views/names.ts';
 import {
   ACTING_FIELDS,
   anyCase,
@@ -23,7 +24,7 @@ import {
 } from './field-schemas.ts';
 import { figureProblem } from './figure-meaning.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
-import { PICTURES, SCENE_FORMAT, type Scene } from './scene-format.ts';
+import { SCENE_FORMAT, type Scene } from './scene-format.ts';
 import { meaningProblem } from './scene-meaning.ts';
 
 export type SceneRead =

@@ -18,6 +18,8 @@ const PARTS = {
   tools: /\/(?:bench|thing-bar|link-editor|chosen-thing)\.tsx$/,
   lessons:
     /\/ui\/(?:screens\/(?:lesson|challenge|bars)|views\/cards|actions\/lesson\/(?:open|scene)|state\/library)|scene-(?:session|run)\.ts$/,
+  figures: /\/ui\/views\/figures\/.*\.tsx$/,
+  keys: /\/ui\/views\/(?:keys|versions|commit-paths)\/.*\.tsx$/,
 };
 
 /**

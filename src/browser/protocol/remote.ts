@@ -1,21 +1,6 @@
 // What the demo kit may ask of the screen, through `window.loomRemote`. Programs use the kit, never this.
 
-import { FIGURE_NAMES } from '../../projections/figures/names.ts';
-
-export const VIEWS = [
-  'auto',
-  'cards',
-  'keys',
-  'ring',
-  'weave',
-  'transactions',
-  'bank',
-  'chronicle',
-  'spacetime',
-  ...FIGURE_NAMES,
-] as const;
-
-export type View = (typeof VIEWS)[number];
+import type { DemoView } from '../../projections/views/names.ts';
 
 export interface ScenePlace {
   /** How many steps have been played. */
@@ -30,7 +15,7 @@ export interface ScenePlace {
 
 export interface Remote {
   /** Returns why the view cannot be shown, or null. */
-  view(view: View, keys: readonly string[]): string | null;
+  view(view: DemoView, keys: readonly string[]): string | null;
   /** Null if no scene is open. */
   scene(): ScenePlace | null;
   /** What the Page Down key does in a talk. */

@@ -5,11 +5,8 @@ import { builtInExercises } from '../../exercises/catalog.ts';
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { BUILT_IN, CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
 import { CHAPTERS, placeOf, type ItemKind } from '../../lessons/road.ts';
-import { FIGURES } from '../../projections/figures/all.ts';
-import { FIGURE_NAMES, type FigureName } from '../../projections/figures/names.ts';
 import { capital } from '../../projections/state/format.ts';
 import { TERMS } from '../../projections/wording/terms.ts';
-import { KEY_PICTURE_MARKS } from '../../scenes/picture-marks.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
 import { inLanguage } from '../../language/authored.ts';
 import { blocks, code, codes, table, type Parts } from './markup.ts';
@@ -55,13 +52,6 @@ export const lessonParts = (): Parts => ({
       ),
     ]),
   ),
-  ...Object.fromEntries(FIGURE_NAMES.map((name) => [`${name} words`, figureTable(name)])),
-  'marks of keys': table(
-    ['`picture`', 'Highlight', 'What it names'],
-    Object.entries(KEY_PICTURE_MARKS).flatMap(([picture, marks]) =>
-      Object.entries(marks).map(([word, about]) => [code(picture), code(`mark:${word}`), about()]),
-    ),
-  ),
   terms: blocks(
     ...Object.entries(TERMS)
       .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
@@ -72,18 +62,6 @@ export const lessonParts = (): Parts => ({
       ]),
   ),
 });
-
-function figureTable(name: FigureName): string {
-  const { parts, marks, handles } = FIGURES[name];
-  return table(
-    ['In a lesson', 'What it names'],
-    [
-      ...Object.entries(parts).map(([word, about]) => [code(`show: ${word}`), about()]),
-      ...Object.entries(marks).map(([word, { about }]) => [code(`mark:${word}`), about()]),
-      ...Object.entries(handles).map(([word, about]) => [code(`on: ${word}`), about()]),
-    ],
-  );
-}
 
 const ofKind = (kind: ItemKind): SceneSource[] =>
   BUILT_IN.filter(({ id }) => placeOf(id)?.kind === kind);

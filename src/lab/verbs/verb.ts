@@ -2,7 +2,6 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import type { FigureName } from '../../projections/figures/names.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/why/subject.ts';
@@ -15,6 +14,7 @@ import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import type { Edit } from '../../sim/rebase.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
+import type { FigureName } from '../../projections/views/names.ts';
 
 /** Without a Region, a figure is about the first one, or on the page about the one in focus. */
 interface FigureLook {

@@ -1,11 +1,11 @@
 // The figures by name.
 
+import type { FigureName } from '../views/names.ts';
 import { ELECTION } from './election/election-figure.ts';
 import type { Figure } from './kit/figure.ts';
 import { LOGS } from './logs/logs-figure.ts';
 import { MAJORITY } from './majority/majority-figure.ts';
 import { MERGE } from './merge/merge-figure.ts';
-import type { FigureName } from './names.ts';
 import { RACE } from './race/race-figure.ts';
 import { TIMESTAMPS } from './timestamps/timestamps-figure.ts';
 

@@ -1,9 +1,9 @@
 // A figure in words, for the console and for paper.
 
+import type { FigureName } from '../views/names.ts';
 import { FIGURES } from './all.ts';
 import type { FigureAsk } from './kit/figure.ts';
 import type { FigureRun } from './kit/run.ts';
-import type { FigureName } from './names.ts';
 
 /** The verdict comes first, unless a question is open. */
 export function figureText(

@@ -1,7 +1,7 @@
 // The screens of the visitor's own cluster: which of them “Your cluster” leads to, and the view in the bench's address.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
-import { isKeyPicture } from '../../scenes/scene-format.ts';
+import { addressOfView, viewAt } from '../../projections/views/names.ts';
 import {
   navigate,
   onVisit,
@@ -10,20 +10,10 @@ import {
   routeNow,
   useNavigation,
 } from '../navigation/navigate.ts';
-import {
-  BENCH_VIEWS,
-  type BenchView,
-  type ClusterScreen,
-  type Route,
-} from '../navigation/route.ts';
+import type { ClusterScreen, Route } from '../navigation/route.ts';
 import { whenRunning } from '../state/cluster/live.ts';
 import { recall, remember } from '../platform/memory.ts';
-import {
-  setViewer,
-  showStatus,
-  useViewer,
-  type StageView,
-} from '../state/selection/viewer-store.ts';
+import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
 
 let last: ClusterScreen = {
   screen: recall('localStorage', 'tools')?.['all'] === true ? 'bench' : 'first',
@@ -74,39 +64,20 @@ export function followClusterScreen(): void {
   note();
 }
 
-const VIEWS: Readonly<Record<BenchView, StageView>> = {
-  region: 'ring',
-  regions: 'weave',
-  keys: 'map',
-  versions: 'chronicle',
-  messages: 'spacetime',
-  calls: 'calls',
-  logs: 'logs',
-  election: 'election',
-  majority: 'majority',
-  timestamps: 'timestamps',
-  race: 'race',
-  merge: 'merge',
-};
-
-const nameOf = (view: StageView | null): BenchView | undefined =>
-  isKeyPicture(view) ? 'keys' : BENCH_VIEWS.find((name) => VIEWS[name] === view);
-
 /** The stage follows the address, and the address follows the stage. It starts late, because opening a cluster resets the view. */
 export function followViews(session: Session): void {
   const toStage = (): void => {
     const route = routeNow();
     if (route.screen !== 'bench' && route.screen !== 'bank') return;
     const name = route.screen === 'bench' ? route.view : undefined;
-    if (name !== nameOf(useViewer.getState().view))
-      setViewer({ view: name === undefined ? null : VIEWS[name] });
+    if (name !== addressOfView(useViewer.getState().view)) setViewer({ view: viewAt(name) });
   };
   whenRunning(session, () => {
     toStage();
     useNavigation.subscribe(toStage);
     useViewer.subscribe(({ view }, before) => {
       const route = routeNow();
-      const name = nameOf(view);
+      const name = addressOfView(view);
       if (view === before.view) return;
       if (route.screen === 'bench' || (route.screen === 'bank' && name !== undefined))
         replaceRoute({ ...route, screen: 'bench', view: name });

@@ -2,30 +2,21 @@
 // Untranslated file: only programs get these answers.
 
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
-import type { Remote, ScenePlace, View } from '../../browser/protocol/remote.ts';
-import { isFigure } from '../../projections/figures/names.ts';
+import type { Remote, ScenePlace } from '../../browser/protocol/remote.ts';
 import { heldLocks } from '../../projections/transactions/transaction.ts';
 import type { World } from '../../projections/state/world.ts';
 import { failureWords } from '../../scenes/scene-run.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import { isLarge, named, rowOf, type DemoView } from '../../projections/views/names.ts';
 import { replaceRoute, routeNow, setMode } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 import { onward } from '../actions/lesson/talk-steps.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { PINS_MAX } from '../state/view/pins.ts';
-import { useScene } from '../state/lesson/scene-store.ts';
-import { setViewer, useViewer, type ViewerState } from '../state/selection/viewer-store.ts';
-
-/** The views that need the workbench. The others are a talk, in large type. */
-const WITH_TOOLS: Partial<Record<View, Partial<ViewerState>>> = {
-  ring: { view: 'ring' },
-  weave: { view: 'weave', weaveShows: 'stores' },
-  transactions: { view: 'weave', weaveShows: 'transactions' },
-  bank: { view: null },
-  chronicle: { view: 'chronicle' },
-  spacetime: { view: 'spacetime' },
-};
+import { pictureShown, useScene } from '../state/lesson/scene-store.ts';
+import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
+import { hasCalls } from '../state/cluster/program.ts';
 
 const STARTING: ScenePlace = { done: 0, steps: 0, busy: true, asking: false, failure: null };
 
@@ -41,21 +32,31 @@ export const remoteOf = (live: Live): Remote => ({
   onward: () => onward(useScene.getState().live ?? live),
 });
 
-function show(live: Live, view: View, keys: readonly Bytes[]): string | null {
-  const needsKeys = view === 'keys' || view === 'bank';
-  if (!needsKeys && keys.length > 0) return `The view ${view} takes no keys.`;
+function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null {
+  const { view, pins, isPlain, isByTransaction } = named(name);
+  const needsKeys = pins === 'given';
+  if (!needsKeys && keys.length > 0) return `The view ${name} takes no keys.`;
   if (needsKeys && isInScene()) return 'A scene chooses its own keys, with `accounts`.';
   if (needsKeys && (keys.length === 0 || keys.length > PINS_MAX))
-    return `The view ${view} needs 1 to ${PINS_MAX} keys, such as view('${view}', 'ann', 'bob').`;
+    return `The view ${name} needs 1 to ${PINS_MAX} keys, such as view('${name}', 'ann', 'bob').`;
+  const scene = useScene.getState();
+  const isOwn = named(pictureShown(scene)).view === view;
+  if (rowOf(view).needsProgram && !isOwn && !hasCalls(scene.live ?? live))
+    return `The view ${name} needs a program's calls. Run an \`outside\` line first, or open a playground's recording.`;
   stopFollowing?.();
-  const tools = WITH_TOOLS[view];
-  if (tools === undefined) setMode({ present: true });
+  if (isLarge(name)) setMode({ present: true });
   else if (isInScene()) setMode({ present: false, tools: true });
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
-  if (view !== 'auto') pin(keys);
-  setViewer(tools ?? { view: isFigure(view) ? view : null });
-  stopFollowing = view === 'auto' ? followTransactions(live) : null;
+  if (pins !== 'in-use') pin(keys);
+  // Under accounts and plain cards, the page chooses between One Region and All Regions.
+  const chosen = pins !== undefined || isPlain ? null : view;
+  setViewer({
+    view: chosen,
+    demoView: name,
+    ...(chosen === 'weave' && { weaveShows: isByTransaction ? 'transactions' : 'stores' }),
+  });
+  stopFollowing = pins === 'in-use' ? followTransactions(live) : null;
   return null;
 }
 

@@ -1,7 +1,7 @@
 // Parts of the page that the first picture does not need. They are fetched when they are shown, or else as soon as the page
 // has nothing better to do, so that a click later finds them there.
 
-import { lazy, type ComponentType } from 'react';
+import { createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
 
 const loads: (() => Promise<unknown>)[] = [];
 
@@ -26,10 +26,14 @@ export function later<Name extends string, Module extends Record<Name, unknown>>
   load: () => Promise<Module>,
   name: Name,
 ): Module[Name] {
-  loads.push(load);
-  return lazy(async () => ({
-    default: (await afterFirstScreen(load))[name] as ComponentType,
-  })) as Module[Name];
+  let arrived: ComponentType | undefined;
+  const fetchPart = fetchLater(async () => (arrived = (await load())[name] as ComponentType));
+  const Lazy = lazy(async () => ({ default: await afterFirstScreen(fetchPart) }));
+  return function Later(props: object): ReactNode {
+    // `lazy` leaves a blank at first, even if its module is there. The choice is kept, because another type would lose its state.
+    const [Part] = useState(() => arrived ?? Lazy);
+    return createElement(Part, props);
+  } as Module[Name];
 }
 
 export async function fetchTheRest(): Promise<void> {

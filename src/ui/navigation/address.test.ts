@@ -2,8 +2,9 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { FIGURE_NAMES } from '../../projections/views/names.ts';
 import { parse, print } from './address.ts';
-import { BENCH_VIEWS, TEACHERS_PAGES, type Route } from './route.ts';
+import { TEACHERS_PAGES, type Route } from './route.ts';
 
 const ADDRESSES: readonly [string, Route][] = [
   ['', { screen: 'first' }],
@@ -37,7 +38,9 @@ const ADDRESSES: readonly [string, Route][] = [
     { screen: 'watch', from: { screen: 'experiment', source: '#e=1.a' }, whatIf: 2 },
   ],
   ['?bench', { screen: 'bench' }],
-  ...BENCH_VIEWS.map((view): [string, Route] => [`?bench=${view}`, { screen: 'bench', view }]),
+  ...(['region', 'regions', 'keys', 'versions', 'messages', 'calls', ...FIGURE_NAMES] as const).map(
+    (view): [string, Route] => [`?bench=${view}`, { screen: 'bench', view }],
+  ),
   ['?bank', { screen: 'bank' }],
   ['?bench&why=op-4', { screen: 'bench', why: 4 }],
   ['?bench&what-if=6', { screen: 'bench', whatIf: 6 }],

@@ -1,7 +1,7 @@
 // Reads a route from an address and writes it back. The manual lists the addresses in hosting.md.
 
+import { addressOfView, viewAt } from '../../projections/views/names.ts';
 import {
-  BENCH_VIEWS,
   kindOf,
   SAY_MAX,
   TEACHERS_PAGES,
@@ -89,7 +89,7 @@ function teachersScreen(query: URLSearchParams): Route {
     : { screen: 'teachers', page };
 }
 
-const viewOf = (query: URLSearchParams) => BENCH_VIEWS.find((each) => each === query.get('bench'));
+const viewOf = (query: URLSearchParams) => addressOfView(viewAt(query.get('bench')));
 
 function placeOf(query: URLSearchParams): Place {
   const counted = (name: string): Place => {

@@ -1,6 +1,6 @@
 // The route: which screen the page shows, and what lies over it. `address.ts` reads and writes it as an address.
 
-import { FIGURE_NAMES } from '../../projections/figures/names.ts';
+import type { ViewAddress } from '../../projections/views/names.ts';
 
 export const TEACHERS_PAGES = [
   'handouts',
@@ -10,17 +10,6 @@ export const TEACHERS_PAGES = [
   'gradebook',
 ] as const;
 export type TeachersPage = (typeof TEACHERS_PAGES)[number];
-
-export const BENCH_VIEWS = [
-  'region',
-  'regions',
-  'keys',
-  'versions',
-  'messages',
-  'calls',
-  ...FIGURE_NAMES,
-] as const;
-export type BenchView = (typeof BENCH_VIEWS)[number];
 
 /** Where a scene opens: at the end of a step, or paused at a question. Both count from 1. */
 export interface Place {
@@ -37,7 +26,7 @@ export type ClusterScreen =
   | { readonly screen: 'first'; readonly moment?: string | undefined }
   | {
       readonly screen: 'bench';
-      readonly view?: BenchView | undefined;
+      readonly view?: ViewAddress | undefined;
       readonly moment?: string | undefined;
     }
   | { readonly screen: 'bank' };

@@ -1,12 +1,11 @@
 // A talk can be read from the last row: everything that lessons say fits on the wall in type of at least 26 of 720.
 
 import { expect, test } from 'vitest';
-import { isKeyPicture } from '../../../scenes/scene-format.ts';
-import { isFigure } from '../../../projections/figures/names.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { SCENES } from '../../../lessons/catalogue.ts';
 import { overlaps, within } from '../../drawing/geometry.ts';
 import { inLanguage, type Text } from '../../../language/authored.ts';
+import { familyOf, isFigure } from '../../../projections/views/names.ts';
 import {
   arrangeFigure,
   arrangeKeys,
@@ -53,10 +52,10 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (
   const joins = scene.script.some((step) => step.do?.some((line) => line.startsWith('join')));
   const stores = names(scene.cluster.stores + Number(joins));
   const tooLong = (saying: Saying, step: number): Saying[] => {
-    const picture = scene.script[step]?.picture ?? scene.picture;
+    const picture = scene.script[step]?.picture ?? scene.picture ?? null;
     const arrange = isFigure(picture)
       ? arrangeFigure
-      : isKeyPicture(picture)
+      : familyOf(picture) === 'keys'
         ? arrangeKeys
         : arrangePresent;
     return SCREENS.every((screen) => fitted(saying, arrange(screen, stores).words).fits)

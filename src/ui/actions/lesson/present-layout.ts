@@ -61,10 +61,10 @@ const KEYS_WORDS = 420;
 export function arrangeKeys(screen: Size) {
   const unit = unitOf(screen);
   const words: Box = { x: MARGIN, y: TOP, width: KEYS_WORDS, height: 720 - TOP - MARGIN };
-  const wallFrom = (MARGIN + KEYS_WORDS + 8) * unit;
+  const left = (MARGIN + KEYS_WORDS + 8) * unit;
   const scale = KEYS_SCALE * unit;
-  const width = Math.min(520, (screen.width - wallFrom) / scale - 8);
-  return { words, picture: { width, height: screen.height / scale, scale, wallFrom } };
+  const width = Math.min(520, (screen.width - left) / scale - 8);
+  return { words, left, picture: { width, height: screen.height / scale, scale } };
 }
 
 /** A figure has type of 12, and needs nearly as much height as a phone gives it. */
@@ -72,9 +72,8 @@ const FIGURE_SCALE = 1.6;
 
 /** Words on the left, and beside them a figure, in its own units. */
 export function arrangeFigure(screen: Size) {
-  const { words, picture } = arrangeKeys(screen);
+  const { words, left } = arrangeKeys(screen);
   const scale = FIGURE_SCALE * unitOf(screen);
-  const left = picture.wallFrom;
   const size = { width: (screen.width - left) / scale - 4, height: screen.height / scale - 4 };
   return { words, left, picture: { ...size, scale } };
 }

@@ -12,7 +12,6 @@ import {
   select,
   setViewer,
   useViewer,
-  type StageView,
   type WeaveShows,
 } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -26,6 +25,7 @@ import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import { settledRead } from '../../../projections/transactions/read-at.ts';
 import { txnName } from '../../../projections/transactions/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
+import type { ViewName } from '../../../projections/views/names.ts';
 
 const own = (action: Omit<Action, 'place' | 'section'>): Action => ({
   ...action,
@@ -62,8 +62,8 @@ export const unfocusAction = (region: RegionId): Action =>
     run: () => setViewer({ region: null, selection: null }),
   });
 
-export function keysSwitch(open: StageView): Action[] {
-  const choice = (view: StageView, label: string, title: string): Action =>
+export function keysSwitch(open: ViewName): Action[] {
+  const choice = (view: ViewName, label: string, title: string): Action =>
     own({
       id: `keys-${view}`,
       label,
@@ -217,7 +217,7 @@ export const leaveBankAction = (): Action =>
     run: () => setViewer({ pinned: [], view: null }),
   });
 
-function actionsOfView(view: StageView): Action[] {
+function actionsOfView(view: ViewName): Action[] {
   const { hidden } = useVersions.getState();
   const { comparison } = useCompare.getState();
   const { region } = useViewer.getState();

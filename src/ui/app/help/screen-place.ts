@@ -1,14 +1,12 @@
 // The place in the manual that is about what is on the screen.
 
-import { isFigure } from '../../../projections/figures/names.ts';
-import { isKeyPicture } from '../../../scenes/scene-format.ts';
+import { rowOf, type ViewName } from '../../../projections/views/names.ts';
 import { isOnBench, type Route, type TeachersPage } from '../../navigation/route.ts';
-import type { StageView } from '../../state/selection/viewer-store.ts';
 
 export interface Shown {
   readonly route: Route;
   /** The workbench's view, or null if the visitor has not chosen one. */
-  readonly view: StageView | null;
+  readonly view: ViewName | null;
   readonly scene: 'lesson' | 'challenge' | 'story' | 'drill' | null;
   readonly isWhyOpen: boolean;
   /** An outside program is the client. */
@@ -30,26 +28,8 @@ const SCENES: Readonly<Record<NonNullable<Shown['scene']>, string>> = {
   drill: 'course.md#drills',
 };
 
-function viewPlace(view: StageView | null): string {
-  if (isKeyPicture(view)) return 'views.md#keys';
-  if (isFigure(view)) return `figures.md#${view}`;
-  switch (view) {
-    case null:
-      return 'workbench.md';
-    case 'ring':
-      return 'views.md#one-region';
-    case 'weave':
-      return 'views.md#all-regions';
-    case 'chronicle':
-      return 'views.md#versions';
-    case 'spacetime':
-      return 'views.md#messages';
-    case 'calls':
-      return 'views.md#calls';
-    case 'compare':
-      return 'console.md#compare';
-  }
-}
+const viewPlace = (view: ViewName | null): string =>
+  view === null ? 'workbench.md' : rowOf(view).manual;
 
 export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown): string {
   if (route.whatIf !== undefined) return 'what-if.md';

@@ -4,12 +4,11 @@ import type { ReactNode } from 'react';
 import { useViewWords } from '../../state/selection/view-words.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { DyingPanel, TransferPanel } from '../../views/bank/transfer-panel.tsx';
-import { VersionsPanel } from '../../views/versions/versions-panel.tsx';
-import { ComparePanel } from '../../views/commit-paths/compare-panel.tsx';
 import { TxnList } from '../../views/transactions/txn-list.tsx';
-import { SpacetimeDetails } from '../../views/messages/lazy.tsx';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
+import { VIEW_PARTS } from '../../views/registry.tsx';
+import { Loading } from '../../components/loading.tsx';
 
 export interface ViewBody {
   readonly body: ReactNode;
@@ -18,13 +17,17 @@ export interface ViewBody {
 }
 
 const whole = (body: ReactNode): ViewBody => ({
-  body: <div className="view-now">{body}</div>,
+  body: (
+    <div className="view-now">
+      <Loading>{body}</Loading>
+    </div>
+  ),
   isWhole: true,
 });
 
 /** `then` is the line below the headline, which a view need not repeat. */
 export function useViewBody(then: string | null): ViewBody {
-  const view = useView();
+  const { Panel, EventPanel } = VIEW_PARTS[useView()];
   const isBank = usePinned().length > 0;
   const dying = useViewer(({ selection }) =>
     selection?.type === 'dying' ? selection.client : null,
@@ -32,16 +35,12 @@ export function useViewBody(then: string | null): ViewBody {
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
   if (isBank)
     return whole(dying === null ? <TransferPanel startTs={null} /> : <DyingPanel client={dying} />);
-  if (view === 'chronicle')
-    return whole(
-      <>
-        <VersionsPanel />
-        <TxnList withEnded />
-      </>,
-    );
-  if (view === 'compare') return whole(<ComparePanel />);
-  if (view === 'spacetime' && hasEvent) return whole(<SpacetimeDetails />);
-  return { body: <Remarks then={then} hasTransactions={view !== 'spacetime'} />, isWhole: false };
+  const Own = (hasEvent ? EventPanel : undefined) ?? Panel;
+  if (Own !== undefined) return whole(<Own />);
+  return {
+    body: <Remarks then={then} hasTransactions={EventPanel === undefined} />,
+    isWhole: false,
+  };
 }
 
 function Remarks({ then, hasTransactions }: { then: string | null; hasTransactions: boolean }) {

@@ -7,7 +7,7 @@ import { brokenName } from '../../../projections/rules/mutation-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type RegionId } from '../../../tikv/ids.ts';
-import type { StageView } from '../../state/selection/viewer-store.ts';
+import { familyOf, type ViewName } from '../../../projections/views/names.ts';
 
 export interface ListedFault extends FaultWords {
   readonly key: string;
@@ -15,14 +15,14 @@ export interface ListedFault extends FaultWords {
 }
 
 export interface Seen {
-  readonly view: StageView;
+  readonly view: ViewName;
   readonly region: RegionId;
   readonly isRuleSecret: boolean;
 }
 
 /** Only the two pictures of the cluster show faults, and only those of whole nodes and of cut links. */
 function isInPicture(world: World, fault: Fault, { view, region }: Seen): boolean {
-  if (view !== 'ring' && view !== 'weave') return false;
+  if (familyOf(view) !== 'cluster') return false;
   const isOutside = (node: string): boolean =>
     view === 'ring' && parseNodeId(node)?.kind === 'store' && !world.replicas[node]?.[region];
   if (fault.type === 'cut') {

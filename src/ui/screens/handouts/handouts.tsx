@@ -13,7 +13,7 @@ import { isOwn } from '../../state/library/own-scenes.ts';
 import { printPage } from '../../platform/embedding.ts';
 import { addressOf, linksLeadNowhere, usePublicAddress } from '../../platform/public-address.ts';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
-import { HandoutPicture } from './handout-picture.tsx';
+import { ViewText } from '../../views/registry.tsx';
 import { useHandouts, type Made } from './use-handouts.ts';
 
 export function Handouts() {
@@ -159,7 +159,7 @@ function Question({ number, question, scene, answers }: QuestionProps) {
   return (
     <section>
       {narration.length > 0 && <p>{paragraph(narration)}</p>}
-      <HandoutPicture question={question} scene={scene} />
+      <ViewText question={question} scene={scene} />
       <h2>
         {number}. {text}
       </h2>

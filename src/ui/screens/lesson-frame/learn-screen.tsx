@@ -4,7 +4,6 @@
 import { Suspense } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
-import { isTallPicture } from '../../../scenes/scene-picture.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
@@ -21,6 +20,7 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { regionStatus } from '../../../projections/status/region-status.ts';
+import { named, replacesCluster } from '../../../projections/views/names.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
@@ -63,7 +63,7 @@ function isLeaderless(world: World, _now: Micros, region: RegionId): boolean {
 
 export function LearnScreen() {
   const isProgram = useScene(
-    ({ scene }) => scene?.picture === 'program' && scene.challenge === null,
+    ({ scene }) => scene?.challenge === null && named(scene.picture).view === 'calls',
   );
   return isProgram ? <ProgramLesson /> : <ClusterScreen />;
 }
@@ -108,7 +108,7 @@ function ClusterScreen() {
   const picture = useScene(pictureShown);
   const sharesColumn = events && !threeColumns;
   const tight = phone
-    ? isTallPicture(picture) || timeline
+    ? replacesCluster(picture) || timeline
     : narrow || low || sharesColumn || (lowPanel && timeline);
   return (
     <div

@@ -4,11 +4,11 @@
 import { useEffect } from 'react';
 import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
-import { isTallPicture } from '../../../scenes/scene-picture.ts';
 import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { mainText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
+import { replacesCluster } from '../../../projections/views/names.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
@@ -249,7 +249,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
 function Rule({ text }: { text: string }) {
   const { phone } = useScreenKind();
   const picture = useScene(pictureShown);
-  const folds = isTallPicture(picture) && phone;
+  const folds = replacesCluster(picture) && phone;
   const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
   return (
     <Box className="lesson-rule">

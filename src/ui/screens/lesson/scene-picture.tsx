@@ -4,6 +4,7 @@ import { useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { refusedVote } from '../../../projections/raft/refused-vote.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
+import { named } from '../../../projections/views/names.ts';
 import { later } from '../../components/later.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import { answer } from '../../actions/lesson/scene-player.ts';
@@ -46,7 +47,7 @@ function LessonPicture({ phone }: { phone: boolean }) {
     const from = (state.steps.at(-2)?.at ?? 0) * 1000;
     return refusedVote(source.live, session.kept(), from);
   }, [phone, state, session, source]);
-  return pictureShown(state) === 'cards' ? (
+  return named(pictureShown(state)).isPlain ? (
     <>
       <SceneMarks />
       <CardStage parts={parts} refusal={refusal} onAnswer={state.asking ? answer : undefined} />

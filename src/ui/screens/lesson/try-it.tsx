@@ -2,11 +2,11 @@
 
 import { t } from '../../../language/translate.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
+import { isFigure } from '../../../projections/views/names.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
 import { useSceneText } from '../../state/lesson/use-scene-text.ts';
 import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useView } from '../../state/view/use-view.ts';
-import { isFigure } from '../../../projections/figures/names.ts';
 
 export function TryIt() {
   const tried = useScene(tryShown);

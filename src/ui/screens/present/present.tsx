@@ -3,16 +3,13 @@
 
 import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
-import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import { bankOf } from '../../../projections/bank/bank.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { bankHeadline } from '../../../projections/bank/bank-headline.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { familyOf, isFigure, named, replacesCluster } from '../../../projections/views/names.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useView } from '../../state/view/use-view.ts';
-import { isFigure } from '../../../projections/figures/names.ts';
-import { FigureView } from '../../views/figures/figure-view.tsx';
-import { KeyPicture } from '../../views/keys/key-picture.tsx';
 import { Button } from '../../components/button.tsx';
 import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
@@ -43,6 +40,8 @@ import { listenInTalk } from './talk-keys.ts';
 import { choose, endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { footOf, wallModelOf } from '../../views/cards/wall-model.ts';
+import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
+import { View } from '../../views/registry.tsx';
 
 /** How long the buttons stay after the mouse has rested. */
 const BUTTONS_MS = 3000;
@@ -82,6 +81,7 @@ function Wall({ size }: { size: Size }) {
   const scene = useScene();
   const { chosen } = useTalk();
   const view = useView();
+  const isDemo = useViewer(demoViewOf) !== null;
   const plain = useModel(plainVisit);
   const money = useModel(
     (world, now) => (pinned.length === 0 ? null : bankHeadline(world, bankOf(world, now, pinned))),
@@ -97,24 +97,16 @@ function Wall({ size }: { size: Size }) {
     () => arrangePresent(size, names === '' ? [] : names.split(' ')),
     [size, names],
   );
-  const name = scene.scene === null || isFigure(view) ? view : pictureShown(scene);
-  if (isFigure(name)) {
-    const figure = arrangeFigure(size);
+  const isChosen = scene.scene === null || isDemo || isFigure(view);
+  const name = isChosen ? view : named(pictureShown(scene)).view;
+  if (replacesCluster(name)) {
+    const beside = familyOf(name) === 'keys' ? arrangeKeys(size) : arrangeFigure(size);
     return (
       <>
-        <Words saying={saying} unit={unit} box={figure.words} />
-        <div className="stage-part" style={{ left: figure.left }}>
-          <FigureView name={name} {...figure.picture} />
+        <Words saying={saying} unit={unit} box={beside.words} />
+        <div className="stage-part" style={{ left: beside.left }}>
+          <View name={name} {...beside.picture} phone={false} isPresented />
         </div>
-      </>
-    );
-  }
-  if (isKeyPicture(name)) {
-    const keys = arrangeKeys(size);
-    return (
-      <>
-        <Words saying={saying} unit={unit} box={keys.words} />
-        <KeyPicture name={name} {...keys.picture} />
       </>
     );
   }

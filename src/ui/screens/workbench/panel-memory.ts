@@ -2,7 +2,7 @@
 
 import { useLayoutEffect, useRef } from 'react';
 import { languageNow } from '../../../language/translate.ts';
-import { isKeyPicture } from '../../../scenes/scene-format.ts';
+import { tabOf } from '../../../projections/views/names.ts';
 import { isRecord, recall, remember } from '../../platform/memory.ts';
 import {
   CALM,
@@ -44,8 +44,7 @@ export function keepPanels(view: string, { side, drawer, drawerHeight }: Kept): 
 
 export function usePanelMemory(): void {
   const isInScene = useInScene();
-  const shown = useView();
-  const view = isKeyPicture(shown) ? 'map' : shown;
+  const view = tabOf(useView());
   const isChosen = useViewer((viewer) => viewer.view !== null);
   const before = useRef<{ view: string; isChosen: boolean } | null>(null);
   useLayoutEffect(() => {

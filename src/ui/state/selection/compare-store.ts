@@ -2,7 +2,8 @@
 
 import { create } from 'zustand';
 import type { Comparison } from '../../../lab/compare/compare.ts';
-import { setViewer, useViewer, type StageView } from './viewer-store.ts';
+import type { ViewName } from '../../../projections/views/names.ts';
+import { setViewer, useViewer } from './viewer-store.ts';
 import { closeSheet } from './panels.ts';
 
 interface CompareStore {
@@ -10,7 +11,7 @@ interface CompareStore {
   /** Counts up each time that it is to be played from its beginning. */
   readonly played: number;
   /** What the stage showed before. */
-  readonly before: StageView | null;
+  readonly before: ViewName | null;
 }
 
 export const useCompare = create<CompareStore>()(() => ({

@@ -1,11 +1,10 @@
 // What the viewer does: chosen things, open panels, the tool in hand. Nothing that the journal says lives here.
 
 import { create } from 'zustand';
-import type { FigureName } from '../../../projections/figures/names.ts';
 import type { Bytes } from '../../../base/bytes.ts';
-import type { KeyPicture } from '../../../scenes/scene-format.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { PdCommand } from '../../../tikv/pd/command.ts';
+import { named, type DemoView, type ViewName } from '../../../projections/views/names.ts';
 import { readText, recall, remember } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 
@@ -69,17 +68,6 @@ export interface Opened {
 /** What All Regions shows: replicas by store, or transactions by time. */
 export type WeaveShows = 'stores' | 'transactions';
 
-/** What the stage shows; `compare` has no tab, and `calls` has one only where there is a program. */
-export type StageView =
-  | 'ring'
-  | 'weave'
-  | 'chronicle'
-  | 'spacetime'
-  | 'compare'
-  | 'calls'
-  | KeyPicture
-  | FigureName;
-
 /** The last console line, and what came of it. */
 export interface SaidLine {
   readonly line: string;
@@ -95,7 +83,9 @@ export interface ViewerState {
   /** The Region that all views look at; null: the first one. */
   readonly region: RegionId | null;
   /** Null: One Region until the first split, then All Regions; or a program's calls. */
-  readonly view: StageView | null;
+  readonly view: ViewName | null;
+  /** The name by which a demo asked for the view. It counts until another view is chosen. */
+  readonly demoView: DemoView | null;
   /** Transactional keys that hang over their Regions as accounts. */
   readonly pinned: readonly Bytes[];
   /** A transfer that somebody has begun to put together: the form takes it over. */
@@ -143,6 +133,7 @@ export const useViewer = create<ViewerState>()(() => ({
   selection: null,
   region: null,
   view: null,
+  demoView: null,
   pinned: [],
   draft: null,
   weaveShows: 'stores',
@@ -158,6 +149,9 @@ export const useViewer = create<ViewerState>()(() => ({
   refusedFile: null,
   failure: null,
 }));
+
+export const demoViewOf = ({ view, demoView }: ViewerState): DemoView | null =>
+  named(demoView).view === view ? demoView : null;
 
 /** Changes some of it. */
 export const setViewer = useViewer.setState;

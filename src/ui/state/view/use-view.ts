@@ -2,17 +2,24 @@
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
-import { isKeyPicture, type Picture, type Scene } from '../../../scenes/scene-format.ts';
-import { isFigure } from '../../../projections/figures/names.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { regionOfKey } from '../../../projections/transactions/key-home.ts';
 import { hasManyRegions } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import {
+  familyOf,
+  named,
+  replacesCluster,
+  rowOf,
+  type Picture,
+  type ViewName,
+} from '../../../projections/views/names.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { pictureShown, useScene } from '../lesson/scene-store.ts';
 import { useModel, type Live } from '../cluster/live.ts';
 import { regionShown } from '../cluster/readings.ts';
-import { useViewer, type StageView } from '../selection/viewer-store.ts';
+import { demoViewOf, useViewer } from '../selection/viewer-store.ts';
 import { hasCalls, useHasCalls } from '../cluster/program.ts';
 
 /** When a key or button is pressed: the Region that all views look at. */
@@ -33,7 +40,7 @@ function pinsOf(
   picture: Picture | null,
 ): readonly Bytes[] {
   if (scene === null) return pinned;
-  return picture === 'bank' ? scene.cluster.accounts.map(bytesOf) : NONE;
+  return named(picture).pins === 'given' ? scene.cluster.accounts.map(bytesOf) : NONE;
 }
 
 /** Keys that hang over their Regions as accounts: what the viewer has pinned, or in a scene its own. */
@@ -49,7 +56,9 @@ export const pinsNow = (): readonly Bytes[] =>
   pinsOf(useViewer.getState().pinned, useScene.getState().scene, pictureShown(useScene.getState()));
 
 interface ViewFacts {
-  readonly chosen: StageView | null;
+  readonly chosen: ViewName | null;
+  /** A demo's choice also replaces a lesson's picture of keys. */
+  readonly isDemo: boolean;
   readonly scene: Scene | null;
   readonly picture: Picture | null;
   /** The workbench is open beside a lesson. */
@@ -59,20 +68,25 @@ interface ViewFacts {
   readonly isBank: boolean;
 }
 
-function viewOf({ chosen, scene, picture, tools, many, calls, isBank }: ViewFacts): StageView {
-  if (isFigure(picture) && chosen === null && !tools) return picture;
-  if (isKeyPicture(picture) && (chosen === null || !tools)) return picture;
-  if (chosen !== null && (chosen !== 'calls' || calls)) return chosen;
+function viewOf(facts: ViewFacts): ViewName {
+  const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
+  const { view: own } = named(picture);
+  // The workbench has a tab for the pictures of keys. Beside a lesson with any other picture, it opens on the cluster.
+  const keepsOwn =
+    familyOf(own) === 'keys' ? chosen === null || (!tools && !isDemo) : chosen === null && !tools;
+  if (replacesCluster(own) && keepsOwn) return own;
+  if (chosen !== null && (calls || !rowOf(chosen).needsProgram)) return chosen;
   const isAboutCalls =
-    scene === null ? calls && !isBank : picture === 'program' && scene.challenge === null;
+    scene === null ? calls && !isBank : own === 'calls' && scene.challenge === null;
   if (isAboutCalls) return 'calls';
   return many ? 'weave' : 'ring';
 }
 
-export function useView(): StageView {
+export function useView(): ViewName {
   const pinned = usePins();
   return viewOf({
     chosen: useViewer((viewer) => viewer.view),
+    isDemo: useViewer(demoViewOf) !== null,
     scene: useScene((state) => state.scene),
     picture: useScene(pictureShown),
     tools: useRoute((route) => route.tools === true),
@@ -83,9 +97,10 @@ export function useView(): StageView {
 }
 
 /** The same, when a key or button is pressed. */
-export const viewNow = (live: Live): StageView =>
+export const viewNow = (live: Live): ViewName =>
   viewOf({
     chosen: useViewer.getState().view,
+    isDemo: demoViewOf(useViewer.getState()) !== null,
     scene: useScene.getState().scene,
     picture: pictureShown(useScene.getState()),
     tools: routeNow().tools === true,
@@ -101,12 +116,11 @@ function areApart(world: World, pinned: readonly Bytes[]): boolean {
 }
 
 /** Views that show something else than the replicas, and so never the bank. */
-export const isApart = (view: StageView | null): boolean =>
-  view !== null && view !== 'ring' && view !== 'weave';
+export const isApart = (view: ViewName | null): boolean => familyOf(view) !== 'cluster';
 
-/** What the tab Keys opens: in a lesson about keys its own picture, and else all keys. */
-export const mapViewNow = (): StageView | null =>
-  isKeyPicture(pictureShown(useScene.getState())) ? null : 'map';
+/** In a lesson about keys, the tab Keys returns to the lesson's own picture. */
+export const openedByTab = (view: ViewName): ViewName | null =>
+  familyOf(view) === 'keys' && familyOf(pictureShown(useScene.getState())) === 'keys' ? null : view;
 
 /** In All Regions, where no Region is chosen, the timeline and its legend are of all Regions. */
 export function useOfAllRegions(): boolean {

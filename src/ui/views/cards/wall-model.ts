@@ -15,6 +15,7 @@ import { endedHeadline } from '../../../projections/clients/outcome-words.ts';
 import { requestWords } from '../../../projections/clients/request-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { named } from '../../../projections/views/names.ts';
 import { sentence } from '../../components/sentence.tsx';
 import type { TellerModel } from '../../state/cluster/bank-model.ts';
 import { cardsModel, isOpen, type CardsModel, type EntryRow } from './card-model.ts';
@@ -125,7 +126,7 @@ function logsModel(world: World, now: Micros, focus: RegionId): CardsModel {
 
 /** A lesson that was written for the Ring speaks of terms and entries; the others speak of keys. */
 export const wallModelOf = (scene: Scene | null) =>
-  scene === null || scene.picture === 'cards' ? wallModel : logsModel;
+  scene === null || named(scene.picture).isPlain ? wallModel : logsModel;
 
 /** Below the cards: each client's newest request, and what dashes mean while there are any. */
 export function footOf(world: World, { cards }: CardsModel) {

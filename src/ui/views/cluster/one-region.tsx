@@ -5,10 +5,11 @@ import { comesBefore } from '../../../lessons/road.ts';
 import { pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { named } from '../../../projections/views/names.ts';
 import { sidesAction } from '../../actions/table/one-region-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { placeOf } from '../../drawing/place.ts';
-import { typeScale, type Size } from '../../components/use-size.ts';
+import type { Size } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { useSidesChoice } from '../../state/selection/sides-store.ts';
@@ -28,7 +29,7 @@ import { useManyRegions } from '../../state/view/use-view.ts';
 import { arrangeStage } from './stage-layout.ts';
 
 export const storeCount = (world: World) => storesOf(world).length || world.cluster.stores || 3;
-const memberCount = (world: World): number => pdMembers(world).length;
+export const memberCount = (world: World): number => pdMembers(world).length;
 
 export interface ArrangedProps {
   readonly width: number;
@@ -52,8 +53,7 @@ export function OneRegion({ width, height, phone }: ArrangedProps) {
   const hasOthers = useManyRegions();
   // A phone has no room for a title that says nothing new.
   const hasHead = !useIsBefore('region') && (!phone || hasOthers || hasSwitch);
-  const type = typeScale();
-  const size = { width: width / type, height: height / type };
+  const size = { width, height };
   const { label, run } = sidesAction(wantsRing);
   return (
     <>
@@ -87,7 +87,9 @@ function Cards({ width, height, phone, hasPdRow }: CardsProps) {
   const stores = useModel(storeCount);
   const members = useModel(memberCount);
   const isScene = useScene(({ scene }) => scene !== null);
-  const isAboutRaft = useScene((state) => state.scene !== null && pictureShown(state) !== 'cards');
+  const isAboutRaft = useScene(
+    (state) => state.scene !== null && !named(pictureShown(state)).isPlain,
+  );
   const isBench = useRoute((route) => route.tools === true) || !isScene;
   const hasDrawerLogs = usePanels(({ drawer }) => drawer.includes('logs')) && isBench;
   const isBeforePd = useIsBefore('pd');

@@ -1,4 +1,4 @@
-// A figure on the stage or on the wall: its drawing, its handles, its verdict, and its text form for screen readers.
+// A figure on the stage or in Present: its drawing, its handles, its verdict, and its text form for screen readers.
 
 import {
   useEffect,
@@ -9,8 +9,8 @@ import {
 } from 'react';
 import { FIGURES } from '../../../projections/figures/all.ts';
 import type { Figure, FigureAsk, Hue } from '../../../projections/figures/kit/figure.ts';
-import type { FigureName } from '../../../projections/figures/names.ts';
 import { askOf, partsOf } from '../../../scenes/scene-picture.ts';
+import type { FigureName } from '../../../projections/views/names.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
 import { useMarks } from '../../state/selection/marks-store.ts';
@@ -22,24 +22,10 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { useRegionShown } from '../../state/view/use-view.ts';
-import { ElectionDrawing } from './election/election-drawing.tsx';
+import type { ViewProps } from '../../drawing/view-props.ts';
 import type { DrawingProps } from './kit/drawing.ts';
 import { Track, TRACK } from './kit/handle.tsx';
-import { LogsDrawing } from './logs/logs-drawing.tsx';
-import { MajorityDrawing } from './majority/majority-drawing.tsx';
-import { MergeDrawing } from './merge/merge-drawing.tsx';
-import { RaceDrawing } from './race/race-drawing.tsx';
-import { TimestampsDrawing } from './timestamps/timestamps-drawing.tsx';
 import { heldOf, useFacts } from './use-figure.ts';
-
-const DRAWINGS: Readonly<Record<FigureName, ComponentType<DrawingProps<never>>>> = {
-  logs: LogsDrawing,
-  election: ElectionDrawing,
-  majority: MajorityDrawing,
-  timestamps: TimestampsDrawing,
-  race: RaceDrawing,
-  merge: MergeDrawing,
-};
 
 /** Below this width a figure uses its narrow layout. */
 const WIDE = 700;
@@ -47,12 +33,9 @@ const WIDE = 700;
 const NARROWEST = 340;
 const WIDEST = 1100;
 
-interface FigureViewProps {
+interface FigureViewProps extends ViewProps {
   readonly name: FigureName;
-  readonly width: number;
-  readonly height: number;
-  /** The pixels of one unit. */
-  readonly scale: number;
+  readonly Drawing: ComponentType<DrawingProps<never>>;
 }
 
 function useAsk(name: FigureName): FigureAsk {
@@ -78,9 +61,8 @@ function useHues(figure: Figure, facts: unknown): void {
   }, [hues]);
 }
 
-export function FigureView({ name, width, height, scale }: FigureViewProps) {
+export function FigureView({ Drawing, name, width, height, scale }: FigureViewProps) {
   const figure = FIGURES[name];
-  const Drawing = DRAWINGS[name];
   const state = useScene();
   const ask = useAsk(name);
   const facts = useFacts(figure, ask);

@@ -1,7 +1,7 @@
-// One of the pictures of keys, on the stage or on the wall. It is drawn in units of its own, and scaled as a whole.
+// The frame of the pictures of keys, on the stage or in Present. A picture is drawn in units of its own, and scaled as a whole.
 
+import type { ComponentType } from 'react';
 import { t } from '../../../language/translate.ts';
-import type { KeyPicture as Name } from '../../../scenes/scene-format.ts';
 import { keysSwitch } from '../../actions/table/picture-actions.ts';
 import { PictureSwitch } from '../controls/picture-switch.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
@@ -9,26 +9,12 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useInScene, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
-import { ClientMapView } from './client-map-view.tsx';
-import { LocksView } from './locks-view.tsx';
-import { MapView } from './map-view.tsx';
 import type { PictureProps } from './picture-parts.tsx';
-import { RangeOrHashView } from './range-or-hash-view.tsx';
-import { ReadsView } from './reads-view.tsx';
-import { SplitsView } from './splits-view.tsx';
-import { RowsOnDiskView } from './rows-on-disk-view.tsx';
 import { orderedMap } from '../../../projections/pd/ordered-map.ts';
 import type { World } from '../../../projections/state/world.ts';
-
-const VIEWS = {
-  map: MapView,
-  versions: RowsOnDiskView,
-  'range-or-hash': RangeOrHashView,
-  'client-map': ClientMapView,
-  splits: SplitsView,
-  reads: ReadsView,
-  locks: LocksView,
-};
+import type { ViewName } from '../../../projections/views/names.ts';
+import type { ViewProps } from '../../drawing/view-props.ts';
+import { Loading } from '../../components/loading.tsx';
 
 function questionOf({
   scene,
@@ -42,38 +28,34 @@ function questionOf({
   return scene.script.slice(steps.length).some(({ ask }) => ask !== null) ? 'ahead' : null;
 }
 
-interface KeyPictureProps {
-  readonly name: Name;
-  readonly width: number;
-  readonly height: number;
-  /** Pixels of a unit. */
-  readonly scale: number;
-  /** On a projector: how far from the left edge it begins, in pixels. */
-  readonly wallFrom?: number;
+interface KeyPictureProps extends ViewProps {
+  readonly View: ComponentType<PictureProps>;
 }
 
-export function KeyPicture({ name, width, height, scale, wallFrom }: KeyPictureProps) {
+export function KeyPicture({ View, name, width, height, scale, isPresented }: KeyPictureProps) {
   const question = useScene(questionOf);
   const step = useScene(({ scene, steps }) => `${scene?.id} ${steps.length}`);
   const inScene = useInScene();
-  const wall = wallFrom !== undefined;
+  const wall = isPresented === true;
   const tools = useRoute((route) => !inScene || route.tools === true) && !wall;
-  const View = VIEWS[name];
   return (
     <div
       className="keys"
+      data-view={name}
       data-wall={wall || undefined}
-      style={{ width, height, scale: `${scale}`, left: wallFrom }}
+      style={{ width, height, scale: `${scale}` }}
     >
       {tools && <KeysHead name={name} />}
-      <View
-        width={width}
-        question={question}
-        tools={tools}
-        wall={wall}
-        step={step}
-        height={height}
-      />
+      <Loading>
+        <View
+          width={width}
+          question={question}
+          tools={tools}
+          wall={wall}
+          step={step}
+          height={height}
+        />
+      </Loading>
     </div>
   );
 }
@@ -84,7 +66,7 @@ function countsOf(world: World): { readonly keys: number; readonly regions: numb
   return { keys, regions: regions.length };
 }
 
-function KeysHead({ name }: { readonly name: Name }) {
+function KeysHead({ name }: { readonly name: ViewName }) {
   const { phone } = useScreenKind();
   const { keys, regions } = useModel(countsOf);
   const choices = keysSwitch(name);

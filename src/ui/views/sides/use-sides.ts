@@ -3,18 +3,22 @@
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { isTornInTwo } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { named } from '../../../projections/views/names.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { hasCuts } from '../../state/cluster/readings.ts';
-import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
+import { pictureShown, useInScene, useScene } from '../../state/lesson/scene-store.ts';
+import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 
 const suitsSides = (world: World): boolean =>
   isTornInTwo(world) || (!hasCuts(world) && storesOf(world).length > 1);
 
-/** In free play, while the network is split in two. In a scene only if it asks for this picture, and then from its start. */
+/** Free play has two sides while the network is split in two. A scene or a demo that asks for them has them from its start. */
 export function useSides(): boolean {
-  const picture = useScene((state) => (state.scene === null ? 'free' : pictureShown(state)));
+  const isFree = !useInScene();
+  const picture = useScene(pictureShown);
+  const isAsked = [picture, useViewer(demoViewOf)].some((name) => named(name).hasSides);
   return useModel(
-    (world) => (picture === 'free' ? isTornInTwo(world) : picture === 'sides' && suitsSides(world)),
-    [picture],
+    (world) => (isAsked ? suitsSides(world) : isFree && isTornInTwo(world)),
+    [isAsked, isFree],
   );
 }

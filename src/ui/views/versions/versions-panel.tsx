@@ -1,5 +1,6 @@
 // Now beside Versions, below its headline: what the read adds up to, and what is worth a look.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { counted } from '../../../projections/state/format.ts';
 import { totalAt, type Total } from '../../../projections/bank/accounts.ts';
@@ -10,6 +11,7 @@ import { useModel } from '../../state/cluster/live.ts';
 import { versionsShape } from './versions-model.ts';
 import { readingOf } from './versions-layout.ts';
 import { setVersions, useVersions } from '../../state/selection/versions-store.ts';
+import { TxnList } from '../transactions/txn-list.tsx';
 import { worthALook, type Finding } from './worth-a-look.ts';
 
 function panelModel(world: World, chosen: number | null) {
@@ -41,7 +43,14 @@ function totalWords(world: World, total: Total): { sum: string; why: string } {
   };
 }
 
-export function VersionsPanel() {
+export const VersionsPanel = (): ReactNode => (
+  <>
+    <Findings />
+    <TxnList withEnded />
+  </>
+);
+
+function Findings() {
   const chosen = useVersions(({ read }) => read);
   const { isEmpty, read, total, findings } = useModel(
     (world) => panelModel(world, chosen),

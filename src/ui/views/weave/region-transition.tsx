@@ -3,7 +3,7 @@
 
 import { useLayoutEffect, useRef } from 'react';
 import { nodeName } from '../../../projections/state/format.ts';
-import type { StageView } from '../../state/selection/viewer-store.ts';
+import type { ViewName } from '../../../projections/views/names.ts';
 
 const UNROLLS_MS = 400;
 const CURVE = 'cubic-bezier(.2, 0, 0, 1)';
@@ -11,7 +11,7 @@ const CURVE = 'cubic-bezier(.2, 0, 0, 1)';
 const FRESH_MS = 300;
 
 interface Leaves {
-  readonly view: StageView;
+  readonly view: ViewName;
   readonly at: number;
   readonly places: Places;
 }
@@ -47,7 +47,7 @@ function placesIn(root: Element, region: number): Places {
 }
 
 /** Stands in either picture, before it, so that it sees the picture while it goes. */
-export function Unroll({ view, region }: { view: StageView; region: number }) {
+export function Unroll({ view, region }: { view: ViewName; region: number }) {
   const ref = useRef<HTMLDivElement>(null);
   const focus = useRef(region);
   useLayoutEffect(() => {

@@ -1,0 +1,45 @@
+// What a row of the registry of views can say.
+
+/** The words of a view's tab or menu entry. */
+export interface Entry {
+  readonly label: string;
+  readonly title: string;
+}
+
+/** A view's own name and each of its aliases have these. */
+interface Name {
+  /** Demos can use every name that lessons can. Without this, only the page opens the view. */
+  readonly namedIn?: 'lessons' | 'demos';
+  /** The editor and the manual describe the name with this phrase. */
+  readonly about?: () => string;
+  /** The words that a lesson may point at as `mark:word`. */
+  readonly marks?: Readonly<Record<string, () => string>>;
+}
+
+/** An alias asks for its view with these options. */
+export interface Alias extends Name {
+  /** A demo shows it in Present, and not on the workbench. */
+  readonly isLarge?: true;
+  /** The cards have no logs and no Raft numbers. */
+  readonly isPlain?: true;
+  /** The two sides of a partition are drawn even before the network splits. */
+  readonly hasSides?: true;
+  readonly isByTransaction?: true;
+  /** These keys are drawn as accounts: those that the lesson or the demo gives, or those that transactions use. */
+  readonly pins?: 'given' | 'in-use';
+}
+
+export interface ViewRow extends Name {
+  /** The views of a family share a frame. In a lesson, the number of Regions decides between those of the cluster. */
+  readonly family?: 'cluster' | 'keys' | 'figure';
+  /** The value of `?bench=`. Views that share one also share the first one's tab and stored panels. */
+  readonly address?: string;
+  /** Help opens at this place. */
+  readonly manual: string;
+  readonly entry?: () => Entry;
+  /** Alt with the digit opens the tab. The digits are released, so they are not in the order of the tabs. */
+  readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
+  /** The view exists only in a cluster that an outside program uses. */
+  readonly needsProgram?: true;
+  readonly aliases?: Readonly<Record<string, Alias>>;
+}

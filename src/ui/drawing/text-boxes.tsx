@@ -1,0 +1,28 @@
+// The boxes of a view's text form, as a handout prints them.
+
+import { t } from '../../language/translate.ts';
+
+/** A box shows this many lines, and counts the rest. */
+const LINES_MAX = 12;
+
+export function TextLines({ lines }: { lines: readonly string[] }) {
+  const more = lines.length - LINES_MAX;
+  return [...lines.slice(0, LINES_MAX), ...(more > 0 ? [t('and {more} more', { more })] : [])].map(
+    (line, i) => <span key={i}>{line}</span>,
+  );
+}
+
+export type TextBox = readonly [head: string, beside: string, lines: readonly string[]];
+
+export function TextBoxes({ boxes }: { boxes: readonly TextBox[] }) {
+  return (
+    <ul className="paper-picture">
+      {boxes.map(([head, beside, lines]) => (
+        <li key={head}>
+          <strong>{head}</strong> {beside}
+          <TextLines lines={lines} />
+        </li>
+      ))}
+    </ul>
+  );
+}
