@@ -7,17 +7,17 @@ let total = sum();
 console.log('\n══ parts');
 for (const row of rows.filter((each) => each !== '')) {
   const [name = '', seconds, status, line = ''] = row.split('\t');
-  const { tally, says } = outcome(status, parseTally(line));
+  const { tally, says } = outcome(status, line);
   total = sum(total, tally);
   console.log(timeRow(Number(seconds), `${name.padEnd(29)} ${says}`));
 }
 console.log(`\n${printTally(total)}`);
 process.exitCode = total.failed === 0 ? 0 : 1;
 
-/** @param {string | undefined} status @param {import('./tally.mjs').Tally} counted */
-function outcome(status, counted) {
-  if (status === 'skipped')
-    return { tally: { skipped: 1 }, says: 'skipped: its outside files are absent' };
+/** @param {string | undefined} status @param {string} line */
+function outcome(status, line) {
+  if (status === 'skipped') return { tally: { skipped: 1 }, says: line };
+  const counted = parseTally(line);
   if (!hasRun(counted)) return { tally: { failed: 1 }, says: 'failed: it ran no test' };
   const tally = withStatus(counted, Number(status));
   return { tally, says: printTally(tally) };

@@ -1,34 +1,27 @@
-// Installs what the page tests need from Debian's packages.
-import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { run } from './house.mjs';
+// Installs Debian's packages, without those that they only recommend.
+import { existsSync, readFileSync } from 'node:fs';
+import { quietly, run } from './house.mjs';
 
-/** @param {string} name */
-const isInstalled = (name) =>
-  spawnSync('dpkg-query', ['-W', '-f=${db:Status-Status}', name], { encoding: 'utf8' }).stdout ===
-  'installed';
+const RELEASE = '/etc/os-release';
 
-/**
- * Installs what is missing if Debian's package manager is ours to use.
- * @param {string[]} packages
- * @returns {Promise<boolean>} whether all is there
- */
-export async function ensurePackages(packages) {
-  const mayInstall = process.getuid?.() === 0 && existsSync('/usr/bin/apt-get');
+/** Ubuntu has apt-get too, but its browsers are snaps. @returns {boolean} */
+export const isDebianRoot = () =>
+  process.getuid?.() === 0 &&
+  existsSync(RELEASE) &&
+  /^ID=debian$/m.test(readFileSync(RELEASE, 'utf8'));
+
+/** @param {string[]} args @returns {Promise<void>} */
+function apt(...args) {
+  const options = ['-q', '-o', 'Acquire::Retries=3', '-o', 'DPkg::Lock::Timeout=120'];
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
-  const apt = [
-    '900',
-    'apt-get',
-    '-qq',
-    '-o',
-    'Acquire::Retries=3',
-    '-o',
-    'DPkg::Lock::Timeout=120',
-  ];
-  for (let tries = 0; !packages.every(isInstalled); tries++) {
-    if (!mayInstall || tries === 2) return false;
-    await run('timeout', [...apt, 'update'], { env });
-    await run('timeout', [...apt, 'install', '-y', ...packages], { env });
-  }
-  return true;
+  return quietly((print) =>
+    run('timeout', ['900', 'apt-get', ...options, ...args], { env, print }),
+  );
+}
+
+/** @param {string[]} packages @returns {Promise<void>} */
+export async function installPackages(packages) {
+  // The lists may be good enough even if one source does not answer.
+  await apt('update');
+  await apt('install', '-y', '--no-install-recommends', ...packages);
 }

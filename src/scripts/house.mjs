@@ -92,3 +92,14 @@ export function runTool(name, args, { env = {}, program = name, print } = {}) {
   const file = typeof bin === 'string' ? bin : bin[program];
   return run(process.execPath, [join(home, file), ...args], { env, print });
 }
+
+/**
+ * Shows a program's output only if it fails.
+ * @param {(print: Print) => Promise<number>} program
+ * @returns {Promise<void>}
+ */
+export async function quietly(program) {
+  let output = '';
+  const code = await program((text) => (output += text));
+  if (code !== 0) console.error(output.trimEnd());
+}

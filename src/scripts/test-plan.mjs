@@ -2,7 +2,7 @@
 
 /**
  * @typedef {'quick' | 'slow' | 'all'} Tier
- * @typedef {'types' | 'lint' | 'format' | 'dead code' | 'unit tests' | 'page tests' | 'other browsers'} StepName
+ * @typedef {'types' | 'lint' | 'lint with types' | 'format' | 'dead code' | 'unit tests' | 'page tests' | 'other browsers'} StepName
  * @typedef {object} Plan
  * @property {Tier} tier
  * @property {StepName[][]} lanes Lanes run side by side, and the steps of one lane take turns.
@@ -16,8 +16,8 @@ export const USAGE =
 /** @type {Record<Tier, StepName[]>} */
 const CHECKS = {
   quick: ['types', 'lint', 'format'],
-  slow: ['dead code'],
-  all: ['types', 'lint', 'format', 'dead code'],
+  slow: ['lint with types', 'dead code'],
+  all: ['types', 'lint with types', 'format', 'dead code'],
 };
 
 /** @type {Record<string, (tier: Tier) => StepName[]>} */

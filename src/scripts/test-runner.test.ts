@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { planTests } from './test-plan.mjs';
 
-const EVERY_STEP = 'types, lint, format, dead code, unit tests, page tests';
+const EVERY_STEP = 'types, lint with types, format, dead code, unit tests, page tests';
 
 test.each([
   ['', 'quick', 'types, lint, format, page tests | unit tests', []],
@@ -13,7 +13,7 @@ test.each([
   ['raft', 'all', EVERY_STEP, ['raft']],
   ['unit raft -t vote', 'all', 'unit tests', ['raft', '-t', 'vote']],
   ['--tier all unit --tier=slow storm', 'slow', 'unit tests', ['storm']],
-  ['checks --tier slow', 'slow', 'dead code', []],
+  ['checks --tier slow', 'slow', 'lint with types, dead code', []],
   ['browser opens', 'all', 'page tests', ['opens']],
   ['tour', 'all', 'other browsers', []],
 ])('npm test -- %s runs the tier %s: %s', (line, tier, steps, args) => {
@@ -39,10 +39,10 @@ test('the last line of CI counts what was skipped, flaky or known', () => {
   const { status, stdout, last } = summaryOf(
     'tour\t40\t0\t2 passed, 0 failed, 0 skipped, 1 flaky, 0 known',
     'python\t9\t0\t13 passed, 0 failed, 0 skipped, 0 flaky, 1 known',
-    'go\t0\tskipped\t',
+    'go\t0\tskipped\tskipped: this system lacks Go',
   );
   expect([status, last]).toEqual([0, '15 passed, 0 failed, 1 skipped, 1 flaky, 1 known']);
-  expect(stdout).toMatch(/go +skipped/);
+  expect(stdout).toMatch(/go +skipped: this system lacks Go/);
 });
 
 test('a part of CI fails if it counts nothing, or ends badly', () => {

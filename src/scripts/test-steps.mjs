@@ -3,11 +3,9 @@ import { randomUUID } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBuilt } from './build.mjs';
-import { ensureChineseFont } from './chinese-font.mjs';
-import { ensureChromium } from './chromium.mjs';
 import { cache, root, runTool } from './house.mjs';
-import { ensureOtherBrowsers } from './other-browsers.mjs';
 import { sum, withStatus } from './tally.mjs';
+import { ensureTool, TOOLS } from './system-tools.mjs';
 
 /**
  * @typedef {import('./tally.mjs').Tally} Tally
@@ -15,10 +13,14 @@ import { sum, withStatus } from './tally.mjs';
  * @typedef {{ isTest: boolean, run: (order: Order) => Promise<Tally> }} Step
  */
 
+const LINTED = ['src', 'e2e', 'vite.config.ts'];
+
 /** @type {Record<import('./test-plan.mjs').StepName, Step>} */
 export const STEPS = {
   types: check('typescript', ['-b'], 'tsc'),
-  lint: check('oxlint', ['src', 'e2e', 'vite.config.ts']),
+  lint: check('oxlint', LINTED),
+  // The linter works out all types again for these rules, which takes five times as long as all others.
+  'lint with types': check('oxlint', ['--type-aware', ...LINTED]),
   format: check('oxfmt', ['--check']),
   'dead code': check('knip', ['--no-progress', '--no-config-hints']),
   'unit tests': { isTest: true, run: runUnitTests },
@@ -51,15 +53,15 @@ async function runUnitTests({ tier, args, print }) {
 
 /** @param {Order} order @returns {Promise<Tally>} */
 async function runPageTests(order) {
-  const chromium = await ensureChromium();
-  if (!chromium) return sum({ failed: 1 });
-  if (order.tier !== 'quick') await ensureChineseFont();
-  return runPlaywright(order, { LOOM_CHROMIUM: chromium, LOOM_TIER: order.tier });
+  if ((await ensureTool(TOOLS.chromium)) !== 'there') return sum({ failed: 1 });
+  // Only the tests that need the font fail without it.
+  if (order.tier !== 'quick') await ensureTool(TOOLS.fonts);
+  return runPlaywright(order, { LOOM_TIER: order.tier });
 }
 
 /** @param {Order} order @returns {Promise<Tally>} */
 async function runOtherBrowsers(order) {
-  if (!(await ensureOtherBrowsers())) return sum({ failed: 1 });
+  if ((await ensureTool(TOOLS.browsers)) !== 'there') return sum({ failed: 1 });
   return runPlaywright(order, { LOOM_TOUR: '1' });
 }
 

@@ -1,0 +1,75 @@
+// What the tests need besides Node: how to find each tool, and how to get it.
+import { spawnSync } from 'node:child_process';
+import { findChromium } from '../package/find-chromium.mjs';
+import { installPackages, isDebianRoot } from './debian-packages.mjs';
+import { quietly, runTool } from './house.mjs';
+
+/**
+ * @typedef {object} Tool
+ * @property {string} title
+ * @property {() => boolean | Promise<boolean>} isThere
+ * @property {string[]} packages Debian has the tool in these.
+ * @property {() => Promise<void>} [download] This gets the tool on any other system.
+ */
+
+/** @param {string} command @param {string[]} args @returns {boolean} */
+const succeeds = (command, ...args) => spawnSync(command, args).status === 0;
+
+/** The page uses the system's fonts, and only Linux comes without a Chinese one. @returns {boolean} */
+export const hasChineseFont = () =>
+  process.platform !== 'linux' || succeeds('fc-list', '--quiet', ':lang=zh-cn');
+
+/** @satisfies {Record<string, Tool>} */
+export const TOOLS = {
+  chromium: {
+    title: 'Chromium',
+    isThere: async () => (await findChromium()) !== null,
+    packages: ['chromium-headless-shell'],
+    download: () =>
+      quietly((print) => runTool('playwright', ['install', '--no-shell', 'chromium'], { print })),
+  },
+  fonts: {
+    title: 'a Chinese font',
+    isThere: hasChineseFont,
+    packages: ['fontconfig', 'fonts-noto-core', 'fonts-noto-cjk'],
+  },
+  browsers: {
+    title: 'Firefox and WebKit',
+    isThere: () =>
+      succeeds('which', 'firefox-esr', 'WebKitWebDriver', 'xvfb-run', 'xauth', 'dbus-run-session'),
+    packages: ['firefox-esr', 'webkit2gtk-driver', 'xvfb', 'xauth', 'dbus-x11', 'libgl1-mesa-dri'],
+  },
+  go: { title: 'Go', isThere: () => succeeds('go', 'version'), packages: ['golang-go'] },
+  python: {
+    title: 'Python',
+    isThere: () => succeeds('python3', '-c', 'import ensurepip'),
+    packages: ['python3-venv'],
+  },
+};
+
+/**
+ * Installs a missing tool if this system allows it. `absent` means that it does not, and `failed` that it should have.
+ * @param {Tool} tool
+ * @returns {Promise<'there' | 'absent' | 'failed'>}
+ */
+export async function ensureTool(tool, mayInstall = isDebianRoot()) {
+  const { title, isThere, packages, download } = tool;
+  if (await isThere()) return 'there';
+  const named = tool === TOOLS.chromium && process.env['LOOM_CHROMIUM'];
+  if (named) {
+    console.error(`LOOM_CHROMIUM names ${named}, and there is no such file.`);
+    return 'failed';
+  }
+  if (mayInstall) {
+    console.log(`Installing ${title} for the tests, from Debian's ${packages.join(', ')} …`);
+    await installPackages(packages);
+  } else if (download !== undefined) {
+    console.log(`Downloading ${title} for the tests, into Playwright's cache …`);
+    await download();
+  }
+  if (await isThere()) return 'there';
+  console.error(`These tests need ${title}. On Debian: apt-get install ${packages.join(' ')}`);
+  if (tool === TOOLS.chromium)
+    console.error('Or set LOOM_CHROMIUM to the path of one that you have.');
+  return mayInstall ? 'failed' : 'absent';
+}
