@@ -14,16 +14,18 @@ import { engineFingerprint, fingerprint } from './src/scripts/sources.mjs';
 /** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser` or Vitest. */
 const PURE_FLOORS =
   /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!harness\/(?:fresh-|room-of|fake-tabs)).*(?<!\.test)\.ts$/;
-const OWN_WORLD = [
-  'browser/*/{cluster-switcher,conductor-service,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}',
-  'cli/serve',
-  'cli/playground/*',
-  'manual/examples',
-  'ui/platform/public-address',
-  'ui/state/cluster/{event-lines,look-back,world-source}',
-  'ui/two-tabs',
-  'ui/actions/{bank-pace,open-bank}',
-].map((stem) => `${stem}{,.slow}.test.ts`);
+/**
+ * Each of these files gets a process of its own. They replace or load modules, patch a prototype for good, serve on the wall
+ * clock, or use `AsyncLocalStorage`, which hooks every later promise.
+ */
+const ISOLATED = [
+  'browser/*/{cluster-histories,live-cluster,locks,untrusted-input,two-tabs}.slow.test.ts',
+  'cli/serve.test.ts',
+  'cli/playground/*.slow.test.ts',
+  'manual/examples.slow.test.ts',
+  'ui/state/cluster/event-lines.test.ts',
+  'ui/two-tabs.slow.test.ts',
+];
 
 /** The test files that the chosen tier leaves out. `npm test` chooses one, and Vitest alone runs both. */
 const OTHER_TIER: Record<string, string[]> = {
@@ -75,19 +77,19 @@ export default defineConfig(({ isSsrBuild }) => ({
       '--min-semi-space-size=32',
     ],
     server: { deps: { external: [PURE_FLOORS] } },
-    // Pure files share what they import. Files that patch storage, locks or modules each have a world of their own.
+    alias: [{ find: /^zustand$/, replacement: join(root, 'src/testing/harness/fresh-stores.ts') }],
     projects: [
       {
         extends: true,
         test: {
-          name: 'pure',
+          name: 'shared',
           include: ['**/*.test.{ts,tsx}'],
-          exclude: OWN_WORLD,
+          exclude: ISOLATED,
           isolate: false,
-          setupFiles: [join(root, 'src/testing/harness/fresh-databases.ts')],
+          setupFiles: [join(root, 'src/testing/harness/fresh-state.ts')],
         },
       },
-      { extends: true, test: { name: 'own world', include: OWN_WORLD } },
+      { extends: true, test: { name: 'isolated', include: ISOLATED } },
     ],
   },
 }));

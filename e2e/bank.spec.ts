@@ -13,6 +13,17 @@ const headline = (page: Page) => sidePanel(page).getByRole('heading', { level: 2
 const account = (page: Page, key: string) => page.locator(`[data-account="${key}"]`);
 const quiet = (page: Page) => page.evaluate(() => window.lab.until('quiet()', { within: '30s' }));
 
+/** A reader resolves locks after it has its answer, so this allows half a virtual second for that. */
+async function staysLocked(page: Page): Promise<boolean> {
+  await quiet(page);
+  const { met } = await page.evaluate(() =>
+    window.lab.until('locks().length == 0', { within: '500ms' }),
+  );
+  await page.evaluate(() => window.lab.stop());
+  await frames(page, 2);
+  return !met;
+}
+
 /** What the stage says is stored, and what a read returns. */
 const balances = async (page: Page): Promise<string> =>
   (await page.locator('.account-value').allTextContents()).join(' ');
@@ -103,11 +114,10 @@ test('a client dies at each of five steps, and the outcome is the one that was f
     const foretold = (await places.nth(place).getAttribute('data-ends')) ?? '';
     await places.nth(place).click();
     await expect(places.nth(place)).toHaveAttribute('data-here', 'true');
-    await expect(async () => {
-      if ((await next.count()) > 0) await next.click({ timeout: 1000 });
-      await quiet(page);
-      await expect(locked).toHaveCount(0, { timeout: 500 });
-    }).toPass();
+    // It takes at most a read, the wait and another read. In between, nothing touches a dead client's locks.
+    for (let presses = 0; presses < 3 && (await staysLocked(page)); presses++) await next.click();
+    expect(await staysLocked(page)).toBe(false);
+    await expect(locked).toHaveCount(0);
     ann -= MOVES[foretold] ?? Number.NaN;
     await expect.poll(() => balances(page), `${place}: ${foretold}`).toBe(`${ann} ${200 - ann}`);
   }

@@ -1,5 +1,6 @@
 // The layout sweep of the workbench: small and large clusters, with every panel and view, at every size.
 
+import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
 import { openBench, SLOW_WRITE, splits } from './support/bench-runs.ts';
 import { layoutInspector } from './support/layout-faults.ts';
@@ -69,9 +70,11 @@ async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
 }
 
 for (const stores of [3, 5, 7])
-  test(`${stores} stores fit every size with every panel`, async ({ page }) => {
+  test(`${stores} stores fit every size`, async ({ page }) => {
     await openBench(page, stores, SLOW_WRITE);
-    expect(await sweep(page, STATES)).toEqual([]);
+    // The three clusters have the same picture, so only the most crowded one tries every panel.
+    const states = isWholeMatrix || stores === 7 ? STATES : STATES.slice(0, 2);
+    expect(await sweep(page, states)).toEqual([]);
   });
 
 test('40 Regions fit every size with every panel and in every view', async ({ page }) => {

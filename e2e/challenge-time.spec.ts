@@ -2,6 +2,7 @@
 
 import { axeFindings } from './support/screen-page.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { run } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -16,9 +17,12 @@ const NO_MAJORITY = ['kill s1', 'kill s2', 'kill s3', 'put bob 1'];
 const speedOf = (page: Page) => page.evaluate(() => window.lab.status().speed);
 
 test('a challenge that waits out its time counts down, and hurries by itself', async ({ page }) => {
-  await attempt(page, 'stop-writes', NO_MAJORITY);
+  await attempt(page, 'stop-writes', []);
+  // Time passes only in frames, and this looks in each of them, so it cannot miss the haste.
+  const hurried = page.waitForFunction(() => Number(window.lab.status().speed) > 36_000);
+  for (const line of NO_MAJORITY) await run(page, line);
   await expect(page.getByRole('timer')).toHaveText(/^If this lasts another \d\.\d\ss, you win\.$/);
-  await expect.poll(() => speedOf(page), { timeout: 10_000 }).toBeGreaterThan(36_000);
+  await hurried;
 });
 
 test('Speed up runs to the win, also from a pause, and time is slow again afterward', async ({

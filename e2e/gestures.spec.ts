@@ -383,7 +383,7 @@ const DATA: readonly Action[] = [
       await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
       await page.keyboard.type('ann');
       await page.keyboard.press('Tab');
-      await page.keyboard.press('Control+a');
+      await page.keyboard.press('ControlOrMeta+a');
       await page.keyboard.type('43');
       await page.keyboard.press('Enter');
     },

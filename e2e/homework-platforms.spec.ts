@@ -21,6 +21,7 @@ import { examplesOf } from '../src/testing/manual.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
 import { openDoor } from './support/road.ts';
+import { playUntil } from './support/lesson.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -65,11 +66,7 @@ async function solveTwoLeaders(within: Page | FrameLocator): Promise<void> {
 
 async function answerCase(within: Page | FrameLocator, option: RegExp): Promise<void> {
   await button(within, /^The case of the missing write/).click();
-  await expect(async () => {
-    if (await within.locator('.scene-next').isVisible())
-      await within.locator('.scene-next').click({ timeout: 1000 });
-    await expect(button(within, option)).toBeVisible({ timeout: 500 });
-  }).toPass();
+  await playUntil(within, button(within, option));
   await button(within, option).click();
   await button(within, 'All tasks').click();
 }

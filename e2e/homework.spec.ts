@@ -10,6 +10,7 @@ import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
 import { openDoor } from './support/road.ts';
+import { playUntil } from './support/lesson.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -102,11 +103,7 @@ test('an answer counts without its verdict, and a right rule leads back to the t
   await page.keyboard.press('Enter');
   await button(/^The case of the missing write/).click();
   const right = button(/Write to disk before you answer/);
-  await expect(async () => {
-    if (await page.locator('.scene-next').isVisible())
-      await page.locator('.scene-next').click({ timeout: 1000 });
-    await expect(right).toBeVisible({ timeout: 500 });
-  }).toPass();
+  await playUntil(page, right);
   // Both clicks are in one task, so that no verdict can come between them.
   await right.evaluate((answer: HTMLElement) => {
     answer.click();
@@ -199,11 +196,7 @@ test('giving up a question is announced, and a corrected name keeps the work', a
   await page.getByLabel('Your name').fill('Maria Garcia');
   await page.keyboard.press('Enter');
   await button(/^Why are two stores/).click();
-  await expect(async () => {
-    if (await page.locator('.scene-next').isVisible())
-      await page.locator('.scene-next').click({ timeout: 1000 });
-    await expect(button('Show me the answer')).toBeVisible({ timeout: 500 });
-  }).toPass();
+  await playUntil(page, button('Show me the answer'));
   await expect(button('Show me the answer')).toHaveAccessibleDescription(/earns no points/);
   await page.keyboard.press('ArrowRight');
   await button(/^No/).click();

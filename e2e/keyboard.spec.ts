@@ -39,7 +39,7 @@ test('a run by keyboard alone', async ({ page }) => {
   // A write: W goes to the key, Enter sends.
   await page.keyboard.press('w');
   await expect(page.getByRole('textbox', { name: 'key' })).toBeFocused();
-  await page.keyboard.press('Control+a');
+  await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('bob');
   await page.keyboard.press('Enter');
   await recorded(page, 'put bob 1');

@@ -2,22 +2,14 @@
 
 import { BUILT_IN } from '../src/lessons/catalogue.ts';
 import { placeOf } from '../src/lessons/road.ts';
-import { PICTURES } from '../src/scenes/scene-format.ts';
-import { hasChineseFont, NO_CHINESE_FONT } from '../src/scripts/chinese-font.mjs';
+import { hasChineseFont } from '../src/scripts/system-tools.mjs';
 import { readTranslations } from '../src/scripts/translation-files.mjs';
 import { scramble } from '../src/testing/scrambled-language.ts';
+import { PICTURES } from '../src/projections/views/names.ts';
+import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { layoutInspector } from './support/layout-faults.ts';
 import { SCREENS, type Reader, type State } from './support/screens.ts';
-import {
-  faultsWith,
-  MOMENTS,
-  openMoment,
-  PANELS,
-  settle,
-  SIZES,
-  sweep,
-  type Moment,
-} from './support/sweep.ts';
+import { faultsWith, panelsFor, settle, SIZES, sweep } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
 import {
   dataOf,
@@ -26,6 +18,7 @@ import {
   type Text,
   type TextReader,
 } from './support/untranslated.ts';
+import { byPicture, MOMENTS, openMoment, type Moment } from './support/moments.ts';
 
 const { messages } = readTranslations('zh');
 const chinese = (english: string): string => messages[english] ?? english;
@@ -34,12 +27,11 @@ const [WIDE, , , , PHONE] = SIZES;
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test.beforeAll(() => expect(hasChineseFont(), NO_CHINESE_FONT).toBe(true));
+test.beforeAll(() => expect(hasChineseFont(), 'This sweep needs a Chinese font.').toBe(true));
 
 /** The twelve stops at their last step, and the first moment of one scene for each other picture and kind. */
 function sampleOfMoments(): Moment[] {
-  const momentsOf = (id: string): Moment[] =>
-    MOMENTS.filter(({ name }) => name.startsWith(`${id} at`));
+  const momentsOf = (id: string): Moment[] => MOMENTS.filter(({ scene }) => scene === id);
   const stops = BUILT_IN.filter(({ id }) => placeOf(id)?.stop);
   const unseen = PICTURES.filter((name) => stops.every(({ picture }) => picture !== name));
   const others = new Set([
@@ -63,30 +55,33 @@ async function textsWith(
   return reader.evaluate((read) => read());
 }
 
-async function switchToChinese(page: Page): Promise<void> {
-  await page.getByRole('button', { name: scramble('Language'), exact: true }).click();
-  await page.getByRole('option', { name: /中文/ }).click();
-  await expect(page.locator('html')).toHaveAttribute('lang', 'zh-Hans');
-  await page.locator('.bench').waitFor();
-  await page.mouse.move(-1, -1);
-}
+const SWEPT = byPicture(isWholeMatrix ? MOMENTS : sampleOfMoments());
 
-// The sample has the road's stops and one scene of each other picture. LOOM_EVERY_MOMENT=1 opens all that the layout sweep does.
-for (const moment of process.env['LOOM_EVERY_MOMENT'] ? MOMENTS : sampleOfMoments())
-  test(`${moment.name} is translated, and fits in Chinese`, async ({ page }) => {
-    const query = `${moment.query}&lang=scrambled`;
-    const inspector = await openMoment(page, { ...moment, query });
-    const reader = await readTexts(page);
-    await page.setViewportSize(PHONE);
-    const texts = await textsWith(reader, '.learn .stage');
-    await page.setViewportSize(WIDE);
-    for (const { shows, press } of PANELS) texts.push(...(await textsWith(reader, shows, press)));
-    expect.soft(untranslated(texts, await dataOf(page))).toEqual([]);
+test('every word of the lessons is translated', async ({ page }) => {
+  test.setTimeout(SWEPT.length * test.info().timeout);
+  for (const [, moments] of SWEPT)
+    for (const moment of moments) {
+      await page.setViewportSize(PHONE);
+      await openMoment(page, moment, 'scrambled');
+      const reader = await readTexts(page);
+      const texts = await textsWith(reader, '.learn .stage');
+      await page.setViewportSize(WIDE);
+      for (const { shows, press } of panelsFor(moment, moments))
+        texts.push(...(await textsWith(reader, shows, press)));
+      const found = untranslated(texts, await dataOf(page));
+      expect.soft(found, `?scene=${moment.scene}&${moment.place}`).toEqual([]);
+    }
+});
 
-    await switchToChinese(page);
-    await settle(reader, { press: [chinese('Close the tools')], shows: '.learn .stage' });
-    expect(await sweep(page, inspector, chinese)).toEqual([]);
-  });
+test('the lessons fit every size in Chinese', async ({ page }) => {
+  test.setTimeout(SWEPT.length * test.info().timeout);
+  for (const [, moments] of SWEPT)
+    for (const moment of moments) {
+      await openMoment(page, moment, 'zh');
+      const faults = await sweep(page, panelsFor(moment, moments), chinese);
+      expect.soft(faults, `?scene=${moment.scene}&${moment.place}`).toEqual([]);
+    }
+});
 
 type Look = (state: State) => Promise<void>;
 

@@ -1,14 +1,20 @@
-// The layout sweep: every lesson and challenge at every size with every panel, and the proof that its checks can fail.
+// The layout sweep: every lesson and challenge at every size, each picture with every panel, and the proof that its checks can fail.
 
 import { builtInExercises } from '../src/exercises/catalog.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
-import type { FaultKind } from './support/layout-faults.ts';
-import { faultsWith, MOMENTS, openMoment, sweep, sweepRule } from './support/sweep.ts';
+import { layoutInspector, type FaultKind } from './support/layout-faults.ts';
+import { faultsWith, panelsFor, sweep, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
+import { byPicture, MOMENTS, openMoment } from './support/moments.ts';
 
-for (const moment of MOMENTS)
-  test(`${moment.name} fits every size with every panel`, async ({ page }) => {
-    expect(await sweep(page, await openMoment(page, moment))).toEqual([]);
+for (const [title, moments] of byPicture(MOMENTS))
+  test(`${title} fits every size`, async ({ page }) => {
+    test.slow();
+    for (const moment of moments) {
+      await openMoment(page, moment);
+      const faults = await sweep(page, panelsFor(moment, moments));
+      expect.soft(faults, `?scene=${moment.scene}&${moment.place}`).toEqual([]);
+    }
   });
 
 // The exercises share their screens, so the widest picture of logs and one of timestamps stand for all.
@@ -30,8 +36,9 @@ const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
 ];
 
 test('each check of the sweep notices its kind of damage', async ({ page }) => {
-  const query = `?host=one&storage=memory&${await serveCardsLesson(page)}&question=2`;
-  const inspector = await openMoment(page, { name: 'cards', query, isChallenge: false });
+  const scene = new URLSearchParams(await serveCardsLesson(page)).get('scene')!;
+  await openMoment(page, { scene, place: 'question=2', picture: 'cards', isChallenge: false });
+  const inspector = await page.evaluateHandle(layoutInspector);
   expect(await faultsWith(inspector)).toEqual([]);
   for (const [kind, css, finding] of DAMAGE) {
     const style = await page.addStyleTag({ content: css });

@@ -6,6 +6,7 @@ import { writeAssignmentText } from '../src/grading/assignment-text.ts';
 import { assignmentWith } from '../src/testing/fixtures/class.ts';
 import { openDoor } from './support/road.ts';
 import { expect, test } from './support/test.ts';
+import { playUntil } from './support/lesson.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -38,11 +39,7 @@ test('an old answer outlasts a new question, and new work names its revision', a
     await page.keyboard.press('Enter');
     await button(/Your first answers count/).click();
     const giveUp = button('Show me the answer');
-    await expect(async () => {
-      if (await page.locator('.scene-next').isVisible())
-        await page.locator('.scene-next').click({ timeout: 1000 });
-      await expect(giveUp).toBeVisible({ timeout: 500 });
-    }).toPass();
+    await playUntil(page, giveUp);
     await giveUp.click();
     await page.locator('.learn-back').click();
     await expect(button(standing)).toBeVisible();

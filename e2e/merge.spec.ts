@@ -5,6 +5,7 @@ import { complete, openStopped, reload, run } from './support/live-page.ts';
 import { shoot, shootThemes, takesShots } from './support/shots.ts';
 import { fromBar, menuEntry } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
+import { playUntil } from './support/lesson.ts';
 
 async function until(page: Page, condition: string, within = '20s'): Promise<void> {
   const answer = await page.evaluate(([text, time]) => window.lab.until(text, { within: time }), [
@@ -47,13 +48,7 @@ for (const [name, device] of [
     test.use(device);
     test('the lesson shows two stores merged and one waiting', async ({ page }) => {
       await openStopped(page, '?scene=merge&host=one&storage=memory');
-      await expect(async () => {
-        const unsure = page.getByRole('button', { name: /Show me/ });
-        const title = page.getByRole('heading', { name: /^Each store merges/ });
-        if (await unsure.isVisible()) await unsure.click();
-        else if (!(await title.isVisible())) await page.keyboard.press('PageDown');
-        await expect(title).toBeVisible({ timeout: 1500 });
-      }).toPass();
+      await playUntil(page, page.getByRole('heading', { name: /^Each store merges/ }));
       const figure = page.getByRole('figure', { name: 'Who serves each key?' });
       await expect(figure.locator('figcaption')).toContainText('S3 has not applied it');
       await expect(figure.locator('[data-ref^="store:"] [data-look="soft"]')).toHaveCount(2);

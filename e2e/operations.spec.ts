@@ -19,10 +19,9 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await pick(page, 'store delete s3');
   await expect(page.locator('.challenge-tools')).toContainText('S3 cannot be removed');
   await pick(page, 'join s4');
-  await expect(async () => {
-    await pick(page, 'store');
-    await expect(answer(page)).toContainText('s4 Up', { timeout: 1000 });
-  }).toPass();
+  await page.evaluate(() => window.lab.until("stores().some(s => s.id == 's4' && s.pd == 'Up')"));
+  await pick(page, 'store');
+  await expect(answer(page)).toContainText('s4 Up');
   expect([await axeFindings(page), await scrolls(page)]).toEqual([[], false]);
   await page.getByLabel('Command', { exact: true }).fill('store delete 3');
   await page.keyboard.press('Enter');

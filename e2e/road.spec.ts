@@ -4,6 +4,7 @@ import { openStopped } from './support/live-page.ts';
 import { itemRow, openCourse, openDoor, openItem } from './support/road.ts';
 import { axeFindings, smallTexts } from './support/screen-page.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { playUntil } from './support/lesson.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -54,16 +55,6 @@ test('the road fits its window with few controls, and its folds and doors have a
   await expect(page).toHaveURL(/\?teachers&/);
 });
 
-/** Presses on until the lesson waits for this button. */
-async function playUntil(page: Page, goal: string): Promise<void> {
-  await expect(async () => {
-    const done = page.locator('.lesson[data-phase=standing]').locator(goal);
-    // A key would answer a question that has just come up. This button is gone by then.
-    await page.evaluate(() => document.querySelector<HTMLElement>('.scene-next')?.click());
-    await expect(done).toBeVisible({ timeout: 300 });
-  }).toPass({ intervals: [0] });
-}
-
 test('a wrong first answer is only seen, also after a reload, and a retake earns the mark', async ({
   page,
 }) => {
@@ -72,9 +63,9 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   const WRONG = '.answer >> nth=1';
   const END = 'button:has-text("Next lesson")';
   const answer = async (option: string): Promise<void> => {
-    await playUntil(page, option);
+    await playUntil(page, page.locator(option));
     await page.locator(option).click();
-    await playUntil(page, END);
+    await playUntil(page, page.locator(END));
   };
   await page.goto(`/?scene=two-stores&step=9&${FAST}`);
   await expect(page.locator(END)).toBeVisible();
@@ -83,7 +74,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await expect(page.getByText('No stop seen yet')).toBeVisible();
 
   await itemRow(page, title).click();
-  await playUntil(page, WRONG);
+  await playUntil(page, page.locator(WRONG));
   const question = page.url();
   await answer(WRONG);
   // The same visit returns to the question, and is loaded again.

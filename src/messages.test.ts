@@ -1,8 +1,11 @@
-// Every message follows the rules of messages.md, and the converted floors have no prose outside a message.
+// Every message follows the rules of messages.md, and the converted floors have no prose outside a message. Every language
+// translates every message, and nothing else. One file checks both, so that the sources are parsed only once.
 
 import { expect, test } from 'vitest';
 import { checkMessages } from './scripts/message-check.mjs';
-import { scanSources } from './scripts/message-scan.mjs';
+import { pageMessages, scanSources } from './scripts/message-scan.mjs';
+import { messageProblem, tableProblems } from './scripts/translation-check.mjs';
+import { languageCodes, readTranslations } from './scripts/translation-files.mjs';
 
 test('every message is whole and has its values', () => {
   const checked = scanSources();
@@ -37,4 +40,35 @@ test.each([
 test('an exemption covers one statement', () => {
   const source = "// Untranslated: it is a console line.\nrun('kill s1');\nsay('It is down.');";
   expect(checkMessages('a.ts', source, true).problems).toMatchObject([{ line: 3 }]);
+});
+
+const problemsOf = (sources: string[], table: Record<string, string>, locale: string): string[] =>
+  tableProblems(sources, table, (english, words) => messageProblem(english, words, locale));
+
+test.each(languageCodes())('%s.json has every message', (code) => {
+  const { messages, locale } = readTranslations(code);
+  const advice = `Run “npm run translations -- ${code}”, and fill in the empty entries`;
+  expect(problemsOf(pageMessages(), messages, locale), advice).toEqual([]);
+});
+
+test.each([
+  ['{store} leads', '', 'is missing'],
+  ['{store} leads', '{store 是 Leader', 'not valid ICU'],
+  ['{store} leads', '它是 Leader', 'lacks {store}'],
+  ['It leads', '{store} 是 Leader', 'has {store}'],
+  ['<strong>It</strong> leads', '它是 Leader', 'lacks <strong>'],
+  ['Press {key}', '按 <key>K</key>', 'lacks {key}'],
+  ['{n, plural, one {# key} other {# keys}}', 'key', 'lacks {n}'],
+  ['{n, plural, other {# keys}}', '{n, plural, one {一个} other {# 个}}', 'form “one”'],
+])('the check refuses %s as “%s”', (english, translation, problem) => {
+  expect(problemsOf([english], { [english]: translation }, 'zh-Hans')).toEqual([
+    expect.stringContaining(problem),
+  ]);
+});
+
+test('the check refuses an outdated entry, and allows a language its own plural forms', () => {
+  expect(problemsOf([], { Old: '旧' }, 'zh-Hans')).toEqual(['No source has “Old”.']);
+  expect(messageProblem('{n, plural, one {key} other {keys}}', 'key', 'zh-Hans')).toBeNull();
+  const russian = '{n, plural, one {# ключ} few {# ключа} other {# ключей}}';
+  expect(messageProblem('{n, plural, other {# keys}}', russian, 'ru')).toBeNull();
 });

@@ -1,5 +1,5 @@
-import { expect, onTestFinished, test } from 'vitest';
-import { ENGLISH, setLanguage } from '../language/translate.ts';
+import { expect, test } from 'vitest';
+import { setLanguage } from '../language/translate.ts';
 import { STEPS_MAX } from '../projections/why/chain.ts';
 import { why } from '../projections/why/why.ts';
 import { labOf, runAll } from '../testing/harness/lab-of.ts';
@@ -43,7 +43,6 @@ test('a chain has the same steps in a language that words them all alike', async
     );
   const inEnglish = steps();
   setLanguage({ locale: 'en', translate: () => 'so' });
-  onTestFinished(() => setLanguage(ENGLISH));
   expect(steps()).toEqual(inEnglish);
 });
 

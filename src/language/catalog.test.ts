@@ -1,8 +1,8 @@
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { inScrambled } from '../testing/scrambled-language.ts';
 import { catalogOf, languageOf, type Translations } from './catalog.ts';
 import { translatedText } from './texts.ts';
-import { ENGLISH, formatChunks, inEnglish, rich, setLanguage, t } from './translate.ts';
+import { formatChunks, inEnglish, rich, setLanguage, t } from './translate.ts';
 
 const FILE: Translations = {
   name: '中文',
@@ -22,7 +22,6 @@ const FILE: Translations = {
 };
 
 const speakChinese = (): void => setLanguage(languageOf(catalogOf(FILE)));
-afterEach(() => setLanguage(ENGLISH));
 
 test.each([
   ['S2', '立即杀掉 S2 吧'],

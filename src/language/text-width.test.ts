@@ -1,6 +1,6 @@
 // Widths and line breaks of text in scripts with and without spaces.
 
-import { afterEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { unbreakablePieces } from './line-breaks.ts';
 import {
   clippedTo,
@@ -11,8 +11,6 @@ import {
   textWidth,
   wrapped,
 } from './text-width.ts';
-
-afterEach(() => measureWith(null));
 
 test('a wide character is one em in both fonts', () => {
   for (const char of '选あカ한，。Ａ\u3000𠮷') {

@@ -18,13 +18,18 @@ export interface TryPlayer {
   play(moves: readonly Move[]): Promise<{ readonly lab: Lab; readonly tried: Tried }>;
 }
 
-export async function startTry(scene: Scene, step: number): Promise<TryPlayer> {
+/** Runs have only the records that `keeps` accepts. */
+export async function startTry(
+  scene: Scene,
+  step: number,
+  keeps: (record: JournalRecord) => boolean = isDrawnFrom,
+): Promise<TryPlayer> {
   const before: JournalRecord[] = [];
   const disks = memoryHosts();
   const { lab: atFork, steps } = await playScene(scene, {
     steps: forkOf(scene, step),
     hosts: disks,
-    onRecord: (_, record) => void (isDrawnFrom(record) && before.push(record)),
+    onRecord: (_, record) => void (keeps(record) && before.push(record)),
   });
   const last = steps.at(-1);
   if (last?.ok === false) throw new Error(failureWords(last));
@@ -35,7 +40,7 @@ export async function startTry(scene: Scene, step: number): Promise<TryPlayer> {
     async play(moves) {
       const records: JournalRecord[] = [];
       const lab = await fork((batch) => {
-        for (const record of batch) if (isDrawnFrom(record)) records.push(record);
+        for (const record of batch) if (keeps(record)) records.push(record);
       });
       const refused = await playMoves(lab, tryOf(scene, step), moves, bound);
       const run = { world: lab.world, records, now: lab.conductor.now };

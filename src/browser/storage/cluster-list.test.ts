@@ -1,8 +1,8 @@
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
-import { beforeEach, expect, onTestFinished, test } from 'vitest';
-import { ENGLISH, setLanguage } from '../../language/translate.ts';
+import { beforeEach, expect, test } from 'vitest';
+import { setLanguage } from '../../language/translate.ts';
 import { ClusterList, LIST_NAME, type ClusterEntry } from './cluster-list.ts';
 
 beforeEach(() => {
@@ -57,7 +57,6 @@ test('a new cluster is named in the reader’s language, and stored names stay',
   const list = await ClusterList.open();
   await list.put(entry('1', 1));
   setLanguage({ locale: 'zh-Hans', translate: (english) => english.replace('Cluster', '集群') });
-  onTestFinished(() => setLanguage(ENGLISH));
   await list.put({ ...entry('2', 2), name: await list.freeName() });
   expect((await list.all()).map(({ name }) => name)).toEqual(['Cluster 1', '集群 1']);
   expect(await list.freeName()).toBe('集群 2');

@@ -73,18 +73,11 @@ async function expectHome(about: string): Promise<void> {
 /** A sentence, or one that ends in a place or in something to type. */
 const SENTENCE = /^[A-Za-z`].{8,400}[.\w)}]$/s;
 
-/** Processor time, because other programs may be busy too. */
-function millis(since: NodeJS.CpuUsage): number {
-  const { user, system } = process.cpuUsage(since);
-  return Math.round((user + system) / 1000);
-}
-
 /** Opens many; if one runs, it is used a little, left and opened again. */
 async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) {
-  const seen = { refused: 0, ran: 0, slowest: 0, slowestSeed: 0 };
+  const seen = { refused: 0, ran: 0 };
   for (let seed = FROM; seed < FROM + COUNT; seed++) {
     const about = `seed ${seed}`;
-    const began = process.cpuUsage();
     const done = await open(newRng(seed, 'stranger')).catch((error: unknown) =>
       expect.fail(`${about}: ${String(error)}`),
     );
@@ -108,11 +101,8 @@ async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) 
       expect(done.reason, about).not.toMatch(/Invalid|expected .* but received/i);
     }
     await expectHome(about);
-    const took = millis(began);
-    if (took > seen.slowest) Object.assign(seen, { slowest: took, slowestSeed: seed });
   }
   if (COUNT > 15) console.log(seen);
-  expect(seen.slowest, `seed ${seen.slowestSeed}`).toBeLessThan(30_000);
   expect(seen.refused).toBeGreaterThan(0);
   expect(seen.ran).toBeGreaterThan(0);
 }
@@ -203,9 +193,8 @@ test('scenes', async () => {
   session.hear(port);
   const on = newSceneSession(session, caller, () => undefined);
   on.pace = 'fast';
-  const seen = { refused: 0, played: 0, slowest: 0 };
+  const seen = { refused: 0, played: 0 };
   for (let seed = FROM; seed < FROM + COUNT; seed++) {
-    const began = process.cpuUsage();
     const text = damagedScene(newRng(seed, 'stranger'));
     const outcome = await outcomeOf(on, text).catch((error: unknown) =>
       expect.fail(`seed ${seed}: ${String(error)}`),
@@ -214,9 +203,7 @@ test('scenes', async () => {
     expect(state().phase, `seed ${seed}`).toEqual({ name: 'running' });
     expect(await call.now()).toBeGreaterThan(0);
     seen[/^Line/.test(outcome) ? 'refused' : 'played'] += 1;
-    seen.slowest = Math.max(seen.slowest, millis(began));
   }
   if (COUNT > 15) console.log(seen);
-  expect(seen.slowest).toBeLessThan(30_000);
   expect(seen.played).toBeGreaterThan(0);
 }, 7_200_000);

@@ -6,6 +6,7 @@ import { THIS_THREAD as threads } from '../../experiments/jobs.ts';
 import { summarize } from '../../experiments/results.ts';
 import { runExperiment } from '../../experiments/run-experiment.ts';
 import { labOfRecording } from '../../testing/harness/lab-of.ts';
+import { isWholeMatrix } from '../../testing/harness/whole-matrix.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from './all.ts';
 
 const played = new Map<string, Promise<unknown>>();
@@ -89,9 +90,9 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
       expectNear(estimates[2 * column + 1], share, 0.05);
   });
 
-  test('100 random dots replay to their hash, and to the plotted value', async () => {
+  test('random dots replay to their hash, and to the plotted value', async () => {
     const rng = newRng(1, 'dots');
-    for (let dot = 0; dot < 100; dot++) {
+    for (let dot = 0; dot < (isWholeMatrix ? 100 : 20); dot++) {
       const { experiment, runs } = await resultsOf(pick(rng, EXPERIMENT_IDS));
       const { point, seed, values } = pick(rng, runs);
       const { recording } = await threads.work('recording', { experiment, run: { point, seed } });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { afterEach, expect, test } from 'vitest';
-import { ENGLISH, setLanguage } from '../../language/translate.ts';
+import { expect, test } from 'vitest';
+import { setLanguage } from '../../language/translate.ts';
 import {
   JOURNAL_SENTENCES,
   journalWords,
@@ -109,8 +109,6 @@ const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
 const KINDS = Object.keys(JOURNAL_SENTENCES) as JournalKind[];
 const examplesOf = (kind: JournalKind): readonly string[] =>
   EXAMPLES[kind] ?? [JOURNAL_SENTENCES[kind][0].replaceAll('{}', '7')];
-
-afterEach(() => setLanguage(ENGLISH));
 
 test('every pinned sentence has an entry, or a reason for needing none', () => {
   const entries = KINDS.map((kind) => JOURNAL_SENTENCES[kind][0]);

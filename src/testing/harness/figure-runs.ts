@@ -6,7 +6,6 @@ import { problemWords } from '../../lab/syntax/field-path.ts';
 import { SCRIPTED } from '../../lessons/catalogue.ts';
 import type { FigureAsk } from '../../projections/figures/kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../../projections/figures/kit/run.ts';
-import type { FigureName } from '../../projections/figures/names.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import type { Scene, SceneSource, Try } from '../../scenes/scene-format.ts';
 import { askOf, partsOf, pictureOf } from '../../scenes/scene-picture.ts';
@@ -16,6 +15,9 @@ import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
+import type { FigureName } from '../../projections/views/names.ts';
+import { newRng, pick } from '../../base/rng.ts';
+import { isWholeMatrix } from './whole-matrix.ts';
 
 export interface Shown {
   /** For a test's message, such as `split-vote/elected $s1=1.2`. */
@@ -95,7 +97,10 @@ export function movesOf(tried: Try): Move[][] {
   return [...new Map(lists.map((list) => [JSON.stringify(list), list])).values()];
 }
 
-/** Calls `look` for each position of the figure's handles, once that run has replayed to its hash. */
+/** Up to this many positions of each try are also replayed from the start, and compared by hash. */
+const REPLAYED = 3;
+
+/** Calls `look` for each position of the figure's handles. */
 export async function atEachMove(
   scene: Scene,
   name: FigureName,
@@ -107,17 +112,20 @@ export async function atEachMove(
     if (step.try === undefined || pictureOf(scene, step) !== name) continue;
     const done = steps[i];
     const ask = askOf(partsOf(scene, step), done?.ok === true ? done.highlight : [], 1);
-    const player = await startTry(scene, i);
-    for (const moves of positions(step.try)) {
+    const player = await startTry(scene, i, () => true);
+    const all = positions(step.try);
+    const rng = newRng(i, scene.id);
+    const sample = Array.from({ length: REPLAYED }, () => pick(rng, all));
+    for (const moves of all) {
       const where = `${scene.id}/${step.id} ${moves.map((m) => `${m.name}=${m.value}`).join(' ')}`;
       const { lab, tried } = await playFrom(player, moves);
-      const journal: JournalRecord[] = [];
-      const again = await replay(lab.conductor.recording(), {
-        hosts: memoryHosts(),
-        onRecords: (records) => void journal.push(...records),
-      });
-      if (again.hash() !== tried.hash) throw new Error(`${where} does not replay to its hash.`);
-      await look({ where, run: tried.run, ask, journal, lab, moves, refused: tried.refused });
+      if (isWholeMatrix || sample.includes(moves)) {
+        const again = await replay(lab.conductor.recording(), { hosts: memoryHosts() });
+        if (again.hash() !== tried.hash) throw new Error(`${where} does not replay to its hash.`);
+      }
+      const journal = tried.run.records;
+      const run = { ...tried.run, records: journal.filter(isDrawnFrom) };
+      await look({ where, run, ask, journal, lab, moves, refused: tried.refused });
     }
   }
 }

@@ -1,12 +1,10 @@
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { OPENING_SPEED } from '../../browser/protocol/pace.ts';
 import type { Session, Speed } from '../../browser/protocol/session-types.ts';
-
-vi.stubGlobal('matchMedia', () => ({ matches: false }));
-const { setViewer, useViewer } = await import('../state/selection/viewer-store.ts');
-const { withPins } = await import('../state/view/pins.ts');
-const { useRunOn } = await import('./run-on.ts');
-const { followBankPace, takeBankPace } = await import('./bank-pace.ts');
+import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
+import { withPins } from '../state/view/pins.ts';
+import { useRunOn } from './run-on.ts';
+import { followBankPace, takeBankPace } from './bank-pace.ts';
 
 test('a cluster after the bank has none of its speed, form or step size', () => {
   const state: { speed: Speed } = { speed: OPENING_SPEED };

@@ -1,6 +1,6 @@
 // Opening the bank from a cluster that holds data, on the real engine.
 
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { ClusterPlan } from '../../browser/protocol/session-types.ts';
 import { bankOf } from '../../projections/bank/bank.ts';
 import { leaderOfKey } from '../../projections/transactions/key-home.ts';
@@ -8,10 +8,8 @@ import { bytesOf } from '../../base/bytes.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { useNotices } from '../platform/notices.ts';
-
-vi.stubGlobal('matchMedia', () => ({ matches: false }));
-const { useViewer } = await import('../state/selection/viewer-store.ts');
-const { openBank } = await import('./open-bank.ts');
+import { useViewer } from '../state/selection/viewer-store.ts';
+import { openBank } from './open-bank.ts';
 
 test.each([['put ann 100'], ['kill s1', 'kill s2']])(
   'after %s the bank opens in a cluster of its own, and says so',

@@ -1,7 +1,7 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { labOf } from '../../testing/harness/lab-of.ts';
 import { useNavigation } from '../navigation/navigate.ts';
-import { noticesNow, useNotices } from '../platform/notices.ts';
+import { noticesNow } from '../platform/notices.ts';
 import { staticSession } from '../app/static-page.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
 import { runTyped } from './run-typed.ts';
@@ -14,14 +14,6 @@ const live = { session, source: new WorldSource(session) };
 
 const warnings = (): string[] =>
   noticesNow().flatMap(({ topic, text }) => (topic === undefined ? [] : text));
-
-// Test files share these stores, so each test starts clean and leaves them clean.
-function reset(): void {
-  useNotices.setState({ notices: [] });
-  useNavigation.setState(useNavigation.getInitialState());
-}
-beforeEach(reset);
-afterEach(reset);
 
 test('a warning about a typed line goes with the next line', async () => {
   await runTyped(live, 'put a “你好”');

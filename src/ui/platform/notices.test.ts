@@ -1,11 +1,7 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { closeNotice, showNotice, updateNotice, useNotices } from './notices.ts';
 
 const texts = (): string[] => useNotices.getState().notices.map(({ text }) => text);
-
-const reset = (): void => useNotices.setState({ notices: [] });
-beforeEach(reset);
-afterEach(reset);
 
 test('the next notice replaces a passing one, and a lasting one stays until it is closed', () => {
   showNotice({ text: 'killed' });

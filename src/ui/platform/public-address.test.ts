@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { copy } from './copy.ts';
 import { useNotices } from './notices.ts';
 import { isLocalHost, readPublicAddress } from './public-address.ts';
@@ -36,7 +36,6 @@ test('only loopback names are local', () => {
 test('copying a link of more than 1,000 characters warns and offers a file', async () => {
   vi.stubGlobal('location', new URL('https://example.org/'));
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
-  onTestFinished(() => void vi.unstubAllGlobals());
   const save = vi.fn();
   const notesFor = async (length: number) => {
     const text = 'https://example.org/#'.padEnd(length, 'a');

@@ -1,11 +1,11 @@
 // Walks the table of actions on several clusters: every action can be reached, says the truth, and has its key in the manual.
 
 import { readFileSync } from 'node:fs';
-import { afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { readLine } from '../../../lab/console/console.ts';
 import { catalogOf, languageOf, type Translations } from '../../../language/catalog.ts';
-import { ENGLISH, setLanguage } from '../../../language/translate.ts';
+import { setLanguage } from '../../../language/translate.ts';
 import { nextTransaction, storesOf } from '../../../projections/cluster/questions.ts';
 import { mapRegions } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -74,11 +74,6 @@ beforeAll(async () => {
     });
     lives.set(name as Name, { session, source: new WorldSource(session), given });
   }
-});
-
-afterEach(() => {
-  useViewer.setState(useViewer.getInitialState());
-  useNavigation.setState(useNavigation.getInitialState());
 });
 
 function open(name: Name): Walked {
@@ -231,7 +226,6 @@ test('the palette finds the way to a deadlock, in English and in Chinese', () =>
   );
   const file = readFileSync(`${import.meta.dirname}/../../../translations/zh.json`, 'utf8');
   setLanguage(languageOf(catalogOf(JSON.parse(file) as Translations)));
-  onTestFinished(() => setLanguage(ENGLISH));
   expect(misses(['死锁', '加锁', '悲观事务', '开始事务'])).toEqual([]);
 });
 

@@ -1,9 +1,9 @@
 // The palette and Help with the real Chinese translation.
 
 import { readFileSync } from 'node:fs';
-import { afterAll, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { catalogOf, languageOf, type Translations } from '../../../language/catalog.ts';
-import { ENGLISH, inEnglish, setLanguage } from '../../../language/translate.ts';
+import { inEnglish, setLanguage } from '../../../language/translate.ts';
 import { labOf } from '../../../testing/harness/lab-of.ts';
 import { allPages, groups, isOnlyInEnglish } from '../help/pages.ts';
 import { searchManual } from '../help/search.ts';
@@ -13,8 +13,9 @@ import { TextIndex } from './text-search.ts';
 
 const file = readFileSync(`${import.meta.dirname}/../../../translations/zh.json`, 'utf8');
 const { world } = await labOf();
-setLanguage(languageOf(catalogOf(JSON.parse(file) as Translations)));
-afterAll(() => setLanguage(ENGLISH));
+const chinese = languageOf(catalogOf(JSON.parse(file) as Translations));
+setLanguage(chinese);
+beforeEach(() => setLanguage(chinese));
 
 const lessons = builtInLessons();
 const index = new TextIndex(lessons);

@@ -1,7 +1,7 @@
 // Search and glossary links in a language that has no spaces between its words.
 
-import { afterEach, expect, test } from 'vitest';
-import { ENGLISH, setLanguage } from '../../../language/translate.ts';
+import { expect, test } from 'vitest';
+import { setLanguage } from '../../../language/translate.ts';
 import { termsIn } from '../../../projections/wording/terms.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { excerptOf, searchManual } from '../help/search.ts';
@@ -17,8 +17,6 @@ const WORDS: Readonly<Record<string, string>> = {
 
 const speak = (): void =>
   setLanguage({ locale: 'zh-Hans', translate: (english) => WORDS[english] });
-
-afterEach(() => setLanguage(ENGLISH));
 
 const index = new TextIndex(
   Object.entries({

@@ -1,13 +1,11 @@
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { listRecord, newEventList } from '../../../projections/events/event-list.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
 import type { Session, SessionState } from '../../../browser/protocol/session-types.ts';
 import { staticSession } from '../../app/static-page.ts';
-
-vi.stubGlobal('matchMedia', () => ({ matches: false }));
-const { LookBack, newestLines } = await import('./look-back.ts');
+import { LookBack, newestLines } from './look-back.ts';
 
 const { records } = ringFixture();
 const NOW = 13_705_000;

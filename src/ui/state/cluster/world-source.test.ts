@@ -5,10 +5,9 @@ import type { RecordListener, Session } from '../../../browser/protocol/session-
 import { recorded } from '../../../testing/harness/lab-of.ts';
 import { inScrambled } from '../../../testing/scrambled-language.ts';
 import { loadSoonParts } from '../../components/soon.ts';
+import { WorldSource } from './world-source.ts';
 
-vi.stubGlobal('matchMedia', () => ({ matches: false }));
 vi.spyOn(performance, 'now').mockReturnValue(0);
-const { WorldSource } = await import('./world-source.ts');
 
 /** A source over a session without records, and its listeners to that session. */
 function emptySource() {

@@ -1,0 +1,23 @@
+// Resets whatever tests share. Most test files run in one process, so that they import the engine only once.
+
+import { IDBFactory } from 'fake-indexeddb';
+import { afterAll, afterEach, vi } from 'vitest';
+import { measureWith } from '../../language/text-width.ts';
+import { ENGLISH, setLanguage } from '../../language/translate.ts';
+import { resetStores } from './fresh-stores.ts';
+
+globalThis.indexedDB = new IDBFactory();
+
+afterEach(() => {
+  resetStores();
+  setLanguage(ENGLISH);
+  measureWith(null);
+});
+
+// A file may set these up once for all its tests.
+afterAll(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+  vi.unstubAllEnvs();
+});
