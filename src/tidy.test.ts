@@ -111,6 +111,9 @@ const CHAPTERS: Record<string, number> = {
   kv: 1,
 };
 
+/** The folders of ui from the top down, as the source map lists them. */
+const UI_FOLDERS = [...readFileSync(join(root, 'src/README.md'), 'utf8').matchAll(/\]\(ui\/(\w+)\)/g)].map(([, name]) => name);
+
 const OUTSIDE_THE_FLOORS = /^src\/(testing\/|manual\/|cli\/|package\/|scripts\/|[^/]*$)/;
 const isTest = (path: string) => /\.test\.tsx?$/.test(path);
 const isCode = (path: string) => /\.(tsx?|mjs|css)$/.test(path);
@@ -159,6 +162,7 @@ function importProblem(path: string, name: string): string | null {
   const [, targetFloor = '', targetChapter = ''] = target.split('/');
   if (isTest(path) && ['testing', 'storm'].includes(targetFloor)) return null;
   if (floor === 'ui' && /^src\/manual\/[^/]+\.md(\?raw)?$/.test(target)) return null;
+  if (floor === 'ui' && targetFloor === 'ui') return uiProblem(path, chapter, targetChapter);
   if (targetFloor === floor)
     return floor === 'tikv' ? chapterProblem(path, chapter, targetChapter) : null;
   return allowed.below.includes(targetFloor)
@@ -171,6 +175,12 @@ function packageProblem(path: string, allowed: string[], name: string): string |
   return allowed.includes(scope)
     ? null
     : `${path}: imports the package ${name}, which this floor may not use`;
+}
+
+function uiProblem(path: string, folder: string, target: string): string | null {
+  if (isTest(path) || [folder, target].includes('styles.ts')) return null;
+  if (!UI_FOLDERS.includes(folder)) return `${path}: the source map does not list ui/${folder}`;
+  return UI_FOLDERS.indexOf(target) >= UI_FOLDERS.indexOf(folder) ? null : `${path}: ${folder} may not import ${target}`;
 }
 
 function chapterProblem(path: string, chapter: string, target: string): string | null {
@@ -271,7 +281,9 @@ describe('the floors', () => {
     ['src/browser/storage/idb-disk.ts', 'react', false],
     ['src/ui/app/app.tsx', 'react-dom/client', true],
     ['src/ui/app/app.tsx', '@codemirror/view', true],
-    ['src/ui/app/app.tsx', '../manual/views.md?raw', true],
+    ['src/ui/app/app.tsx', '../../manual/views.md?raw', true],
+    ['src/ui/views/stage.tsx', '../drawing/place.ts', true],
+    ['src/ui/views/stage.tsx', '../panels/side-panel.tsx', false],
     ['src/lab/lab.ts', '../manual/views.md?raw', false],
     ['src/lab/console/console.ts', '../../cli/loom.ts', false],
     ['src/cli/loom.ts', 'node:process', true],
