@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
-import { expect, test, type FrameLocator, type Page } from 'playwright/test';
+import type { FrameLocator } from 'playwright/test';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
 import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
 import { writeAssignmentText } from '../src/grading/assignment-text.ts';
@@ -22,6 +22,8 @@ import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
 import { openDoor } from './support/road.ts';
 import { playUntil } from './support/lesson.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { drawFewerFrames } from './support/fewer-frames.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -169,6 +171,7 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   await look(page, 'assignments');
 
   const student = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await student.addInitScript(drawFewerFrames);
   await student.addInitScript(() =>
     Object.defineProperty(navigator, 'clipboard', { value: undefined }),
   );
@@ -453,6 +456,7 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
       const contentType = TYPES[path.split('.').at(-1) ?? ''] ?? 'application/octet-stream';
       return route.fulfill(file ? { contentType, body: Buffer.from(file) } : { status: 404 });
     });
+    await context.addInitScript(drawFewerFrames);
     const course = await context.newPage();
     await course.goto(`${baseURL}/lms/course.html`);
     await course.addScriptTag({ path: 'node_modules/scorm-again/dist/scorm12.min.js' });

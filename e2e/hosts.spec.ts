@@ -6,6 +6,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
 import { runSwarmOnce } from '../src/storm/swarm-storm.ts';
+import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { openLoom, skipPainting, SMALL_WINDOW } from './support/live-page.ts';
 import {
   countOf,
@@ -113,7 +114,7 @@ const STORMS: readonly (readonly [seed: number, holds: readonly string[]])[] = p
   ?.split(',')
   .map((seed) => [Number(seed), []]) ?? [
   [125, [MERGED, FAILED_OVER]],
-  [154, [FAILED_OVER]],
+  ...(isWholeMatrix ? [[154, [FAILED_OVER]] as const] : []),
   [184, [RECOVERED]],
 ];
 
@@ -124,6 +125,7 @@ for (const [seed, holds] of STORMS)
     const recorded = await eventful(await runSwarmOnce(seed, []), holds);
     const { host, storage } = await openLoom(page, '?host=workers');
     expect([host, storage.kind]).toEqual(['workers', 'indexeddb']);
+    await skipPainting(page);
     expect(await followed(page, recorded, newRng(seed, 'paces'))).toBe(recorded.hash);
     expect(errors).toEqual([]);
   });

@@ -19,6 +19,7 @@ import {
   type TextReader,
 } from './support/untranslated.ts';
 import { byPicture, MOMENTS, openMoment, type Moment } from './support/moments.ts';
+import { hidePaint } from './support/live-page.ts';
 
 const { messages } = readTranslations('zh');
 const chinese = (english: string): string => messages[english] ?? english;
@@ -105,8 +106,7 @@ async function walk(reader: Reader, states: readonly State[], look: Look): Promi
     await page.locator(state.shows).first().waitFor();
     // A resting pointer would open an explanation over whatever comes to lie under it.
     await page.mouse.move(-1, -1);
-    // Painting costs more than everything else, and nothing that is measured depends on it.
-    await page.addStyleTag({ content: 'html { opacity: 0 }' });
+    await hidePaint(page);
     await (state.covers ? lookAtCover(page, state, look) : look(state));
   }
 }

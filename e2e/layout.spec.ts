@@ -37,7 +37,7 @@ const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
 
 test('each check of the sweep notices its kind of damage', async ({ page }) => {
   const scene = new URLSearchParams(await serveCardsLesson(page)).get('scene')!;
-  await openMoment(page, { scene, place: 'question=2', picture: 'cards', isChallenge: false });
+  await openMoment(page, { scene, place: 'question=2', isChallenge: false });
   const inspector = await page.evaluateHandle(layoutInspector);
   expect(await faultsWith(inspector)).toEqual([]);
   for (const [kind, css, finding] of DAMAGE) {

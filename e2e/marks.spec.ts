@@ -4,6 +4,8 @@
 import { ITEMS } from '../src/lessons/road.ts';
 import { selectorOf } from '../src/ui/views/highlights/mark-places.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { playUntil } from './support/lesson.ts';
+import { openMoment } from './support/moments.ts';
 
 const STOPS = ITEMS.filter(({ stop }) => stop !== null).map(({ id }) => id);
 
@@ -31,15 +33,11 @@ async function expectMarks(page: Page, where: string): Promise<void> {
 
 for (const id of STOPS)
   test(`every step of ${id} marks what it names`, async ({ page }) => {
-    await page.goto(`/?host=one&storage=memory&scene=${id}&step=1`);
-    const lesson = page.locator('.lesson');
+    await openMoment(page, { scene: id, place: 'step=1', isChallenge: false });
     const verdict = page.locator('.picture-verdict');
-    await expect(lesson).toHaveAttribute('data-phase', 'standing');
     const count = await page.locator('.lesson-dots i').count();
     for (let step = 1; step <= count; step++) {
-      if (step > 1) await page.goto(`/?host=one&storage=memory&scene=${id}&step=${step}`);
-      await expect(lesson).toHaveAttribute('data-phase', 'standing');
-      await expect(lesson).toHaveAttribute('data-step', `${step}`);
+      await playUntil(page, page.locator(`.lesson[data-step="${step}"]`));
       await expectMarks(page, `Step ${step}`);
       const isAsking = await page.locator('.answers').isVisible();
       await expect.soft(verdict, `Step ${step}`).toHaveText(isAsking ? '' : /\w/);

@@ -1,7 +1,8 @@
 // Merges on the page: by mouse, store by store in All Regions, and hundreds of them by PD's own decision.
 
+import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
-import { complete, openStopped, reload, run } from './support/live-page.ts';
+import { complete, hidePaint, openStopped, reload, run } from './support/live-page.ts';
 import { shoot, shootThemes, takesShots } from './support/shots.ts';
 import { fromBar, menuEntry } from './support/bench.ts';
 import { commands, linesSince } from './support/gestures.ts';
@@ -68,13 +69,16 @@ test('a later split lets the merge go through', async ({ page }) => {
   await expect(verdict).toContainText('The merge is rolled back.');
 });
 
-test('300 Regions are emptied and merge down to a few under load, across a reload', async ({
+const MANY = isWholeMatrix ? 300 : 90;
+
+test(`${MANY} Regions are emptied and merge down to a few under load, across a reload`, async ({
   page,
 }) => {
   test.setTimeout(600_000);
-  const keys = Array.from({ length: 300 }, (_, i) => `k${String(i).padStart(3, '0')}`);
+  const keys = Array.from({ length: MANY }, (_, i) => `k${String(i).padStart(3, '0')}`);
   const kept = keys.filter((_, i) => i % 30 === 0);
   await openStopped(page, '?seed=7&host=one&clients=2');
+  await hidePaint(page);
   await until(page, 'leader() != null');
   for (const line of [
     'hibernate-regions true',
@@ -94,11 +98,11 @@ test('300 Regions are emptied and merge down to a few under load, across a reloa
     await complete(page, `batch-put ${some.map((key) => `${key} ${key}`).join(' ')}`);
     await complete(page, `delete-range ${some[1]} ${some.at(-1)}z`);
   }
-  expect(await regions()).toHaveLength(300);
+  expect(await regions()).toHaveLength(MANY);
   await run(page, 'config set split-merge-interval 1s');
   await run(page, 'config set max-merge-region-keys 3');
   let isReloaded = false;
-  for (let round = 0, left = 300; left > 12; round++) {
+  for (let round = 0, left = MANY; left > 12; round++) {
     expect(round, `${left} Regions are left`).toBeLessThan(40);
     await run(page, 'c2: load uniform 5/s for 2s');
     const key = `${keys[(round * 37) % keys.length]}x`;
@@ -106,9 +110,10 @@ test('300 Regions are emptied and merge down to a few under load, across a reloa
     kept.push(key);
     await run(page, 'wait 2s');
     left = (await regions()).length;
-    if (isReloaded || left > 200) continue;
+    if (isReloaded || left > (2 * MANY) / 3) continue;
     isReloaded = true;
     await reload(page);
+    await hidePaint(page);
   }
   await run(page, 'config set max-merge-region-keys 0');
   await run(page, 'wait 15s');

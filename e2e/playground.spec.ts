@@ -2,7 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, freshTest as test, type Page } from './support/test.ts';
 import { servePage } from '../src/cli/playground/page-server.ts';
 import type { DoorClient } from '../src/testing/playground/door-client.ts';
 import { testPlayground } from '../src/testing/playground/test-playground.ts';
@@ -12,6 +12,8 @@ import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { fromBar, fromClusterMenu, showView, sidePanel, statusLine } from './support/bench.ts';
 import { press } from './support/gestures.ts';
+
+test.beforeEach(({ context }) => context.addInitScript(drawFewerFrames));
 
 // The build defines this, and the playground runs here from its sources.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });

@@ -10,6 +10,9 @@ import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { tourOfSingleFile } from './support/single-file.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
+import { drawFewerFrames } from './support/fewer-frames.ts';
+
+test.beforeEach(({ context }) => context.addInitScript(drawFewerFrames));
 
 test.use({ storageState: { cookies: [], origins: [] } });
 

@@ -112,7 +112,9 @@ const CHAPTERS: Record<string, number> = {
 };
 
 /** The folders of ui from the top down, as the source map lists them. */
-const UI_FOLDERS = [...readFileSync(join(root, 'src/README.md'), 'utf8').matchAll(/\]\(ui\/(\w+)\)/g)].map(([, name]) => name);
+const UI_FOLDERS = [
+  ...readFileSync(join(root, 'src/README.md'), 'utf8').matchAll(/\]\(ui\/(\w+)\)/g),
+].map(([, name]) => name);
 
 const OUTSIDE_THE_FLOORS = /^src\/(testing\/|manual\/|cli\/|package\/|scripts\/|[^/]*$)/;
 const isTest = (path: string) => /\.test\.tsx?$/.test(path);
@@ -180,7 +182,9 @@ function packageProblem(path: string, allowed: string[], name: string): string |
 function uiProblem(path: string, folder: string, target: string): string | null {
   if (isTest(path) || [folder, target].includes('styles.ts')) return null;
   if (!UI_FOLDERS.includes(folder)) return `${path}: the source map does not list ui/${folder}`;
-  return UI_FOLDERS.indexOf(target) >= UI_FOLDERS.indexOf(folder) ? null : `${path}: ${folder} may not import ${target}`;
+  return UI_FOLDERS.indexOf(target) >= UI_FOLDERS.indexOf(folder)
+    ? null
+    : `${path}: ${folder} may not import ${target}`;
 }
 
 function chapterProblem(path: string, chapter: string, target: string): string | null {

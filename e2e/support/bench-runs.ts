@@ -1,7 +1,7 @@
 // The clusters that the sweeps open in the workbench.
 
 import type { Page } from 'playwright/test';
-import { openStopped, run, skipPainting } from './live-page.ts';
+import { hidePaint, openStopped, run, skipPainting } from './live-page.ts';
 
 /** The leader dies, and a write has to wait for the next one. */
 export const SLOW_WRITE = [
@@ -28,8 +28,7 @@ export async function openBench(
 ): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openStopped(page, `?bench&host=one&seed=1&stores=${stores}&lang=${language}`);
-  // Painting costs more than everything else, and nothing that is measured depends on it.
-  await page.addStyleTag({ content: 'html { opacity: 0 }' });
+  await hidePaint(page);
   await skipPainting(page);
   for (const line of ['wait 4s', ...lines]) await run(page, line);
   await page.evaluate(() => document.body.style.removeProperty('content-visibility'));

@@ -1,12 +1,12 @@
 // Drawing 60 frames a second without a graphics card takes a whole core while time runs, and a tenth of one while it is stopped.
 
 /**
- * Runs in the page, and gives it about 14 frames a second, as a slow machine would. The cluster moves just as fast, because
+ * Runs in the page, and gives it about 10 frames a second, as a slow machine would. The cluster moves just as fast, because
  * its pace follows the clock. Frames come without delay when a test is probably waiting for them: after input, after news
  * from a stopped cluster, and at full speed.
  */
 export function drawFewerFrames(): void {
-  const PAUSE_MS = 55;
+  const PAUSE_MS = 80;
   const EAGER_FRAMES = 2;
   const request = requestAnimationFrame;
   const waiting = new Map<number, FrameRequestCallback>();

@@ -12,6 +12,10 @@ export const SMALL_WINDOW = { viewport: { width: 360, height: 560 } };
 export const skipPainting = (page: Page): Promise<void> =>
   page.evaluate(() => document.body.style.setProperty('content-visibility', 'hidden'));
 
+/** Until the page is loaded again, the browser lays it out but paints nothing. */
+export const hidePaint = (page: Page): Promise<unknown> =>
+  page.addStyleTag({ content: 'html { opacity: 0 }' });
+
 /** Opens the page and waits until it shows `phase`. */
 export async function openLoom(page: Page, query = '', phase = 'running'): Promise<SessionState> {
   await page.goto(`/${query}`);

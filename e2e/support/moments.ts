@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright/test';
 import { CHALLENGES, SCENES, SCRIPTED } from '../../src/lessons/catalogue.ts';
+import { hidePaint } from './live-page.ts';
 
 /** One place in a scene. */
 export interface Moment {
@@ -56,7 +57,11 @@ export function byPicture(moments: readonly Moment[]): [title: string, moments: 
 }
 
 /** Only a test's first moment loads the page. The others reach it as an address does that is pasted into the open page. */
-export async function openMoment(page: Page, moment: Moment, language = 'en'): Promise<void> {
+export async function openMoment(
+  page: Page,
+  moment: Omit<Moment, 'picture'>,
+  language = 'en',
+): Promise<void> {
   const query = `?host=one&storage=memory&lang=${language}&scene=${moment.scene}&${moment.place}`;
   const ready = moment.isChallenge ? '.challenge-tools' : '.lesson[data-phase=standing]';
   if (page.url().includes(`lang=${language}`))
@@ -67,8 +72,7 @@ export async function openMoment(page: Page, moment: Moment, language = 'en'): P
   else {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`/${query}`);
-    // Painting costs more than everything else, and nothing that is measured depends on it.
-    await page.addStyleTag({ content: 'html { opacity: 0 }' });
+    await hidePaint(page);
   }
   await page.waitForFunction(
     (selector) => document.querySelector(selector)?.checkVisibility(),

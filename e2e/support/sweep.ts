@@ -6,6 +6,7 @@ import { RULE_ANSWERS } from '../../src/testing/fixtures/rule-answers.ts';
 import { isWholeMatrix } from '../../src/testing/harness/whole-matrix.ts';
 import { layoutInspector, type Fault } from './layout-faults.ts';
 import type { Moment } from './moments.ts';
+import { hidePaint } from './live-page.ts';
 
 export const SIZES = [
   { width: 1440, height: 900 },
@@ -99,7 +100,7 @@ export async function sweep(
 export async function sweepRule(page: Page, { name, answer }: Exercise): Promise<string[]> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`/?host=one&storage=memory&${new URLSearchParams({ rule: name, answer })}`);
-  await page.addStyleTag({ content: 'html { opacity: 0 }' });
+  await hidePaint(page);
   const inspector = await page.evaluateHandle(layoutInspector);
   const found: string[] = [];
   const look = async (screen: string): Promise<void> => {
