@@ -20,7 +20,7 @@ const PURE_FLOORS =
  */
 const ISOLATED = [
   'browser/*/{cluster-histories,live-cluster,locks,untrusted-input,two-tabs}.slow.test.ts',
-  'cli/serve.test.ts',
+  'cli/serve.slow.test.ts',
   'cli/playground/*.slow.test.ts',
   'manual/examples.slow.test.ts',
   'ui/state/cluster/event-lines.test.ts',

@@ -88,9 +88,6 @@ function filesOf<Right>(kind: string, table: Readonly<Record<string, Right>>) {
 }
 
 if (folder !== undefined) {
-  // The first call of `loom` bundles it, which two workers must not do at once.
-  test.describe.configure({ mode: 'default' });
-
   test('hand-ins', async ({ page }) => {
     await openStopped(page, QUERY);
     await openDoor(page, 'teachers');

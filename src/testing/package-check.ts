@@ -117,9 +117,10 @@ async function checkTypes(files: string, types: string): Promise<void> {
   const strict = `--noEmit --strict --allowJs --checkJs --target es2022 ${types}`;
   for (const version of [5, 7] as const)
     for (const modules of ['nodenext', 'esnext --moduleResolution bundler'])
-      await check(`types of ${files}: TypeScript ${version}, ${modules}`, () =>
-        sh(`${tsc(version)} ${strict} --module ${modules} ${files}`),
-      );
+      if (isWholeMatrix || version === 7 || modules === 'nodenext')
+        await check(`types of ${files}: TypeScript ${version}, ${modules}`, () =>
+          sh(`${tsc(version)} ${strict} --module ${modules} ${files}`),
+        );
 }
 
 /** npm clones the last commit, and builds the package there. */
@@ -172,6 +173,7 @@ async function checkPlayground(): Promise<void> {
 
 const TYPED = `import 'tikv-loom/page';
 import { startInMemory } from 'tikv-loom';
+import { isWholeMatrix } from './harness/whole-matrix.ts';
 const lab = await startInMemory({ cluster: { settings: { 'network.latency': 40 } } });
 export const hashes: string[] = [lab.hash(), await window.lab.hash()];
 // @ts-expect-error
@@ -199,8 +201,11 @@ try {
     await inPage(`${site.address}loom/`, '').finally(() => site.close());
   });
   await checkWaysIn('the tarball', '.');
-  await check('a git URL installs', installFromGit);
-  await checkWaysIn('a git URL', 'from-git');
+  // npm builds the same package once more for this.
+  if (isWholeMatrix) {
+    await check('a git URL installs', installFromGit);
+    await checkWaysIn('a git URL', 'from-git');
+  }
   await check('storms print the same on one thread and on several', () => {
     const storms = (jobs: number) =>
       sh(`npx loom storm --seeds 4 --seconds 2 --jobs ${jobs}`).replace(/ in [\d.]+ s/, '');

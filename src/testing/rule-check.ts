@@ -1,4 +1,4 @@
-// Judges every answer of fixtures/rule-answers.ts, or those of the exercises that the arguments name. Each reproduction must
+// Judges the answers of fixtures/rule-answers.ts, or all those that the arguments name. Each reproduction must
 // replay to its hash from a file, and show the wrong answer that it blames.
 
 import { readFileSync } from 'node:fs';
@@ -12,6 +12,7 @@ import type { RuleVerdict } from '../exercises/verdict.ts';
 import { replayProblem } from '../storm/replays.ts';
 import { timed } from './bench/figures.ts';
 import { RULE_ANSWERS, type RuleAnswerRow } from './fixtures/rule-answers.ts';
+import { isWholeMatrix } from './harness/whole-matrix.ts';
 
 async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise<string | null> {
   const { story: reproduction, wrongCase } = verdict;
@@ -31,9 +32,15 @@ async function checkManual(): Promise<Check[]> {
   return read.ok ? checkExercise(read) : [{ ok: false, says: read.reason }];
 }
 
+/** An unsafe answer is refuted quickly. Of those with any other verdict, each exercise's first stands for the rest. */
+const isSampled = (row: RuleAnswerRow): boolean =>
+  isWholeMatrix ||
+  row.kind === 'unsafe' ||
+  row === RULE_ANSWERS.find(({ exercise, kind }) => exercise === row.exercise && kind === row.kind);
+
 await runProgram('rule-check [EXERCISE|VERDICT…]', async (names) => {
-  const rows = RULE_ANSWERS.filter(
-    ({ exercise, kind }) => names.length === 0 || names.includes(exercise) || names.includes(kind),
+  const rows = RULE_ANSWERS.filter((row) =>
+    names.length === 0 ? isSampled(row) : names.includes(row.exercise) || names.includes(row.kind),
   );
   let failed = 0;
   for (const row of rows) {
