@@ -1,4 +1,4 @@
-// The layout sweep of the workbench: small and large clusters, with every panel and view, at every size.
+// The layout sweep of the workbench: small and large clusters, with their panels and views, at every size.
 
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';

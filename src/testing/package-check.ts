@@ -19,6 +19,7 @@ import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
+import { isWholeMatrix } from './harness/whole-matrix.ts';
 import { examplesOf, type Example } from './manual.ts';
 import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
@@ -173,7 +174,6 @@ async function checkPlayground(): Promise<void> {
 
 const TYPED = `import 'tikv-loom/page';
 import { startInMemory } from 'tikv-loom';
-import { isWholeMatrix } from './harness/whole-matrix.ts';
 const lab = await startInMemory({ cluster: { settings: { 'network.latency': 40 } } });
 export const hashes: string[] = [lab.hash(), await window.lab.hash()];
 // @ts-expect-error
