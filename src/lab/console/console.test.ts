@@ -245,3 +245,7 @@ describe('what is wrong, where, and what exists', () => {
     );
   });
 });
+
+test('the place of a backslash at the end of an open quote stays within the line', () => {
+  expect(readLine('put "a\\', names)).toMatchObject({ ok: false, from: 6, to: 7 });
+});

@@ -103,7 +103,7 @@ function quoted(line: string, from: number, quote: string): Token {
             .join(' '),
           byte: '\\x41',
         }),
-        { from: at, to: at + 2 },
+        { from: at, to: at + 1 + escape.length },
       );
     else bytes += meant;
     at += hex === null ? 2 : 4;
