@@ -77,6 +77,7 @@ export default defineConfig(({ isSsrBuild }) => ({
       '--min-semi-space-size=32',
     ],
     server: { deps: { external: [PURE_FLOORS] } },
+    setupFiles: [join(root, 'src/testing/harness/property-seed.ts')],
     alias: [{ find: /^zustand$/, replacement: join(root, 'src/testing/harness/fresh-stores.ts') }],
     projects: [
       {
