@@ -23,7 +23,7 @@ const ISOLATED = [
   'cli/serve.slow.test.ts',
   'cli/playground/*.slow.test.ts',
   'manual/examples.slow.test.ts',
-  'ui/state/cluster/event-lines.test.ts',
+  'ui/state/cluster/event-lines.slow.test.ts',
   'ui/two-tabs.slow.test.ts',
 ];
 
