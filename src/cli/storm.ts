@@ -32,6 +32,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
   --profile P    swarm, the default: each storm draws its own mix of features, faults and settings
                  ${PROFILES.join(', ')}
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
+                 readers: transactions stay open through long outages, while garbage is collected
                  lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says
   --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a judge objects;
                  corrections: the same for the corrections that editions added
@@ -45,6 +46,7 @@ const KINDS = [
   ...BANKS,
   'generic',
   'splits',
+  'readers',
   'lost-majority',
   'each',
   'swarm',

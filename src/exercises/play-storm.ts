@@ -23,7 +23,7 @@ const RECORDS_MAX = 30_000;
 const WORK = 250_000;
 
 /** The ten exercises keep their three or five voters. Other rules get the storm that is known to need them. */
-function planOf(rule: string, seed: number): { profile: Profile; seconds: number } {
+function planOf(rule: string, seed: number): { profile: Profile | 'readers'; seconds: number } {
   if (rule.includes('/')) {
     const profile = profileFor(rule);
     return {

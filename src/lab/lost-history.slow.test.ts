@@ -1,5 +1,9 @@
 // What an unsafe recovery discards must not act on what it saves. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
+import { forecastRecovery } from '../projections/recovery/recovery-forecast.ts';
+import { forecastText } from '../projections/recovery/recovery-words.ts';
+import { checkLinearizable } from '../sim/judges/linearizable.ts';
+import { operationHistoryOf } from '../sim/judges/operation-history.ts';
 import { runAll } from '../testing/harness/lab-of.ts';
 import { withSaves } from '../storm/replays.ts';
 import {
@@ -382,4 +386,81 @@ test('a timeout names a forced leader whose own disk hangs', async () => {
   ];
   const lab = await labAfter(steps, [], { stores: 5, 'replication.max-replicas': 5 });
   expect(lastStage(lab)?.error).toBe('it timed out while it waited for S1');
+});
+
+const UNHEARD_SPLIT = ['kill s3', 'hold region-heartbeat', 'split-at-leader r1 m', 1];
+const RESTART_PD = ['kill pd1', 'restart pd1'];
+
+test.each<[string, ScriptStep[], ScriptStep[], object]>([
+  ['a split, and restarts', UNHEARD_SPLIT, RESTART_PD, {}],
+  ['a split, and loses its leader', UNHEARD_SPLIT, ['kill pd1', 6], { 'pd.members': 3 }],
+  [
+    'a split, and restarts in the middle of a recovery',
+    ['kill s3', 'split m', 1],
+    [3.5, recover(1, 2), "wait until {seen('pd/regions-forgotten')}", 0.02, ...RESTART_PD],
+    {},
+  ],
+])('a scan finds every key if PD allows %s', async (_what, change, forget, settings) => {
+  const lost = ['get z', 1, ...destroy(1, 2), 'restart s3', ...forget, 4, recover(1, 2), 6];
+  const steps = ['batch-put a 1 p 2 z 3', 1, ...change, ...lost];
+  const scanned = async (broken: string[]) => {
+    const lab = await labAfter(steps, broken, settings);
+    if (lab.world.holds.length > 0) await runAll(lab, ['release all']);
+    await runAll(lab, ['wait 1s', 'split t', 'wait 2s', "scan '' --reverse", 'wait 5s']);
+    const history = operationHistoryOf(lab.journal.since(0));
+    return [history.at(-1)?.value?.length, checkLinearizable(history).verdict, problemsOf(lab)];
+  };
+  expect(await scanned([])).toEqual([3, 'linearizable', []]);
+  expect(await scanned(['pd/outrank-forgotten'])).toEqual([2, 'violated', ['epoch-range']]);
+});
+
+/** S3 has missed its removal and has the last copy, and S2 has a tombstone. */
+const LAST_COPY = [...ANN, 'kill s3', ...move(1, 3, 4), ...move(1, 2, 5)];
+const TOLD_LATE = ['hold all from s2 to s3', 'restart s3', 3];
+const GIVEN_UP = "wait until {['s1', 's4', 's5'].every(s => store(s).pd != 'Up')}";
+const TELL = ['release all from s2 to s3', 1];
+
+test.each<[string, ScriptStep[], ScriptStep[]]>([
+  ['overtakes the plan', [], TELL],
+  ['arrives while the store cannot hear PD', ['cut pd1 s3'], [...TELL, 'heal']],
+])('the last copy stays if the news of its removal %s', async (_what, before, after) => {
+  const lost = [...LAST_COPY, 'cut s1 s3', ...TOLD_LATE, ...before, ...destroy(1, 4, 5), GIVEN_UP];
+  const settings = { ...ON_THREE, stores: 5 };
+  const rule = 'raftstore/removal-lease';
+  const { without } = await compare(rule, [...lost, recover(1, 4, 5), ...after, 12], settings);
+  expect(without).toBeNull();
+  const forecast = async (broken: string[]) =>
+    forecastText(forecastRecovery((await labAfter(lost, broken, settings)).world, [1, 4, 5]));
+  expect(await forecast([])).toMatch(/will lose nothing/);
+  expect(await forecast([rule])).toMatch(/not certain yet/);
+});
+
+test('if PD has missed the moves too, the forecast promises nothing until the survivors have reported', async () => {
+  const moves = [
+    'add-peer r1 s4',
+    1,
+    'remove-peer r1 s3',
+    1,
+    'add-peer r1 s5',
+    1,
+    'remove-peer r1 s2',
+    1,
+  ];
+  const unheard = [...ANN, 'kill s3', 'hold region-heartbeat', ...moves];
+  const lost = [...unheard, ...destroy(1, 4, 5), ...TOLD_LATE, 0.5, recover(1, 4, 5)];
+  const settings = { ...BY_HAND, stores: 5 };
+  const forecast = ({ world }: Lab) => forecastText(forecastRecovery(world, [1, 4, 5]));
+  const reported = "wait until {count('pd/recovery-stage') > 1}";
+  const early = await labAfter(lost, [], settings);
+  expect(forecast(early)).toMatch(/not certain yet.\nS3 missed a change to Region 1/);
+  await runAll(early, ['release all', reported]);
+  expect(forecast(early)).toMatch(/will lose one confirmed write/);
+  await runAll(early, ['wait 5s']);
+  expect(JSON.stringify(await early.run('why key ann'))).toMatch(
+    /S3 had that entry, but deleted its replica/,
+  );
+  const late = await labAfter([...lost, reported], [], settings);
+  expect(forecast(late)).toMatch(/will lose nothing/);
+  await runAll(late, ['release all', 'wait 5s']);
+  expect(await read(late, 'ann')).toBe('1');
 });

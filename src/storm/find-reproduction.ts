@@ -33,7 +33,7 @@ export interface Found {
 }
 
 /** These storms aim at no rule in particular, so they get at least `BROAD_SEEDS` seeds. */
-const BROAD: readonly string[] = ['swarm', 'lost-majority'];
+const BROAD: readonly string[] = ['swarm', 'lost-majority', 'readers'];
 const BROAD_SEEDS = 300;
 /** The records of all storms and runs after the first failure. */
 const WORK = 5_000_000;

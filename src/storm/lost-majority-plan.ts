@@ -30,6 +30,10 @@ const FEATURES = {
   'applied-ahead': 6,
   // The stores die as soon as a survivor has stored a membership change.
   'change-in-tail': 25,
+  // PD forgets what it allowed, because it restarts before the recovery.
+  'pd-restarts': 20,
+  // A survivor that missed its removal hears nothing from the other stores until the command is given.
+  'late-news': 20,
 } as const;
 
 export type Feature = keyof typeof FEATURES;

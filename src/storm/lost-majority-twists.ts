@@ -4,15 +4,25 @@
 
 import { between, pick, type Rng } from '../base/rng.ts';
 import { leaderOf, replicasOf } from '../projections/cluster/questions.ts';
+import type { Replica } from '../projections/state/raft.ts';
+import type { World } from '../projections/state/world.ts';
+import type { Command } from '../sim/command.ts';
 import { microsOf } from '../tikv/config.ts';
 import { storeNode, type Micros, type RegionId, type StoreId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';
 import type { WantedChange } from '../tikv/raftstore/admin-command.ts';
 import { peerOn, type Region } from '../tikv/raftstore/region.ts';
+import type { LossPlan } from './lost-majority-plan.ts';
 import { servingStores } from './progress.ts';
 import type { Storm } from './storm-run.ts';
 
-export type Twist = 'own-removal' | 'passing-voter' | 'missed-removal' | 'lost-half';
+export type Twist =
+  | 'own-removal'
+  | 'passing-voter'
+  | 'missed-removal'
+  | 'lost-half'
+  | 'forgotten-split'
+  | 'late-tombstone';
 
 /** A twist moves replicas, so it needs free stores. */
 export const TWIST_STORES = 5;
@@ -68,7 +78,42 @@ const TWISTS: Readonly<Record<Twist, (stage: Stage, survivor: StoreId) => Promis
     }
     return othersIn(half ?? stage.region(), survivor);
   },
+  // The survivor misses a split that a client has cached, and that no heartbeat reports.
+  async 'forgotten-split'(stage, survivor) {
+    const { storm } = stage;
+    await kill(stage, survivor);
+    await storm.conductor.give({
+      type: 'hold-kind',
+      kind: 'region-heartbeat',
+      from: null,
+      to: null,
+    });
+    await order(stage, stage.split());
+    await storm.ask('c1', [{ type: 'scan', from: '', to: '', limit: 1000 }]);
+    return othersIn(stage.region(), survivor);
+  },
+  // The survivor misses its removal, and another store that leaves after it keeps a tombstone.
+  async 'late-tombstone'(stage, survivor) {
+    const region = stage.region();
+    const free = servingStores(stage.storm.world).filter((id) => peerOn(region, id) === undefined);
+    await kill(stage, survivor);
+    for (const [i, from] of [survivor, pick(stage.rng, othersIn(region, survivor))].entries())
+      await order(stage, { type: 'transfer-peer', region: region.id, from, to: free[i] ?? from });
+    return othersIn(stage.region(), survivor);
+  },
 };
+
+/** What a twist needs in place of what the seed has drawn. */
+export function planWith(twist: Twist, plan: LossPlan): LossPlan {
+  const { features } = plan;
+  if (twist === 'forgotten-split')
+    return { ...plan, replicas: 3, modes: [], features: [...features, 'pd-restarts'] };
+  return {
+    ...plan,
+    replicas: 3,
+    features: twist === 'late-tombstone' ? [...features, 'late-news'] : features,
+  };
+}
 
 /** Stages the twist and destroys the stores that die in it, which it returns. */
 export async function playTwist(twist: Twist, stage: Stage): Promise<StoreId[]> {
@@ -95,6 +140,28 @@ async function hesitate(stage: Stage, survivor: StoreId, region: RegionId): Prom
   const isLeft = replicasOf(world, region).some(({ store }) => world.nodes[store]?.status === 'up');
   if (!isLeft)
     breaches.push(`recovery:last-copy: S${survivor} deleted the last replica of Region ${region}`);
+}
+
+/** Holds what the other stores tell a store that has missed a replica's removal. */
+export function newsHolds(world: World): Command[] {
+  const isRemoved = ({ region, peer }: Replica): boolean =>
+    world.regions[region]?.region.peers.some(({ id }) => id === peer) !== true;
+  const stores = servingStores(world).map(storeNode);
+  const to = stores.find((store) => Object.values(world.replicas[store] ?? {}).some(isRemoved));
+  if (to === undefined) return [];
+  return stores
+    .filter((from) => from !== to)
+    .map((from) => ({ type: 'hold-kind', kind: null, from, to }));
+}
+
+/** Releases what living nodes have sent. */
+export async function releaseNews(
+  { conductor, world }: Storm,
+  failed: readonly StoreId[],
+): Promise<void> {
+  for (const { kind, from, to } of world.holds.slice())
+    if (!failed.some((id) => storeNode(id) === from))
+      await conductor.give({ type: 'release-kind', kind, from, to });
 }
 
 const othersIn = ({ peers }: Region, survivor: StoreId): StoreId[] =>

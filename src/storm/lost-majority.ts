@@ -8,7 +8,7 @@ import { leaderOf, storesOf } from '../projections/cluster/questions.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';
-import { storeNode, type Micros, type NodeId, type StoreId } from '../tikv/ids.ts';
+import { PD_NODE, storeNode, type Micros, type NodeId, type StoreId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';
 import { boundOf, type KeySpace } from '../tikv/raftstore/key-space.ts';
 import { areAdjacent } from '../tikv/raftstore/merge.ts';
@@ -22,16 +22,24 @@ import {
   type LossPlan,
   type Moment,
 } from './lost-majority-plan.ts';
-import { playTwist, TWIST_STORES, type Twist } from './lost-majority-twists.ts';
+import {
+  newsHolds,
+  planWith,
+  playTwist,
+  releaseNews,
+  TWIST_STORES,
+  type Twist,
+} from './lost-majority-twists.ts';
 import { operationsLeft, servingStores } from './progress.ts';
 import {
+  certainPromise,
   leftoversOnDisks,
   placementProblems,
   projectionProblems,
   promiseOf,
   recoveryProblem,
   resolvedRemains,
-  unserved,
+  unservedKeys,
 } from './recovery-aftermath.ts';
 import { RecoveryLedger } from './recovery-ledger.ts';
 import { forecastProblems, type Promised, type Trial } from './recovery-oracle.ts';
@@ -84,7 +92,7 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   const { seed, stores, broken = [], isRunOnce = seed % REPLAYED_ONE_IN !== 0 } = options;
   const { twist } = options;
   const plan =
-    twist === undefined ? drawLoss(seed, stores) : { ...drawLoss(seed, TWIST_STORES), replicas: 3 };
+    twist === undefined ? drawLoss(seed, stores) : planWith(twist, drawLoss(seed, TWIST_STORES));
   const ledger = new RecoveryLedger();
   const steps = { taken: 0 };
   const watch = (records: readonly JournalRecord[]): void => {
@@ -103,8 +111,9 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   const loss = new LostMajority(storm, { seed, plan, steps });
   await loss.prepare();
   const failed = await (twist === undefined ? loss.strike() : loss.stage(twist));
-  const promised = promiseOf(storm, failed);
-  const stuck = await loss.recover(failed);
+  const since = storm.conductor.now;
+  const promised = await loss.recover(failed);
+  const stuck = await recoveryProblem(storm, since);
   const found = stuck === null ? await loss.judge(ledger, promised, options.onTrial) : [stuck];
   return storm.judged(found, isRunOnce);
 }
@@ -473,7 +482,13 @@ class LostMajority {
   async #waitForPd(failed: readonly StoreId[]): Promise<void> {
     const { world } = this.#storm;
     const rng = this.#rng;
+    if (this.#has('late-news')) await this.#give(...newsHolds(world));
     await this.#heal(null);
+    if (this.#has('pd-restarts')) {
+      const node = world.pd.group.leader ?? PD_NODE;
+      await this.#give({ type: 'kill', node }, { type: 'restart', node });
+      if (this.#has('pd-group')) await this.#pass(15_000_000, () => world.pd.group.leader !== null);
+    }
     for (const node of TXN_CLIENTS) {
       if (world.clients[node]?.trap !== null)
         await this.#give({ type: 'kill-at', node, step: null });
@@ -489,17 +504,18 @@ class LostMajority {
 
   // ---- the recovery --------------------------------------------------------------------------------------------
 
-  /** One attempt. Null if it finished. */
-  async recover(failed: readonly StoreId[]): Promise<Breach | null> {
-    const { conductor } = this.#storm;
-    const since = conductor.now;
+  /** Starts the one attempt, and returns the first forecast that is certain. */
+  async recover(failed: readonly StoreId[]): Promise<Promised> {
+    const storm = this.#storm;
+    const promised = promiseOf(storm, failed);
     await this.#ask({ type: 'remove-failed-stores', stores: failed, timeout: 20_000_000 });
     // A reader races with the open commits for their locks.
     if (this.#space === 'txn' && luck(this.#rng, 500_000)) {
       const request = { type: 'read', keys: KEYS, at: null } as const;
       await this.#give({ type: 'request', client: RAW_CLIENT, request });
     }
-    return recoveryProblem(this.#storm, since);
+    await releaseNews(storm, failed);
+    return certainPromise(storm, promised);
   }
 
   async #refill(): Promise<void> {
@@ -533,23 +549,12 @@ class LostMajority {
     if (typeof remains === 'string') return [...stuck, remains];
     const trial = { ledger, promised, remains };
     onTrial?.(trial);
+    const wrong = forecastProblems(trial);
     const left = [...leftoversOnDisks(storm), ...projectionProblems(world, remains)];
-    return [...forecastProblems(trial), ...stuck, ...left, ...(await this.#unserved(txnKeys))];
-  }
-
-  /** Every key can be read and written. The judge of linearizability checks what the scan finds. */
-  async #unserved(txnKeys: readonly string[]): Promise<Breach[]> {
-    const storm = this.#storm;
-    const pairs = KEYS.map((key) => [key, 'served'] as const);
-    const found = [
-      await unserved(storm, { type: 'scan', from: '', to: '', limit: 1000 }),
-      await unserved(storm, { type: 'batch-put', pairs }),
-    ];
-    if (txnKeys.length > 0)
-      found.push(
-        await unserved(storm, { type: 'begin', name: null, pessimistic: true }),
-        await unserved(storm, { type: 'lock', keys: txnKeys, wait: null }),
-      );
-    return found.filter((breach) => breach !== null);
+    // A version of the lost history can come back only with a new split.
+    await this.#ask(this.#split(1));
+    await this.#pass(500_000);
+    const unserved = await unservedKeys(storm, KEYS, txnKeys);
+    return [...wrong, ...stuck, ...left, ...unserved];
   }
 }

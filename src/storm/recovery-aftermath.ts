@@ -3,11 +3,12 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../base/bytes.ts';
-import { forecastRecovery } from '../projections/recovery/recovery-forecast.ts';
+import { forecastRecovery, isCertain } from '../projections/recovery/recovery-forecast.ts';
 import { isRecovering } from '../projections/state/recovery.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClientRequest } from '../tikv/client/request.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../tikv/ids.ts';
+import { RECOVERY_TIMEOUT } from '../tikv/pd/recovery-plan.ts';
 import { peerOn, type Region } from '../tikv/raftstore/region.ts';
 import { servingStores } from './progress.ts';
 import { remainsOn, type Promised, type Remains } from './recovery-oracle.ts';
@@ -36,6 +37,15 @@ export function promiseOf(storm: Storm, failed: readonly StoreId[]): Promised {
     place: conductor.records,
     disks: new Map(disks),
   };
+}
+
+/** A forecast that names a risk promises nothing, so it is made again as soon as the survivors have reported. */
+export async function certainPromise(storm: Storm, first: Promised): Promise<Promised> {
+  if (isCertain(first.forecast)) return first;
+  const { conductor, world } = storm;
+  const hasReports = (): boolean => world.recovery.run?.stages.length !== 1;
+  await conductor.advance(conductor.now + RECOVERY_TIMEOUT, hasReports);
+  return promiseOf(storm, first.forecast.failed);
 }
 
 /** Waits for the end of the recovery that was asked for at `since`. Null if it finished. */
@@ -87,8 +97,29 @@ export async function resolvedRemains(
   }
 }
 
+/** Every key can be read and written. The judge of linearizability checks what the scan finds. */
+export async function unservedKeys(
+  storm: Storm,
+  keys: readonly Bytes[],
+  txnKeys: readonly Bytes[],
+): Promise<Breach[]> {
+  const scan = { type: 'scan', from: '', to: '', limit: 1000 } as const;
+  // The scan starts in the half that keeps its id in a split, before a refusal can correct the client's cache.
+  const isBackward = storm.world.settings['raftstore.right-derive-when-split'];
+  const found = [
+    await unserved(storm, isBackward ? { ...scan, reverse: true } : scan),
+    await unserved(storm, { type: 'batch-put', pairs: keys.map((key) => [key, 'served']) }),
+  ];
+  if (txnKeys.length > 0)
+    found.push(
+      await unserved(storm, { type: 'begin', name: null, pessimistic: true }),
+      await unserved(storm, { type: 'lock', keys: txnKeys, wait: null }),
+    );
+  return found.filter((breach) => breach !== null);
+}
+
 /** Null if c1's request succeeds. */
-export async function unserved(storm: Storm, request: ClientRequest): Promise<Breach | null> {
+async function unserved(storm: Storm, request: ClientRequest): Promise<Breach | null> {
   const outcome = await storm.ask('c1', [request]);
   if (outcome?.status === 'ok') return null;
   return `recovery:served: ${request.type} ends with ${JSON.stringify(outcome)}`;

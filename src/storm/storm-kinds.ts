@@ -21,6 +21,7 @@ import type { NodeId } from '../tikv/ids.ts';
 import { BankStorm } from './bank-storm.ts';
 import { evennessProblems, ownersProblems, weighedBy } from './balance-invariants.ts';
 import { NO_SPLITS, QUIET_PD } from './quiet-pd.ts';
+import { readerStorm } from './reader-storm.ts';
 import { aimOf, isBank, type Profile } from './storm-profiles.ts';
 import {
   playStorm,
@@ -34,7 +35,7 @@ import { fault, newNemesis, nextAction, pauseBetween, unreadable } from './nemes
 
 export interface StormPlan {
   readonly seed: number;
-  readonly profile: Profile | 'generic' | 'splits';
+  readonly profile: Profile | 'generic' | 'splits' | 'readers';
   /** Virtual seconds of faults, before the calm. */
   readonly seconds: number;
   readonly stores?: number;
@@ -56,6 +57,7 @@ export function kindOf(plan: StormPlan): StormKind {
   const { profile } = plan;
   if (profile === 'splits') return splits(plan);
   if (profile === 'generic') return generic(plan);
+  if (profile === 'readers') return readerStorm(plan.seed, plan.seconds, plan.broken);
   if (!isBank(profile)) return nemesis(plan, profile);
   return new BankStorm({ ...plan, profile }, clusterOf(plan, aimOf(profile).settings ?? {}));
 }

@@ -109,10 +109,15 @@ const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
   'pd/count-coming-voters': 'passing-voter',
   'pd/keep-last-copy': 'missed-removal',
   'pd/salvage-keys': 'lost-half',
+  'pd/outrank-forgotten': 'forgotten-split',
+  'raftstore/removal-lease': 'late-tombstone',
 };
 
+const READER_RULES = ['client/keep-reporting', 'client/withdraw-own-report', 'pd/await-readers'];
+
 /** A correction of edition 3 or later that has no mix of its own is tried in the storm that loses a majority. */
-export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' {
+export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' | 'readers' {
+  if (READER_RULES.includes(rule)) return 'readers';
   if (mixFor(rule) !== undefined) return 'swarm';
   if (CORRECTIONS.some((each) => each === rule)) return 'lost-majority';
   return AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections';

@@ -38,6 +38,15 @@ const ADDED = {
     'pd/force-above-terms',
     'client/commit-record-decides',
   ],
+  4: [
+    // Garbage collection.
+    'client/keep-reporting',
+    'client/withdraw-own-report',
+    'pd/await-readers',
+    // Unsafe recovery.
+    'pd/outrank-forgotten',
+    'raftstore/removal-lease',
+  ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 
 export type Correction = (typeof ADDED)[keyof typeof ADDED][number];

@@ -9,6 +9,7 @@ import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/r
 import type { Operation } from '../state/clients.ts';
 import { lacks, writesIn, type AppliedEntry } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
+import { isAtRisk } from './recovery-risks.ts';
 import { rescuesOf, type Rescue } from './recovery-survivors.ts';
 import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
 
@@ -37,6 +38,8 @@ export interface RegionForecast {
   readonly mergesInto: RegionId | null;
   /** Only an outdated replica has these keys, so they will get a new Region with its data. */
   readonly isSalvaged: boolean;
+  /** The survivor may delete these keys before it hears of the recovery, so the rest is not certain yet. */
+  readonly isAtRisk: boolean;
   /** The confirmed writes that will be lost, oldest first. */
   readonly lost: readonly LostWrite[];
   /** Raw writes that took effect and will be lost, but that no client has had confirmed so far. */
@@ -67,6 +70,9 @@ export interface RecoveryForecast {
   readonly lostElsewhere: readonly LostWrite[];
 }
 
+export const isCertain = ({ regions }: RecoveryForecast): boolean =>
+  !regions.some((region) => region.isAtRisk);
+
 /** All the confirmed writes that will be lost. */
 export const lostWritesOf = ({ regions, lostElsewhere }: RecoveryForecast): LostWrite[] => [
   ...regions.flatMap(({ lost }) => lost),
@@ -89,12 +95,13 @@ const holds = ({ region }: Rescue, space: KeySpace, key: Bytes): boolean =>
 
 export function forecastRecovery(world: World, named: readonly StoreId[]): RecoveryForecast {
   const buried = Object.values(world.pd.stores).filter(({ state }) => state === 'Tombstone');
-  const rescues = rescuesOf(world, [...named, ...buried.map(({ id }) => id)]);
+  const gone = [...named, ...buried.map(({ id }) => id)];
+  const rescues = rescuesOf(world, gone);
   const transactions = forecastTransactions(world, rescues);
   const ofTxns = transactions.flatMap((txn) => confirmedWritesLost(world, txn));
   return {
     failed: named,
-    regions: rescues.map((rescue) => forecastRegion(world, rescue, ofTxns)),
+    regions: rescues.map((rescue) => forecastRegion(world, rescue, ofTxns, gone)),
     torn: transactions
       .filter(({ kept, lost }) => kept.length > 0 && lost.length > 0)
       .map(({ name, kept, lost }) => ({ name, kept, lost })),
@@ -107,6 +114,7 @@ function forecastRegion(
   world: World,
   rescue: Rescue,
   ofTxns: readonly LostWrite[],
+  gone: readonly StoreId[],
 ): RegionForecast {
   const { region, store, log, pending, mergesInto, isSalvaged } = rescue;
   const operations = Object.values(world.clients).flatMap(({ ended, open }) => [...ended, ...open]);
@@ -139,6 +147,7 @@ function forecastRegion(
     survivor: store,
     mergesInto,
     isSalvaged,
+    isAtRisk: isAtRisk(world, rescue, gone),
     lost: [...raw, ...ofTxns.filter(({ key }) => holds(rescue, 'txn', key))].toSorted(
       (a, b) => a.confirmedAt - b.confirmedAt,
     ),

@@ -5,6 +5,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import type { RecoveryStage, StorePlan } from '../../tikv/pd/recovery-plan.ts';
 import {
+  isCertain,
   lostWritesOf,
   transactionsHarmedIn,
   type LostWrite,
@@ -34,6 +35,7 @@ export function forecastHeadline(forecast: RecoveryForecast): string {
   const { regions, transactions } = forecast;
   if (regions.length === 0)
     return t('Every Region still has a majority, so recovery will change nothing.');
+  if (!isCertain(forecast)) return t('What recovery will lose is not certain yet.');
   const count = lostWritesOf(forecast).length;
   if (count > 0)
     return mayLoseMore(forecast)
@@ -54,6 +56,23 @@ export function forecastHeadline(forecast: RecoveryForecast): string {
     number: counted(unconfirmed),
     count: unconfirmed,
   });
+}
+
+/** What has to be said before a forecast that is not certain. */
+export function riskSentences({ regions }: RecoveryForecast): string[] {
+  const sentences = regions
+    .filter(({ isAtRisk }) => isAtRisk)
+    .map(({ survivor, region: { id } }) =>
+      t(
+        '{store} missed a change to Region {id}. If that news arrives before PD’s plan, {store} may delete the last copy of some keys.',
+        { store: nodeName(survivor ?? ''), id },
+      ),
+    );
+  if (sentences.length === 0) return [];
+  return [
+    ...new Set(sentences),
+    t('The forecast is certain once every survivor has answered PD. If PD’s plan arrives first:'),
+  ];
 }
 
 /** Writes that the text lists for one Region. The rest are counted. */
@@ -148,6 +167,7 @@ export function forecastText(forecast: RecoveryForecast): string {
   const { regions, lostElsewhere, transactions } = forecast;
   return [
     forecastHeadline(forecast),
+    ...riskSentences(forecast),
     ...regions.flatMap((region) => regionLines(forecast, region)),
     ...(lostElsewhere.length === 0
       ? []

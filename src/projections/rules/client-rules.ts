@@ -18,6 +18,16 @@ export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
       ),
     found: (_, holds) => (holds ? t('the option counts') : t('the option is ignored')),
   },
+  'client/keep-reporting': {
+    rule: () =>
+      t('A reader reports its timestamp to PD for as long as it reads, however many reports fail.'),
+    found: (_, holds) => (holds ? t('it reports again') : t('it stops reporting')),
+  },
+  'client/withdraw-own-report': {
+    rule: () => t('A transaction that ends withdraws only its own report from PD.'),
+    found: (_, holds) =>
+      holds ? t('PD keeps one report for each reader') : t('PD keeps one report for each client'),
+  },
   'client/commit-record-decides': {
     rule: () =>
       t(

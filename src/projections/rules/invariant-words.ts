@@ -57,7 +57,10 @@ const STATEMENTS: Readonly<Record<string, () => string>> = {
     ),
   'no-overlap': () => t('On each store, a key belongs to only one Region.'),
   'leaders-disjoint': () => t('For each key, only one Region of a version has a leader.'),
-  'epoch-range': () => t('A version of a Region has the same range on every store and in PD.'),
+  'epoch-range': () =>
+    t(
+      'A version of a Region has the same range on every store, in PD, and for a client that reads it.',
+    ),
   'epoch-monotonic': () => t('A Region’s epoch never goes back on any store.'),
   'one-pd-leader': () =>
     t('Once PD has a new leader, no other member answers a call or gives an order.'),

@@ -93,6 +93,17 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'pd/name-holdup': () =>
     t('The forced leader cannot report until every other survivor has answered it.'),
   'pd/force-above-terms': () => t('A voter ignores a vote request from a term below its own.'),
+  'pd/outrank-forgotten': () =>
+    t(
+      'A client may have cached a lost version. If that version came back with other keys, its scans would skip some.',
+    ),
+  'raftstore/removal-lease': () =>
+    t('Otherwise news of a removal can overtake a recovery, and destroy the last copy.'),
+  'pd/await-readers': () => t('Readers that had no chance to report may still be reading.'),
+  'client/keep-reporting': () =>
+    t('PD forgets a silent reader, and garbage collection then removes what it needs.'),
+  'client/withdraw-own-report': () =>
+    t('The client’s next transaction may have reported by then, and PD would forget it.'),
   'pd/liveness-by-heartbeat': () =>
     t(
       'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',

@@ -211,6 +211,27 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     found: (_, holds) =>
       holds ? t('it starts above their terms') : t('it starts from its own term'),
   },
+  'pd/await-readers': {
+    rule: () =>
+      t(
+        'After PD was paused or cut off, or its clock jumped, the safe point waits until readers have had time to report.',
+      ),
+    found: (_, holds) => (holds ? t('PD waits for their reports') : t('PD takes them for gone')),
+  },
+  'pd/outrank-forgotten': {
+    rule: () =>
+      t(
+        'A PD that has restarted gives a recovered Region a version above any that it may have allowed before.',
+      ),
+    found: (_, holds) => (holds ? t('the version jumps ahead') : t('a lost version can come back')),
+  },
+  'raftstore/removal-lease': {
+    rule: () =>
+      t(
+        'A store deletes a replica on another node’s word only if PD has just confirmed that its keys have a majority.',
+      ),
+    found: (_, holds) => (holds ? t('it waits for PD') : t('it deletes the replica at once')),
+  },
   'pd/liveness-by-heartbeat': {
     rule: () =>
       t('PD tells whether a store is alive by its heartbeats, even after the store was deleted.'),

@@ -6,7 +6,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { storeNode, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { lostLockOn, lostWrite } from '../clients/setback.ts';
 import type { LostEntry } from '../state/clients.ts';
-import { nodeName, nodeNames, shown } from '../state/format.ts';
+import { clock, nodeName, nodeNames, shown } from '../state/format.ts';
 import { asSentence } from '../wording/line.ts';
 import { stageWords } from '../recovery/recovery-words.ts';
 import { cause, type Cause } from './cause.ts';
@@ -161,26 +161,54 @@ export function whyLost(asked: Asked, loss: LostEntry, effect: Effect | null): C
   if (stage === null) return [];
   const sentence = lostWords(loss, effect);
   return [
-    cause(['lost-entry', loss.region, loss.index], stage, sentence, () =>
-      whyRecovering(asked, stage),
-    ),
+    cause(['lost-entry', loss.region, loss.index], stage, sentence, () => [
+      ...deletedCopy(asked, loss, stage),
+      ...whyRecovering(asked, stage),
+    ]),
   ];
+}
+
+/** A survivor that had applied the entry, and deleted its replica afterward. */
+function deletedCopy(asked: Asked, { region, index }: LostEntry, stage: Stage): Cause[] {
+  const failed = stage.event.failed.map(storeNode);
+  const deleted = last(asked, 'raftstore/peer-destroyed', stage, (record) => {
+    const { node: store } = record.id;
+    if (
+      record.event.region !== region ||
+      record.event.reason === 'merged' ||
+      failed.includes(store)
+    )
+      return false;
+    return (
+      (last(asked, 'raftstore/applied', record, isOf({ store, region }))?.event.index ?? 0) >= index
+    );
+  });
+  if (deleted === null) return [];
+  const sentence = t(
+    '{store} had that entry, but deleted its replica of Region {region} at {time} s.',
+    {
+      store: nodeName(deleted.id.node),
+      region,
+      time: clock(deleted.at),
+    },
+  );
+  return [cause('recovery-effect', deleted, sentence, () => [])];
 }
 
 function lostWords({ region, index }: LostEntry, effect: Effect | null): string {
   if (effect === null)
     return t(
-      'An unsafe recovery lost entry {index} of Region {region}, which had been committed, because no survivor had it.',
+      'An unsafe recovery lost entry {index} of Region {region}, which had been committed, because no surviving replica had it.',
       { index, region },
     );
   const key = shown(effect.key);
   return effect.does === 'write'
     ? t(
-        'An unsafe recovery lost entry {index} of Region {region}, which wrote {key}, because no survivor had it.',
+        'An unsafe recovery lost entry {index} of Region {region}, which wrote {key}, because no surviving replica had it.',
         { index, region, key },
       )
     : t(
-        'An unsafe recovery lost entry {index} of Region {region}, which locked {key}, because no survivor had it.',
+        'An unsafe recovery lost entry {index} of Region {region}, which locked {key}, because no surviving replica had it.',
         { index, region, key },
       );
 }

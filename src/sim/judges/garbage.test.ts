@@ -16,6 +16,10 @@ class Collected extends TxnJournal {
     this.tell('c2', { type: 'client/op-started', op: 99, request: { type: 'gc', safePoint } });
   }
 
+  open(startTs: number): void {
+    this.tell('c1', { type: 'client/txn-begun', op: 1, name: 'A', startTs, mode: {} });
+  }
+
   /** c1 tells PD where it reads. */
   report(startTs: number | null, isAnswered = true): number {
     const id = ++this.#calls;
@@ -40,7 +44,7 @@ class Collected extends TxnJournal {
 describe('M14 only garbage', () => {
   test('the safe point passes somebody who reads, and has said so', () => {
     const journal = new Collected();
-    journal.report(50, false);
+    journal.open(40);
     journal.report(40);
     journal.collect(null);
     journal.move(39, 0);
@@ -49,20 +53,21 @@ describe('M14 only garbage', () => {
     expect(judged(onlyGarbage(), journal)?.text).toMatch(/40.*c1/);
   });
 
-  test('who has ended, is silent for long or is passed by name, has no claim', () => {
-    const ended = new Collected();
-    ended.report(40);
-    ended.report(null);
-    ended.move(50, 0);
-    const silent = new Collected();
-    silent.report(40);
-    silent.go(20);
-    silent.move(50, 0);
-    const named = new Collected();
-    named.report(40);
-    named.collect(50);
-    named.move(50, 0);
-    for (const journal of [ended, silent, named]) expect(objections(journal)).toEqual([]);
+  test('a silent reader may be passed only if it died, was paused, or reported in vain', () => {
+    const isPassable = (meanwhile: (journal: Collected) => unknown) => {
+      const journal = new Collected();
+      journal.open(40);
+      journal.report(40);
+      journal.go(20);
+      meanwhile(journal);
+      journal.move(50, 0);
+      return judged(onlyGarbage(), journal) === null;
+    };
+    expect(isPassable(() => null)).toBe(false);
+    expect(isPassable((journal) => journal.report(40, false))).toBe(true);
+    expect(isPassable((journal) => journal.collect(50))).toBe(true);
+    for (const type of ['node/paused', 'node/destroyed'] as const)
+      expect(isPassable((journal) => journal.tell('world', { type, node: 'c1' }))).toBe(true);
   });
 
   test('a lock from before the safe point is still there', () => {
@@ -101,6 +106,7 @@ describe('M14 only garbage', () => {
   test('a reader’s silence is measured on PD’s clock', () => {
     const after = (node: 'pd1' | 's1', offset: number) => {
       const journal = new Collected();
+      journal.open(40);
       journal.report(40);
       journal.tell('world', { type: 'node/clock-set', node, offset, ppm: 0 });
       journal.move(50, 0);
@@ -111,13 +117,14 @@ describe('M14 only garbage', () => {
     expect(after('s1', 16_000_000)).toMatchObject({ readTs: 40 });
   });
 
-  test('the report that reaches PD last counts, whichever was sent last', () => {
+  test('a late withdrawal of the previous transaction is no excuse', () => {
     const journal = new Collected();
     const late = journal.report(null, false);
+    journal.open(40);
     journal.report(40);
     journal.takeReport(late);
     journal.move(50, 0);
-    expect(objections(journal)).toEqual([]);
+    expect(judged(onlyGarbage(), journal)?.facts).toMatchObject({ readTs: 40 });
   });
 
   test('a version that is still read is removed', () => {

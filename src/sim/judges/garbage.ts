@@ -1,4 +1,4 @@
-// Invariant M14: garbage collection removes nothing that a lock, a later read or a reader known to PD needs.
+// Invariant M14: garbage collection removes nothing that a lock, a later read or an open transaction needs.
 
 import { phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -17,11 +17,16 @@ import { txnWords } from './txns.ts';
 /** Reports that are remembered, because the network may deliver them late or twice; the oldest is forgotten first. */
 const REPORTS_MAX = 256;
 
+/** A client's open transaction. */
 interface Reader {
   readonly startTs: Ts;
-  /** On PD's clock, by which PD forgets a silent reader. */
-  readonly at: Micros;
   readonly by: RecordId;
+  /** When PD last took its report, on PD's clock. */
+  heardAt: Micros;
+  /** When it last sent a report. */
+  triedAt: Micros;
+  /** Its client has been paused, or had its clock set, since that report. */
+  isStalled: boolean;
 }
 
 /** A lock from before the transaction safe point that was there when that safe point moved. */
@@ -55,7 +60,11 @@ export function onlyGarbage(): Judge {
     reads: [
       'client/op-started',
       'network/sent',
-      'node/booted',
+      'client/txn-begun',
+      'client/txn-ended',
+      'node/killed',
+      'node/destroyed',
+      'node/paused',
       'node/clock-set',
       'pd/became-leader',
       'pd/safe-point-moved',
@@ -73,17 +82,26 @@ export function onlyGarbage(): Judge {
         case 'network/sent':
           noteReport(memory, record as RecordOf<'network/sent'>);
           return null;
-        case 'node/booted':
-          if (event.node === PD_NODE) memory.readers.clear();
+        case 'client/txn-begun':
+          begin(memory, record as RecordOf<'client/txn-begun'>);
+          return null;
+        case 'client/txn-ended':
+        case 'node/killed':
+        case 'node/destroyed':
+          memory.readers.delete('node' in event ? event.node : record.id.node);
+          return null;
+        case 'node/paused':
+          stall(memory, event.node);
           return null;
         case 'node/clock-set':
+          stall(memory, event.node);
           memory.drifts.set(event.node, event.ppm);
           if (event.node === memory.pdLeader) setRate(memory.pdClock, record.at, event.ppm);
           else if (event.node === PD_NODE && memory.pdLeader === null)
             setClock(memory.pdClock, record.at, event);
           return null;
         case 'pd/became-leader':
-          memory.readers.clear();
+          for (const reader of memory.readers.values()) reader.heardAt = -Infinity;
           memory.pdLeader = record.id.node;
           memory.pdClock = steadyClock(record.at, memory.drifts.get(record.id.node) ?? 0);
           return null;
@@ -101,8 +119,21 @@ export function onlyGarbage(): Judge {
   });
 }
 
+function begin(
+  { readers }: Memory,
+  { event: { startTs }, id }: RecordOf<'client/txn-begun'>,
+): void {
+  const never = -Infinity;
+  readers.set(id.node, { startTs, by: id, heardAt: never, triedAt: never, isStalled: false });
+}
+
+function stall({ readers }: Memory, node: NodeId): void {
+  const reader = readers.get(node);
+  if (reader !== undefined) reader.isStalled = true;
+}
+
 /** PD knows of a reader once it has answered the report. */
-function noteReport(memory: Memory, { event, id, at }: RecordOf<'network/sent'>): void {
+function noteReport(memory: Memory, { event, at }: RecordOf<'network/sent'>): void {
   const { from, to, message } = event;
   const { reports, readers, pdClock } = memory;
   if (message.type === 'pd-request') {
@@ -110,15 +141,21 @@ function noteReport(memory: Memory, { event, id, at }: RecordOf<'network/sent'>)
     const call = `${from} ${message.id}`;
     reports.delete(call);
     if (message.call.type === 'report-min-start-ts') reports.set(call, message.call.startTs);
+    const reader = readers.get(from);
+    if (reader !== undefined && reader.startTs === reports.get(call)) {
+      reader.triedAt = at;
+      reader.isStalled = false;
+    }
     const [oldest] = reports.size > REPORTS_MAX ? reports.keys() : [];
     if (oldest !== undefined) reports.delete(oldest);
   }
   if (message.type !== 'pd-response' || message.answer.type !== 'gc-state') return;
-  const startTs = reports.get(`${to} ${message.id}`);
-  if (startTs === null) readers.delete(to);
-  else if (startTs !== undefined) readers.set(to, { startTs, at: readClock(pdClock, at), by: id });
+  const reader = readers.get(to);
+  if (reader !== undefined && reader.startTs === reports.get(`${to} ${message.id}`))
+    reader.heardAt = readClock(pdClock, at);
 }
 
+/** Only a reader that PD has not heard may be passed, and only if it tried in vain or could not try. */
 function disturbedReader(
   memory: Memory,
   { event, at }: RecordOf<'pd/safe-point-moved'>,
@@ -127,7 +164,9 @@ function disturbedReader(
   if (safePoint <= Math.max(memory.txnSafePoint, memory.named)) return null;
   const now = readClock(memory.pdClock, at);
   for (const [client, reader] of memory.readers) {
-    if (reader.startTs > safePoint || now - reader.at >= READER_GOOD_FOR) continue;
+    if (reader.startTs > safePoint || reader.startTs <= memory.txnSafePoint) continue;
+    const isBlameless = reader.isStalled || at - reader.triedAt < READER_GOOD_FOR;
+    if (isBlameless && now - reader.heardAt >= READER_GOOD_FOR) continue;
     return {
       says: phrase('The safe point moves to {safePoint}, and {client} still reads at {startTs}.', {
         safePoint,

@@ -15,6 +15,8 @@ export interface Loss {
   readonly region: Region;
   readonly since: number;
   readonly until: number;
+  /** The record of the first lost entry, if that is known. Whatever was answered before it has survived. */
+  readonly firstLost?: number | undefined;
   /** The last entry that survives. Null if these keys do not go by the log of the Region that was forced. */
   readonly kept: number | null;
   /** False if the survivor is further behind than anybody remembers. Then `since` is 0, and some of it may survive. */
@@ -128,8 +130,23 @@ export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly
     case 'raftstore/region-salvaged': {
       const { described: region, from } = event;
       const firsts = regions.get(from.id);
-      const since = firsts?.records[lastKept(firsts, event) - firsts.base];
-      return [{ region, since: since ?? 0, until: n, kept: null, isExact: since !== undefined }];
+      const kept = firsts === undefined ? -1 : lastKept(firsts, event);
+      const place = kept - (firsts?.base ?? 0);
+      const since = firsts?.records[place];
+      // After a split in the salvaged log, another Region may have written these keys.
+      const isSplit = firsts?.shapes.some(({ index }) => index > event.applied && index <= kept);
+      const firstLost =
+        since === undefined || isSplit === true ? undefined : firsts?.records[place + 1];
+      return [
+        {
+          region,
+          since: since ?? 0,
+          firstLost,
+          until: n,
+          kept: null,
+          isExact: since !== undefined,
+        },
+      ];
     }
     case 'raftstore/leader-forced':
       return forced(order, event, n);
@@ -171,7 +188,8 @@ function forced(
     return [{ region: described, since: 0, until, kept: applied, isExact: false }];
   }
   const kept = lastKept(firsts, { applied, tail });
-  const since = kept + 1 - base < terms.length ? (records[kept - base] ?? 0) : mergedAt;
+  const firstLost = records[kept + 1 - base];
+  const since = firstLost === undefined ? mergedAt : (records[kept - base] ?? 0);
   terms.length = records.length = Math.min(terms.length, kept + 1 - base);
   firsts.shapes = firsts.shapes.filter(({ index }) => index <= kept);
   // A CommitMerge that only the survivor has brings the source's whole log up to PrepareMerge with it.
@@ -186,5 +204,6 @@ function forced(
     own,
     ofSources.map(({ region }) => region),
   );
-  return [...parts.map((region) => ({ region, since, until, kept, isExact: true })), ...ofSources];
+  const lost = parts.map((region) => ({ region, since, firstLost, until, kept, isExact: true }));
+  return [...lost, ...ofSources];
 }

@@ -23,7 +23,8 @@ export function withoutLost(
 ): OperationEntry[] {
   return operationHistory.flatMap((entry): OperationEntry[] => {
     const end = entry.return ?? Infinity;
-    if (end <= loss.since || entry.call >= loss.until || !touches(entry, loss)) return [entry];
+    const isBefore = end <= (loss.firstLost ?? loss.since);
+    if (isBefore || entry.call >= loss.until || !touches(entry, loss)) return [entry];
     if (entry.operation === 'get' || entry.operation === 'scan') return [];
     const isInside = loss.isExact && entry.call > loss.since && end < loss.until;
     // The survivor's log may hold an entry that the lost leader had already replaced, and reported as failed.

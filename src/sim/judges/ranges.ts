@@ -111,6 +111,9 @@ type Shape = { readonly range: string; readonly by: RecordId };
 
 export function epochRange(): Judge {
   const known = new Map<RegionId, Map<number, Seen>>();
+  const recovered = new Set<RegionId>();
+  /** What each client has cached. A recovery discards versions on the stores, but a client may still hold one. */
+  const cached = new Map<number, { readonly region: Region; readonly by: RecordId }>();
   const check = (region: Region, by: RecordId): Finding | null => {
     const versions = known.get(region.id) ?? new Map<number, Seen>();
     known.set(region.id, versions);
@@ -140,6 +143,12 @@ export function epochRange(): Judge {
       witnesses: [first.by],
     };
   };
+  const checkReader = (client: NodeId, id: RegionId): Finding | null => {
+    if (!recovered.has(id)) return null;
+    const held = cached.get(replicaKey(id, client));
+    const newest = Math.max(0, ...(known.get(id)?.keys() ?? []));
+    return held?.region.epoch.version === newest ? check(held.region, held.by) : null;
+  };
   return judgeOf({
     id: 'inv:S3',
     name: 'epoch-range',
@@ -151,10 +160,25 @@ export function epochRange(): Judge {
       'raftstore/snapshot-installed',
       'pd/bootstrapped',
       'pd/region-learned',
+      'client/region-cached',
+      'client/region-invalidated',
+      'raftstore/read-served',
     ],
-    memory: { known },
-    forget: ({ id }) => void known.delete(id),
+    memory: { known, recovered, cached },
+    forget({ id }) {
+      known.delete(id);
+      recovered.add(id);
+    },
     find({ event, id }) {
+      if (event.type === 'raftstore/read-served') return checkReader(event.client, event.region);
+      if (event.type === 'client/region-cached') {
+        cached.set(replicaKey(event.region.id, id.node), { region: event.region, by: id });
+        return null;
+      }
+      if (event.type === 'client/region-invalidated') {
+        cached.delete(replicaKey(event.regionId, id.node));
+        return null;
+      }
       const told =
         event.type === 'raftstore/region-split'
           ? event.regions

@@ -324,7 +324,7 @@ export class ClientHarness {
         this.#gc.advance(call, this.now);
         return this.#gc.answer;
       case 'report-min-start-ts':
-        this.#gc.report('c1', call.startTs, this.now);
+        this.#gc.report('c1', call, this.now);
         return this.#gc.answer;
       default:
         throw new Error(`nobody here answers ${call.type}`);

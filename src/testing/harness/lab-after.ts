@@ -24,7 +24,10 @@ export async function labAfter(
     ...more,
   };
   const lab = await labOf(1, { stores, settings, broken });
-  for (const step of [0.2, 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 2.5, ...steps])
+  // A group has to elect its leader before the first Region can exist.
+  const startup =
+    (more['pd.members'] ?? 1) > 1 ? "wait until {count('raftstore/peer-started') >= 3}" : 0.2;
+  for (const step of [startup, 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 2.5, ...steps])
     if (typeof step === 'string') await runAll(lab, [step]);
     else await lab.pass(step * 1_000_000);
   return lab;

@@ -5,7 +5,7 @@ import { assertNever } from '../../base/assert.ts';
 import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
-import { storeNode, type NodeId } from '../ids.ts';
+import { storeNode, type Micros, type NodeId } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
 import type { Sink } from '../outbox.ts';
 import type { PdAnswer, PdCall, PdRequest, PdResponse } from '../pd/message.ts';
@@ -263,7 +263,7 @@ export class Client {
       case 'timestamp':
         return this.#callPd(asker, { type: 'tso', count: 1 });
       case 'ask-pd':
-        return this.#callPd(asker, wait.call);
+        return this.#callPd(asker, wait.call, wait.atMostMs);
       case 'back-off':
         return this.#backOff(asker, wait);
       case 'rest':
@@ -331,8 +331,9 @@ export class Client {
     return this.#callPd(asker, { type: 'get-region', key: wait.key });
   }
 
-  #callPd(asker: Asker, call: PdCall): null {
-    this.#pd.send(this.#beginCall(asker), call);
+  #callPd(asker: Asker, call: PdCall, atMostMs = Infinity): null {
+    const timeoutMs = Math.min(atMostMs, this.#options.settings['client.rpc-timeout']);
+    this.#pd.send(this.#beginCall(asker, microsOf(timeoutMs)), call);
     return null;
   }
 
@@ -361,7 +362,9 @@ export class Client {
     };
     const { op } = running;
     this.#emit({ type: 'client/routed', op, regionId: region.id, to, attempt, cached });
-    const id = this.#beginCall(asker, leastTimeout(request, this.#options.broken.rules));
+    const { settings, broken } = this.#options;
+    const usual = microsOf(settings['client.rpc-timeout']);
+    const id = this.#beginCall(asker, Math.max(usual, leastTimeout(request, broken.rules)));
     this.#options.sink.send(to, messageOf(id, context, request));
     return null;
   }
@@ -373,14 +376,11 @@ export class Client {
     return this.#options.settings['client.lease-reads'] ? { type: 'lease' } : null;
   }
 
-  #beginCall({ running, part }: Asker, least = 0): number {
-    const { sink, settings } = this.#options;
+  #beginCall({ running, part }: Asker, timeout: Micros): number {
+    const { sink } = this.#options;
     const call = this.#nextCall++;
     running.calls.set(part, call);
-    sink.timer(
-      callTimer(call),
-      sink.now + Math.max(least, microsOf(settings['client.rpc-timeout'])),
-    );
+    sink.timer(callTimer(call), sink.now + timeout);
     return call;
   }
 

@@ -94,21 +94,24 @@ export class Fibers {
       if (group.left <= 0) return;
       this.#start(part, group);
     }
-    this.#leave(group, null);
+    this.#leave(group);
   }
 
   #end(fiber: Fiber, failure: Group['failure']): void {
     this.#fibers.delete(fiber.id);
-    if (fiber.group !== null) this.#leave(fiber.group, failure);
-  }
-
-  #leave(group: Group, failure: Group['failure']): void {
-    group.left -= 1;
+    const { group } = fiber;
+    if (group === null) return;
     group.failure ??= failure;
-    if (group.failure !== null && group.until === 'first-failure') {
-      group.left = 0;
+    const { until } = group;
+    if (until === 'first-end' || (until === 'first-failure' && failure !== null)) {
+      group.left = 1;
       this.#dropGroup(group);
     }
+    this.#leave(group);
+  }
+
+  #leave(group: Group): void {
+    group.left -= 1;
     if (group.left !== 0) return;
     group.left = -1;
     const { parent, failure: first } = group;

@@ -7,7 +7,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { composeTs } from '../mvcc/timestamp.ts';
 import { resolvedBeforeGc, safePointBehindReaders } from '../txn/rules.ts';
-import { GC_LIFE_TIME, REPORT_READER_EVERY, SAFE_POINT_GOOD_FOR } from './limits.ts';
+import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
 import { settleForGc } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import type { Part } from './wait.ts';
@@ -43,25 +43,6 @@ export function* collectGarbage(
     return behind(region.endKey);
   });
   return { safePoint, deleted };
-}
-
-/**
- * Keeps reporting to PD that a transaction reads at this timestamp, as long as it is open. With `isOld`, it reports
- * from the start.
- */
-export function* reportReader(calls: Calls, startTs: number, isOld: boolean): Part<void> {
-  const report = (at: number | null) =>
-    calls.anew().gcState({ type: 'report-min-start-ts', startTs: at });
-  let isKnown = isOld;
-  if (isOld) yield* report(startTs);
-  for (;;) {
-    yield { type: 'rest', ms: REPORT_READER_EVERY };
-    const kept = yield { type: 'is-kept', startTs, heartbeat: null };
-    if (kept.type !== 'kept' || !kept.isKept) break;
-    yield* report(startTs);
-    isKnown = true;
-  }
-  if (isKnown) yield* report(null);
 }
 
 interface From {

@@ -25,6 +25,8 @@ export const SAFE_POINT_GOOD_FOR = 1000;
 /** A client tells PD this often at which timestamp it still reads. Shorter transactions need not be known: garbage is kept
  * for longer. (TiDB: 30,000) */
 export const REPORT_READER_EVERY = 5000;
+/** A report that PD has not answered is repeated after this long. */
+export const REPORT_AGAIN_AFTER = 500;
 /** Garbage is kept for so long. (TiDB: 600,000) */
 export const GC_LIFE_TIME = 20_000;
 /** A transaction that meets conflicts begins again so many times. (TiDB: tidb_retry_limit) */

@@ -4,12 +4,12 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Broken } from '../mvcc/rules.ts';
-import type { PlainTs } from '../mvcc/timestamp.ts';
 import { commit } from './commit.ts';
-import { collectGarbage, reportReader } from './gc.ts';
+import { collectGarbage } from './gc.ts';
 import { move, type Step } from './move.ts';
 import { exists, lockKeys, releaseLocks, releaseStrays } from './pessimistic.ts';
 import { runRaw } from './raw.ts';
+import { reportReader, startReader } from './reader-reports.ts';
 import { Calls } from './region-request.ts';
 import {
   isRaw,
@@ -19,10 +19,18 @@ import {
   type ReadPath,
   type TxnClientRequest,
 } from './request.ts';
-import { obeysOptionsInTxn } from './rules.ts';
+import { keepsReporting, obeysOptionsInTxn } from './rules.ts';
 import { Reader, txnGet, txnGetAll, txnScan } from './snapshot.ts';
 import { keysOf, newSnapshot, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
-import { Ended, failed, inBackground, quietly, type Operation, type Part } from './wait.ts';
+import {
+  alongside,
+  Ended,
+  failed,
+  inBackground,
+  quietly,
+  type Operation,
+  type Part,
+} from './wait.ts';
 
 /** `txn` is the open transaction of an operation that belongs to one. */
 export function operation(
@@ -61,9 +69,9 @@ function* runTransactional(
   txn: OpenTxn | null,
 ): Part<ClientResult> {
   if (request.type === 'begin') {
-    const startTs = yield* startOf(calls, request.at ?? null);
-    yield* inBackground(reportReader(calls.anew(), startTs, request.at !== undefined));
-    return { type: 'begin', name: request.name ?? '', startTs };
+    const start = yield* startReader(calls, request.at ?? null);
+    yield* inBackground(reportReader(calls, start, 'transaction'));
+    return { type: 'begin', name: request.name ?? '', startTs: start.startTs };
   }
   if (request.type === 'read') {
     const { keys, at } = request;
@@ -126,13 +134,6 @@ function* runInTxn(
   }
 }
 
-/** The transaction's start timestamp: now, or a moment in the past. */
-function* startOf(calls: Calls, at: number | null): Part<number> {
-  const now = yield* calls.timestamp();
-  if (at !== null && at > now) throw failed({ type: 'future-timestamp', at, now });
-  return at ?? now;
-}
-
 /** Outside any transaction. The newest value of one key needs no timestamp. */
 function* readNow(
   calls: Calls,
@@ -140,12 +141,15 @@ function* readNow(
   at: number | null,
 ): Part<(readonly [Bytes, Bytes])[]> {
   const [only] = keys;
-  const isNewest = at === null && keys.length === 1;
-  const version: PlainTs = isNewest ? 'max' : yield* startOf(calls, at);
-  const reader = new Reader(calls, newSnapshot(version), null);
-  if (!isNewest || only === undefined) return yield* reader.getAll(keys);
-  const value = yield* reader.get(only);
-  return value === null ? [] : [[only, value]];
+  if (at === null && keys.length === 1 && only !== undefined) {
+    const value = yield* new Reader(calls, newSnapshot('max'), null).get(only);
+    return value === null ? [] : [[only, value]];
+  }
+  const start = yield* startReader(calls, at);
+  const reading = new Reader(calls, newSnapshot(start.startTs), null).getAll(keys);
+  if (!keepsReporting(calls.broken)) return yield* reading;
+  // Most reads end at once, and a report of each would hold garbage collection back until it expires.
+  return yield* alongside(reading, reportReader(calls, { ...start, isOld: false }, 'read'));
 }
 
 /**

@@ -22,3 +22,10 @@ export const outwaitsLockWait = (broken: Broken): boolean =>
 /** Is an async commit settled as committed if one of its keys has a commit record, although another has lost its lock? */
 export const trustsCommitRecord = (broken: Broken): boolean =>
   inForce('client/commit-record-decides', broken);
+
+/** Does every reader report to PD for as long as it reads, however many reports fail? */
+export const keepsReporting = (broken: Broken): boolean => inForce('client/keep-reporting', broken);
+
+/** Does a report name its reader, so that it cannot replace or withdraw that of the client's next transaction? */
+export const withdrawsOwnReport = (broken: Broken): boolean =>
+  inForce('client/withdraw-own-report', broken);

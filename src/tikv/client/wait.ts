@@ -1,6 +1,7 @@
 // What operations yield and are fed. An operation is made of generators; their bodies touch nothing but what they yield, so
 // it is saved as its arguments and the answers so far.
 
+import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../ids.ts';
 import type { PdCall, PdAnswer } from '../pd/message.ts';
@@ -48,7 +49,7 @@ export type Wait =
     }
   /** Asks PD for a timestamp. */
   | { readonly type: 'timestamp' }
-  | { readonly type: 'ask-pd'; readonly call: GcCall }
+  | { readonly type: 'ask-pd'; readonly atMostMs?: number; readonly call: GcCall }
   | {
       readonly type: 'back-off';
       readonly kind: BackoffKind;
@@ -133,9 +134,10 @@ export interface Fork {
   readonly parts: readonly Part<unknown>[];
   /**
    * `all`: the parent continues when every part has ended, and gets the first failure. `first-failure`: that failure
-   * also ends the other parts. `none`: the parent does not wait, and failures are ignored.
+   * also ends the other parts. `first-end`: so does the first part that ends in any way. `none`: the parent does not
+   * wait, and failures are ignored.
    */
-  readonly until: 'all' | 'first-failure' | 'none';
+  readonly until: 'all' | 'first-failure' | 'first-end' | 'none';
 }
 
 export type Part<T> = Generator<Wait | Fork, T, Answer>;
@@ -149,6 +151,16 @@ export function* together(
   const [only] = parts;
   if (parts.length === 1 && only !== undefined) yield* only;
   else if (parts.length > 1) yield { type: 'fork', parts, until };
+}
+
+/** Runs `helper` for as long as `main` runs. */
+export function* alongside<T>(main: Part<T>, helper: Part<void>): Part<T> {
+  const results: T[] = [];
+  function* leading(): Part<void> {
+    results.push(yield* main);
+  }
+  yield { type: 'fork', parts: [leading(), helper], until: 'first-end' };
+  return must(results[0], 'the result of a part that has ended');
 }
 
 /** Nobody waits for this part. */

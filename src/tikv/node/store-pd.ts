@@ -3,13 +3,14 @@
 
 import { standingOf } from '../raftstore/region.ts';
 import { microsOf, type Settings } from '../config.ts';
-import type { RegionId, StoreId } from '../ids.ts';
+import type { Micros, RegionId, StoreId } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
 import type { PdAnswer, PdCall, PdOrder, StoreStats } from '../pd/message.ts';
 import type { PdClient } from '../pd/pd-client.ts';
 import { adminWords, type AdminRequest } from '../raftstore/admin-command.ts';
 import type { SplitAsk } from '../raftstore/peer-context.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
+import { removalLease } from '../raftstore/recovery-rules.ts';
 import type { Store } from '../raftstore/store.ts';
 import type { OrderedAdmin } from '../raftstore/store-admin.ts';
 import type { TikvEvent } from './event.ts';
@@ -46,6 +47,8 @@ export class StorePd {
   readonly #doubts: Map<number, RegionId>;
   /** Splits that wait for ids, by call; of a Region only the newest. */
   readonly #splits: Map<number, SplitAsk>;
+  /** The store's recent heartbeats that PD has not answered, oldest first. */
+  #beats: readonly { readonly call: number; readonly at: Micros }[];
 
   constructor(options: StorePdOptions, saved?: SavedStorePd) {
     this.#options = options;
@@ -53,6 +56,7 @@ export class StorePd {
     this.#wanting = new Map(saved?.wanting);
     this.#doubts = new Map(saved?.doubts);
     this.#splits = new Map(saved?.splits);
+    this.#beats = saved?.beats ?? [];
   }
 
   // ---- asking ----------------------------------------------------------------------------------------------
@@ -107,7 +111,10 @@ export class StorePd {
   onAnswer(call: number, answer: PdAnswer): boolean {
     if (answer.type === 'store-heartbeat') {
       this.#onSlowness(answer.slowness);
-      this.#options.store.recovery.onStranded(answer.stranded ?? []);
+      const place = this.#beats.findIndex((beat) => beat.call === call);
+      const askedAt = this.#beats[place]?.at ?? null;
+      this.#beats = this.#beats.slice(place + 1);
+      this.#options.store.recovery.onStranded(answer.stranded ?? [], askedAt);
     }
     if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
       const { recovery } = this.#options.store;
@@ -136,7 +143,7 @@ export class StorePd {
 
   #onDoubtAnswered(regionId: RegionId, answer: PdAnswer): void {
     const { store, storeId } = this.#options;
-    if (store.recovery.sparesReplicas) return;
+    if (store.recovery.sparesReplicas || store.recovery.keeps(store.peer(regionId))) return;
     if (answer.type === 'check-leftover' && answer.successors.length > 0)
       store.dropLeftover(answer.region);
     if (answer.type !== 'get-region-by-id') return;
@@ -225,14 +232,16 @@ export class StorePd {
   }
 
   #heartbeatOfStore(): void {
-    const { storeId: store } = this.#options;
+    const { storeId: store, out, settings } = this.#options;
     const { heldUpBy } = this.#options.store.recovery;
-    this.#ask({
+    const call = this.#ask({
       type: 'store-heartbeat',
       store,
       stats: this.#stats(),
       ...(heldUpBy.length > 0 && { heldUpBy }),
     });
+    const recent = this.#beats.filter(({ at }) => out.now - at < removalLease(settings));
+    this.#beats = [...recent, { call, at: out.now }];
     this.#setTimer(STORE_HEARTBEAT_TIMER, 'raftstore.pd-store-heartbeat-tick-interval');
   }
 
@@ -285,6 +294,7 @@ export class StorePd {
       wanting: [...this.#wanting],
       doubts: [...this.#doubts],
       splits: [...this.#splits],
+      beats: this.#beats,
     };
   }
 }

@@ -78,6 +78,7 @@ export class RaftCluster {
     this.recovery = new UnsafeRecovery(
       {
         sink,
+        settings,
         broken,
         stores: () => this.stores.all(),
         regions: () => this.regions.all(),
@@ -121,6 +122,7 @@ export class RaftCluster {
     const begun = regions[0]?.region.peers.length ?? settings['replication.max-replicas'];
     const maxReplicas = Math.min(settings['replication.max-replicas'], begun);
     this.#config = PdConfig.from({ maxReplicas, ...config }, sink.now);
+    if (rows.has('bootstrapped')) this.recovery.forgottenIds = Number(rows.get('alloc-id') ?? 0);
     this.coordinator.start(config?.schedulers ?? null);
     this.#watchStores();
   }

@@ -10,19 +10,23 @@ import type { PdAnswer, PdCall } from './message.ts';
 export const READER_GOOD_FOR: Micros = 15_000_000;
 
 type GcCall = Extract<PdCall, { type: 'advance-txn-safe-point' | 'advance-gc-safe-point' }>;
+type Report = Extract<PdCall, { type: 'report-min-start-ts' }>;
 
 export class GcState {
   #txnSafePoint: number;
   #gcSafePoint: number;
-  /** The open readers are not on disk, so after a restart PD waits until every client has had time to report. */
+  /** PD has been listening since this time. It may lack readers until each has had time to report. */
   #startedAt: Micros;
-  /** Where each client still reads, and when it said so. */
-  readonly #readers: Map<NodeId, readonly [startTs: number, at: Micros]>;
+  /** PD's clock and that of its timestamps, when the last call arrived. */
+  #calledAt: readonly Micros[];
+  /** Where each reader still reads, and when it said so. */
+  readonly #readers: Map<string, readonly [startTs: number, at: Micros]>;
 
   constructor(saved?: ReturnType<GcState['save']>) {
     this.#txnSafePoint = saved?.txnSafePoint ?? 0;
     this.#gcSafePoint = saved?.gcSafePoint ?? 0;
     this.#startedAt = saved?.startedAt ?? 0;
+    this.#calledAt = saved?.calledAt ?? [];
     this.#readers = new Map(saved?.readers);
   }
 
@@ -39,9 +43,24 @@ export class GcState {
     return { type: 'gc-state', txnSafePoint, gcSafePoint };
   }
 
-  report(client: NodeId, startTs: number | null, at: Micros): void {
-    if (startTs === null) this.#readers.delete(client);
-    else this.#readers.set(client, [startTs, at]);
+  /**
+   * Stores call all the time. If PD has heard nothing for `gap` on either clock, it was paused or cut off, or that clock
+   * has jumped. The readers are not to blame for such a silence, so PD waits for them as it does after a restart.
+   */
+  noteCall(now: Micros, tsoNow: Micros, gap: Micros): void {
+    const [before = now, tsoBefore = tsoNow] = this.#calledAt;
+    if (Math.abs(now - before) >= gap || tsoNow - tsoBefore >= gap) this.#startedAt = now;
+    this.#calledAt = [now, tsoNow];
+  }
+
+  report(client: NodeId, { startTs, reader }: Report, now: Micros): void {
+    const readers = this.#readers;
+    const name = `${client} ${reader ?? ''}`;
+    // A named reader that dies is never replaced, so its entry has to expire.
+    if (reader !== undefined)
+      for (const [other, [, at]] of readers) if (now - at >= READER_GOOD_FOR) readers.delete(other);
+    if (startTs === null) readers.delete(name);
+    else readers.set(name, [startTs, now]);
   }
 
   /** What has to be written before it holds; empty if nothing moves. */
@@ -70,6 +89,7 @@ export class GcState {
       txnSafePoint: this.#txnSafePoint,
       gcSafePoint: this.#gcSafePoint,
       startedAt: this.#startedAt,
+      calledAt: this.#calledAt,
       readers: [...this.#readers],
     };
   }

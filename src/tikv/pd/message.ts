@@ -131,8 +131,12 @@ export type PdCall =
     }
   /** No lock from before it is left, so versions may go. */
   | { readonly type: 'advance-gc-safe-point'; readonly target: number }
-  /** The oldest timestamp at which a client still reads; null: none. */
-  | { readonly type: 'report-min-start-ts'; readonly startTs: number | null };
+  /** The timestamp at which one of a client's readers still reads, or null once it has ended. */
+  | {
+      readonly type: 'report-min-start-ts';
+      readonly startTs: number | null;
+      readonly reader?: number;
+    };
 
 export type PdAnswer =
   | { readonly type: 'bootstrap'; readonly alreadyBootstrapped: boolean }

@@ -23,6 +23,7 @@ import {
 } from './message.ts';
 import { noteVersion } from './possible-versions.ts';
 import type { PdSink } from './operator-controller.ts';
+import { awaitsReaders } from './rules.ts';
 import { infoOf } from './stores.ts';
 import { newTsoState, Tso, type TsoState } from './tso.ts';
 
@@ -74,6 +75,7 @@ export class PlacementDriver {
   readonly #sink: PdSink;
   readonly #settings: Settings;
   readonly #rng: Rng;
+  readonly #broken: { readonly rules: readonly string[] };
   readonly #wall: () => Micros;
   readonly #tsoState: TsoState;
   readonly #tso: Tso;
@@ -93,6 +95,7 @@ export class PlacementDriver {
     this.#sink = sink;
     this.#settings = settings;
     this.#rng = rng;
+    this.#broken = broken;
     this.#wall = options.wall ?? (() => sink.now);
     if (state !== undefined) Object.assign(rng, state.rng);
     this.#tsoState = state === undefined ? newTsoState() : { ...state.tso };
@@ -157,6 +160,10 @@ export class PlacementDriver {
 
   onRequest(from: NodeId, request: PdRequest): void {
     const { id, call } = request;
+    if (this.isReady && awaitsReaders(this.#broken.rules)) {
+      const gap = microsOf(this.#settings['pd.max-store-disconnect']);
+      this.#gc.noteCall(this.#sink.now, microsOf(this.#tsoState.physical), gap);
+    }
     if (call.type === 'tso')
       return this.#giveTimestamps({ to: from, id, count: call.count, tries: 0 });
     const { answer, write } = this.#execute(from, call);
@@ -213,7 +220,7 @@ export class PlacementDriver {
       case 'advance-gc-safe-point':
         return this.#advanceSafePoint(call);
       case 'report-min-start-ts':
-        this.#gc.report(from, call.startTs, this.#sink.now);
+        this.#gc.report(from, call, this.#sink.now);
         return now(this.#gc.answer);
     }
   }
@@ -229,7 +236,7 @@ export class PlacementDriver {
     if (reason !== null) return refused(reason);
     const { schedulers } = this.#cluster.coordinator;
     const slowness = schedulers.isFor('evict-slow-store-scheduler', store) ? 'evicted' : 'watched';
-    const stranded = this.#cluster.recovery.strandedWithout(store);
+    const stranded = this.#cluster.recovery.strandedFor(store);
     const answer = {
       type,
       ...(schedulers.wantsSlowScores && ({ slowness } as const)),

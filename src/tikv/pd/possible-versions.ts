@@ -19,3 +19,17 @@ export function noteMerge(versions: PossibleVersions, { from, to }: MergeStep): 
   noteVersion(versions, afterCommit(to, frozen));
   noteVersion(versions, afterRollback(frozen));
 }
+
+/**
+ * The same bound for a PD that has forgotten what it allowed, or has lost its disk. A merge starts only from versions that
+ * PD has been told, and every split beyond them took ids. So no version is further ahead than ids were given out.
+ */
+export function beyondMemory(
+  versions: PossibleVersions,
+  regions: readonly Region[],
+  ids: number,
+): PossibleVersions {
+  const known = [...Object.values(versions), ...regions.map(({ epoch }) => epoch.version)];
+  const highest = known.reduce((a, b) => Math.max(a, b), 0);
+  return Object.fromEntries(regions.map(({ id }) => [id, highest + ids]));
+}

@@ -14,7 +14,7 @@ import {
   type Survivor,
 } from './recovery-reports.ts';
 
-const ALL_KEYS: Bounds = { startKey: '', endKey: '' };
+export const ALL_KEYS: Bounds = { startKey: '', endKey: '' };
 
 const without = (holes: readonly Bounds[], taken: Bounds): Bounds[] =>
   holes.flatMap((hole) => partsOutside(hole, [taken]));

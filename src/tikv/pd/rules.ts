@@ -111,3 +111,7 @@ export const triesEveryRepair = (broken: readonly string[]): boolean =>
 /** Whether PD removes a replica on a tombstone store even if no store can take its place. */
 export const dropsTombstoneReplicas = (broken: readonly string[]): boolean =>
   inForce('pd/drop-tombstone-replicas', broken);
+
+/** Whether PD holds the safe point after any outage, and not only after a restart, until the readers have had time to report. */
+export const awaitsReaders = (broken: readonly string[]): boolean =>
+  inForce('pd/await-readers', broken);

@@ -3,19 +3,24 @@
 // (PD: pkg/unsaferecovery/unsafe_recovery_controller.go)
 
 import { clonePlain } from '../../base/plain.ts';
+import type { Settings } from '../config.ts';
 import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import { canElect, type RecoveryOrder, type StoreReport } from '../raftstore/recovery.ts';
 import {
   forgetsUnheldRegions,
   keepsLastCopy,
+  leasesRemovals,
+  outranksForgotten,
   outranksTombstones,
+  removalLease,
 } from '../raftstore/recovery-rules.ts';
-import { peerOn, sameEpoch, type Bounds } from '../raftstore/region.ts';
+import { partsOutside, peerOn, sameEpoch, type Bounds } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
-import { noteVersion, type PossibleVersions } from './possible-versions.ts';
+import { beyondMemory, noteVersion, type PossibleVersions } from './possible-versions.ts';
 import { nextStage, type Planned } from './recovery-plan.ts';
+import { ALL_KEYS } from './recovery-remnants.ts';
 import type { Survivor, Tombstone } from './recovery-reports.ts';
 import type { KnownRegion } from './regions.ts';
 import { isUp, type KnownStore } from './stores.ts';
@@ -26,6 +31,7 @@ const PLAN_PATIENCE: Micros = 5_000_000;
 
 interface RecoveryParts {
   readonly sink: PdSink;
+  readonly settings: Settings;
   readonly broken: { readonly rules: readonly string[] };
   readonly stores: () => readonly KnownStore[];
   readonly regions: () => readonly KnownRegion[];
@@ -48,10 +54,13 @@ export interface Running extends Planned {
 export interface SavedPdRecovery {
   readonly running: Running | null;
   readonly versions: PossibleVersions;
+  readonly forgottenIds: number;
 }
 
 export class UnsafeRecovery {
   readonly versions: PossibleVersions;
+  /** At most this many ids were given out before PD last started. It is 0 while `versions` covers the cluster's whole life. */
+  forgottenIds: number;
   readonly #parts: RecoveryParts;
   #running: Running | null;
 
@@ -59,6 +68,7 @@ export class UnsafeRecovery {
     this.#parts = parts;
     this.#running = clonePlain(saved?.running ?? null);
     this.versions = { ...saved?.versions };
+    this.forgottenIds = saved?.forgottenIds ?? 0;
   }
 
   /** Meanwhile PD schedules nothing and allows no split. */
@@ -78,23 +88,30 @@ export class UnsafeRecovery {
     return this.isRunning || !canElect(known.region, this.#silentStores());
   }
 
-  /**
-   * The keys of the Regions that have no majority, and of which this store is not a member. Only such a store can have
-   * an outdated replica of those keys, or a tombstone that would end one before a recovery reaches it.
-   */
-  strandedWithout(store: StoreId): Bounds[] {
-    const silent = this.#silentStores();
-    if (silent.length === 0 || !keepsLastCopy(this.#parts.broken.rules)) return [];
-    return this.#parts
-      .regions()
-      .filter(({ region }) => peerOn(region, store) === undefined && !canElect(region, silent))
-      .map(({ region: { startKey, endKey } }) => ({ startKey, endKey }));
+  /** The keys for whose majority PD cannot vouch. An outdated replica may hold their last copy. */
+  strandedFor(store: StoreId): Bounds[] {
+    const { broken, settings } = this.#parts;
+    const isLeased = leasesRemovals(broken.rules);
+    const silent = this.#silentStores(isLeased ? removalLease(settings) : Infinity);
+    if (silent.length === 0 || !keepsLastCopy(broken.rules)) return [];
+    const regions = this.#parts.regions().map(({ region }) => region);
+    if (!isLeased)
+      return regions
+        .filter((region) => peerOn(region, store) === undefined && !canElect(region, silent))
+        .map(({ startKey, endKey }) => ({ startKey, endKey }));
+    const safe = this.isRunning ? [] : regions.filter((region) => canElect(region, silent));
+    return partsOutside(ALL_KEYS, safe);
   }
 
-  #silentStores(): StoreId[] {
+  /** The stores that are buried or disconnected, and those that PD has not heard for `patience`. */
+  #silentStores(patience: Micros = Infinity): StoreId[] {
+    const { now } = this.#parts.sink;
     return this.#parts
       .stores()
-      .filter(({ membership, liveness }) => membership === 'Removed' || liveness !== 'Connected')
+      .filter(
+        ({ membership, liveness, heardAt }) =>
+          membership === 'Removed' || liveness !== 'Connected' || now - heardAt >= patience,
+      )
       .map(({ id }) => id);
   }
 
@@ -168,7 +185,7 @@ export class UnsafeRecovery {
     const next = nextStage({
       survivors,
       tombstones,
-      versions: outranksTombstones(broken.rules) ? this.versions : {},
+      versions: outranksTombstones(broken.rules) ? this.#possibleVersions(survivors) : {},
       stores,
       failed,
       newId,
@@ -176,6 +193,13 @@ export class UnsafeRecovery {
     });
     if (typeof next === 'string') this.#fail(next);
     else this.#enter(next, failed, null);
+  }
+
+  #possibleVersions(survivors: readonly Survivor[]): PossibleVersions {
+    const { versions, forgottenIds } = this;
+    if (forgottenIds === 0 || !outranksForgotten(this.#parts.broken.rules)) return versions;
+    const regions = [...survivors, ...this.#parts.regions()].map(({ region }) => region);
+    return beyondMemory(versions, regions, forgottenIds);
   }
 
   /** What only the failed stores knew would make PD refuse the survivors' heartbeats as stale. (ResetRegionCache) */
@@ -245,7 +269,11 @@ export class UnsafeRecovery {
   }
 
   save(): SavedPdRecovery {
-    return { running: clonePlain(this.#running), versions: { ...this.versions } };
+    return {
+      running: clonePlain(this.#running),
+      versions: { ...this.versions },
+      forgottenIds: this.forgottenIds,
+    };
   }
 }
 

@@ -1,6 +1,8 @@
 // The guards that keep what an unsafe recovery discards from acting on what it saves. Each can be switched off by its name.
 
+import { microsOf, type Settings } from '../config.ts';
 import { inForce } from '../editions.ts';
+import type { Micros } from '../ids.ts';
 
 type Broken = readonly string[];
 
@@ -44,3 +46,18 @@ export const forcesAboveTerms = (broken: Broken): boolean =>
 
 /** Whether a store tells PD whom its forced leaders wait for, so that a timeout names those stores. */
 export const namesHoldup = (broken: Broken): boolean => inForce('pd/name-holdup', broken);
+
+/** Whether a PD that has restarted lifts a recovered Region above every version that it may have allowed before. */
+export const outranksForgotten = (broken: Broken): boolean =>
+  inForce('pd/outrank-forgotten', broken);
+
+/** Whether a store deletes a replica on another node's word only while PD vouches that its keys have a majority. */
+export const leasesRemovals = (broken: Broken): boolean =>
+  inForce('raftstore/removal-lease', broken);
+
+/**
+ * PD vouches for a store for this long after hearing it, and that answer is good for as long again. Both have run out
+ * by the time that PD calls the store Disconnected, which is when a recovery may begin.
+ */
+export const removalLease = (settings: Settings): Micros =>
+  microsOf(settings['pd.max-store-disconnect']) / 2;

@@ -20,8 +20,10 @@ import type { PeerFsm } from './peer.ts';
 import {
   distrustsNews,
   ignoresFailedStores,
+  leasesRemovals,
   namesHoldup,
   outranksTombstones,
+  removalLease,
 } from './recovery-rules.ts';
 import {
   canElect,
@@ -68,8 +70,10 @@ export interface SavedRecovery {
   forced: RegionId[];
   /** The stores whose messages it drops, which its disk may not name yet. */
   failed: readonly StoreId[];
-  /** The keys that had no majority at PD's last answer, in Regions of which this store is not a member. */
+  /** The keys for whose majority PD did not vouch in its last answer. */
   stranded: readonly Bounds[];
+  /** When the store sent the heartbeat that got that answer. */
+  vouchedAt: Micros | null;
 }
 
 export class StoreRecovery {
@@ -91,6 +95,7 @@ export class StoreRecovery {
             forced: [],
             failed: [],
             stranded: [],
+            vouchedAt: null,
           }
         : clonePlain(saved);
     parts.engines.giveUp(this.#state.failed);
@@ -117,8 +122,22 @@ export class StoreRecovery {
     );
   }
 
-  onStranded(stranded: readonly Bounds[]): void {
+  /**
+   * Whether this replica stays although another node says that it was removed. A store without a recent answer from PD
+   * cannot know whether a recovery counts on it. The replica keeps asking, so it will be told again.
+   */
+  keeps(peer: PeerFsm | undefined): boolean {
+    const { sink, settings, broken } = this.#parts;
+    if (peer?.storage.initialized !== true || !leasesRemovals(broken.rules)) return false;
+    const age = sink.now - (this.#state.vouchedAt ?? -Infinity);
+    return age < 0 || age >= removalLease(settings) || this.spares(peer.region);
+  }
+
+  /** `askedAt` is null if the answer is late, or a newer one has overtaken it. */
+  onStranded(stranded: readonly Bounds[], askedAt: Micros | null): void {
+    if (askedAt === null && leasesRemovals(this.#parts.broken.rules)) return;
     this.#state.stranded = stranded;
+    this.#state.vouchedAt = askedAt;
   }
 
   /** The other stores that keep its forced leaders from finishing the plan. */

@@ -280,6 +280,7 @@ export class Store {
 
   #turnAside(envelope: RaftMessage, way: WayIn, peer: PeerFsm | undefined): void {
     const { regionId, toPeer } = envelope;
+    if ((way.type === 'destroy' || way.type === 'merged') && this.recovery.keeps(peer)) return;
     const known = this.region(regionId) ?? undefined;
     if (way.type === 'tell-gone') this.#tell(envelope, known && goneMessage(envelope, known));
     else if (way.type === 'tell-members')

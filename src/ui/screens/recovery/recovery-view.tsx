@@ -4,7 +4,11 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { t, paragraph } from '../../../language/translate.ts';
-import { lostWritesOf, type LostWrite } from '../../../projections/recovery/recovery-forecast.ts';
+import {
+  isCertain,
+  lostWritesOf,
+  type LostWrite,
+} from '../../../projections/recovery/recovery-forecast.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import { journalWords } from '../../../projections/journal/journal-sentences.ts';
 import { capital, counted, listed, nodeNames } from '../../../projections/state/format.ts';
@@ -14,6 +18,7 @@ import { harmWords, transactionNames } from '../../../projections/recovery/recov
 import {
   forecastHeadline,
   mayLoseMore,
+  riskSentences,
   stageWords,
   writeWords,
 } from '../../../projections/recovery/recovery-words.ts';
@@ -40,13 +45,17 @@ const UP = 'Up';
 const FAILED = 'Failed';
 // Untranslated: this is TiKV’s identifier.
 const FINISHED = 'Finished';
+// Untranslated: this is a console line.
+const UNTIL_REPORTED = "wait until {last('pd/recovery-stage').stage != 'CollectReport'}";
 /** Lost writes that a sentence lists. */
 const LISTED = 3;
 
 export function RecoveryView({ request }: { readonly request: Request }) {
   const { session, source } = useLive();
-  // The forecast belongs to the moment at which the screen opened, and stays while the recovery changes the world.
-  const [model] = useState(() => recoveryModel(source.world, source.shownAt(), request.stores));
+  const modelNow = (): RecoveryModel =>
+    recoveryModel(source.world, source.shownAt(), request.stores);
+  // The forecast stays as it is while the recovery changes the world.
+  const [model, setModel] = useState(modelNow);
   const [startedAt, setStartedAt] = useState<Micros | null>(null);
   const [refusal, setRefusal] = useState<string | null>(null);
   const notNow = useRef<HTMLButtonElement>(null);
@@ -68,11 +77,19 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     )
       // Untranslated: this is a console line.
       await session.run(`wait ${settings['pd.max-store-disconnect'] + 100}ms`);
+    const fresh = modelNow();
+    setModel(fresh);
+    // People agreed to one cost, so a different one is put to them again.
+    if (costOf(fresh) !== costOf(model)) return setStartedAt(null);
     const at = source.shownAt();
     const given = await giveLogged(session, command);
     setRefusal(given.ok ? null : given.reason);
     if (!given.ok) return;
     setStartedAt(at);
+    if (!isCertain(fresh.forecast) && isRecovering(source.world.recovery)) {
+      await session.run(UNTIL_REPORTED);
+      setModel(modelNow());
+    }
     session.play();
   };
   const show = ({ confirmedAt, op }: LostWrite): void => {
@@ -220,6 +237,8 @@ function progressOf(world: World, startedAt: Micros | null) {
 }
 
 const lostOf = ({ forecast }: RecoveryModel): LostWrite[] => lostWritesOf(forecast);
+const costOf = (model: RecoveryModel): string =>
+  JSON.stringify([lostOf(model), hasMore(model), harmsUnconfirmed(model)]);
 const hasMore = ({ forecast }: RecoveryModel): boolean =>
   forecast.regions.some((region) => region.hasMore);
 const unconfirmedOf = ({ forecast }: RecoveryModel) =>
@@ -248,6 +267,7 @@ function questionOf({ restartable, forecast }: RecoveryModel): string {
 
 function offerOf(model: RecoveryModel): string {
   const { length } = lostOf(model);
+  if (!isCertain(model.forecast)) return t('Recover anyway');
   if (hasMore(model)) return t('Recover and lose these writes');
   if (length === 0) return harmsUnconfirmed(model) ? t('Recover anyway') : t('Recover');
   const number = counted(length);
@@ -268,7 +288,7 @@ function resultOf(model: RecoveryModel): string {
     '{count, plural, =0 {The cluster is} one {{stores} is} other {{stores} are}} serving again.',
     { count: survivors.length, stores: nodeNames(survivors) },
   );
-  return paragraph([serving, lossOf(model)]);
+  return paragraph([serving, isCertain(model.forecast) ? lossOf(model) : null]);
 }
 
 function lossOf(model: RecoveryModel): string {
@@ -317,6 +337,9 @@ function Cost({ model }: { readonly model: RecoveryModel }) {
   return (
     <>
       <p className="recovery-about">{paragraph([gone, carries])}</p>
+      {!isCertain(forecast) && (
+        <p className="recovery-problem">{paragraph(riskSentences(forecast))}</p>
+      )}
       <ul className="recovery-facts">
         {columns.length > 0 && (
           <Fact icon="check">

@@ -1,0 +1,66 @@
+// A reader tells PD at which timestamp it still reads, so that garbage collection stays behind it.
+// (TiDB: pkg/domain/infosync ReportMinStartTS)
+
+import { assert } from '../../base/assert.ts';
+import { microsOf } from '../config.ts';
+import type { Micros } from '../ids.ts';
+import { REPORT_AGAIN_AFTER, REPORT_READER_EVERY } from './limits.ts';
+import type { Calls } from './region-request.ts';
+import { keepsReporting, withdrawsOwnReport } from './rules.ts';
+import { failed, type Part } from './wait.ts';
+
+export interface ReaderStart {
+  readonly startTs: number;
+  /** The timestamp at which it began. Two readers of the past may share `startTs`, but never this. */
+  readonly reader: number;
+  /** `startTs` is not fresh, so the first report cannot wait. */
+  readonly isOld: boolean;
+}
+
+function* clock(): Part<Micros> {
+  const answer = yield { type: 'clock' };
+  assert(answer.type === 'clock', 'a client knows its own clock');
+  return answer.now;
+}
+
+/** Gets a reader's timestamp, which is the present one unless `at` names a moment in the past. */
+export function* startReader(calls: Calls, at: number | null): Part<ReaderStart> {
+  const askedAt = yield* clock();
+  const now = yield* calls.timestamp();
+  if (at !== null && at > now) throw failed({ type: 'future-timestamp', at, now });
+  const isLate = (yield* clock()) - askedAt >= microsOf(REPORT_READER_EVERY);
+  const isOld = at !== null || (isLate && keepsReporting(calls.broken));
+  return { startTs: at ?? now, reader: now, isOld };
+}
+
+/** Reports a transaction until it ends. A single read is reported until its operation ends this part. */
+export function* reportReader(
+  calls: Calls,
+  { startTs, reader, isOld }: ReaderStart,
+  kind: 'transaction' | 'read',
+): Part<void> {
+  const { broken } = calls;
+  const named = withdrawsOwnReport(broken) && { reader };
+  const call = { type: 'report-min-start-ts', startTs, ...named } as const;
+  /** Returns the milliseconds until the next report. */
+  function* report(): Part<number> {
+    if (!keepsReporting(broken)) yield* calls.anew().gcState(call);
+    else {
+      const answer = yield { type: 'ask-pd', call, atMostMs: REPORT_READER_EVERY };
+      if (answer.type !== 'pd-answer') return REPORT_AGAIN_AFTER;
+    }
+    return REPORT_READER_EVERY;
+  }
+  let isKnown = isOld;
+  for (let ms = isOld ? yield* report() : REPORT_READER_EVERY; ; ms = yield* report()) {
+    yield { type: 'rest', ms };
+    if (kind === 'transaction' && !(yield* isOpen(startTs))) break;
+    isKnown = true;
+  }
+  if (isKnown) yield* calls.anew().gcState({ ...call, startTs: null });
+}
+
+function* isOpen(startTs: number): Part<boolean> {
+  const answer = yield { type: 'is-kept', startTs, heartbeat: null };
+  return answer.type === 'kept' && answer.isKept;
+}
