@@ -7,6 +7,7 @@ import { settingsFrom } from '../../tikv/config.ts';
 import { newClock } from '../../sim/clock.ts';
 import { HostDied, type Boot, type RunRequest } from '../../sim/host.ts';
 import { startOf } from '../../sim/key.ts';
+import { DatabaseWatch } from '../storage/database-watch.ts';
 import { DiskLog } from '../storage/disk-log.ts';
 import {
   browserHosts,
@@ -86,6 +87,7 @@ function setUp(change: Partial<HostsOptions> = {}) {
   const deaths: string[] = [];
   const cluster = `hosts${clusters++}`;
   const hosts = browserHosts({
+    watch: new DatabaseWatch(() => undefined),
     cluster,
     generation: 1,
     locks,
@@ -234,7 +236,12 @@ test('nodes move between this thread and workers of their own, and the journal h
   const plan = { seed: 6, cluster: { stores: 3, clients: 1, settings: {} } };
   const conductor = await Conductor.start({ ...plan, hosts });
   const entry = { id: `moves${clusters}`, generation: 1 };
-  const log = new DiskLog(entry, { stand: () => conductor.stand, onStuck: () => undefined });
+  const log = new DiskLog(entry, {
+    stand: () => conductor.stand,
+    onStuck: () => undefined,
+    watch: new DatabaseWatch(() => undefined),
+    isLost: () => false,
+  });
   for (let moves = 0; moves < 6; moves++) {
     await conductor.advance(conductor.now + 400_000);
     hosts.log = hosts.log === null ? log : null;

@@ -15,6 +15,7 @@ import {
 import type { InputKey } from '../../sim/key.ts';
 import { NodeLoop } from '../../sim/node-loop.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import type { DatabaseWatch } from '../storage/database-watch.ts';
 import type { DiskLog } from '../storage/disk-log.ts';
 import { deleteDisk, diskName, type IdbDisk } from '../storage/idb-disk.ts';
 import { IdbNode, keptOf, openDisk, type NodeAnswer, type NodePlace } from './idb-node.ts';
@@ -40,6 +41,7 @@ export interface HostsOptions {
   readonly cluster: string;
   readonly generation: number;
   readonly locks: Locks;
+  readonly watch: DatabaseWatch;
   /** Makes a worker for a node; null: nodes run in this thread. */
   readonly spawn: (() => NodeThread) | null;
   /** The era of the life that a node begins now (idb-disk.ts). */
@@ -95,6 +97,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
         const host = await start(boot, place, saved);
         seen.add(name);
         running.set(boot.node, host);
+        await options.watch.add(name);
         return {
           run: (request) => host.run(request),
           stop: () => {
@@ -112,6 +115,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
     },
     async wipe(node, life) {
       seen.delete(nameOf(node, life));
+      options.watch.remove(nameOf(node, life));
       await deleteDisk(nameOf(node, life));
     },
     workers: () =>
@@ -194,7 +198,7 @@ async function startHere(boot: Boot, place: Place, saved?: Plain): Promise<Runni
     async run(request) {
       if (ended) throw new HostDied(boot.node, ENDED, null);
       const answer = await node.run(request);
-      if (answer.ok) return answer.result;
+      if (answer.ok) return resultOf(answer, place);
       ended = true;
       node.stop();
       options.onDeath(boot.node, answer.reason, answer.storageFull);
@@ -205,6 +209,11 @@ async function startHere(boot: Boot, place: Place, saved?: Plain): Promise<Runni
       ended = true;
     },
   };
+}
+
+function resultOf(answer: NodeAnswer & { ok: true }, { name, options }: Place): RunResult {
+  if (answer.isDiskLost) options.watch.report({ kind: 'lost', where: name });
+  return answer.result;
 }
 
 const fromOf = (request: RunRequest): InputKey | null =>
@@ -253,7 +262,7 @@ class WorkerHost implements RunningNode {
     } catch {
       answer = { ok: false, reason: this.#death ?? ENDED, storageFull: false };
     }
-    if (answer.ok) return answer.result;
+    if (answer.ok) return resultOf(answer, this.#place);
     this.#die(answer.reason, answer.storageFull);
     await this.#end();
     throw new HostDied(this.#node, answer.reason, await keptOf(this.#place, fromOf(request)));

@@ -12,7 +12,7 @@ import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 
 /** What a run led to; not ok: the disk refused the window's commit, or the loop has a bug, and the node is at its end. */
 export type NodeAnswer =
-  | { readonly ok: true; readonly result: RunResult }
+  | { readonly ok: true; readonly result: RunResult; readonly isDiskLost: boolean }
   | { readonly ok: false; readonly reason: string; readonly storageFull: boolean };
 
 /** Where a node's disk is, and which of the node's lives this is (idb-disk.ts). */
@@ -57,7 +57,7 @@ export class IdbNode {
 
   async run(request: RunRequest): Promise<NodeAnswer> {
     try {
-      return { ok: true, result: await this.#loop.run(request) };
+      return { ok: true, result: await this.#loop.run(request), isDiskLost: this.#disk.isLost };
     } catch (error) {
       return { ok: false, reason: reasonOf(error), storageFull: isQuotaExceeded(error) };
     }

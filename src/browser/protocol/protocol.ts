@@ -32,7 +32,10 @@ export type EngineState = Pick<
   | 'phase'
   | 'cluster'
   | 'deleted'
+  | 'otherClusters'
   | 'storage'
+  | 'isBehindOnStoring'
+  | 'waitingFor'
   | 'host'
   | 'notices'
   | 'linking'
@@ -46,7 +49,10 @@ export const STARTING: EngineState = {
   phase: { name: 'starting' },
   cluster: null,
   deleted: null,
+  otherClusters: 0,
   storage: { kind: 'indexeddb' },
+  isBehindOnStoring: false,
+  waitingFor: null,
   host: 'workers',
   notices: [],
   linking: null,

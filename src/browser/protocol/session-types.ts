@@ -35,8 +35,8 @@ export type Phase =
   | { readonly name: 'running' }
   /** Another tab has this cluster open. `clusters` works: another one can be opened or made. */
   | { readonly name: 'elsewhere' }
-  /** A newer Loom wrote this database. Nothing is broken: this page is too old. `clusters` works. */
-  | { readonly name: 'newer'; readonly where: string }
+  /** A newer Loom wrote this database, or with `gaveWay` asked for it while this tab was open. `clusters` works. */
+  | { readonly name: 'newer'; readonly where: string; readonly gaveWay?: true }
   /** A bug in Loom, or no room to open the cluster. `clusters` works. */
   | { readonly name: 'failed'; readonly why: 'bug' | 'storage-full'; readonly reason: string };
 
@@ -49,6 +49,8 @@ export type Notice = { readonly id: number } & (
   | { readonly kind: 'storage-full'; readonly node: NodeId; readonly reason: string }
   /** The browser refuses to store data, so time is stopped. The notice disappears once there is room. */
   | { readonly kind: 'nothing-stored'; readonly full: boolean; readonly reason: string }
+  /** Databases were taken away under this tab. `cluster` says what has become of the running one, if there was one. */
+  | { readonly kind: 'storage-lost'; readonly cluster: 'storing' | 'stored' | 'memory' | 'none' }
   /** All data is there, from the disks. Their history could not be run again, and a new one has begun. */
   | {
       readonly kind: 'history-begins-anew';
@@ -139,6 +141,12 @@ export interface SessionState {
   readonly cluster: ClusterInfo | null;
   /** The cluster that was deleted last: `undoRemove` brings it back. `bytes` as in ClusterRow. */
   readonly deleted: { readonly name: string; readonly bytes: number | null } | null;
+  /** How many clusters are stored beside this one. */
+  readonly otherClusters: number;
+  /** The databases lack a part of the running history. */
+  readonly isBehindOnStoring: boolean;
+  /** The database for which the browser has kept this tab waiting for seconds. */
+  readonly waitingFor: string | null;
   readonly storage:
     | { readonly kind: 'indexeddb' }
     | { readonly kind: 'memory'; readonly reason: string };

@@ -46,6 +46,37 @@ const nameOf = (error: unknown): string => (error instanceof Error ? error.name 
 /** True if the browser's storage has no room left. */
 export const isQuotaExceeded = (error: unknown): boolean => nameOf(error) === 'QuotaExceededError';
 
+const SLOW_MS = 3000;
+/** A connection has this long to finish its writes before it closes for an upgrade. */
+const GIVE_WAY_MS = 5000;
+
+const overdue = new Map<Promise<unknown>, string>();
+let onWaiting: ((name: string | null) => void) | null = null;
+
+/** The listener hears which database this thread has long been waiting for, and null when the wait ends. */
+export function reportWaiting(listener: typeof onWaiting): void {
+  onWaiting = listener;
+}
+
+/** A request that queues behind another tab's blocked request gets no event, so only a timer can notice the wait. */
+export function waitFor<T>(name: string, request: Promise<T>): Promise<T> {
+  const timer = setTimeout(() => {
+    overdue.set(request, name);
+    onWaiting?.(name);
+  }, SLOW_MS);
+  return request.finally(() => {
+    clearTimeout(timer);
+    if (overdue.delete(request)) onWaiting?.([...overdue.values()][0] ?? null);
+  });
+}
+
+/** The browser aborts a connection's transactions before it reports the closing, so a failed request has to ask. */
+export const isClosed = (database: IDBPDatabase): Promise<boolean> =>
+  database.count('loom').then(
+    () => false,
+    () => true,
+  );
+
 /**
  * Opens a database of Loom's; null if there is none and `create` is false. Throws DamagedData if a newer Loom made it
  * or an object store is missing.
@@ -58,7 +89,7 @@ export async function openStored(
   let absent = false;
   let refused: unknown = null;
   try {
-    return await openDB(name, DATA_FORMAT, {
+    const opening = openDB(name, DATA_FORMAT, {
       upgrade(database, _oldVersion, _newVersion, transaction) {
         // Opening fails with its transaction, but says less about why.
         transaction.done.catch((error: unknown) => {
@@ -69,7 +100,13 @@ export async function openStored(
         // An aborted upgrade leaves no trace of the database.
         transaction.abort();
       },
+      blocking(_version, wanted, { target }) {
+        const close = (): void => (target as IDBDatabase).close();
+        if (wanted === null) close();
+        else setTimeout(close, GIVE_WAY_MS);
+      },
     });
+    return await waitFor(name, opening);
   } catch (error) {
     if (absent) return null;
     if (nameOf(error) === 'VersionError') throw laterFormat(name);

@@ -106,6 +106,8 @@ export class Checkpoints {
   readonly #followers: JournalReaders;
   readonly #options: CheckpointOptions;
   readonly #schedule: CheckpointSchedule;
+  #hasEnded = false;
+  #stopReading: ((disks: null) => void) | null = null;
 
   constructor(home: Home, followers: JournalReaders, options: CheckpointOptions) {
     this.#home = home;
@@ -116,7 +118,13 @@ export class Checkpoints {
 
   /** Takes a checkpoint if one is due, and otherwise returns null. Call it between two windows. */
   note(conductor: Conductor, rushes = false): Promise<void> | null {
-    return this.#schedule.note(conductor, this.#try, rushes);
+    return this.#hasEnded ? null : this.#schedule.note(conductor, this.#try, rushes);
+  }
+
+  /** Takes no more, not even the one under way. A lost disk lacks writes, and one that awaits an upgrade does not open. */
+  end(): void {
+    this.#hasEnded = true;
+    this.#stopReading?.(null);
   }
 
   /** A storage that is full, or a node that died just now, is reported by the next write that fails. */
@@ -136,7 +144,11 @@ export class Checkpoints {
   async #take(conductor: Conductor): Promise<void> {
     const { entry, session } = this.#home;
     const { commands, end } = conductor.recording();
-    const disks = await this.#images(conductor);
+    const disks = await new Promise<Checkpoint['disks'] | null>((resolve, reject) => {
+      this.#stopReading = resolve;
+      this.#images(conductor).then(resolve, reject);
+    });
+    if (disks === null) return;
     const saved = await conductor.save();
     // A reload never ends before a checkpoint that it finds.
     if (end !== null) await session.clock(entry.generation, end);

@@ -10,7 +10,7 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { SessionDb, type Head } from './session-db.ts';
 import type { ClusterInfo } from '../protocol/session-types.ts';
 import { databasesUnder } from './stored-rows.ts';
-import { openWithFormat, unlessDamaged } from '../protocol/stored.ts';
+import { isClosed, openWithFormat, unlessDamaged } from '../protocol/stored.ts';
 
 /** A name is its owner's text, so it stays in the language in which it was given. */
 export const numberedName = (number: number): string => t('Cluster {number}', { number });
@@ -113,10 +113,20 @@ export class ClusterList {
   }
 
   /** Changes only the name, because the tab that owns the cluster may be changing the rest of its row. */
-  async rename({ id, name }: ClusterEntry): Promise<void> {
+  rename({ id, name }: ClusterEntry): Promise<void> {
+    return this.#change(id, (row) => row && { ...row, name });
+  }
+
+  /** Leaves an existing row as it is, because its owner may just have stored it again. */
+  add(entry: ClusterEntry): Promise<void> {
+    return this.#change(entry.id, (row) => row ?? entry);
+  }
+
+  async #change(id: string, to: (row: ClusterEntry | null) => ClusterEntry | null): Promise<void> {
     const { store, done } = this.#database.transaction('clusters', 'readwrite');
     const change = store.get(id).then(async (row) => {
-      if (isEntry(row)) await store.put({ ...row, name }, id);
+      const changed = to(isEntry(row) ? row : null);
+      if (changed !== null) await store.put(changed, id);
     });
     await Promise.all([change, done]);
   }
@@ -171,6 +181,10 @@ export class ClusterList {
     await this.#database.put('loom', id, RECENT);
   }
 
+  isClosed(): Promise<boolean> {
+    return isClosed(this.#database);
+  }
+
   close(): void {
     this.#database.close();
   }
@@ -178,15 +192,19 @@ export class ClusterList {
 
 /**
  * Opens the list; one that cannot be read is made again. `found` counts the clusters that it did not know, and that are
- * listed again, because their databases are there. Throws DamagedData where a newer Loom wrote it.
+ * listed again, because their databases are there. Throws DamagedData where a newer Loom wrote it. `own` is the row
+ * of the cluster that runs in this tab.
  */
-export async function openWholeList(): Promise<{ list: ClusterList; found: number }> {
+export async function openWholeList(
+  own: ClusterEntry | null = null,
+): Promise<{ list: ClusterList; found: number }> {
   let list = await unlessDamaged(ClusterList.open());
   if (list === null) {
     await deleteDB(LIST_NAME);
     list = await ClusterList.open();
   }
   try {
+    if (own !== null) await list.put(own);
     return { list, found: await findClusters(list) };
   } catch (error) {
     list.close();
@@ -205,7 +223,7 @@ async function findClusters(list: ClusterList): Promise<number> {
   for (const id of ids) {
     const entry = await entryFrom(id, await list.freeName());
     if (entry === null) continue;
-    await list.put(entry);
+    await list.add(entry);
     found += 1;
   }
   return found;

@@ -9,10 +9,11 @@ import { compareKeys } from '../../sim/key.ts';
 import type { DiskBackend } from '../../sim/host.ts';
 import type { DiskOp } from '../../tikv/node/node.ts';
 import type { Home } from './cluster-list.ts';
+import type { DatabaseWatch } from './database-watch.ts';
 import { FinalWrites } from './final-writes.ts';
 import { IdbDisk } from './idb-disk.ts';
 import type { Clock } from './session-db.ts';
-import { openStored, reasonOf } from '../protocol/stored.ts';
+import { isQuotaExceeded, openStored, reasonOf } from '../protocol/stored.ts';
 
 /** By the name of the disk. */
 type Writes = Map<string, FinalWrites>;
@@ -44,6 +45,9 @@ export interface DiskLogOptions {
   readonly stand: () => Clock;
   /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
   readonly onStuck: (error: unknown) => void;
+  readonly watch: DatabaseWatch;
+  /** The cluster is about to be stored again from memory, so a write that fails no longer matters. */
+  readonly isLost: () => boolean;
 }
 
 const AGAIN_MS = 500;
@@ -103,16 +107,19 @@ export class DiskLog {
 
   /** Retries a write until the browser accepts it. Time is stopped meanwhile, so nothing is lost. */
   async #insist(work: () => Promise<unknown>): Promise<void> {
-    const { onStuck } = this.#options;
+    const { onStuck, isLost } = this.#options;
     for (let tries = 0; ; tries++)
       try {
         await work();
         if (tries > 0) onStuck(null);
         return;
       } catch (error) {
+        if (isLost()) return onStuck(null);
         if (this.#isLeft) throw new LogRefused(reasonOf(error));
-        onStuck(error);
-        await new Promise((again) => setTimeout(again, AGAIN_MS));
+        // The first failure may be a closing that the browser has not reported yet.
+        const isStuck = tries > 0 || isQuotaExceeded(error);
+        if (isStuck) onStuck(error);
+        await new Promise((again) => setTimeout(again, isStuck ? AGAIN_MS : 0));
       }
   }
 
@@ -157,8 +164,21 @@ export class DiskLog {
     for (const [disk, ops] of writes) addTo(this.#logged, disk, ops);
   }
 
+  async #open(): Promise<IDBPDatabase> {
+    const { watch, isLost } = this.#options;
+    const database = must(await open(this.#entry, !isLost()), 'the log');
+    await watch.add(database.name);
+    return database;
+  }
+
+  async #writeTo(name: string, ops: readonly DiskOp[]): Promise<void> {
+    const disk = this.#disks.get(name);
+    await disk?.write(ops);
+    if (disk?.isLost === true) this.#options.watch.report({ kind: 'lost', where: name });
+  }
+
   async #change(work: (rows: IDBObjectStore) => void): Promise<void> {
-    const opening = (this.#database ??= open(this.#entry, true).then((opened) => must(opened, '')));
+    const opening = (this.#database ??= this.#open());
     try {
       const transaction = (await opening).transaction(GROUPS, 'readwrite', relaxed);
       work(unwrap(transaction.store));
@@ -196,9 +216,7 @@ export class DiskLog {
   async #drain({ n, clock }: { readonly n: number; readonly clock: Clock }): Promise<void> {
     const writes = [...this.#logged].map(([disk, each]) => [disk, each.ops()] as const);
     this.#logged = new Map();
-    await Promise.all(
-      writes.map(([disk, ops]) => this.#insist(async () => this.#disks.get(disk)?.write(ops))),
-    );
+    await Promise.all(writes.map(([disk, ops]) => this.#insist(() => this.#writeTo(disk, ops))));
     await this.#insist(() =>
       this.#change((rows) => {
         rows.delete(IDBKeyRange.upperBound(n));

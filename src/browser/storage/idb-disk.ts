@@ -20,7 +20,7 @@ import {
   type DiskOp,
   type DiskStore,
 } from '../../tikv/node/node.ts';
-import { DamagedData, openWithFormat } from '../protocol/stored.ts';
+import { DamagedData, isClosed, openWithFormat, waitFor } from '../protocol/stored.ts';
 
 /** The window whose writes were committed last, and the era of the node's life that ran it. */
 export interface StoredWindow {
@@ -50,6 +50,9 @@ export const diskName = (cluster: string, generation: number, node: NodeId, life
 
 export class IdbDisk implements DiskBackend {
   readonly name: string;
+  /** The browser has closed it, and a write was dropped. The writer must report this, so that the cluster is stored again. */
+  isLost = false;
+  #isInUse = true;
   readonly #database: IDBPDatabase;
   readonly #era: number;
 
@@ -110,6 +113,15 @@ export class IdbDisk implements DiskBackend {
   }
 
   async #write(ops: readonly DiskOp[], window: StoredWindow | null): Promise<void> {
+    try {
+      await this.#transact(ops, window);
+    } catch (error) {
+      this.isLost = this.#isInUse && (await isClosed(this.#database));
+      if (!this.isLost) throw error;
+    }
+  }
+
+  async #transact(ops: readonly DiskOp[], window: StoredWindow | null): Promise<void> {
     const touched = new Set<string>(ops.map((op) => op.store)).add(LOOM);
     const transaction = this.#database.transaction([...touched], 'readwrite', {
       durability: 'relaxed',
@@ -141,6 +153,7 @@ export class IdbDisk implements DiskBackend {
   }
 
   close(): void {
+    this.#isInUse = false;
     this.#database.close();
   }
 
@@ -173,7 +186,7 @@ export async function fillDisk(name: string, image: DiskImage): Promise<void> {
 }
 
 /** Deletes a disk. Resolves when it is gone, even if it never existed. */
-export const deleteDisk = (name: string): Promise<void> => deleteDB(name);
+export const deleteDisk = (name: string): Promise<void> => waitFor(name, deleteDB(name));
 
 function apply(rows: IDBObjectStore, op: DiskOp): void {
   switch (op.type) {

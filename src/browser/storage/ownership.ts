@@ -39,6 +39,7 @@ const isSame = (a: Row | undefined, b: Row | undefined): boolean =>
 export async function own(name: string, options: OwnershipOptions): Promise<(() => void) | null> {
   const rows = await openDB(OWNERS, 1, {
     upgrade: (fresh) => void fresh.createObjectStore('rows'),
+    blocking: (): void => rows.close(),
   });
   const ownership = new Ownership(rows, name);
   try {

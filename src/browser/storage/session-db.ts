@@ -49,12 +49,19 @@ export class SessionDb {
     return new SessionDb(must(await openWithFormat(name, STORES), name));
   }
 
-  /** A generation begins, with nothing in it. */
-  async begin(generation: number, head: Head): Promise<void> {
+  /** A generation begins with these commands, all at once. */
+  async begin(
+    generation: number,
+    head: Head,
+    commands: readonly TimedCommand[] = [],
+    clock: Clock = BEGINNING,
+  ): Promise<void> {
     const transaction = this.#database.transaction(STORES, 'readwrite', relaxed);
     unwrap(transaction.objectStore('heads')).put(head, generation);
-    unwrap(transaction.objectStore('commands')).delete(commandsOf(generation));
-    unwrap(transaction.objectStore('clocks')).put(BEGINNING, generation);
+    const rows = unwrap(transaction.objectStore('commands'));
+    rows.delete(commandsOf(generation));
+    for (const [i, timed] of commands.entries()) rows.put(timed, [generation, i]);
+    unwrap(transaction.objectStore('clocks')).put(clock, generation);
     await transaction.done;
   }
 

@@ -1,7 +1,7 @@
 // Measures, dumps and deletes Loom's databases, whatever they contain. Nothing here trusts what it reads.
 
 import { deleteDB, openDB } from 'idb';
-import { reasonOf } from '../protocol/stored.ts';
+import { reasonOf, waitFor } from '../protocol/stored.ts';
 
 /** The databases whose names begin with one of these prefixes, in the order of their names. */
 export async function databasesUnder(...prefixes: readonly string[]): Promise<string[]> {
@@ -10,13 +10,20 @@ export async function databasesUnder(...prefixes: readonly string[]): Promise<st
 }
 
 export async function deleteUnder(prefix: string): Promise<void> {
-  for (const name of await databasesUnder(prefix)) await deleteDB(name);
+  for (const name of await databasesUnder(prefix)) await waitFor(name, deleteDB(name));
 }
 
 type Row = readonly [key: unknown, value: unknown];
 
 async function rowsOf(name: string): Promise<[store: string, rows: Row[]][]> {
-  const database = await openDB(name);
+  const opening = openDB(name, undefined, {
+    // A database that was deleted meanwhile must not come back without its object stores.
+    upgrade(_database, _from, _to, creation) {
+      creation.done.catch(() => undefined);
+      creation.abort();
+    },
+  });
+  const database = await waitFor(name, opening);
   try {
     const read = async (store: string): Promise<[string, Row[]]> => {
       const transaction = database.transaction(store, 'readonly');

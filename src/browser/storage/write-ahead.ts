@@ -14,6 +14,8 @@ export interface WriteAheadOptions {
   /** Commands that the database has already. */
   readonly stored: number;
   readonly onRefused: (reason: string) => void;
+  /** Hears whether the database lacks commands that were carried out. */
+  readonly onBehind?: (isBehind: boolean) => void;
   /** What the recording tells of must be stored first: resolves when it is; null: it is. */
   readonly settle?: () => Promise<void> | null;
 }
@@ -46,6 +48,7 @@ export class WriteAhead {
     } catch (error) {
       onRefused(reasonOf(error));
     }
+    this.#options.onBehind?.(this.#missing.length > 0);
   }
 
   /** Stores the clock that `stand` returns: once per wall second, or immediately if `now` is set. */

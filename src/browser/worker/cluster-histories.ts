@@ -21,9 +21,9 @@ import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
 import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
 import { inMemory, storeAndGoOn, whole } from './live-cluster.ts';
-import { prepare, rehearse, type Rehearsal } from './rehearsal.ts';
-import type { Running, RunningCluster } from './running-cluster.ts';
-import { replayRefusal } from './switch-refusals.ts';
+import { prepare, QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
+import { replaceLive, type Running, type RunningCluster } from './running-cluster.ts';
+import { noRoom, replayRefusal } from './switch-refusals.ts';
 
 /** Where the open cluster keeps its histories and disks. */
 interface Keeping {
@@ -124,9 +124,6 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   return runLine(lab, act.line);
 }
 
-/** The replay of a rehearsal shows its progress only once it has taken this long. */
-const QUIET_MS = 400;
-
 /** Takes the cluster from one history to another. */
 class Moves {
   settling: Promise<void> = Promise.resolve();
@@ -190,7 +187,7 @@ class Moves {
       // The page keeps the records that both histories share, so it must have them all.
       cluster.outbox.flush(old.lab.conductor.now);
       await cluster.told();
-      const stored = await store().catch(storageRefusal);
+      const stored = await store().catch((error: unknown) => storageRefusal(error, cluster));
       if (!stored.ok) return stored;
       if (cluster.running !== old)
         return refuse(t('This cluster is no longer open here.'), 'no-cluster');
@@ -221,20 +218,14 @@ class Moves {
     });
     // Another tab has taken the cluster, and finishes the move from the stored commands.
     if (cluster.running !== running) return live.stop();
-    running.live = live;
-    running.lab.attach(live.conductor);
-    live.conductor.goLive();
+    replaceLive(running, live);
     // If the old disks cannot be deleted now, they go when the cluster next starts over.
     await dropGeneration({ entry, session }).catch(() => undefined);
   }
 }
 
-function storageRefusal(error: unknown): Refused {
-  if (isQuotaExceeded(error))
-    return refuse(
-      t('The browser’s storage is full. Delete a history or a cluster first.'),
-      'storage-full',
-    );
+function storageRefusal(error: unknown, cluster: RunningCluster): Refused {
+  if (isQuotaExceeded(error)) return noRoom(cluster);
   if (error instanceof DamagedData)
     return refuse(
       paragraph([t('Loom cannot store this cluster’s histories.'), error.what]),

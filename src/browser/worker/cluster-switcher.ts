@@ -13,6 +13,7 @@ import { ReplayRefused } from '../../sim/replay.ts';
 import {
   freshPlan,
   infoOf,
+  LIST_NAME,
   newId,
   nextOf,
   openWholeList,
@@ -21,21 +22,24 @@ import {
   type ClusterList,
   type Home,
 } from '../storage/cluster-list.ts';
+import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
+import { isAllStored } from '../protocol/storage-advice.ts';
+import { persistently, storeAgain } from './store-again.ts';
 import { ClusterHistories } from './cluster-histories.ts';
 import { listClusters } from './cluster-rows.ts';
 import { openElsewhere, refusalOf } from './switch-refusals.ts';
 import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
-import { memoryShelves, removeKept, storedShelf, textOf } from './kept-histories.ts';
+import { memoryShelves, removeKept, shelfName, storedShelf, textOf } from './kept-histories.ts';
 import { RerunEnded, type RunningCluster } from './running-cluster.ts';
 import { startFromRecording, startNew, whole, type Surroundings } from './live-cluster.ts';
 import { claim, type Locks, type Release } from '../storage/locks.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
-import type { SessionDb } from '../storage/session-db.ts';
+import { sessionName, type SessionDb } from '../storage/session-db.ts';
 import { type ClusterPlan, type Clusters, type Done } from '../protocol/session-types.ts';
-import { startRecording, type Opened } from './start-recording.ts';
+import type { Opened } from './start-recording.ts';
 import { deleteUnder, dumpUnder, sizeUnder } from '../storage/stored-rows.ts';
-import { DamagedData, reasonOf } from '../protocol/stored.ts';
+import { DamagedData, reasonOf, reportWaiting } from '../protocol/stored.ts';
 
 const lockName = (id: string): string => `loom/${id}`;
 const DONE: Done = { ok: true };
@@ -46,7 +50,7 @@ const newerWords = (): string =>
 
 /** A stored cluster that is open here, running or damaged. */
 interface Held {
-  readonly release: Release;
+  release: Release;
   session: SessionDb | null;
 }
 
@@ -64,6 +68,10 @@ export class ClusterSwitcher {
   #back = (): Promise<void> => this.#openRecent();
   /** The cluster that is made if there is none. */
   #first: ClusterPlan = { stores: 3, clients: 1, seed: 1, settings: {} };
+  /** It watches the list, the session and the shelf. A running cluster watches its own disks. */
+  readonly #watch = new DatabaseWatch((interruption) => this.#cluster.onInterrupted(interruption));
+  /** What `recover` has yet to deal with, and the database that it began with. */
+  readonly #interruptions = new Map<Interruption['kind'], string>();
 
   constructor(cluster: RunningCluster, locks: Locks) {
     this.#cluster = cluster;
@@ -96,17 +104,122 @@ export class ClusterSwitcher {
 
   /** Null: the list is open. Else why nothing can be stored. */
   async #openList(): Promise<string | null> {
+    reportWaiting((waitingFor) => this.#cluster.set({ waitingFor }));
     try {
-      const { list, found } = await openWholeList();
-      this.#list = list;
-      if (found > 0) this.#cluster.notice({ kind: 'clusters-found', count: found });
-      await this.#discardUnstarted(list);
+      await this.#discardUnstarted(await this.#connectList(null));
       return null;
     } catch (error) {
       if (!(error instanceof DamagedData)) return reasonOf(error);
       this.#newer(error);
       return newerWords();
     }
+  }
+
+  async #connectList(own: ClusterEntry | null): Promise<ClusterList> {
+    this.#watch.clear();
+    this.#list?.close();
+    this.#interruptions.delete('lost');
+    const { list, found } = await openWholeList(own);
+    this.#list = list;
+    await this.#watch.add(LIST_NAME);
+    if (found > 0) this.#cluster.notice({ kind: 'clusters-found', count: found });
+    return list;
+  }
+
+  async #connectSession(held: Held, id: string): Promise<SessionDb> {
+    held.session?.close();
+    held.session = await openSession(id);
+    await this.#watch.add(sessionName(id));
+    return held.session;
+  }
+
+  /** It may come in the middle of any call. True if `recover` has something new to do. */
+  interrupt({ kind, where }: Interruption): boolean {
+    if (this.#list === null) return false;
+    const cluster = this.#cluster;
+    // Work that is not stored yet must be stored again, or stay in memory, before the tab gives way.
+    if (kind === 'upgrade' && !isAllStored(cluster.state)) this.interrupt({ kind: 'lost', where });
+    cluster.running?.live.interrupt(kind);
+    if (this.#interruptions.has(kind)) return false;
+    this.#interruptions.set(kind, where);
+    if (kind === 'lost') {
+      cluster.dismissAll('storage-lost');
+      cluster.set({ isBehindOnStoring: true });
+    } else if (cluster.running === null) cluster.endRerun('other');
+    return true;
+  }
+
+  /** Whether a call may have failed because its databases were taken away. */
+  async isInterrupted(): Promise<boolean> {
+    if (this.#interruptions.size > 0) return true;
+    const isClosed = (await this.#list?.isClosed()) === true;
+    if (isClosed) this.#watch.report({ kind: 'lost', where: LIST_NAME });
+    return isClosed;
+  }
+
+  /** Deals with every interruption so far. */
+  async recover(): Promise<void> {
+    while (this.#interruptions.has('lost')) await this.#storeAgain();
+    const where = this.#interruptions.get('upgrade');
+    if (where === undefined) return;
+    await this.histories?.settled().catch(() => undefined);
+    await this.#leave();
+    this.#inMemory(newerWords());
+    this.#entry = null;
+    this.#cluster.set({ phase: { name: 'newer', where, gaveWay: true } });
+  }
+
+  async #storeAgain(): Promise<void> {
+    const cluster = this.#cluster;
+    const { running } = cluster;
+    running?.live.interrupt('lost');
+    // A new history that could not get its disks gets them here.
+    await this.histories?.settled().catch(() => undefined);
+    try {
+      if (running === null) await persistently(() => this.#connectList(null));
+      else {
+        const entry = must(this.#entry, 'an open cluster');
+        const reconnect = (): Promise<SessionDb> => this.#reconnect(entry);
+        const keep = (next: ClusterEntry): Promise<void> => this.#keep(next);
+        await running.lab.serve(() => storeAgain(cluster, running, { entry, reconnect, keep }));
+        await this.#claimAgain(entry);
+      }
+    } catch (error) {
+      this.#inMemory(reasonOf(error));
+    }
+    if (this.#interruptions.has('lost')) return;
+    const place = this.#list === null ? 'memory' : 'stored';
+    cluster.set({ isBehindOnStoring: false });
+    cluster.dismissAll('storage-lost', 'recording-not-stored');
+    cluster.notice({ kind: 'storage-lost', cluster: running === null ? 'none' : place });
+    await this.#showDeleted();
+    if (running !== null || cluster.state.phase.name === 'elsewhere') return;
+    await this.#leave();
+    await this.#openRecent(this.#entry?.id);
+  }
+
+  async #reconnect(entry: ClusterEntry): Promise<SessionDb> {
+    const list = await this.#connectList(entry);
+    await list.setRecent(entry.id);
+    return this.#connectSession(must(this.#held, 'a stored cluster'), entry.id);
+  }
+
+  /** Without Web Locks, the lock was itself in a database. */
+  async #claimAgain({ id }: ClusterEntry): Promise<void> {
+    if (this.#locks.exclusive || this.#held === null) return;
+    this.#held.release();
+    const release = await claim(this.#locks, lockName(id), () => this.#yield());
+    if (release === null) this.#yield();
+    else this.#held.release = release;
+  }
+
+  /** Call it after anything that may have changed the list or the shelf. */
+  async refresh(): Promise<void> {
+    const id = this.#entry?.id;
+    if (this.#held !== null && id !== undefined) await this.#watch.addIfThere(shelfName(id));
+    const entries = (await this.#list?.all().catch(() => null)) ?? [];
+    const otherClusters = entries.filter((entry) => entry.id !== id).length;
+    if (otherClusters !== this.#cluster.state.otherClusters) this.#cluster.set({ otherClusters });
   }
 
   /** A tab ended while it started a cluster that had never run: nothing is in it. */
@@ -142,6 +255,11 @@ export class ClusterSwitcher {
   /** Ends the cluster that is open. */
   async #leave(): Promise<void> {
     await this.#cluster.end();
+    this.#release();
+  }
+
+  #release(): void {
+    for (const name of [sessionName, shelfName]) this.#watch.remove(name(this.#entry?.id ?? ''));
     this.#held?.session?.close();
     this.#held?.release();
     this.#held = null;
@@ -159,8 +277,7 @@ export class ClusterSwitcher {
     else if ((await this.#list?.isCurrent(entry)) === false)
       return this.#leave().then(() => this.#openRecent(entry.id));
     try {
-      this.#held.session = await openSession(entry.id);
-      await work({ entry, session: this.#held.session });
+      await work({ entry, session: await this.#connectSession(this.#held, entry.id) });
       // A full storage does not remember it, and that is all.
       await this.#list?.setRecent(entry.id).catch(() => undefined);
     } catch (error) {
@@ -226,7 +343,7 @@ export class ClusterSwitcher {
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
-      const refused = refusalOf(error);
+      const refused = refusalOf(error, this.#cluster);
       if (refused === null || this.#list === null) throw error;
       await this.#leave();
       this.#inMemory(refused.reason);
@@ -243,10 +360,14 @@ export class ClusterSwitcher {
 
   /** From here on nothing is stored. */
   #inMemory(reason: string): void {
+    this.#release();
+    this.#watch.clear();
+    this.#interruptions.clear();
+    this.#histories = null;
     this.#list?.close();
     this.#list = null;
     this.#shelf = memoryShelves();
-    this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one' });
+    this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one', deleted: null });
   }
 
   /** A new cluster, stored or not; `start` gets its home. */
@@ -309,7 +430,7 @@ export class ClusterSwitcher {
     } catch (error) {
       await this.#back();
       return (
-        refusalOf(error) ??
+        refusalOf(error, this.#cluster) ??
         refuse(
           t('Loom cannot start it. That is a bug in Loom: {error}', { error: reasonOf(error) }),
           'cannot-start',
@@ -441,13 +562,14 @@ export class ClusterSwitcher {
     const found: { differs?: Divergence } = {};
     const start = async (home: Home | null): Promise<void> => {
       const place = { cluster: this.#cluster, shelf: this.#shelf(entry.id), id: entry.id, home };
+      const { startRecording } = await this.#cluster.loadSoon();
       const differs = await startRecording(opened, from, place);
       if (differs !== null) found.differs = differs;
     };
     const begin = () =>
       this.#begin(entry, start).catch((error: unknown) => {
         // If the engine stumbles over a file from outside, the file is refused. What was open is sound, and goes on.
-        if (refusalOf(error) !== null) throw error;
+        if (refusalOf(error, this.#cluster) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
     const done = await this.#instead(begin, () => this.#discard(entry.id));

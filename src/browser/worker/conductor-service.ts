@@ -5,7 +5,7 @@ import { perLanguage, t } from '../../language/translate.ts';
 import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
 import { ask } from '../../lab/client/ask.ts';
-import { readRecording, refuse } from '../../lab/recording/recording-format.ts';
+import { readRecording, refuse, writeRecording } from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -17,7 +17,7 @@ import { historyCalls } from './history-calls.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import type { Follower, FeedSocket } from './follower.ts';
 import { LogRefused } from '../storage/disk-log.ts';
-import { goLive, RunningCluster, type Running } from './running-cluster.ts';
+import { goLive, moves, RunningCluster, type Running } from './running-cluster.ts';
 import type { NodeThread } from '../hosts/hosts.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -82,6 +82,8 @@ class ConductorService {
   #follower: Follower | null = null;
   /** Opening, ending and deleting clusters, one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
+  /** Resolves once the newest interruption of the storage is dealt with. */
+  #recovered: Promise<void> = Promise.resolve();
   /** Conditions that wait: meanwhile frames move no time. */
   #waiting = 0;
   /** The calls whose answers tell what has happened in the cluster. */
@@ -107,6 +109,11 @@ class ConductorService {
     this.#cluster.historyLines = {
       run: (request) =>
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
+    };
+    this.#cluster.onInterrupted = (interruption) => {
+      // Every turn begins with the recovery, and a failure is shown as the page's phase.
+      if (this.#switcher.interrupt(interruption))
+        this.#recovered = this.#inTurn(() => undefined).catch(() => undefined);
     };
     this.calls = this.#table();
   }
@@ -137,9 +144,10 @@ class ConductorService {
   /** No answer tells of what is not stored. That of an ordinary frame tells nothing, so that the next one need not wait. */
   async finish(call: string, value: unknown): Promise<unknown> {
     const tells = call === 'pump' ? value !== GOES_ON : call in this.#lab;
-    if (!tells) return value;
+    if (!tells || (call === 'export' && this.#stuck !== null)) return value;
     try {
       await this.#cluster.told();
+      await this.#recovered;
       return value;
     } catch (error) {
       if (!(error instanceof LogRefused)) throw error;
@@ -227,9 +235,23 @@ class ConductorService {
         return past === null ? this.#soon.linkToNow(lab) : this.#soon.linkToPast(lab, past);
       },
       openLink: (link) => this.#openLink(link),
-      export: async () => (await this.#opened()).lab.export(),
+      export: () => this.#export(),
       import: (recording, from) => this.#import(recording, from),
     } satisfies Partial<Answering<ConductorCalls>>;
+  }
+
+  /** The running cluster, if it is waiting for the browser's storage. */
+  get #stuck(): Running | null {
+    const { running, state } = this.#cluster;
+    const waits =
+      state.waitingFor !== null || state.notices.some(({ kind }) => kind === 'nothing-stored');
+    return waits ? running : null;
+  }
+
+  /** A file must not wait for the storage. A stuck cluster may be in the middle of a command, so its file has no hash. */
+  async #export(): Promise<string> {
+    const recording = this.#stuck?.lab.conductor.recording();
+    return recording ? writeRecording(recording) : (await this.#opened()).lab.export();
   }
 
   /** The cluster, once what is being opened is open. */
@@ -241,17 +263,30 @@ class ConductorService {
   }
 
   /** One after the other; a bug that comes up is the page's phase. */
-  async #inTurn<T>(work: () => Promise<T> | T): Promise<T> {
-    const turn = this.#turn.then(work).then(async (result) => {
+  #inTurn<T>(work: () => Promise<T> | T): Promise<T> {
+    return this.#queue(async () => {
+      const result = await work();
       await this.#showHistories();
+      await this.#switcher.refresh();
       return result;
     });
+  }
+
+  #queue<T>(work: () => Promise<T>): Promise<T> {
+    const switcher = this.#switcher;
+    const turn = this.#turn.then(async () => {
+      try {
+        await switcher.recover();
+        return await work();
+      } catch (error) {
+        // The cluster in memory may be the only copy now, so it must stay for the next turn to store.
+        if (await switcher.isInterrupted()) throw error;
+        await switcher.refresh();
+        throw this.#failed(error);
+      }
+    });
     this.#turn = turn.catch(() => undefined);
-    try {
-      return await turn;
-    } catch (error) {
-      throw this.#failed(error);
-    }
+    return turn;
   }
 
   async #showHistories(): Promise<void> {
@@ -262,19 +297,18 @@ class ConductorService {
 
   /** Frames move no time meanwhile. The answer does not wait for a new history's disks, but the next call does. */
   #onHistories<T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T): Promise<T> {
-    const turn = this.#turn.then(async () => {
+    const turn = this.#queue(async () => {
       const { histories } = this.#switcher;
       this.#waiting += 1;
       try {
         return histories === null ? otherwise : await work(histories);
       } catch (error) {
         if (error instanceof LogRefused) return otherwise;
-        throw this.#failed(error);
+        throw error;
       } finally {
         this.#waiting -= 1;
       }
     });
-    this.#turn = turn.catch(() => undefined);
     // A failure is shown as the page's phase.
     this.#inTurn(async () => {
       await this.#showHistories();
@@ -306,7 +340,7 @@ class ConductorService {
     if (running === null) return otherwise;
     goLive(running);
     this.#waiting += 1;
-    running.live.moves(true);
+    moves(running, true);
     try {
       const answer = await work(running);
       await this.#cluster.afterCall();
@@ -314,9 +348,9 @@ class ConductorService {
       return answer;
     } catch (error) {
       if (error instanceof LogRefused) return otherwise;
-      throw this.#failed(error);
+      throw (await this.#switcher.isInterrupted()) ? error : this.#failed(error);
     } finally {
-      running.live.moves(false);
+      moves(running, false);
       this.#waiting -= 1;
     }
   }
@@ -360,9 +394,9 @@ class ConductorService {
     const { running } = this.#cluster;
     if (running === null || this.#waiting > 0) return GOES_ON;
     if (this.#follower?.follows === true) return this.#follow(this.#follower);
-    const { lab, live, underWay, judging } = running;
+    const { lab, underWay, judging } = running;
     const { violations } = judging;
-    live.moves(true);
+    moves(running, true);
     try {
       const ended = await lab.serve(() => {
         if (this.#cluster.running !== running) return false;
@@ -383,7 +417,7 @@ class ConductorService {
       await this.#stumbled(running, error);
       return { ended: true };
     } finally {
-      live.moves(false);
+      moves(running, false);
     }
   }
 

@@ -20,10 +20,12 @@ import { openWithFormat } from '../protocol/stored.ts';
 /** Texts have a store of their own, so that listing does not read them. */
 const STORES = ['histories', 'texts'] as const;
 
+export const shelfName = (cluster: string): string => `loom/${cluster}/kept`;
+
 export const storedShelf =
   (cluster: string): WithShelf =>
   async (mode, work) => {
-    const database = await openWithFormat(`loom/${cluster}/kept`, STORES, mode === 'write');
+    const database = await openWithFormat(shelfName(cluster), STORES, mode === 'write');
     if (database === null) return memoryShelf()(mode, work);
     const change = database.transaction(STORES, mode === 'write' ? 'readwrite' : 'readonly');
     const rows = change.objectStore('histories');

@@ -3,6 +3,7 @@
 // (determinism.md#reloads-and-crashes)
 
 import { assert, must } from '../../base/assert.ts';
+import { clonePlain } from '../../base/plain.ts';
 import { clusterAfter } from '../../sim/cluster-after.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
@@ -28,7 +29,8 @@ import {
 } from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
 import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
-import { DiskLog } from '../storage/disk-log.ts';
+import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
+import { DiskLog, LogRefused } from '../storage/disk-log.ts';
 import { browserHosts, type BrowserHosts, type NodeThread } from '../hosts/hosts.ts';
 import { diskName, eraOf, fillDisk } from '../storage/idb-disk.ts';
 import type { Locks } from '../storage/locks.ts';
@@ -63,6 +65,8 @@ export interface Surroundings {
   readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
   readonly onNotStored: (reason: string) => void;
+  readonly onBehind: (isBehind: boolean) => void;
+  readonly onInterrupted: (interruption: Interruption) => void;
   /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
   readonly onStuck: (error: unknown) => void;
   /** A reload found missing, damaged or changed disks, and has dealt with them using the history. */
@@ -92,6 +96,8 @@ export interface LiveCluster {
   moves(does: boolean): void;
   /** Nobody waits any more for what the browser does not store. */
   leave(): void;
+  /** After a loss, the nodes run on from memory until they are stopped. An upgrade ends even a long wait. */
+  interrupt(kind: Interruption['kind']): void;
   /** Ends every node, as closing the tab would. */
   stop(): Promise<void>;
 }
@@ -127,7 +133,18 @@ function live(
   const commands = [...stored];
   let opening = true;
   let again = stored.length > 0;
+  const interruptions = new Set<Interruption['kind']>();
+  const isLost = (): boolean => interruptions.has('lost');
+  const interrupt = (kind: Interruption['kind']): void => {
+    interruptions.add(kind);
+    checkpoints.end();
+  };
+  const watch = new DatabaseWatch((interruption) => {
+    interrupt(interruption.kind);
+    surroundings.onInterrupted(interruption);
+  });
   const hosts = browserHosts({
+    watch,
     cluster: entry.id,
     generation: entry.generation,
     locks: surroundings.locks,
@@ -140,6 +157,8 @@ function live(
   const log = new DiskLog(entry, {
     stand: () => must(running, 'a running cluster').stand,
     onStuck: surroundings.onStuck,
+    watch,
+    isLost,
   });
   const settle = () => log.settle();
   const { mayGather } = surroundings;
@@ -150,7 +169,8 @@ function live(
     session,
     generation: entry.generation,
     stored: stored.length,
-    onRefused: surroundings.onNotStored,
+    onRefused: (reason) => (isLost() ? undefined : surroundings.onNotStored(reason)),
+    onBehind: (isBehind) => surroundings.onBehind(isBehind || isLost()),
     settle,
   });
   const options = {
@@ -159,12 +179,16 @@ function live(
       commands[index] = timed;
       if (!again) await ahead.command(timed, index);
     },
-    betweenWindows: (conductor: Conductor) =>
-      opening
-        ? null
-        : (checkpoints.note(conductor, surroundings.rushes?.()) ??
-          placement.note(conductor) ??
-          surroundings.room()),
+    betweenWindows: (conductor: Conductor) => {
+      if (opening) return null;
+      if (isLost()) return surroundings.room();
+      if (interruptions.has('upgrade')) throw new LogRefused();
+      return (
+        checkpoints.note(conductor, surroundings.rushes?.()) ??
+        placement.note(conductor) ??
+        surroundings.room()
+      );
+    },
   };
   /** From here on, commands are new; before, they were run again and are stored already. */
   const goOn = (done: readonly TimedCommand[]): void => {
@@ -175,12 +199,14 @@ function live(
     try {
       await hosts.stop();
     } finally {
-      await log.close();
+      await log.close().finally(() => watch.clear());
     }
   };
-  const start = (conductor: Conductor): LiveCluster => {
+  const start = async (conductor: Conductor): Promise<LiveCluster> => {
     opening = false;
     running = conductor;
+    for (const [node, life] of conductor.generations())
+      await watch.addIfThere(diskName(entry.id, entry.generation, node, life));
     return {
       conductor,
       hosts,
@@ -190,6 +216,7 @@ function live(
       part: () => placement.part(conductor),
       moves: (does) => placement.moves(does),
       leave: () => log.leave(),
+      interrupt,
       stop,
     };
   };
@@ -199,7 +226,7 @@ function live(
 /** Runs one way of starting. If it fails, ends the nodes that it has already started. */
 async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
   try {
-    const cluster = parts.start(await start());
+    const cluster = await parts.start(await start());
     cluster.noteClock(true);
     // What was just run again need not be run by the next reload.
     await cluster.checkpoint();
@@ -286,6 +313,7 @@ export const inMemory = (conductor: Conductor): LiveCluster => ({
   part: () => Promise.resolve(),
   moves: () => undefined,
   leave: () => undefined,
+  interrupt: () => undefined,
   stop: () => Promise.resolve(),
 });
 
@@ -363,19 +391,46 @@ export async function startFromRecording(
   return storeAndGoOn(home, { conductor, hosts: memory }, surroundings);
 }
 
+interface Replayed {
+  readonly conductor: Conductor;
+  readonly hosts: MemoryHosts;
+}
+
+/** Goes on in memory with a copy of a replayed cluster, whose records now go to these surroundings. */
+export async function goOnInMemory(
+  { conductor, hosts: memory }: Replayed,
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const hosts = memoryHosts({ images: memory.images() });
+  const options = {
+    ...planOf(conductor.recording()),
+    hosts,
+    onRecords: surroundings.onRecords,
+    betweenWindows: savingFrom(hosts, surroundings),
+  };
+  const saved = clonePlain(await conductor.save());
+  return inMemory(await Conductor.load(options, saved, conductor.commands));
+}
+
+export function storeRecording(
+  { entry, session }: Home,
+  conductor: Conductor,
+  build: string,
+): Promise<void> {
+  const recording = { format: RECORDING_FORMAT, ...planOf(conductor.recording()) } as const;
+  return session.begin(entry.generation, { recording, build }, conductor.commands, conductor.stand);
+}
+
 /** Stores the recording and disks of a cluster that ran in memory, and goes on over those databases. */
 export async function storeAndGoOn(
   home: Home,
-  { conductor, hosts: memory }: { readonly conductor: Conductor; readonly hosts: MemoryHosts },
+  { conductor, hosts: memory }: Replayed,
   surroundings: Surroundings,
 ): Promise<LiveCluster> {
   const plan = planOf(conductor.recording());
   const commands = [...conductor.commands];
   const { id, generation } = home.entry;
-  const head = { format: RECORDING_FORMAT, ...plan } as const;
-  await home.session.begin(generation, { recording: head, build: surroundings.build });
-  await home.session.command(generation, 0, commands);
-  await home.session.clock(generation, conductor.stand);
+  await storeRecording(home, conductor, surroundings.build);
   const lives = new Map(conductor.generations());
   const filled = await Promise.allSettled(
     memory

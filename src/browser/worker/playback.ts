@@ -13,7 +13,7 @@ type OnEnd = (result: Fitted) => Promise<void>;
 type Played = Pick<Recording, 'commands' | 'end'>;
 
 export class Playback {
-  readonly #conductor: Conductor;
+  #conductor: Conductor;
   readonly #recording: Played;
   readonly #onEnd: OnEnd | undefined;
   readonly #dropped: Dropped[] = [];
@@ -24,6 +24,11 @@ export class Playback {
     this.#conductor = conductor;
     this.#recording = recording;
     this.#onEnd = onEnd;
+  }
+
+  /** Goes on with a conductor that has reached the same moment. */
+  attach(conductor: Conductor): void {
+    this.#conductor = conductor;
   }
 
   /** Runs everything up to the instant `to`, including the recording's commands. True if its end is reached. */

@@ -25,6 +25,9 @@ interface Stretch {
 /** The page gets at most two stretches of this many records. It would soon drop older ones anyway. */
 const STRETCH = 100_000;
 
+/** The replay of a rehearsal shows its progress only once it has taken this long. */
+export const QUIET_MS = 400;
+
 export interface Rehearsal {
   readonly readers: Readers;
   readonly conductor: Conductor;

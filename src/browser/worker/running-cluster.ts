@@ -2,7 +2,6 @@
 // journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type Linking } from '../../lab/lab-core.ts';
-import { divergenceOf } from '../../lab/recording/divergence.ts';
 import { t } from '../../language/translate.ts';
 import { misfitWords } from '../../projections/commands/refusal-words.ts';
 import type { Rebased } from '../../sim/rebase.ts';
@@ -11,7 +10,6 @@ import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { checkpointBefore } from '../storage/checkpoints.ts';
 import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
 import { LogRefused, redoLog } from '../storage/disk-log.ts';
-import { startFromDisks, withoutRecording } from './from-disks.ts';
 import { readStored, recordingOf } from './generations.ts';
 import { CannotStart, type NodeThread } from '../hosts/hosts.ts';
 import {
@@ -45,6 +43,9 @@ export interface Running {
   readonly lab: LabCore;
   /** It is replaced when a history that began in memory gets its disks. */
   live: LiveCluster;
+  /** How many calls are moving time. */
+  movers: number;
+  readonly readers: Readers;
   readonly underWay: Activity;
   readonly judging: Judging;
   readonly savepoints: Savepoints;
@@ -58,6 +59,21 @@ export interface Running {
 export function goLive(running: Running): void {
   running.playback = null;
   running.live.conductor.goLive();
+}
+
+/** A call begins or ceases to move time. */
+export function moves(running: Running, does: boolean): void {
+  running.movers += does ? 1 : -1;
+  running.live.moves(does);
+}
+
+/** The same history goes on over other disks. Call it in the lab's turn. */
+export function replaceLive(running: Running, live: LiveCluster): void {
+  running.live = live;
+  running.lab.attach(live.conductor);
+  for (let mover = 0; mover < running.movers; mover++) live.moves(true);
+  if (running.playback === null) live.conductor.goLive();
+  else running.playback.attach(live.conductor);
 }
 
 export interface EngineOptions {
@@ -107,6 +123,7 @@ export class RunningCluster {
   running: Running | null = null;
   /** Carries out console lines about histories, for every lab of this thread. */
   historyLines: LabCore['histories'] = null;
+  onInterrupted: Surroundings['onInterrupted'] = () => undefined;
   /** Null until it has arrived. */
   soon: typeof soonCode | null = null;
   #state = STARTING;
@@ -165,6 +182,10 @@ export class RunningCluster {
     this.set({ notices: this.#state.notices.filter((notice) => notice.id !== id) });
   }
 
+  dismissAll(...kinds: readonly Notice['kind'][]): void {
+    for (const { id, kind } of this.#state.notices) if (kinds.includes(kind)) this.dismiss(id);
+  }
+
   async loadSoon(): Promise<typeof soonCode> {
     return (this.soon ??= await laterPart(import('./soon-code.ts')));
   }
@@ -215,11 +236,25 @@ export class RunningCluster {
 
   #goOn(readers: Readers, live: LiveCluster, playback: Playback | null): Running {
     const { lab, underWay, judging, savepoints } = readers;
-    const running = { lab, underWay, judging, savepoints, live, playback, shown: null };
+    const running = {
+      lab,
+      underWay,
+      judging,
+      savepoints,
+      readers,
+      live,
+      movers: 0,
+      playback,
+      shown: null,
+    };
     this.running = running;
     if (playback === null) goLive(running);
     this.outbox.flush(live.conductor.now);
-    this.set({ phase: { name: 'running' }, edition: live.conductor.recording().edition });
+    this.set({
+      phase: { name: 'running' },
+      edition: live.conductor.recording().edition,
+      isBehindOnStoring: false,
+    });
     return running;
   }
 
@@ -285,6 +320,10 @@ export class RunningCluster {
       onProgress: (whose, done, of) => progress(done, of, whose),
       onDeath: (node, reason, storageFull) => this.#died(node, reason, storageFull),
       onNotStored: (reason) => this.notice({ kind: 'recording-not-stored', reason }),
+      onBehind: (isBehindOnStoring) => {
+        if (isBehindOnStoring !== this.#state.isBehindOnStoring) this.set({ isBehindOnStoring });
+      },
+      onInterrupted: this.onInterrupted,
       onStuck: (error) => this.#stuck(error),
       onMended: ({ destroyed, restored }) => {
         if (destroyed.length > 0)
@@ -319,14 +358,13 @@ export class RunningCluster {
   }
 
   #stuck(error: unknown): void {
-    const known = this.#state.notices.find(({ kind }) => kind === 'nothing-stored');
     if (error !== null)
       this.notice({
         kind: 'nothing-stored',
         full: isQuotaExceeded(error),
         reason: reasonOf(error),
       });
-    else if (known !== undefined) this.dismiss(known.id);
+    else this.dismissAll('nothing-stored');
   }
 
   #died(node: NodeId, reason: string, storageFull: boolean): void {
@@ -372,6 +410,7 @@ export class RunningCluster {
    * DamagedData if a newer Loom wrote it, CannotStart, or RerunEnded.
    */
   async reopen(entry: ClusterEntry, home: Home, anew: NextGeneration): Promise<void> {
+    const { startFromDisks, withoutRecording } = await this.loadSoon();
     const read = await readStored(home);
     const known = read.ok ? read.stored : await withoutRecording(home, freshPlan(entry));
     const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
@@ -409,6 +448,7 @@ export class RunningCluster {
 
   /** The disks alone cannot give the data back. Replaying the whole history may. */
   async #fromHistory(stored: StoredSession, anew: NextGeneration): Promise<boolean> {
+    const { divergenceOf } = await this.loadSoon();
     const recording = recordingOf(stored);
     const mustFit = (rebased: Rebased): void => {
       if (divergenceOf(rebased, null) !== null)

@@ -1,5 +1,9 @@
-// What the first screen's cluster can do without for a moment: the judges and links. Every other cluster waits for them.
+// What the first screen's cluster can do without for a moment: the judges, links, and the other ways to start.
+// Every other cluster waits for them.
 
 export { linkToNow, linkToPast } from '../../lab/links.ts';
 export { readLink, writeLink } from '../../lab/recording/moment-link.ts';
 export { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+export { divergenceOf } from '../../lab/recording/divergence.ts';
+export { startFromDisks, withoutRecording } from './from-disks.ts';
+export { startRecording } from './start-recording.ts';

@@ -2,12 +2,13 @@
 
 import { refuse } from '../../lab/recording/recording-format.ts';
 import type { Refused } from '../../lab/verbs/refusals.ts';
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { misfitWords } from '../../projections/commands/refusal-words.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
+import { roomAdvice } from '../protocol/storage-advice.ts';
 import { isQuotaExceeded } from '../protocol/stored.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
-import { RerunEnded } from './running-cluster.ts';
+import { RerunEnded, type RunningCluster } from './running-cluster.ts';
 
 export const openElsewhere = ({ name }: ClusterEntry): Refused =>
   refuse(t('{name} is open in another tab. Close it there first.', { name }), 'open-elsewhere');
@@ -18,9 +19,10 @@ export function replayRefusal(error: unknown): Refused | null {
   return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;
 }
 
+export const noRoom = ({ state }: RunningCluster): Refused =>
+  refuse(paragraph([t('The browser’s storage is full.'), roomAdvice(state)]), 'storage-full');
+
 /** A refusal that a person can do something about. Null means a bug in Loom. */
-export function refusalOf(error: unknown): Refused | null {
-  return isQuotaExceeded(error)
-    ? refuse(t("The browser's storage is full. Delete a cluster first."), 'storage-full')
-    : replayRefusal(error);
+export function refusalOf(error: unknown, cluster: RunningCluster): Refused | null {
+  return isQuotaExceeded(error) ? noRoom(cluster) : replayRefusal(error);
 }

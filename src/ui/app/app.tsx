@@ -22,7 +22,7 @@ export function App({ live }: { live: Live }) {
   return (
     <Fragment key={language}>
       <Drawn live={live} />
-      <PageOverlays />
+      <PageOverlays session={live.session} />
     </Fragment>
   );
 }

@@ -1,13 +1,19 @@
 // What every screen has, even one without a cluster: a row for notices, and the copy dialog.
 
+import type { Session } from '../../browser/protocol/session-types.ts';
 import { PageStatus } from '../panels/status-line/status-row.tsx';
 import { soon } from '../components/soon.ts';
 
+const StorageNotices = soon(
+  () => import('../panels/status-line/storage-notices.tsx'),
+  'StorageNotices',
+);
 const CopyDialog = soon(() => import('./copy-dialog.tsx'), 'CopyDialog');
 
-export const PageOverlays = () => (
+export const PageOverlays = ({ session }: { readonly session?: Session }) => (
   <>
     <PageStatus />
+    {session && <StorageNotices session={session} />}
     <CopyDialog />
   </>
 );

@@ -3,9 +3,13 @@
 // with nobody at the other end.
 // Untranslated file: only tests open this page.
 
-import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { PageSession } from '../../browser/page/page-session.ts';
-import { answersOfEnded, type ConductorCalls, type News } from '../../browser/protocol/protocol.ts';
+import {
+  answersOfEnded,
+  STARTING,
+  type ConductorCalls,
+  type News,
+} from '../../browser/protocol/protocol.ts';
 import { connect, type Port } from '../../browser/protocol/rpc.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
 import { recordsUntil } from '../../projections/fold/past.ts';
@@ -24,21 +28,13 @@ export interface StaticPage {
 const CLUSTER = { id: 'still', name: 'First steps', created: 0, seed: 7, stores: 3, clients: 1 };
 
 const QUIET: SessionState = {
+  ...STARTING,
   phase: { name: 'running' },
   cluster: { ...CLUSTER, settings: {}, canUndo: false },
-  deleted: null,
-  storage: { kind: 'indexeddb' },
-  host: 'workers',
   playing: false,
   speed: 40_000,
   autoPace: true,
   behind: 1,
-  notices: [],
-  linking: null,
-  violations: [],
-  edition: NEWEST_EDITION,
-  histories: [],
-  playground: null,
 };
 
 export function staticSession({ records, at, state, runs = false }: StaticPage): Session {

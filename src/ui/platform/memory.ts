@@ -4,15 +4,21 @@
 // several tabs rewrite may hold only a preference, where the last choice wins. People's work gets a new key for each item.
 
 import { t } from '../../language/translate.ts';
+import { showNotice } from './notices.ts';
 
 type Where = 'localStorage' | 'sessionStorage';
 
 const PREFIX = 'loom.';
 
+/** What this tab has read or written in localStorage, by whole key. It is stored again if the browser clears it. */
+const known = new Map<string, string>();
+
 /** Null if nothing is stored, or the browser blocks storage. */
 export function readText(where: Where, key: string): string | null {
   try {
-    return globalThis[where].getItem(PREFIX + key);
+    const text = globalThis[where].getItem(PREFIX + key);
+    if (where === 'localStorage' && text !== null) known.set(PREFIX + key, text);
+    return text;
   } catch {
     return null;
   }
@@ -22,6 +28,7 @@ export function readText(where: Where, key: string): string | null {
 export function writeText(where: Where, key: string, text: string): boolean {
   try {
     globalThis[where].setItem(PREFIX + key, text);
+    if (where === 'localStorage') known.set(PREFIX + key, text);
     return true;
   } catch {
     return false;
@@ -50,6 +57,7 @@ export const remember = (where: Where, key: string, data: object): boolean =>
   writeText(where, key, JSON.stringify(data));
 
 export function forget(key: string): void {
+  known.delete(PREFIX + key);
   try {
     localStorage.removeItem(PREFIX + key);
   } catch {
@@ -95,8 +103,26 @@ export function newKey(kind: string): string {
 
 /** Calls `changed` when another tab changes a key that starts with `start`, or clears the storage. */
 export function watchOtherTabs(start: string, changed: () => void): void {
-  addEventListener('storage', ({ key }) => {
+  addEventListener('storage', ({ key, newValue }) => {
+    if (key === null) storeAgain();
+    else if (newValue === null) known.delete(key);
+    else if (known.has(key)) known.set(key, newValue);
     if (key === null || key.startsWith(PREFIX + start)) changed();
+  });
+}
+
+function storeAgain(): void {
+  const stored = new Set(allKeys());
+  const written = [...known]
+    .filter(([key]) => !stored.has(key))
+    .map(([key, text]) => writeText('localStorage', key.slice(PREFIX.length), text));
+  if (written.length === 0) return;
+  showNotice({
+    topic: 'cleared',
+    head: t('The browser cleared your lessons, progress and homework.'),
+    text: written.includes(false)
+      ? t('Loom could not store them again. Save or hand in whatever is still open.')
+      : t('Loom stored again what this tab had loaded. The rest may be gone.'),
   });
 }
 

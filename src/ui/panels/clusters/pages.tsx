@@ -5,6 +5,7 @@ import { useContext, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Phase } from '../../../browser/protocol/session-types.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
+import { gaveWayWords, roomAdvice } from '../../../browser/protocol/storage-advice.ts';
 import { Logo } from '../../components/icon.tsx';
 import { soon } from '../../components/soon.ts';
 import { navigate, openList, reloadPage } from '../../navigation/navigate.ts';
@@ -25,7 +26,7 @@ export function PhasePage({ phase }: { phase: Exclude<Phase, { name: 'running' |
     case 'elsewhere':
       return <Elsewhere />;
     case 'newer':
-      return <Newer where={phase.where} />;
+      return <Newer {...phase} />;
     case 'failed':
       return phase.why === 'storage-full' ? <NoRoom /> : <Failed reason={phase.reason} />;
   }
@@ -63,29 +64,33 @@ const Elsewhere = () => (
   </Page>
 );
 
-const Newer = ({ where }: { where: string }) => (
-  <Page title={t('A newer version of Loom wrote this data')}>
-    <p>
-      {t(
-        'Nothing is broken: this page is older than its data. Reload it to get the newer version.',
-      )}
-    </p>
+const Newer = ({ where, gaveWay }: Extract<Phase, { name: 'newer' }>) => (
+  <Page
+    title={
+      gaveWay ? t('Loom was updated in another tab') : t('A newer version of Loom wrote this data')
+    }
+  >
+    <p>{gaveWay ? gaveWayWords() : t('Nothing is broken: this page is older than its data.')}</p>
+    <p>{t('Reload the page to get the newer version.')}</p>
     <WaysOn first="reload" />
     {/* Untranslated: it goes into a bug report. */}
-    <Report text={`${where} was written by a newer version of Loom.`} />
+    <Report text={`${where} belongs to a newer version of Loom.`} />
   </Page>
 );
 
-const NoRoom = () => (
-  <Page title={t('The browser’s storage is full')}>
-    <p>
-      {t(
-        'Your data is safe, but this cluster needs room to open. Delete a cluster that you no longer need, then reload the page.',
-      )}
-    </p>
-    <WaysOn first="reload" />
-  </Page>
-);
+function NoRoom() {
+  const state = useSessionState();
+  return (
+    <Page title={t('The browser’s storage is full')}>
+      <p>
+        {t('This cluster needs room to open. {advice} Then reload the page.', {
+          advice: roomAdvice({ ...state, histories: [] }),
+        })}
+      </p>
+      <WaysOn first="reload" />
+    </Page>
+  );
+}
 
 /** Reloading, a new cluster, or one of the others; `first` is the obvious one. */
 function WaysOn({ first }: { first: 'reload' | 'new' }) {

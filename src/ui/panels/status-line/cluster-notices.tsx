@@ -11,17 +11,17 @@ import { storeNode } from '../../../tikv/ids.ts';
 import { saveHistory } from '../../actions/say-done.ts';
 import { act } from '../../actions/tools.ts';
 import { later } from '../../components/later.ts';
-import { reloadPage, useRoute } from '../../navigation/navigate.ts';
+import { useRoute } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
-import { useUpdates } from '../../platform/updates.ts';
 import { REFUSED, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useLiveModel, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { recoveryWithout } from '../../actions/lost-majority.ts';
 import { Lasting } from './lasting.ts';
 import { sessionWords } from './session-words.ts';
+import { isAboutStorage, type StorageNotice } from './storage-words.ts';
 
 const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
@@ -31,11 +31,13 @@ export function ClusterNotices() {
   const isInScene = useInScene();
   // How the cluster is stored is of no interest to an audience.
   const isOnWall = useRoute(({ present }) => present === true);
+  // The notice of a loss says more, and offers the file.
+  const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
   const lacks = violations.length > 0 ? editionWords(edition) : null;
   return (
     <>
       {!isInScene && !isOnWall && <PowerCut />}
-      {storage.kind === 'memory' && playground === null && !isOnWall && (
+      {storage.kind === 'memory' && playground === null && !isOnWall && !isLossShown && (
         <Lasting
           topic="memory"
           head={t('This cluster is only in memory.')}
@@ -56,9 +58,9 @@ export function ClusterNotices() {
       )}
       {!isInScene && <Recovery />}
       <Suspense>{playground !== null && <PlaygroundNotices playground={playground} />}</Suspense>
-      {notices.map((notice) => (
-        <SessionNotice key={notice.id} notice={notice} />
-      ))}
+      {notices.map(
+        (notice) => !isAboutStorage(notice) && <SessionNotice key={notice.id} notice={notice} />,
+      )}
       <PageTrouble />
       <Replays />
     </>
@@ -132,7 +134,6 @@ function Replays() {
 function PageTrouble() {
   const refused = useViewer((viewer) => viewer.refusedFile);
   const offline = useOffline();
-  const { updated } = useUpdates();
   return (
     <>
       {offline.gone && offline.works !== 'always' && (
@@ -143,15 +144,6 @@ function PageTrouble() {
             'Loom goes on without it, but do not load this page again until the network is back.',
           )}
           cannotClose
-        />
-      )}
-      {updated && (
-        <Lasting
-          topic="updated"
-          head={t('Loom was updated.')}
-          text={t('Some parts will not open until you reload the page.')}
-          cannotClose
-          buttons={[{ label: t('Reload the page'), run: reloadPage }]}
         />
       )}
       {refused !== null && (
@@ -205,7 +197,7 @@ function Recovery() {
 
 const HARMLESS: readonly Notice['kind'][] = ['tab-was-hidden', 'clusters-found', 'disks-restored'];
 
-function SessionNotice({ notice }: { readonly notice: Notice }) {
+function SessionNotice({ notice }: { readonly notice: Exclude<Notice, StorageNotice> }) {
   const session = useSession();
   const buttons: NoticeButton[] = [];
   if ('divergence' in notice) {

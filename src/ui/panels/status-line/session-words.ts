@@ -4,11 +4,7 @@ import type { NewHistory, Notice } from '../../../browser/protocol/session-types
 import { divergenceWords } from '../../../lab/recording/divergence-words.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, longName } from '../../../projections/state/format.ts';
-
-interface Words {
-  readonly head: string;
-  readonly text: string;
-}
+import type { StorageNotice, Words } from './storage-words.ts';
 
 const NEW_HISTORY: Record<NewHistory, () => string> = {
   'other-build': () =>
@@ -38,32 +34,13 @@ function lostWords({ nodes, data }: Extract<Notice, { kind: 'disks-lost' }>): Wo
   };
 }
 
-export function sessionWords(notice: Notice): Words {
+export function sessionWords(notice: Exclude<Notice, StorageNotice>): Words {
   switch (notice.kind) {
     case 'node-died':
       return {
         head: t('{node} stopped because of a bug in Loom.', { node: longName(notice.node) }),
-        text: t('Its disk is intact, so you can restart it.'),
+        text: t('You can restart it from its disk.'),
       };
-    case 'storage-full':
-      return {
-        head: t('The browser’s storage is full.'),
-        text: t('{node} reports a full disk, as a real one would. Delete clusters to free space.', {
-          node: longName(notice.node),
-        }),
-      };
-    case 'nothing-stored':
-      return notice.full
-        ? {
-            head: t('The browser’s storage is full, so the cluster is waiting.'),
-            text: t(
-              'Nothing is lost. The cluster continues when you delete other clusters to free space.',
-            ),
-          }
-        : {
-            head: t('The browser does not save any data, so the cluster is waiting.'),
-            text: t('Nothing is lost. If the cluster does not continue soon, reload the page.'),
-          };
     case 'history-begins-anew':
       return {
         head: t('Your data is intact. The event history starts over.'),
@@ -77,7 +54,7 @@ export function sessionWords(notice: Notice): Words {
     case 'disks-restored':
       return {
         head: t('{nodes}: disk repaired.', { nodes: listed(notice.nodes.map(longName)) }),
-        text: t('It was gone or damaged. Loom wrote it again, and nothing is lost.'),
+        text: t('It was gone or damaged, so Loom rebuilt it from the rest of the stored data.'),
       };
     case 'clusters-found':
       return {
@@ -94,9 +71,7 @@ export function sessionWords(notice: Notice): Words {
         head: t('The cluster crashed and started again.'),
         text: notice.inMemory
           ? t('It was only in memory, so it started over.')
-          : t(
-              'It restarted from its disks, as after a power cut. Every acknowledged write is still there.',
-            ),
+          : t('It restarted from what the browser had stored, as after a power cut.'),
       };
     case 'link-refused':
       return {
@@ -112,11 +87,6 @@ export function sessionWords(notice: Notice): Words {
       return {
         head: t('This recording may show a different history here.'),
         text: divergenceWords(notice.divergence),
-      };
-    case 'recording-not-stored':
-      return {
-        head: t('Loom cannot save the recording.'),
-        text: paragraph([t('A reload may lose the newest events.'), notice.reason]),
       };
   }
 }

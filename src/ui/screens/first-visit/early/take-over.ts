@@ -10,7 +10,8 @@ import { removeEarlyScreen, wasPressedEarly } from './early-state.ts';
 /** Calls `render` once there is something to draw, and then does what the visitor has asked for meanwhile. */
 export async function takeOver(live: Live, render: () => void): Promise<void> {
   // The answer comes once the cluster is open and the page has its records. If it cannot open, the live page says why.
-  await live.session.exportRecording().catch(() => undefined);
+  const opened = live.session.exportRecording().catch(() => undefined);
+  await Promise.race([opened, blocked(live)]);
   // A press that began on one button and ended on another would not be a click.
   while (document.querySelector('.early button:active') !== null)
     await new Promise(requestAnimationFrame);
@@ -19,8 +20,21 @@ export async function takeOver(live: Live, render: () => void): Promise<void> {
   removeEarlyScreen();
   flushSync(render);
   if (hadFocus) document.querySelector<HTMLElement>('.big-next')?.focus();
-  if (wasPressed) await killLeader(live);
+  if (!wasPressed) return;
+  const killed = opened.then(() => killLeader(live));
+  // The notice that explains the wait is loaded only once this function has returned.
+  await Promise.race([killed, blocked(live)]);
 }
+
+/** Resolves once the browser keeps the page waiting for a database. */
+const blocked = ({ session }: Live): Promise<void> =>
+  new Promise((resolve) => {
+    const look = (): void => {
+      if (session.state().waitingFor !== null) resolve();
+    };
+    session.subscribe(look);
+    look();
+  });
 
 async function killLeader({ session, source }: Live): Promise<void> {
   const world = source.live;

@@ -1,0 +1,22 @@
+// What the page and the conductor's thread may advise about the browser's storage.
+
+import { t } from '../../language/translate.ts';
+import type { EngineState } from './protocol.ts';
+
+/** False if a reload would lose something that only this tab has. */
+export const isAllStored = ({ storage, isBehindOnStoring, notices }: EngineState): boolean =>
+  storage.kind === 'indexeddb' &&
+  !isBehindOnStoring &&
+  notices.every(({ kind }) => kind !== 'nothing-stored');
+
+/** It names only what there is to delete. */
+export function roomAdvice({ otherClusters, deleted, histories }: EngineState): string {
+  if (otherClusters > 0 || deleted !== null)
+    return t('To make room, delete another cluster for good.');
+  return histories.length > 1
+    ? t('To make room, delete a history that you no longer need.')
+    : t('To make room, free some space on this device.');
+}
+
+export const gaveWayWords = (): string =>
+  t('A newer version of Loom needs the databases, so this tab stored its work and closed them.');

@@ -1,0 +1,54 @@
+// Notices when a database is taken away from this tab. The browser tells only open connections, so the watch keeps one of
+// its own to each database, including the disk of a killed node and a disk that a worker writes.
+
+import type { IDBPDatabase } from 'idb';
+import { openStored } from '../protocol/stored.ts';
+
+export interface Interruption {
+  /** `lost`: the database was closed by force or deleted. `upgrade`: a newer Loom waits for it. */
+  readonly kind: 'lost' | 'upgrade';
+  readonly where: string;
+}
+
+export class DatabaseWatch {
+  readonly report: (interruption: Interruption) => void;
+  readonly #databases = new Map<string, IDBPDatabase>();
+
+  constructor(report: DatabaseWatch['report']) {
+    this.report = report;
+  }
+
+  /** Watches a database that must exist. */
+  async add(where: string): Promise<void> {
+    if (!(await this.addIfThere(where))) this.report({ kind: 'lost', where });
+  }
+
+  /** False if the database cannot be opened. */
+  async addIfThere(where: string): Promise<boolean> {
+    if (this.#databases.has(where)) return true;
+    const database = await openStored(where, false, () => undefined).catch(() => null);
+    if (database === null) return false;
+    this.remove(where);
+    this.#databases.set(where, database);
+    const end = (kind: Interruption['kind']): void => {
+      if (this.#databases.get(where) !== database) return;
+      this.remove(where);
+      this.report({ kind, where });
+    };
+    database.addEventListener('close', () => end('lost'));
+    database.addEventListener('versionchange', ({ newVersion }) =>
+      end(newVersion === null ? 'lost' : 'upgrade'),
+    );
+    return true;
+  }
+
+  /** Call it before Loom itself deletes the database. */
+  remove(name: string): void {
+    this.#databases.get(name)?.close();
+    this.#databases.delete(name);
+  }
+
+  clear(): void {
+    for (const name of this.#databases.keys()) this.remove(name);
+  }
+}

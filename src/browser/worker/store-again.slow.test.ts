@@ -1,0 +1,198 @@
+// The browser closes, deletes or upgrades databases under an open tab.
+
+import { forceCloseDatabase } from 'fake-indexeddb';
+import { deleteDB, openDB } from 'idb';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { fakePage, type FakePage } from '../../testing/harness/fake-page.ts';
+import { fakeBrowser, type FakeTab } from '../../testing/harness/fake-tabs.ts';
+import type { OpenRequest } from '../protocol/protocol.ts';
+import { roomAdvice } from '../protocol/storage-advice.ts';
+import { databasesUnder } from '../storage/stored-rows.ts';
+
+type Page = FakePage & { readonly tab: FakeTab };
+
+const PLAN = { stores: 1, clients: 1, seed: 2, settings: {} };
+let newTab: () => FakeTab;
+let connections: IDBDatabase[];
+
+function startBrowser(webLocks: boolean): void {
+  newTab = fakeBrowser({ webLocks });
+  connections = [];
+  const open = indexedDB.open.bind(indexedDB);
+  indexedDB.open = (name, version) => {
+    const request = open(name, version);
+    request.addEventListener('success', () => connections.push(request.result));
+    return request;
+  };
+}
+
+beforeEach(() => startBrowser(true));
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+async function load(host: OpenRequest['host'] = null): Promise<Page> {
+  const tab = newTab();
+  const page = await fakePage({ host }, tab);
+  onTestFinished(page.close);
+  return { ...page, tab };
+}
+
+async function clear(): Promise<void> {
+  const names = await databasesUnder('loom');
+  for (const connection of connections.splice(0)) forceCloseDatabase(connection as never);
+  await Promise.all(names.map((name) => deleteDB(name)));
+}
+
+async function put({ call }: Page, key: string): Promise<void> {
+  const answer = await call.ask({ type: 'put', key, value: key }, null);
+  expect(answer).toMatchObject({ outcome: { status: 'ok' } });
+}
+
+async function expectKeys({ call }: Page, keys: string): Promise<void> {
+  for (const key of keys)
+    expect(await call.ask({ type: 'get', key }, null)).toMatchObject({
+      outcome: { result: { value: key } },
+    });
+}
+
+async function reload({ tab }: Page): Promise<Page> {
+  tab.close();
+  const page = await load();
+  expect(page.session.state().notices).toEqual([]);
+  return page;
+}
+
+function fillStorage(): void {
+  vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
+    throw new DOMException('', 'QuotaExceededError');
+  });
+}
+
+test.each([
+  ['one', true],
+  ['workers', true],
+  ['one', false],
+] as const)('two clearings cost no key (host %s, Web Locks %s)', async (host, webLocks) => {
+  startBrowser(webLocks);
+  const page = await load(host);
+  await page.call.startOver();
+  await put(page, 'a');
+  await page.call.run('kill s2');
+  await Promise.all([put(page, 'b'), clear()]);
+  const hash = await page.call.hash();
+  await clear();
+  expect(await page.call.hash()).toBe(hash);
+  expect(await page.call.export()).not.toContain('crash');
+  expect(page.session.state()).toMatchObject({
+    notices: [{ kind: 'storage-lost', cluster: 'stored' }],
+    cluster: { canUndo: false },
+  });
+  await expectKeys(await reload(page), 'ab');
+});
+
+test('any one database may be deleted', async () => {
+  const page = await load();
+  await page.call.run('kill s2');
+  await page.call['histories.rename'](1, 'Mine');
+  for (const [i, end] of ['clusters', 'session', 'log', 's1', 's2', 'pd1'].entries()) {
+    await put(page, `${i}`);
+    const names = (await databasesUnder('loom/')).filter((name) => name.endsWith(end));
+    expect(names).toHaveLength(1);
+    await deleteDB(names[0] ?? '');
+  }
+  expect(await page.call.run('restart s2')).toMatchObject({ ok: true });
+  expect(await page.call['histories.list']()).toMatchObject([{ name: 'Mine', live: true }]);
+  await expectKeys(await reload(page), '012345');
+});
+
+test('a clearing may come at any point of the repair, or of a change of history', async () => {
+  const page = await load();
+  await put(page, 'a');
+  for (const turns of [0, 5, 15, 30, 50, 80, 120])
+    for (const isUndo of [false, true]) {
+      await put(page, 'b');
+      const first = isUndo ? page.call['histories.undo']().catch(() => null) : await clear();
+      for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
+      await Promise.all([first, clear()]);
+    }
+  await put(page, 'c');
+  await expectKeys(await reload(page), 'abc');
+});
+
+test('every tab stores its own cluster again, and a recording plays on', async () => {
+  const one = await load();
+  const other = await load();
+  await put(one, 'a');
+  await clear();
+  await other.call.import(await one.call.export(), 'beginning');
+  await clear();
+  while (!(await other.call.pump('max', false)).ended);
+  expect(await other.call.hash()).toBe(await one.call.hash());
+  expect((await one.call.list()).clusters).toHaveLength(2);
+});
+
+test('a cluster that cannot be stored again goes on in memory', async () => {
+  const page = await load();
+  await put(page, 'a');
+  vi.spyOn(indexedDB, 'open').mockImplementation(() => {
+    throw new DOMException('', 'SecurityError');
+  });
+  await clear();
+  await put(page, 'b');
+  for (const line of ['kill s1', 'restart s1'])
+    expect(await page.call.run(line)).toMatchObject({ ok: true });
+  expect(await page.call['histories.undo']()).toMatchObject({ ok: true });
+  expect(page.session.state()).toMatchObject({
+    storage: { kind: 'memory' },
+    notices: [{ kind: 'storage-lost', cluster: 'memory' }],
+  });
+  await expectKeys(page, 'ab');
+});
+
+test.each(['clusters', 'session', 'kept', 'log', 's1', 's2'])(
+  'a tab stores its work and gives way to an upgrade of %s',
+  async (end) => {
+    const page = await load();
+    await page.call['histories.rename'](1, 'Mine');
+    await page.call.run('kill s2');
+    await put(page, 'a');
+    const waiting = page.call.run('wait 600m');
+    const where = (await databasesUnder('loom/')).find((name) => name.endsWith(end)) ?? '';
+    // The upgrade is undone, so that this version can read what the newer one would find.
+    await openDB(where, 2, {
+      upgrade(_database, _from, _to, change) {
+        change.done.catch(() => undefined);
+        change.abort();
+      },
+    }).catch(() => undefined);
+    await waiting;
+    await page.call.list();
+    expect(page.session.state().phase).toEqual({ name: 'newer', where, gaveWay: true });
+    await expectKeys(await load(), 'a');
+  },
+);
+
+test('a cluster that waits for room can be saved, and outlasts an upgrade', async () => {
+  const page = await load();
+  await put(page, 'a');
+  expect(roomAdvice(page.session.state())).not.toContain('delete');
+  await page.call.create(PLAN);
+  expect(roomAdvice(page.session.state())).toContain('delete another cluster');
+  await put(page, 'b');
+  fillStorage();
+  const stuck = new Promise<void>((resolve) => {
+    page.session.subscribe(() => {
+      if (page.session.state().notices.some(({ kind }) => kind === 'nothing-stored')) resolve();
+    });
+  });
+  const writing = put(page, 'c');
+  await stuck;
+  expect(await page.call.export()).toContain('"b"');
+  (await openDB('loom/clusters', 2)).close();
+  await writing;
+  expect(page.session.state().notices).toMatchObject([{ kind: 'storage-lost', cluster: 'memory' }]);
+  await expectKeys(page, 'bc');
+});

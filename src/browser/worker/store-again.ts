@@ -1,0 +1,95 @@
+// Stores a running cluster again after the browser has closed or deleted its databases. A replay in memory gives the disks,
+// which become a new generation. The lab stays, so waiting calls go on and the journal shows no trace.
+// (architecture.md#losing-the-databases)
+
+import { assert } from '../../base/assert.ts';
+import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
+import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
+import type { SessionDb } from '../storage/session-db.ts';
+import { dropGeneration } from './generations.ts';
+import { rowsOn, storedShelf } from './kept-histories.ts';
+import { goOnInMemory, storeAndGoOn, storeRecording, whole } from './live-cluster.ts';
+import { QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
+import { replaceLive, type Running, type RunningCluster } from './running-cluster.ts';
+
+interface Keeping {
+  readonly entry: ClusterEntry;
+  /** Opens the list and the session again, and creates them if they are gone. */
+  reconnect(): Promise<SessionDb>;
+  /** Stores and shows the cluster's row. */
+  keep(entry: ClusterEntry): Promise<void>;
+}
+
+const TRIES = 5;
+const AGAIN_MS = 100;
+
+/** The browser may still be deleting databases, so the first failures are not final. */
+export async function persistently<T>(work: () => Promise<T>): Promise<T> {
+  for (let tries = 1; ; tries++)
+    try {
+      return await work();
+    } catch (error) {
+      const isFinal = isQuotaExceeded(error) || (error instanceof DamagedData && error.later);
+      if (isFinal || tries === TRIES) throw error;
+      await new Promise((again) => setTimeout(again, tries * AGAIN_MS));
+    }
+}
+
+/** Call it in the lab's turn. If it throws, the cluster goes on in memory. */
+export async function storeAgain(
+  cluster: RunningCluster,
+  running: Running,
+  keeping: Keeping,
+): Promise<void> {
+  const { entry } = keeping;
+  const surroundings = cluster.surroundings(running.readers);
+  // The recording goes first, because it is quick to store and is all that a reload needs.
+  const reconnect = async (): Promise<SessionDb> => {
+    const session = await keeping.reconnect();
+    if (!(await session.has(entry.generation)))
+      await storeRecording({ entry, session }, running.lab.conductor, surroundings.build);
+    return session;
+  };
+  await reconnect().catch(() => undefined);
+  const replayed = await replay(cluster, running);
+  await running.live.stop().catch(() => undefined);
+  replaceLive(running, await goOnInMemory(replayed, surroundings));
+  await persistently(async () => {
+    const session = await reconnect();
+    const canUndo = entry.aside !== null && (await session.has(entry.aside));
+    const home = { entry: { ...nextOf(entry), aside: canUndo ? entry.aside : null }, session };
+    await dropGeneration(home);
+    const starting = storeAndGoOn(home, replayed, surroundings);
+    replaceLive(running, await whole(starting, () => keeping.keep(home.entry)));
+    // Whatever cannot be deleted now goes when the cluster next starts over.
+    await leaveGeneration(entry, session).catch(() => undefined);
+  });
+}
+
+async function replay(cluster: RunningCluster, running: Running): Promise<Rehearsal> {
+  const { conductor } = running.lab;
+  const beganMs = performance.now();
+  const onProgress = async (): Promise<void> => {
+    if (performance.now() - beganMs > QUIET_MS)
+      cluster.notice({ kind: 'storage-lost', cluster: 'storing' });
+  };
+  const replayed = await rehearse(
+    cluster,
+    running,
+    { recording: conductor.recording() },
+    onProgress,
+  );
+  assert(replayed.conductor.hash() === conductor.hash(), 'a replay gives the same journal');
+  return replayed;
+}
+
+/** The live history keeps its name and number, unless a change of history had already claimed the next generation. */
+async function leaveGeneration(entry: ClusterEntry, session: SessionDb): Promise<void> {
+  const shelf = storedShelf(entry.id);
+  const rows = await rowsOn(shelf);
+  const { generation } = nextOf(entry);
+  const live = rows.find((row) => row.generation === entry.generation);
+  if (live !== undefined && rows.every((row) => row.generation !== generation))
+    await shelf('write', (open) => open.put({ ...live, generation }));
+  await dropGeneration({ entry, session });
+}

@@ -1,0 +1,71 @@
+// What happens to the browser's storage concerns your own cluster, so it is said on every screen, even during a lesson.
+
+import { useSyncExternalStore, type ReactNode } from 'react';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import { gaveWayWords, isAllStored } from '../../../browser/protocol/storage-advice.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { saveRecording } from '../../actions/cluster-files.ts';
+import { reloadPage } from '../../navigation/navigate.ts';
+import type { NoticeButton } from '../../platform/notices.ts';
+import { useUpdates } from '../../platform/updates.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { REFUSED } from '../../state/selection/viewer-store.ts';
+import { Lasting } from './lasting.ts';
+import { isAboutStorage, saveFirstWords, storageWords } from './storage-words.ts';
+
+export function StorageNotices({ session }: { readonly session: Session }): ReactNode {
+  const state = useSyncExternalStore(session.subscribe, session.state);
+  const { phase, waitingFor, notices, playground } = state;
+  const { updated } = useUpdates();
+  const isInScene = useInScene();
+  const save: NoticeButton = {
+    label: t('Save the recording'),
+    isMain: true,
+    keepsNotice: true,
+    run: () => void saveRecording(session),
+  };
+  const files = phase.name === 'running' ? [save] : [];
+  const isAtRisk = files.length > 0 && !isAllStored(state) && playground?.link !== 'following';
+  return (
+    <>
+      {updated && (
+        <Lasting
+          topic="updated"
+          head={t('Loom was updated.')}
+          text={paragraph([
+            t('Some parts will not open until you reload the page.'),
+            ...(isAtRisk ? [saveFirstWords()] : []),
+          ])}
+          cannotClose
+          buttons={[...(isAtRisk ? files : []), { label: t('Reload the page'), run: reloadPage }]}
+        />
+      )}
+      {isInScene && phase.name === 'newer' && phase.gaveWay && (
+        <Lasting topic="gave-way" text={gaveWayWords()} />
+      )}
+      {notices.filter(isAboutStorage).map((notice) => (
+        <Lasting
+          key={notice.id}
+          // Untranslated: a topic is an id.
+          topic={`storage ${notice.id}`}
+          {...REFUSED}
+          {...storageWords(notice, state)}
+          buttons={files}
+          cannotClose={notice.kind === 'nothing-stored'}
+          onClose={() => session.dismiss(notice.id)}
+        />
+      ))}
+      {waitingFor !== null && (
+        <Lasting
+          topic="waiting"
+          icon="slow"
+          tone="waiting"
+          head={t('Loom is waiting for its database {name}.', { name: waitingFor })}
+          text={t('Another tab may be holding it. If Loom is open in other tabs, close them.')}
+          cannotClose
+          buttons={files}
+        />
+      )}
+    </>
+  );
+}

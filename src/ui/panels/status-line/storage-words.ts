@@ -1,0 +1,71 @@
+// The sentences about a browser that refuses, loses or takes back its storage.
+
+import type { Notice, SessionState } from '../../../browser/protocol/session-types.ts';
+import { roomAdvice } from '../../../browser/protocol/storage-advice.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { longName } from '../../../projections/state/format.ts';
+
+export interface Words {
+  readonly head: string;
+  readonly text: string;
+}
+
+const KINDS = ['storage-full', 'nothing-stored', 'recording-not-stored', 'storage-lost'] as const;
+
+export type StorageNotice = Extract<Notice, { kind: (typeof KINDS)[number] }>;
+
+export const isAboutStorage = (notice: Notice): notice is StorageNotice =>
+  KINDS.some((kind) => kind === notice.kind);
+
+export const saveFirstWords = (): string =>
+  t('Save the recording before you reload or close this tab.');
+
+function lossWords({ cluster }: Extract<Notice, { kind: 'storage-lost' }>): Words {
+  if (cluster === 'memory')
+    return {
+      head: t('Loom lost its databases, so your cluster is now only in memory.'),
+      text: saveFirstWords(),
+    };
+  const head = t('The browser closed or cleared Loom’s storage.');
+  switch (cluster) {
+    case 'storing':
+      return { head, text: t('Loom is storing your cluster again. Keep this tab open.') };
+    case 'stored':
+      return {
+        head,
+        text: t('Your open cluster is stored again. Other clusters and histories may be gone.'),
+      };
+    case 'none':
+      return { head, text: t('Your clusters may be gone.') };
+  }
+}
+
+export function storageWords(notice: StorageNotice, state: SessionState): Words {
+  switch (notice.kind) {
+    case 'storage-full':
+      return {
+        head: t('The browser’s storage is full.'),
+        text: paragraph([
+          t('{node} reports a full disk, as a real one would.', { node: longName(notice.node) }),
+          roomAdvice(state),
+        ]),
+      };
+    case 'nothing-stored':
+      return notice.full
+        ? {
+            head: t('The browser’s storage is full, so the cluster is waiting.'),
+            text: roomAdvice(state),
+          }
+        : {
+            head: t('The browser does not save any data, so the cluster is waiting.'),
+            text: saveFirstWords(),
+          };
+    case 'recording-not-stored':
+      return {
+        head: t('The browser refused to store the newest events.'),
+        text: paragraph([saveFirstWords(), notice.reason]),
+      };
+    case 'storage-lost':
+      return lossWords(notice);
+  }
+}
