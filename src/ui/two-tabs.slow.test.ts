@@ -17,6 +17,7 @@ const loadPage = async () => ({
   ...(await import('./state/library/progress.ts')),
   ...(await import('./screens/authoring/editor-store.ts')),
   ...(await import('./app/palette/recall.ts')),
+  ...(await import('./platform/memory.ts')),
   ...(await import('./platform/notices.ts')),
   ...(await import('./state/selection/viewer-store.ts')),
 });
@@ -34,7 +35,7 @@ class Tab {
     setItem: (key: string, text: string) => this.write(key, text),
     removeItem: (key: string) => this.write(key, null),
   });
-  readonly listeners: ((event: { key: string | null }) => void)[] = [];
+  readonly listeners: ((event: { key: string | null; newValue: string | null }) => void)[] = [];
   /** Its writes that have not reached the disk, and those that the disk has not confirmed yet. */
   readonly outgoing: Write[] = [];
   readonly unconfirmed: Write[] = [];
@@ -89,7 +90,8 @@ class Tab {
   }
 
   hear(key: string | null): void {
-    this.act(() => this.listeners.forEach((listener) => listener({ key })));
+    const newValue = this.copy[key ?? ''] ?? null;
+    this.act(() => this.listeners.forEach((listener) => listener({ key, newValue })));
   }
 }
 
@@ -108,7 +110,8 @@ function reset(stored: Record<string, string> = {}): void {
   for (const [key, text] of Object.entries(stored)) disk.set(key, text);
   for (const tab of tabs) {
     tab.act(({ storedScenes }) => storedScenes.remove(storedScenes.use.getState().entries));
-    for (const key of Object.keys(tab.copy)) delete tab.copy[key];
+    for (const key of Object.keys(tab.copy))
+      tab.act(({ forget }) => forget(key.replace('loom.', '')));
     Object.assign(tab.copy, stored);
     for (const queue of [tab.outgoing, tab.unconfirmed, tab.incoming]) queue.length = 0;
     tab.page.useNotices.setState({ notices: [] });

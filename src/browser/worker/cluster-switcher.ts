@@ -166,6 +166,7 @@ export class ClusterSwitcher {
     await this.#leave();
     this.#inMemory(newerWords());
     this.#entry = null;
+    this.#cluster.dismissAll('storage-lost');
     this.#cluster.set({ phase: { name: 'newer', where, gaveWay: true } });
   }
 

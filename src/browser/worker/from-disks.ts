@@ -16,14 +16,8 @@ import {
 } from '../../tikv/ids.ts';
 import { settingsProblem, type SettingChanges } from '../../tikv/config.ts';
 import type { Home } from '../storage/cluster-list.ts';
-import {
-  clusterNow,
-  startAtBeginning,
-  whole,
-  type Found,
-  type LiveCluster,
-  type Surroundings,
-} from './live-cluster.ts';
+import { startAtBeginning, whole, type LiveCluster, type Surroundings } from './live-cluster.ts';
+import { clusterNow, type Found } from './start-again.ts';
 import { imagesOf, lostAmong, type Images } from '../storage/lost-disks.ts';
 import type { StoredSession } from '../storage/session-db.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';

@@ -14,13 +14,12 @@ import { startFromDisks } from './from-disks.ts';
 import { deleteDisk, diskName, IdbDisk } from '../storage/idb-disk.ts';
 import { Savepoints } from './savepoints.ts';
 import {
-  disksOf,
-  startAgain,
   startFromRecording,
   startNew,
   type LiveCluster,
   type Surroundings,
 } from './live-cluster.ts';
+import { disksOf, startAgain } from './start-again.ts';
 import { DisksDiffer } from '../storage/lost-disks.ts';
 import { SessionDb } from '../storage/session-db.ts';
 

@@ -1,13 +1,10 @@
 // A running cluster: its conductor, its hosts, and the writer of its recording. There is one function for each way to
-// start it: new, from a recording, from its databases after a reload, or from the disks alone (from-disks.ts).
+// start it: new, from a recording, after a reload (start-again.ts), or from the disks alone (from-disks.ts).
 // (determinism.md#reloads-and-crashes)
 
-import { assert, must } from '../../base/assert.ts';
+import { must } from '../../base/assert.ts';
 import { clonePlain } from '../../base/plain.ts';
-import { clusterAfter } from '../../sim/cluster-after.ts';
-import type { ClusterConfig } from '../../sim/cluster-config.ts';
-import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
-import type { Hosts } from '../../sim/host.ts';
+import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { rebase, type Rebased } from '../../sim/rebase.ts';
@@ -19,23 +16,14 @@ import {
   type TimedCommand,
 } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
-import { nodesOfCluster } from '../../sim/simulation.ts';
-import { type Micros, type NodeId } from '../../tikv/ids.ts';
-import {
-  Checkpoints,
-  CheckpointSchedule,
-  type Checkpoint,
-  type JournalReaders,
-} from '../storage/checkpoints.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { Checkpoints, CheckpointSchedule, type JournalReaders } from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
-import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
 import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { DiskLog, LogRefused } from '../storage/disk-log.ts';
 import { browserHosts, type BrowserHosts, type NodeThread } from '../hosts/hosts.ts';
 import { diskName, eraOf, fillDisk } from '../storage/idb-disk.ts';
 import type { Locks } from '../storage/locks.ts';
-import { mendDisks, storesToSpare } from '../storage/lost-disks.ts';
-import type { StoredSession } from '../storage/session-db.ts';
 import { HostPlacement } from '../hosts/host-placement.ts';
 import type { Savepoints } from './savepoints.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
@@ -121,7 +109,7 @@ function checkpointsOf(
 type Live = ReturnType<typeof live>;
 
 /** The parts that every way of starting a stored cluster shares. */
-function live(
+export function live(
   home: Home,
   surroundings: Surroundings,
   stored: readonly TimedCommand[],
@@ -224,7 +212,7 @@ function live(
 }
 
 /** Runs one way of starting. If it fails, ends the nodes that it has already started. */
-async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
+export async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
   try {
     const cluster = await parts.start(await start());
     cluster.noteClock(true);
@@ -445,79 +433,4 @@ export async function storeAndGoOn(
   return starting(parts, () =>
     Conductor.load({ ...plan, ...parts.options, hosts: parts.hosts }, saved, commands),
   );
-}
-
-/** The disks of a stored cluster, once no dying worker holds them any more. */
-export function disksOf(home: Home, stored: StoredSession, locks: Locks): Promise<FoundDisk[]> {
-  const { id, generation } = home.entry;
-  const nodes = nodesOfCluster(clusterNow(stored));
-  return findDisks({ cluster: id, generation, locks }, nodes, stored.commands);
-}
-
-/** The cluster as its recording leaves it: with the nodes that joined, and the settings that were changed. */
-export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
-  return clusterAfter(head.recording.cluster, commands);
-}
-
-/** What a reload finds. */
-export interface Found {
-  readonly stored: StoredSession;
-  readonly disks: readonly FoundDisk[];
-  /** Null: the recording is run again from its beginning. */
-  readonly checkpoint: Checkpoint | null;
-}
-
-/**
- * After a reload, replays the recording in memory from the checkpoint to the cut, records the cut, and starts the nodes
- * from their databases. Throws DisksDiffer, or what `replay` throws, if the databases and the history disagree.
- */
-export async function startAgain(
-  home: Home,
-  { stored, disks, checkpoint }: Found,
-  surroundings: Surroundings,
-): Promise<LiveCluster> {
-  const parts = live(home, surroundings, stored.commands, checkpoint?.records);
-  const { until, at, kept } = cutPoint(stored.clock, disks);
-  const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
-  const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
-  if (checkpoint === null && recording.base !== undefined) surroundings.onBase(recording.base);
-  return starting(parts, async () => {
-    let saving: ReturnType<typeof savingFrom> | null = savingFrom(memory, surroundings);
-    const betweenWindows = (conductor: Conductor) =>
-      (saving ?? parts.options.betweenWindows)(conductor);
-    const options = { ...recording, ...parts.options, hosts: memory, betweenWindows };
-    const conductor = await (checkpoint === null
-      ? Conductor.start(options)
-      : resume(checkpoint, { recording, options, followers: surroundings.followers }));
-    const from = conductor.now;
-    const onProgress = (done: { at: Micros }): Promise<void> =>
-      surroundings.onProgress('own', Math.min(done.at, at) - from, at - from);
-    await replayOn(conductor, recording, { until, onProgress });
-    saving = null;
-    conductor.moveTo(at);
-    parts.goOn(conductor.recording().commands);
-    const destroyed = storesToSpare(disks, memory.images());
-    for (const node of destroyed) await conductor.give({ type: 'destroy', node });
-    const swap = async (): Promise<Hosts> => {
-      const restored = await mendDisks(disks, memory.images(), checkpoint === null);
-      surroundings.onMended({ destroyed, restored });
-      return parts.hosts;
-    };
-    const given = await conductor.give({ type: 'power-cut', kept }, { swap });
-    assert(given.ok, 'a power cut is never refused');
-    return conductor;
-  });
-}
-
-/** The conductor as it was at a checkpoint, and those who follow it with what they knew then. */
-function resume(
-  { conductor, commands, followers: known }: Checkpoint,
-  of: {
-    readonly recording: Recording;
-    readonly options: ConductorOptions;
-    readonly followers: JournalReaders;
-  },
-): Promise<Conductor> {
-  of.followers.load(known);
-  return Conductor.load(of.options, conductor, of.recording.commands.slice(0, commands));
 }

@@ -13,20 +13,17 @@ import { LogRefused, redoLog } from '../storage/disk-log.ts';
 import { readStored, recordingOf } from './generations.ts';
 import { CannotStart, type NodeThread } from '../hosts/hosts.ts';
 import {
-  disksOf,
-  startAgain,
   startFromRecording,
   startNew,
   whole,
-  type Found,
   type LiveCluster,
   type Surroundings,
 } from './live-cluster.ts';
+import type { Found } from './start-again.ts';
 import type * as soonCode from './soon-code.ts';
 import { laterPart } from './later-part.ts';
 import { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
-import { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
 import { Outbox } from './outbox.ts';
 import type { Playback } from './playback.ts';
 import { STARTING, type EngineState, type News } from '../protocol/protocol.ts';
@@ -410,7 +407,8 @@ export class RunningCluster {
    * DamagedData if a newer Loom wrote it, CannotStart, or RerunEnded.
    */
   async reopen(entry: ClusterEntry, home: Home, anew: NextGeneration): Promise<void> {
-    const { startFromDisks, withoutRecording } = await this.loadSoon();
+    const { dataOn, disksOf, lostAmong, startFromDisks, withoutRecording, withPd } =
+      await this.loadSoon();
     const read = await readStored(home);
     const known = read.ok ? read.stored : await withoutRecording(home, freshPlan(entry));
     const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
@@ -470,6 +468,7 @@ export class RunningCluster {
     home: Home,
     found: Omit<Found, 'checkpoint'>,
   ): Promise<{ readonly why: NewHistory; readonly reason: string | null } | null> {
+    const { startAgain } = await this.loadSoon();
     const { head, clock } = found.stored;
     const { build, engine } = this.#options;
     const checkpoint = await checkpointBefore(home.entry, clock.at, engine);

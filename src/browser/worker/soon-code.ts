@@ -7,3 +7,5 @@ export { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 export { divergenceOf } from '../../lab/recording/divergence.ts';
 export { startFromDisks, withoutRecording } from './from-disks.ts';
 export { startRecording } from './start-recording.ts';
+export { disksOf, startAgain } from './start-again.ts';
+export { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';

@@ -72,7 +72,13 @@ const Newer = ({ where, gaveWay }: Extract<Phase, { name: 'newer' }>) => (
   >
     <p>{gaveWay ? gaveWayWords() : t('Nothing is broken: this page is older than its data.')}</p>
     <p>{t('Reload the page to get the newer version.')}</p>
-    <WaysOn first="reload" />
+    {gaveWay ? (
+      <div className="page-actions">
+        <Reload look="primary" />
+      </div>
+    ) : (
+      <WaysOn first="reload" />
+    )}
     {/* Untranslated: it goes into a bug report. */}
     <Report text={`${where} belongs to a newer version of Loom.`} />
   </Page>

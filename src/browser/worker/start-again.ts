@@ -1,0 +1,94 @@
+// Starts a stored cluster from its databases after a reload. (determinism.md#reloads)
+
+import { assert } from '../../base/assert.ts';
+import { clusterAfter } from '../../sim/cluster-after.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
+import type { Hosts } from '../../sim/host.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { replayOn } from '../../sim/replay.ts';
+import { nodesOfCluster } from '../../sim/simulation.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Checkpoint, JournalReaders } from '../storage/checkpoints.ts';
+import type { Home } from '../storage/cluster-list.ts';
+import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
+import type { Locks } from '../storage/locks.ts';
+import { mendDisks, storesToSpare } from '../storage/lost-disks.ts';
+import type { StoredSession } from '../storage/session-db.ts';
+import { live, savingFrom, starting, type LiveCluster, type Surroundings } from './live-cluster.ts';
+
+/** The disks of a stored cluster, once no dying worker holds them any more. */
+export function disksOf(home: Home, stored: StoredSession, locks: Locks): Promise<FoundDisk[]> {
+  const { id, generation } = home.entry;
+  const nodes = nodesOfCluster(clusterNow(stored));
+  return findDisks({ cluster: id, generation, locks }, nodes, stored.commands);
+}
+
+/** The cluster as its recording leaves it: with the nodes that joined, and the settings that were changed. */
+export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
+  return clusterAfter(head.recording.cluster, commands);
+}
+
+/** What a reload finds. */
+export interface Found {
+  readonly stored: StoredSession;
+  readonly disks: readonly FoundDisk[];
+  /** Null: the recording is run again from its beginning. */
+  readonly checkpoint: Checkpoint | null;
+}
+
+/**
+ * After a reload, replays the recording in memory from the checkpoint to the cut, records the cut, and starts the nodes
+ * from their databases. Throws DisksDiffer, or what `replay` throws, if the databases and the history disagree.
+ */
+export async function startAgain(
+  home: Home,
+  { stored, disks, checkpoint }: Found,
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const parts = live(home, surroundings, stored.commands, checkpoint?.records);
+  const { until, at, kept } = cutPoint(stored.clock, disks);
+  const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
+  const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
+  if (checkpoint === null && recording.base !== undefined) surroundings.onBase(recording.base);
+  return starting(parts, async () => {
+    let saving: ReturnType<typeof savingFrom> | null = savingFrom(memory, surroundings);
+    const betweenWindows = (conductor: Conductor) =>
+      (saving ?? parts.options.betweenWindows)(conductor);
+    const options = { ...recording, ...parts.options, hosts: memory, betweenWindows };
+    const conductor = await (checkpoint === null
+      ? Conductor.start(options)
+      : resume(checkpoint, { recording, options, followers: surroundings.followers }));
+    const from = conductor.now;
+    const onProgress = (done: { at: Micros }): Promise<void> =>
+      surroundings.onProgress('own', Math.min(done.at, at) - from, at - from);
+    await replayOn(conductor, recording, { until, onProgress });
+    saving = null;
+    conductor.moveTo(at);
+    parts.goOn(conductor.recording().commands);
+    const destroyed = storesToSpare(disks, memory.images());
+    for (const node of destroyed) await conductor.give({ type: 'destroy', node });
+    const swap = async (): Promise<Hosts> => {
+      const restored = await mendDisks(disks, memory.images(), checkpoint === null);
+      surroundings.onMended({ destroyed, restored });
+      return parts.hosts;
+    };
+    const given = await conductor.give({ type: 'power-cut', kept }, { swap });
+    assert(given.ok, 'a power cut is never refused');
+    return conductor;
+  });
+}
+
+/** The conductor as it was at a checkpoint, and those who follow it with what they knew then. */
+function resume(
+  { conductor, commands, followers: known }: Checkpoint,
+  of: {
+    readonly recording: Recording;
+    readonly options: ConductorOptions;
+    readonly followers: JournalReaders;
+  },
+): Promise<Conductor> {
+  of.followers.load(known);
+  return Conductor.load(of.options, conductor, of.recording.commands.slice(0, commands));
+}
