@@ -2,6 +2,7 @@
 // a notice says so, and the cluster keeps the original.
 
 import { must } from '../../base/assert.ts';
+import type { LabCore } from '../../lab/lab-core.ts';
 import { divergenceOf, type Divergence } from '../../lab/recording/divergence.ts';
 import { writeRecording, type RecordingFile } from '../../lab/recording/recording-format.ts';
 import type { Fitted } from '../../sim/rebase.ts';
@@ -9,16 +10,27 @@ import { planOf } from '../../sim/recording.ts';
 import type { Home } from '../storage/cluster-list.ts';
 import { keep, summaryOf } from './generations.ts';
 import type { WithShelf } from '../../lab/histories/shelf.ts';
-import { startAtBeginning, startFromRecording } from './live-cluster.ts';
+import {
+  startAtBeginning,
+  startFromRecording,
+  type LiveCluster,
+  type Surroundings,
+} from './live-cluster.ts';
 import { Playback } from './playback.ts';
-import type { RunningCluster } from './running-cluster.ts';
-import { ORIGINAL } from '../protocol/session-types.ts';
+import { ORIGINAL, type Notice } from '../protocol/session-types.ts';
 
 /** A recording from outside. Only a link says which `build` made it. */
 export type Opened = RecordingFile & { readonly build?: string };
 
 interface Place {
-  readonly cluster: RunningCluster;
+  readonly cluster: {
+    readonly running: { readonly lab: LabCore } | null;
+    run(
+      start: (around: Surroundings) => Promise<LiveCluster>,
+      follow?: (live: LiveCluster) => Playback,
+    ): Promise<void>;
+    notice(facts: Omit<Extract<Notice, { divergence: Divergence }>, 'id'>): void;
+  };
   readonly shelf: WithShelf;
   readonly id: string;
   /** Null if nothing is stored. */
