@@ -1,12 +1,10 @@
 // A running cluster: its conductor, its hosts, and the writer of its recording. There is one function for each way to
-// start it: new, from a recording, from its databases after a reload, or from the disks alone (from-disks.ts).
+// start it: new, from a recording, after a reload (start-again.ts), or from the disks alone (from-disks.ts).
 // (determinism.md#reloads-and-crashes)
 
-import { assert, must } from '../../base/assert.ts';
-import { clusterAfter } from '../../sim/cluster-after.ts';
-import type { ClusterConfig } from '../../sim/cluster-config.ts';
-import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
-import type { Hosts } from '../../sim/host.ts';
+import { must } from '../../base/assert.ts';
+import { clonePlain } from '../../base/plain.ts';
+import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { rebase, type Rebased } from '../../sim/rebase.ts';
@@ -18,22 +16,14 @@ import {
   type TimedCommand,
 } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
-import { nodesOfCluster } from '../../sim/simulation.ts';
-import { type Micros, type NodeId } from '../../tikv/ids.ts';
-import {
-  Checkpoints,
-  CheckpointSchedule,
-  type Checkpoint,
-  type JournalReaders,
-} from '../storage/checkpoints.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { Checkpoints, CheckpointSchedule, type JournalReaders } from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
-import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
-import { DiskLog } from '../storage/disk-log.ts';
+import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
+import { DiskLog, LogRefused } from '../storage/disk-log.ts';
 import { browserHosts, type BrowserHosts, type NodeThread } from '../hosts/hosts.ts';
 import { diskName, eraOf, fillDisk } from '../storage/idb-disk.ts';
 import type { Locks } from '../storage/locks.ts';
-import { mendDisks, storesToSpare } from '../storage/lost-disks.ts';
-import type { StoredSession } from '../storage/session-db.ts';
 import { HostPlacement } from '../hosts/host-placement.ts';
 import type { Savepoints } from './savepoints.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
@@ -63,6 +53,8 @@ export interface Surroundings {
   readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
   readonly onNotStored: (reason: string) => void;
+  readonly onBehind: (isBehind: boolean) => void;
+  readonly onInterrupted: (interruption: Interruption) => void;
   /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
   readonly onStuck: (error: unknown) => void;
   /** A reload found missing, damaged or changed disks, and has dealt with them using the history. */
@@ -92,6 +84,8 @@ export interface LiveCluster {
   moves(does: boolean): void;
   /** Nobody waits any more for what the browser does not store. */
   leave(): void;
+  /** After a loss, the nodes run on from memory until they are stopped. An upgrade ends even a long wait. */
+  interrupt(kind: Interruption['kind']): void;
   /** Ends every node, as closing the tab would. */
   stop(): Promise<void>;
 }
@@ -115,7 +109,7 @@ function checkpointsOf(
 type Live = ReturnType<typeof live>;
 
 /** The parts that every way of starting a stored cluster shares. */
-function live(
+export function live(
   home: Home,
   surroundings: Surroundings,
   stored: readonly TimedCommand[],
@@ -127,7 +121,18 @@ function live(
   const commands = [...stored];
   let opening = true;
   let again = stored.length > 0;
+  const interruptions = new Set<Interruption['kind']>();
+  const isLost = (): boolean => interruptions.has('lost');
+  const interrupt = (kind: Interruption['kind']): void => {
+    interruptions.add(kind);
+    checkpoints.end();
+  };
+  const watch = new DatabaseWatch((interruption) => {
+    interrupt(interruption.kind);
+    surroundings.onInterrupted(interruption);
+  });
   const hosts = browserHosts({
+    watch,
     cluster: entry.id,
     generation: entry.generation,
     locks: surroundings.locks,
@@ -140,6 +145,8 @@ function live(
   const log = new DiskLog(entry, {
     stand: () => must(running, 'a running cluster').stand,
     onStuck: surroundings.onStuck,
+    watch,
+    isLost,
   });
   const settle = () => log.settle();
   const { mayGather } = surroundings;
@@ -150,7 +157,8 @@ function live(
     session,
     generation: entry.generation,
     stored: stored.length,
-    onRefused: surroundings.onNotStored,
+    onRefused: (reason) => (isLost() ? undefined : surroundings.onNotStored(reason)),
+    onBehind: (isBehind) => surroundings.onBehind(isBehind || isLost()),
     settle,
   });
   const options = {
@@ -159,12 +167,16 @@ function live(
       commands[index] = timed;
       if (!again) await ahead.command(timed, index);
     },
-    betweenWindows: (conductor: Conductor) =>
-      opening
-        ? null
-        : (checkpoints.note(conductor, surroundings.rushes?.()) ??
-          placement.note(conductor) ??
-          surroundings.room()),
+    betweenWindows: (conductor: Conductor) => {
+      if (opening) return null;
+      if (isLost()) return surroundings.room();
+      if (interruptions.has('upgrade')) throw new LogRefused();
+      return (
+        checkpoints.note(conductor, surroundings.rushes?.()) ??
+        placement.note(conductor) ??
+        surroundings.room()
+      );
+    },
   };
   /** From here on, commands are new; before, they were run again and are stored already. */
   const goOn = (done: readonly TimedCommand[]): void => {
@@ -175,12 +187,14 @@ function live(
     try {
       await hosts.stop();
     } finally {
-      await log.close();
+      await log.close().finally(() => watch.clear());
     }
   };
-  const start = (conductor: Conductor): LiveCluster => {
+  const start = async (conductor: Conductor): Promise<LiveCluster> => {
     opening = false;
     running = conductor;
+    for (const [node, life] of conductor.generations())
+      await watch.addIfThere(diskName(entry.id, entry.generation, node, life));
     return {
       conductor,
       hosts,
@@ -190,6 +204,7 @@ function live(
       part: () => placement.part(conductor),
       moves: (does) => placement.moves(does),
       leave: () => log.leave(),
+      interrupt,
       stop,
     };
   };
@@ -197,9 +212,9 @@ function live(
 }
 
 /** Runs one way of starting. If it fails, ends the nodes that it has already started. */
-async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
+export async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
   try {
-    const cluster = parts.start(await start());
+    const cluster = await parts.start(await start());
     cluster.noteClock(true);
     // What was just run again need not be run by the next reload.
     await cluster.checkpoint();
@@ -286,6 +301,7 @@ export const inMemory = (conductor: Conductor): LiveCluster => ({
   part: () => Promise.resolve(),
   moves: () => undefined,
   leave: () => undefined,
+  interrupt: () => undefined,
   stop: () => Promise.resolve(),
 });
 
@@ -363,19 +379,46 @@ export async function startFromRecording(
   return storeAndGoOn(home, { conductor, hosts: memory }, surroundings);
 }
 
+interface Replayed {
+  readonly conductor: Conductor;
+  readonly hosts: MemoryHosts;
+}
+
+/** Goes on in memory with a copy of a replayed cluster, whose records now go to these surroundings. */
+export async function goOnInMemory(
+  { conductor, hosts: memory }: Replayed,
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const hosts = memoryHosts({ images: memory.images() });
+  const options = {
+    ...planOf(conductor.recording()),
+    hosts,
+    onRecords: surroundings.onRecords,
+    betweenWindows: savingFrom(hosts, surroundings),
+  };
+  const saved = clonePlain(await conductor.save());
+  return inMemory(await Conductor.load(options, saved, conductor.commands));
+}
+
+export function storeRecording(
+  { entry, session }: Home,
+  conductor: Conductor,
+  build: string,
+): Promise<void> {
+  const recording = { format: RECORDING_FORMAT, ...planOf(conductor.recording()) } as const;
+  return session.begin(entry.generation, { recording, build }, conductor.commands, conductor.stand);
+}
+
 /** Stores the recording and disks of a cluster that ran in memory, and goes on over those databases. */
 export async function storeAndGoOn(
   home: Home,
-  { conductor, hosts: memory }: { readonly conductor: Conductor; readonly hosts: MemoryHosts },
+  { conductor, hosts: memory }: Replayed,
   surroundings: Surroundings,
 ): Promise<LiveCluster> {
   const plan = planOf(conductor.recording());
   const commands = [...conductor.commands];
   const { id, generation } = home.entry;
-  const head = { format: RECORDING_FORMAT, ...plan } as const;
-  await home.session.begin(generation, { recording: head, build: surroundings.build });
-  await home.session.command(generation, 0, commands);
-  await home.session.clock(generation, conductor.stand);
+  await storeRecording(home, conductor, surroundings.build);
   const lives = new Map(conductor.generations());
   const filled = await Promise.allSettled(
     memory
@@ -390,79 +433,4 @@ export async function storeAndGoOn(
   return starting(parts, () =>
     Conductor.load({ ...plan, ...parts.options, hosts: parts.hosts }, saved, commands),
   );
-}
-
-/** The disks of a stored cluster, once no dying worker holds them any more. */
-export function disksOf(home: Home, stored: StoredSession, locks: Locks): Promise<FoundDisk[]> {
-  const { id, generation } = home.entry;
-  const nodes = nodesOfCluster(clusterNow(stored));
-  return findDisks({ cluster: id, generation, locks }, nodes, stored.commands);
-}
-
-/** The cluster as its recording leaves it: with the nodes that joined, and the settings that were changed. */
-export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
-  return clusterAfter(head.recording.cluster, commands);
-}
-
-/** What a reload finds. */
-export interface Found {
-  readonly stored: StoredSession;
-  readonly disks: readonly FoundDisk[];
-  /** Null: the recording is run again from its beginning. */
-  readonly checkpoint: Checkpoint | null;
-}
-
-/**
- * After a reload, replays the recording in memory from the checkpoint to the cut, records the cut, and starts the nodes
- * from their databases. Throws DisksDiffer, or what `replay` throws, if the databases and the history disagree.
- */
-export async function startAgain(
-  home: Home,
-  { stored, disks, checkpoint }: Found,
-  surroundings: Surroundings,
-): Promise<LiveCluster> {
-  const parts = live(home, surroundings, stored.commands, checkpoint?.records);
-  const { until, at, kept } = cutPoint(stored.clock, disks);
-  const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
-  const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
-  if (checkpoint === null && recording.base !== undefined) surroundings.onBase(recording.base);
-  return starting(parts, async () => {
-    let saving: ReturnType<typeof savingFrom> | null = savingFrom(memory, surroundings);
-    const betweenWindows = (conductor: Conductor) =>
-      (saving ?? parts.options.betweenWindows)(conductor);
-    const options = { ...recording, ...parts.options, hosts: memory, betweenWindows };
-    const conductor = await (checkpoint === null
-      ? Conductor.start(options)
-      : resume(checkpoint, { recording, options, followers: surroundings.followers }));
-    const from = conductor.now;
-    const onProgress = (done: { at: Micros }): Promise<void> =>
-      surroundings.onProgress('own', Math.min(done.at, at) - from, at - from);
-    await replayOn(conductor, recording, { until, onProgress });
-    saving = null;
-    conductor.moveTo(at);
-    parts.goOn(conductor.recording().commands);
-    const destroyed = storesToSpare(disks, memory.images());
-    for (const node of destroyed) await conductor.give({ type: 'destroy', node });
-    const swap = async (): Promise<Hosts> => {
-      const restored = await mendDisks(disks, memory.images(), checkpoint === null);
-      surroundings.onMended({ destroyed, restored });
-      return parts.hosts;
-    };
-    const given = await conductor.give({ type: 'power-cut', kept }, { swap });
-    assert(given.ok, 'a power cut is never refused');
-    return conductor;
-  });
-}
-
-/** The conductor as it was at a checkpoint, and those who follow it with what they knew then. */
-function resume(
-  { conductor, commands, followers: known }: Checkpoint,
-  of: {
-    readonly recording: Recording;
-    readonly options: ConductorOptions;
-    readonly followers: JournalReaders;
-  },
-): Promise<Conductor> {
-  of.followers.load(known);
-  return Conductor.load(of.options, conductor, of.recording.commands.slice(0, commands));
 }
