@@ -7,6 +7,39 @@ import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/fil
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 import { openDoor } from './support/road.ts';
+import { statusLine } from './support/bench.ts';
+
+test('a dropped file opens on any screen, or the page says why not', async ({ page }, info) => {
+  const drop = async (name: string, text: string, copies = 1): Promise<void> => {
+    const path = info.outputPath(name);
+    writeFileSync(path, text);
+    await dropOn(page, page.locator('main'), Array<string>(copies).fill(path));
+  };
+  const lesson = (title: string): string =>
+    `format: loom/1\nid: ${title}\ntitle: ${title}\nseed: 1\ncluster: { stores: 1 }\nscript: [{ id: a, say: Hello. }]`;
+  await openStopped(page, '?teachers&host=one&storage=memory');
+  await drop('notes.txt', 'no command');
+  await expect(statusLine(page)).toContainText('could not open notes.txt');
+  await drop('rule.yaml', 'format: loom-rule/1\nname: A');
+  await expect(statusLine(page)).toContainText(/rule.yaml.*lowercase/);
+  await drop('twice.yaml', lesson('twice'), 2);
+  await expect(statusLine(page)).toContainText('Drop a single file');
+  for (const title of ['first', 'second']) {
+    await drop('lesson.yaml', lesson(title));
+    await expect(page.locator('.learn-title')).toContainText(title);
+  }
+  await drop('script.loom', 'wait 3s\nput dropped 1');
+  await expect(page.locator('.bench')).toBeVisible();
+  expect(await page.evaluate(() => window.lab.export())).toContain('dropped');
+  await openDoor(page, 'teachers');
+  await page.getByRole('button', { name: /^Assignments/ }).click();
+  await expect(page.getByRole('button', { name: 'Open a file' })).toBeVisible();
+  await drop(
+    'week.yaml',
+    'format: loom-assignment/1\nid: week\ntitle: Dropped week\ntasks: [{ lesson: elect }]',
+  );
+  await expect(page.locator('main')).toContainText('Dropped week');
+});
 
 test('an old script opens, a dropped folder and a zip get their rows, and the editor warns', async ({
   page,

@@ -23,6 +23,8 @@ interface Site {
   /** The next build: every script has another name, and the service worker has another cache. */
   deployed: boolean;
   refused: RegExp | null;
+  /** Every answer is an error page with this status. */
+  outage?: number;
 }
 
 function fileOf({ deployed }: Site, path: string): string | Buffer | null {
@@ -44,6 +46,9 @@ const test = base.extend<{ site: Site }>({
       const path = url.replace(/^\/course\/|\?.*/g, '');
       response.setHeader('content-type', TYPES[extname(path) || '.html'] ?? 'text/plain');
       response.setHeader('cache-control', 'no-store');
+      if (site.outage !== undefined)
+        return void response.writeHead(site.outage, { 'content-type': 'text/html' }).end('Sorry');
+      if (path === 'mine.yaml') return void response.end('my lesson');
       if (path === 'slides.bin') response.write('first half, ');
       if (path === 'slides.bin' || path === 'grades.html')
         return void setTimeout(() => response.end('the rest'), SLOW_MS);
@@ -93,6 +98,30 @@ test('slow files of the site arrive whole after a visit to Loom', async ({ page,
   expect(slides).toBe('first half, the rest');
   await page.goto(`${folderOf(site)}grades.html`);
   await expect(page.locator('body')).toHaveText('the rest');
+});
+
+test('the offline copy stands in for every error, and keeps none', async ({ page, site }) => {
+  await open(page, `${folderOf(site)}?storage=memory&host=one`);
+  await controlled(page);
+  const files = JSON.parse(readFileSync(join(DIST, 'files.json'), 'utf8')) as string[];
+  const kept = ['mine.yaml', ...files.filter((name) => !/\.js$|\.language-/.test(name))];
+  const sizes = (names: string[]) =>
+    page.evaluate(
+      (all) => Promise.all(all.map(async (name) => (await (await fetch(name)).blob()).size)),
+      names,
+    );
+  const before = await sizes(kept);
+  site.outage = 200;
+  expect(await sizes(['mine.yaml'])).toEqual(before.slice(0, 1));
+  for (const status of [403, 404, 429, 500, 503]) {
+    site.outage = status;
+    expect(await sizes(kept), `status ${status}`).toEqual(before);
+  }
+  await page.reload();
+  await waitForPhase(page, 'running');
+  site.outage = 401;
+  await page.reload();
+  await expect(page.locator('body')).toHaveText('Sorry');
 });
 
 for (const [host, refused, words] of [

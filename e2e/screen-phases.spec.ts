@@ -75,7 +75,7 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
 
 test('records that cannot be folded end in a page that says so', async ({ page }) => {
   await sendStaticPage(page, { records: records.slice(3), at });
-  await expect(page.getByRole('heading', { name: 'Loom stopped because of a bug' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'This screen could not be shown' })).toBeVisible();
   await page.getByText('Details for a bug report').click();
   await expect(page.getByText(/record \d+ is folded where/)).toBeVisible();
 });

@@ -1,7 +1,9 @@
 // Divides the page's code into files. The page and its workers are entries of one module graph, so all threads share the
 // same files. A worker has no DOM, so what it can reach never shares a file with what only the page uses.
-import { dirname, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
+import { root } from './house.mjs';
 
+const DOWNLOADS = join(root, 'src/browser/protocol/downloads.ts');
 const WORKER_URL = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
 const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
 
@@ -76,8 +78,8 @@ export function pageParts() {
   const parts = new Map();
   /** @type {(part: string, id: string) => boolean} */
   const has = (part, id) => parts.get(part)?.has(id) === true;
-  /** @type {Set<string>} */
-  const sharedFiles = new Set();
+  /** What each file imports statically. @type {Map<string, string[]>} */
+  const imports = new Map();
   return {
     name: 'page-parts',
     enforce: 'pre',
@@ -87,11 +89,23 @@ export function pageParts() {
         rolldownOptions: { output: { codeSplitting: { groups: groupsOf(has) } } },
         modulePreload: {
           polyfill: false,
-          // Vite preloads by adding links to the document, which a worker does not have.
-          resolveDependencies: (_, files, { hostId }) => (sharedFiles.has(hostId) ? [] : files),
+          resolveDependencies(file, files, { hostId, hostType }) {
+            if (hostType === 'html') return files;
+            // Vite lists nothing for a file without imports. What the importer has loaded needs no download.
+            const running = new Set([hostId]);
+            for (const name of running)
+              for (const next of imports.get(name) ?? []) running.add(next);
+            return [...new Set([file, ...files])].filter((name) => !running.has(name));
+          },
         },
       },
     }),
+    // Vite wraps each `import()` in this helper. Its own needs a document, and cannot try again.
+    load: {
+      order: 'pre',
+      filter: { id: /vite\/preload-helper/ },
+      handler: () => `export { importPart as __vitePreload } from ${JSON.stringify(DOWNLOADS)};`,
+    },
     // Vite would bundle each worker on its own.
     transform: {
       filter: { id: /start-worker\.ts$/ },
@@ -109,8 +123,7 @@ export function pageParts() {
     },
     generateBundle(_, bundle) {
       for (const file of Object.values(bundle))
-        if (file.type === 'chunk' && file.moduleIds.some((id) => has('workers', id)))
-          sharedFiles.add(file.fileName);
+        if (file.type === 'chunk') imports.set(file.fileName, file.imports);
     },
     transformIndexHtml: (_, { bundle = {} }) =>
       workerFiles(bundle).map((fileName) => ({

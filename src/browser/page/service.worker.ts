@@ -1,5 +1,5 @@
 // Keeps the whole page in the browser, so that lessons work without a network and an open tab outlives a deployment. The page
-// itself comes from the server while there is one, so an update is seen at once. Other files of the site are left alone.
+// itself comes from the server while that delivers it, so an update is seen at once. Other files of the site are left alone.
 // Untranslated file: nobody reads the names of caches, or this thread’s errors.
 
 import type { LanguageMessage } from '../protocol/languages.ts';
@@ -13,7 +13,7 @@ const CACHE = `${OURS}${__BUILD_ID__}`;
 const PATIENCE_MS = 4000;
 
 /** These names have a fingerprint, so what is kept under them never changes. */
-const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|woff2)$/;
+const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|woff2|html|json)$/;
 /** Only a reader of that language gets such a file. (scripts/languages.mjs) */
 const LANGUAGE = /^assets\/([\w-]+)\.language-/;
 const LESSON = /\.(?:ya?ml|json)$/;
@@ -52,10 +52,25 @@ async function filesOf(language: string | null): Promise<string[]> {
     .map((file) => `${scope}${file}`);
 }
 
+/** Some hosts send their error page with the status 200. */
+const isFile = (name: string, { ok, headers }: Response): boolean =>
+  ok && (name.endsWith('.html') || headers.get('content-type')?.includes('html') !== true);
+
+/** Keeps all of these files, or none. */
+async function keepFiles(cache: Cache, names: string[]): Promise<void> {
+  await cache.addAll(names);
+  for (const name of names) {
+    const kept = await cache.match(name, ANY);
+    if (kept !== undefined && isFile(name, kept)) continue;
+    await Promise.all(names.map((each) => cache.delete(each, ANY)));
+    throw new Error(`The server sent a page in place of ${name}.`);
+  }
+}
+
 async function keepLanguage({ language }: LanguageMessage): Promise<void> {
   const cache = await caches.open(CACHE);
   for (const file of await filesOf(language))
-    if ((await cache.match(file, ANY)) === undefined) await cache.add(file);
+    if ((await cache.match(file, ANY)) === undefined) await keepFiles(cache, [file]);
 }
 
 async function keepAll(): Promise<void> {
@@ -65,8 +80,8 @@ async function keepAll(): Promise<void> {
   if (!page.ok) page = await fetch(`${scope}index.html`, { cache: 'no-cache' });
   if (!page.ok) throw new Error(`The page cannot be fetched (status ${page.status}).`);
   const cache = await caches.open(CACHE);
+  await keepFiles(cache, files);
   await cache.put(scope, page);
-  await cache.addAll(files);
   await worker.skipWaiting();
 }
 
@@ -96,8 +111,12 @@ async function newestFirst(request: Request, name: string): Promise<Response> {
   const cache = await caches.open(CACHE);
   const kept = await cache.match(name, ANY);
   const fetching = fetch(request).then((response) => {
-    if (response.ok && LESSON.test(pathOf(name) ?? ''))
-      cache.put(name, response.clone()).catch(() => undefined);
+    // A redirect or a request for a password is passed on, because the visitor could not sign in otherwise.
+    const asksToSignIn = response.status === 401 && request.mode === 'navigate';
+    if (response.status >= 400 && !asksToSignIn) return kept ?? response;
+    if (!LESSON.test(pathOf(name) ?? '')) return response;
+    if (!isFile(name, response)) return kept ?? response;
+    cache.put(name, response.clone()).catch(() => undefined);
     return response;
   });
   if (kept === undefined) return fetching;

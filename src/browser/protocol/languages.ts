@@ -3,6 +3,7 @@
 import { loaders, names } from 'virtual:languages';
 import { ENGLISH, onLanguageChange, setLanguage } from '../../language/translate.ts';
 import type { Port } from './rpc.ts';
+import { tryOnce } from './downloads.ts';
 
 export const ENGLISH_CODE = 'en';
 
@@ -25,7 +26,7 @@ export const spokenCode = (): string => spoken;
 /** Rejects, and changes nothing, if the language cannot be loaded. Of calls that overlap, the last one wins. */
 export async function speak(code: string): Promise<void> {
   wanted = code;
-  const loaded = await loaders[code]?.();
+  const loaded = await tryOnce(() => loaders[code]?.());
   if (code !== wanted || code === spoken) return;
   spoken = code;
   setLanguage(loaded?.language ?? ENGLISH);

@@ -2,6 +2,7 @@
 // Arguments and results are plain data. A refusal is an ordinary answer, and a thrown error is rethrown in the caller.
 
 import { DamagedData } from './stored.ts';
+import { settledOrStalled } from './downloads.ts';
 
 /** One end of a pair: a worker, a worker's own scope, or a message port. */
 export interface Port {
@@ -44,7 +45,7 @@ export function serve<Table>(
   port: Port,
   table: Answering<Table>,
   finish: (call: string, value: unknown) => unknown = (_call, value) => value,
-  /** What a call has to wait for, if anything. Later calls wait behind it, so that the order holds. */
+  /** What a call has to wait for, if anything. Later calls wait behind it, so that the order holds, unless a download fails. */
   prepare: (call: string) => Promise<void> | null = () => null,
 ): void {
   const functions = table as unknown as Record<string, (...args: readonly unknown[]) => unknown>;
@@ -52,15 +53,13 @@ export function serve<Table>(
   let queue: Promise<unknown> | null = null;
   const waitInLine = (needed: Promise<void> | null): Promise<unknown> => {
     // Each call starts in a task of its own, as if its message had only just come.
-    const turn = Promise.allSettled([queue, needed])
-      .then(nextTask)
-      .then(() => needed);
+    const turn = Promise.all([queue, needed && settledOrStalled(needed)]).then(nextTask);
     const leave = (): void => {
       if (queue === turn) queue = null;
     };
-    turn.then(leave, leave);
+    void turn.then(leave);
     queue = turn;
-    return turn;
+    return turn.then(() => needed);
   };
   const answer = async ({ call, id, args }: Request) => {
     try {

@@ -32,10 +32,10 @@ import {
 import { pumpMax, pumpStretch } from './advance-frame.ts';
 import { WatchedCondition } from './watched-condition.ts';
 import type * as laterCode from './later-code.ts';
-import { laterPart } from './later-part.ts';
 import { serve, type Answering, type Port } from '../protocol/rpc.ts';
 import type { Done, Given } from '../protocol/session-types.ts';
 import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+import { tryOnce } from '../protocol/downloads.ts';
 
 export interface ServiceOptions {
   readonly loom: string;
@@ -53,6 +53,8 @@ export interface ServiceOptions {
 }
 
 const notRunning = (): string => t('No cluster is running on this page.');
+/** These calls use links or start a cluster. If they waited for that code in their turn, they would hold up saving. */
+const NEEDS_SOON_CODE = /^(?:link|open|import|create|remove|startOver|undo|histories\.(?!list))/;
 const GOES_ON: PumpAnswer = { ended: false };
 const noCluster = perLanguage(() => answersOfEnded(notRunning()));
 
@@ -111,12 +113,13 @@ class ConductorService {
     this.calls = this.#table();
   }
 
-  /** Loads the code that a call needs. Null if it is there. */
+  /** Loads the code that a call needs. Null if it is there. Saving never waits for a download. */
   prepare(call: string): Promise<void> | null {
-    const isLater = call === 'run' || !(call in this.calls);
+    if (call === 'export') return null;
+    const isLater = call === 'run' || call === 'histories.actAt' || !(call in this.calls);
     if (isLater && this.#later === null) return this.#loadRest();
     const { running, soon } = this.#cluster;
-    const isSoon = call === 'link' || call === 'openLink' || running?.judging.needsJudges === true;
+    const isSoon = NEEDS_SOON_CODE.test(call) || running?.judging.needsJudges === true;
     return isSoon && soon === null ? this.#cluster.loadSoon().then(() => undefined) : null;
   }
 
@@ -126,10 +129,7 @@ class ConductorService {
   }
 
   async #loadRest(): Promise<void> {
-    const [code] = await Promise.all([
-      laterPart(import('./later-code.ts')),
-      this.#cluster.loadSoon(),
-    ]);
+    const [code] = await Promise.all([import('./later-code.ts'), this.#cluster.loadSoon()]);
     if (this.#later === null) Object.assign(this.calls, code.replayTable());
     this.#later = code;
   }
@@ -172,7 +172,7 @@ class ConductorService {
       heard: (count) => cluster.outbox.heard(count),
       dismiss: (notice) => cluster.dismiss(notice),
       skipRerun: () => cluster.endRerun('disks'),
-      loadRest: () => this.#loadRest(),
+      loadRest: () => tryOnce(() => this.#loadRest()),
       ...this.#lab,
       // A long history does not keep anybody from their other clusters.
       list: () =>
@@ -438,7 +438,7 @@ class ConductorService {
   /** Follows the playground, unless the address has led to something else. Without one, starts a cluster in memory. */
   async #meet(feed: string, { first }: OpenRequest): Promise<void> {
     const switcher = this.#switcher;
-    const { Follower } = await laterPart(import('./follower.ts'));
+    const { Follower } = await import('./follower.ts');
     const follower = new Follower({
       cluster: this.#cluster,
       connect: () => this.#connect(feed),

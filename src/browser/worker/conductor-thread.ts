@@ -6,6 +6,7 @@ import { tellLanguage } from '../protocol/languages.ts';
 import { LOOM_VERSION } from '../protocol/version.ts';
 import { serveConductor } from './conductor-service.ts';
 import { startConductorWorker } from './start-worker.ts';
+import { hearDownloads } from '../protocol/worker-downloads.ts';
 
 export interface ConductorThread {
   readonly port: Worker | MessagePort;
@@ -31,9 +32,11 @@ export async function startConductor(): Promise<ConductorThread> {
     });
     const ended = endOf(worker, data.alive);
     const stopTelling = tellLanguage(worker);
-    void ended.then(stopTelling);
+    const stopHearing = hearDownloads(worker);
+    void ended.then(stopTelling).then(stopHearing);
     const end = (): void => {
       stopTelling();
+      stopHearing();
       worker.terminate();
     };
     return { port: worker, ended, end };

@@ -6,6 +6,7 @@ import { startNodeWorker } from './start-worker.ts';
 import { browserLocks } from '../storage/locks.ts';
 import { hearLanguage } from '../protocol/languages.ts';
 import { LOOM_VERSION } from '../protocol/version.ts';
+import { tellDownloads } from '../protocol/worker-downloads.ts';
 
 // The page knows by this lock that the thread lives.
 // Untranslated: it names a lock.
@@ -14,6 +15,7 @@ await browserLocks()
   .hold(up.alive)
   .catch(() => undefined);
 self.postMessage(up);
+tellDownloads(self);
 
 serveConductor(self, {
   loom: LOOM_VERSION,

@@ -25,7 +25,6 @@ import {
   type Surroundings,
 } from './live-cluster.ts';
 import type * as soonCode from './soon-code.ts';
-import { laterPart } from './later-part.ts';
 import { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
 import { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
@@ -166,7 +165,7 @@ export class RunningCluster {
   }
 
   async loadSoon(): Promise<typeof soonCode> {
-    return (this.soon ??= await laterPart(import('./soon-code.ts')));
+    return (this.soon ??= await import('./soon-code.ts'));
   }
 
   /**

@@ -15,7 +15,7 @@ export async function saveRecording(session: Session): Promise<void> {
 
 /** The code that reads a file is fetched with the first one. */
 export const openFile = async (live: Live, file: File): Promise<void> =>
-  (await import('./open-recording.ts')).openRecording(live, file);
+  (await import('./open-file.ts')).openFile(live, file);
 
 export async function chooseRecording(live: Live): Promise<void> {
   const file = await chooseFile('.json,.txt,.loom,application/json');

@@ -1,30 +1,33 @@
-// Opens a recording or a script as a cluster of its own. A damaged file changes nothing, and a notice says where it is wrong.
+// Opens a recording or a script as a cluster of its own. A damaged file changes nothing.
 
 import { t } from '../../language/translate.ts';
 import type { Done } from '../../browser/protocol/session-types.ts';
-import { isExperimentText } from '../../experiments/experiment-text.ts';
-import { readChosen } from '../platform/file-text.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { noticesNow, showNotice, type Notice } from '../platform/notices.ts';
-import { openExperimentFile } from './open-experiment.ts';
 import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
 import { say } from './say-done.ts';
-import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
+import { showStatus } from '../state/selection/viewer-store.ts';
+import { navigate, routeNow } from '../navigation/navigate.ts';
+import { kindOf } from '../navigation/route.ts';
+import { clusterScreen } from './cluster-screen.ts';
 
-export async function openRecording(live: Live, file: File): Promise<void> {
+/** `before` has the notices from before the file was read. */
+export async function openRecording(
+  live: Live,
+  file: { readonly name: string; readonly text: string },
+  before: readonly Notice[],
+): Promise<Done> {
   const { name } = file;
-  const before = noticesNow();
-  const read = await readChosen(file);
-  if (read.ok && isExperimentText(read.text)) return openExperimentFile(file);
-  const done = read.ok ? await opened(live, name, read.text) : read;
-  setViewer({ refusedFile: done.ok ? null : { name, reason: done.reason } });
-  if (!done.ok) return;
+  const done = await opened(live, name, file.text);
+  if (!done.ok) return done;
+  if (kindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
   say(openLine(name), done, t('It runs in its own cluster.'));
   // A warning about the file matters more than that it is open.
   const isNew = ({ topic, text }: Notice): boolean =>
     topic !== undefined && !before.some((old) => old.topic === topic && old.text === text);
   noticesNow().filter(isNew).forEach(showNotice);
   showCallsIfAny(live.source);
+  return done;
 }
 
 async function opened({ session }: Live, name: string, text: string): Promise<Done> {

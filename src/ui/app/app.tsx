@@ -4,13 +4,16 @@ import { Fragment, useEffect } from 'react';
 import { kindOf } from '../navigation/route.ts';
 import { useNavigation } from '../navigation/navigate.ts';
 import { useLanguage } from '../platform/language.ts';
-import { Failed, PhasePage } from '../panels/clusters/pages.tsx';
-import { ErrorBoundary } from './error-boundary.tsx';
+import { PhasePage } from '../panels/clusters/pages.tsx';
 import { PageOverlays } from './page-overlays.tsx';
 import { Screen, ScreenWithoutCluster } from './screen.tsx';
 import { LiveContext, useSessionState, type Live } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
+import { Loading } from '../components/loading.tsx';
+import { Failed, screenFailed, ScreenNotLoaded } from '../panels/clusters/failed.tsx';
+import { useUpdates } from '../platform/updates.ts';
+import { useOwnPlace } from '../panels/status-line/status-row.tsx';
 
 export function App({ live }: { live: Live }) {
   const theme = useViewer((viewer) => viewer.theme);
@@ -33,15 +36,25 @@ function Drawn({ live }: { live: Live }) {
   const { route, visit } = useNavigation();
   const failure = useViewer((viewer) => viewer.failure);
   // Until a scene has its thread, the visitor's cluster must not stand in for it.
-  if (scene === null && kindOf(route) === 'scene' && failure === null)
-    return <PhasePage phase={{ name: 'starting' }} />;
+  if (scene === null && kindOf(route) === 'scene' && failure === null) return <Starting />;
   return (
     <LiveContext value={scene ?? live} key={scene === null ? 'home' : visit}>
-      <ErrorBoundary>
+      <Loading failed={screenFailed} shows={visit}>
         <Phases />
-      </ErrorBoundary>
+      </Loading>
     </LiveContext>
   );
+}
+
+export function Starting() {
+  const { isStalled } = useUpdates();
+  return isStalled ? <Stalled /> : <PhasePage phase={{ name: 'starting' }} />;
+}
+
+function Stalled() {
+  // The status line would say the same.
+  useOwnPlace();
+  return <ScreenNotLoaded />;
 }
 
 function Phases() {
@@ -49,10 +62,14 @@ function Phases() {
   const failure = useViewer((viewer) => viewer.failure);
   if (failure !== null) return <Failed reason={failure} />;
   if (phase.name === 'running' || phase.name === 'rerunning') return <Screen />;
-  if (phase.name === 'starting') return <PhasePage phase={phase} />;
+  if (phase.name === 'starting') return <Starting />;
   return (
     <ScreenWithoutCluster>
-      <PhasePage phase={phase} />
+      {phase.name === 'failed' && phase.why === 'bug' ? (
+        <Failed reason={phase.reason} />
+      ) : (
+        <PhasePage phase={phase} />
+      )}
     </ScreenWithoutCluster>
   );
 }

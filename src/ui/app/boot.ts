@@ -4,18 +4,20 @@
 import type { OpenedSession } from '../../browser/page/session.ts';
 import { openingQuery } from '../navigation/opening-query.ts';
 import { hasEarlyScreen, removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
+import { linkFile } from '../platform/link-file.ts';
+import { atStartup, setLinker } from '../../browser/protocol/downloads.ts';
 
 /** The script in index.html has chosen the language. If it cannot be loaded, the page is English, and says so. */
 async function loadLanguage(): Promise<void> {
   const { language = 'en' } = document.documentElement.dataset;
   if (language === 'en') return;
-  const { speak } = await import('../../browser/protocol/languages.ts');
+  const { speak } = await atStartup(() => import('../../browser/protocol/languages.ts'));
   await speak(language);
 }
 
 /** Null unless the page is known to open a first cluster. */
 async function headStart(language: Promise<void>): Promise<OpenedSession | null> {
-  const { openSession } = await import('../../browser/page/session.ts');
+  const { openSession } = await atStartup(() => import('../../browser/page/session.ts'));
   await language;
   return hasEarlyScreen() ? openSession(openingQuery(), '', { filled: true }) : null;
 }
@@ -31,11 +33,12 @@ const fontLoaded = (): Promise<unknown> =>
   });
 
 async function boot(): Promise<void> {
+  setLinker(linkFile);
   const language = loadLanguage().catch(() => undefined);
   const opening = headStart(language);
   // The font and the engine get the link first, so the words settle sooner and the engine is complete before the views.
   if (document.querySelector('.early') !== null) await fontLoaded();
-  const { startPage } = await import('./main.tsx');
+  const { startPage } = await atStartup(() => import('./main.tsx'));
   await language;
   startPage(opening);
 }

@@ -8,7 +8,7 @@ const KEY = 'scroll';
 /** About as many entries as a browser keeps in a tab's history. */
 const VISITS_MAX = 50;
 
-/** Render it after the page and in the same `Suspense`, so that the page is there when it runs. */
+/** Render it after the page and in the same `Loading`, so that the page is there when it runs. */
 export function KeepScroll({ visit }: { readonly visit: string }): null {
   useLayoutEffect(() => {
     const stored = recall('sessionStorage', KEY)?.[visit];

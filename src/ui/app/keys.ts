@@ -7,6 +7,7 @@ import { shortcutOf } from '../navigation/shortcut.ts';
 import { reportFailure } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import type * as tableModule from '../actions/table/table.ts';
+import { isStalled } from '../../browser/protocol/downloads.ts';
 
 /** Where arrows move something other than time. */
 const MOVES_BY_ARROWS =
@@ -33,6 +34,8 @@ const fetchTable = async (): Promise<Table> =>
 /** What a shortcut does, or null if no action has it. One that comes before the table is there waits for it. */
 function verbOf(live: Live, shortcut: string): (() => void) | null {
   if (table === null) {
+    // Try again must not carry out every key that was pressed in vain.
+    if (isStalled()) return null;
     fetchTable()
       .then(() => verbOf(live, shortcut)?.())
       .catch(reportFailure);

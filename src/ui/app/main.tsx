@@ -18,7 +18,7 @@ import {
 import { followRoute } from './follow-route.ts';
 import { drawClusters } from '../actions/lesson/scene-threads.ts';
 import { isOnBench } from '../navigation/route.ts';
-import { App } from './app.tsx';
+import { App, Starting } from './app.tsx';
 import { keepPins } from '../state/view/pins.ts';
 import { holdLaterParts } from '../components/later.ts';
 import { loadSoonParts } from '../components/soon.ts';
@@ -26,7 +26,6 @@ import { hasEarlyScreen, removeEarlyScreen } from '../screens/first-visit/early/
 import { takeOver } from '../screens/first-visit/early/take-over.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { enlargeType } from '../components/use-size.ts';
-import { Failed } from '../panels/clusters/pages.tsx';
 import { checkEmbedding } from '../platform/embedding.ts';
 import { followLanguage } from '../platform/language.ts';
 import { showNotice } from '../platform/notices.ts';
@@ -40,9 +39,14 @@ import { keepPage } from '../platform/offline.ts';
 import { endWhenCached } from '../platform/page-cache.ts';
 import { keepClock, keepView } from '../state/view/page-memory.ts';
 import { followLinks, linkToOpen } from '../actions/page-link.ts';
-import { watchForUpdates } from '../platform/updates.ts';
+import { useUpdates, watchForUpdates } from '../platform/updates.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
 import { followStaged } from '../state/lesson/staged.ts';
+import { CannotStart } from '../panels/clusters/failed.tsx';
+import { settledOrStalled, tryOnce } from '../../browser/protocol/downloads.ts';
+import { followStalls } from './stalled-notice.ts';
+import { listenToDrops } from './dropped-files.ts';
+import { reportFailure } from '../state/selection/viewer-store.ts';
 
 declare global {
   interface Window {
@@ -78,9 +82,12 @@ async function openPage(headStart: HeadStart): Promise<Session> {
 }
 
 let common: Promise<unknown> | undefined;
-/** Every screen but the early one waits for these. */
+/** Every screen but the early one waits for these. If a download fails, it waits only for the styles. */
 const loadCommon = (): Promise<unknown> =>
-  (common ??= Promise.all([import('../styles.ts'), loadSoonParts()]));
+  (common ??= Promise.all([
+    import('../styles.ts'),
+    settledOrStalled(loadSoonParts().catch(reportFailure)),
+  ]));
 
 /** A page that animates on a slow machine may never be idle. */
 const IDLE_WITHIN_MS = 300;
@@ -93,8 +100,7 @@ const idle = (): Promise<unknown> =>
   });
 
 /** Draws the page, and resolves once the rest of it may be loaded. */
-async function draw(root: Root, live: Live): Promise<void> {
-  const render = (): void => root.render(<App live={live} />);
+async function draw(live: Live, render: () => void): Promise<void> {
   if (hasEarlyScreen()) {
     const complete = takeOver(live, render).then(idle).then(loadCommon);
     holdLaterParts(complete);
@@ -106,6 +112,12 @@ async function draw(root: Root, live: Live): Promise<void> {
 }
 
 async function start(root: Root, headStart: HeadStart): Promise<void> {
+  // Until the page is drawn, there is no status line that could offer Try again.
+  const stopWatching = useUpdates.subscribe(({ isStalled }) => {
+    if (!isStalled) return;
+    removeEarlyScreen();
+    root.render(<Starting />);
+  });
   watchForUpdates();
   try {
     startNavigation(packagedAssignment(), openingAddress());
@@ -119,7 +131,8 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
       loadCommon().catch(() => undefined);
     }
     // The tools load while the cluster starts.
-    if (isOnBench(routeNow())) void import('../screens/workbench/bench.tsx');
+    if (isOnBench(routeNow()))
+      tryOnce(() => import('../screens/workbench/bench.tsx')).catch(() => undefined);
     const session = await openPage(headStart);
     if (!isPlayground()) keepClock(session);
     const source = new WorldSource(session);
@@ -135,8 +148,13 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     followPublicAddress();
     checkEmbedding();
     window.loomRemote = async () => (await import('./demo-remote.ts')).remoteOf(live);
+    followStalls(session);
+    listenToDrops(live);
     followRoute();
-    await draw(root, live);
+    await draw(live, () => {
+      stopWatching();
+      root.render(<App live={live} />);
+    });
     session.loadRest();
     if (!isPackaged() && !isPlayground()) keepPage();
     const { route, by } = useNavigation.getState();
@@ -144,14 +162,12 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
       void import('../actions/open-bank.ts').then((bank) => bank.openBankAddress(live));
     void import('./tab-title.ts').then(({ followTitle }) => followTitle());
     void import('../screens/lesson/follow-runs.ts').then(({ followRuns }) => followRuns());
-    const { keepAddress } = await import('../actions/lesson/scene-address.ts');
-    keepAddress();
+    void import('../actions/lesson/scene-address.ts').then(({ keepAddress }) => keepAddress());
   } catch (error) {
-    const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
     removeEarlyScreen();
     root.render(
       <>
-        <Failed reason={reason} />
+        <CannotStart error={error} />
         <PageOverlays />
       </>,
     );

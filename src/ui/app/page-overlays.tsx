@@ -2,12 +2,15 @@
 
 import { PageStatus } from '../panels/status-line/status-row.tsx';
 import { soon } from '../components/soon.ts';
+import { Loading } from '../components/loading.tsx';
 
 const CopyDialog = soon(() => import('./copy-dialog.tsx'), 'CopyDialog');
 
 export const PageOverlays = () => (
   <>
-    <PageStatus />
+    <Loading isSmall>
+      <PageStatus />
+    </Loading>
     <CopyDialog />
   </>
 );

@@ -1,7 +1,7 @@
 // The whole screen, as a function of the route.
 
-import { lazy, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
-import { later } from '../components/later.ts';
+import { useEffect, useLayoutEffect, type ReactNode } from 'react';
+import { fetchSoon, later } from '../components/later.ts';
 import { soon } from '../components/soon.ts';
 import { useScreenKind } from '../components/use-size.ts';
 import { listenToMenus } from '../panels/action-bar/open-menu.ts';
@@ -14,17 +14,18 @@ import {
   type Route,
   type TeachersPage,
 } from '../navigation/route.ts';
-import { useNavigation, useRoute } from '../navigation/navigate.ts';
+import { closeLayer, useNavigation, useRoute } from '../navigation/navigate.ts';
 import { KeepScroll } from './keep-scroll.ts';
 import { listenToClusterKeys } from './keys.ts';
 import { useLive, useLiveModel } from '../state/cluster/live.ts';
 import { hasProgram } from '../state/cluster/program.ts';
-import { useDialog } from '../state/selection/dialogs.ts';
-import { useViewer } from '../state/selection/viewer-store.ts';
+import { closeDialog, useDialog } from '../state/selection/dialogs.ts';
+import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { useRunOn } from '../actions/run-on.ts';
-import { useDroppedFile } from './open-file.tsx';
 import { PaletteHost } from './palette/palette-host.tsx';
+import { leaveOut, Loading, tellInStatusLine } from '../components/loading.tsx';
+import { screenFailed } from '../panels/clusters/failed.tsx';
 
 const AroundCluster = soon(() => import('./around-cluster.tsx'), 'AroundCluster');
 
@@ -34,9 +35,9 @@ const ForOperators = later(() => import('../screens/course/for-operators.tsx'), 
 const ForTeachers = later(() => import('../screens/teachers/for-teachers.tsx'), 'ForTeachers');
 const Bench = later(() => import('../screens/workbench/bench.tsx'), 'Bench');
 const ClassLinks = later(() => import('../screens/teachers/class-links.tsx'), 'ClassLinks');
-const LessonEditor = lazy(async () => ({
-  default: (await import('../screens/authoring/lesson-editor.tsx')).LessonEditor,
-}));
+const LessonEditor = later(() => import('../screens/authoring/lesson-editor.tsx'), 'LessonEditor', {
+  prefetch: false,
+});
 const Handouts = later(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
 const HandIns = later(() => import('../screens/gradebook/hand-in-list.tsx'), 'HandIns');
 const Assignments = later(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');
@@ -84,6 +85,7 @@ export function Screen() {
   const live = useLive();
   const recovery = useViewer((viewer) => viewer.recovery);
   const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
+  const opened = useViewer((viewer) => viewer.opened?.what);
   const { why, whatIf } = useRoute((route) => route);
   // A scene that is on its way to a step has not given all its commands yet.
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
@@ -92,32 +94,76 @@ export function Screen() {
   const asksUntil = useRunOn(({ isAsking }) => isAsking);
   useEffect(() => listenToClusterKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
+  useEffect(() => fetchSoon(HelpDialog, TargetMenu, LinkEditor), []);
   useLayoutMark();
   return (
     <>
-      <Suspense>
+      <Loading failed={leaveOut}>
         <StageTerms />
-      </Suspense>
-      <Suspense>
+      </Loading>
+      <WholeScreen>
         <Frame />
-      </Suspense>
-      <Suspense>{hasDialog && <ClusterDialogs />}</Suspense>
+      </WholeScreen>
+      {hasDialog && (
+        <Loading onClose={closeDialog}>
+          <ClusterDialogs />
+        </Loading>
+      )}
       <PaletteHost hasCluster />
-      <Suspense>{asksUntil && <RunUntil />}</Suspense>
+      {asksUntil && (
+        <Loading onClose={() => useRunOn.setState({ isAsking: false })}>
+          <RunUntil />
+        </Loading>
+      )}
       <AroundCluster />
-      <Suspense>
-        <HelpDialog />
-        <TargetMenu />
-        <LinkEditor />
-      </Suspense>
-      <Suspense>{isProgram && <CallKeeper />}</Suspense>
-      <Suspense>{recovery !== null && <RecoveryView request={recovery} />}</Suspense>
-      <Suspense>{stagesOpen && <RecoveryStages />}</Suspense>
-      <Suspense>
-        {whatIf !== undefined && isSettled && <WhatIfView key={whatIf} number={whatIf} />}
-      </Suspense>
-      <Suspense>{why !== undefined && <WhyLayer op={why} />}</Suspense>
+      <Help />
+      {opened !== undefined && (
+        <Loading onClose={() => setViewer({ opened: null })}>
+          {opened === 'menu' ? <TargetMenu /> : <LinkEditor />}
+        </Loading>
+      )}
+      <Loading failed={tellInStatusLine}>{isProgram && <CallKeeper />}</Loading>
+      {recovery !== null && (
+        <Loading onClose={() => setViewer({ recovery: null })}>
+          <RecoveryView request={recovery} />
+        </Loading>
+      )}
+      {stagesOpen && (
+        <Loading onClose={() => setViewer({ recoveryStagesOpen: false })}>
+          <RecoveryStages />
+        </Loading>
+      )}
+      {whatIf !== undefined && isSettled && (
+        <Loading key={whatIf} onClose={() => closeLayer('whatIf')}>
+          <WhatIfView number={whatIf} />
+        </Loading>
+      )}
+      {why !== undefined && (
+        <Loading onClose={() => closeLayer('why')}>
+          <WhyLayer op={why} />
+        </Loading>
+      )}
     </>
+  );
+}
+
+function WholeScreen({ children }: { children: ReactNode }) {
+  const route = useRoute((now) => now);
+  return (
+    <Loading failed={screenFailed} shows={route}>
+      {children}
+    </Loading>
+  );
+}
+
+function Help() {
+  const isOpen = useRoute(({ help }) => help !== undefined);
+  return (
+    isOpen && (
+      <Loading onClose={() => closeLayer('help')}>
+        <HelpDialog />
+      </Loading>
+    )
   );
 }
 
@@ -167,10 +213,10 @@ function pageOf(route: Route): ReactNode {
 function Page() {
   const { route, visit } = useNavigation();
   return (
-    <Suspense key={visit}>
+    <WholeScreen key={visit}>
       {pageOf(route)}
       <KeepScroll visit={visit} />
-    </Suspense>
+    </WholeScreen>
   );
 }
 
@@ -181,7 +227,9 @@ function BesideEditor({ children }: { children: ReactNode }) {
   if (!isEditor || phone) return children;
   return (
     <div className="with-editor">
-      <LessonEditor />
+      <Loading withScreen>
+        <LessonEditor />
+      </Loading>
       {children}
     </div>
   );
@@ -193,11 +241,9 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   useLayoutMark();
   return (
     <>
-      <Suspense>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</Suspense>
+      <WholeScreen>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</WholeScreen>
       <PaletteHost hasCluster={false} />
-      <Suspense>
-        <HelpDialog />
-      </Suspense>
+      <Help />
     </>
   );
 }
@@ -205,7 +251,6 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
 function Frame() {
   const route = useRoute((now) => now);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
-  useDroppedFile(route);
   if (kindOf(route) === 'page') return <Page />;
   if (route.present === true && !challenge) return <Present />;
   if (isOnBench(route)) return <Bench palette={<Palette />} />;

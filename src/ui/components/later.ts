@@ -2,8 +2,10 @@
 // has nothing better to do, so that a click later finds them there.
 
 import { createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
+import { tryOnce } from '../../browser/protocol/downloads.ts';
 
 const loads: (() => Promise<unknown>)[] = [];
+const loadOf = new Map<unknown, () => Promise<unknown>>();
 
 let held: Promise<unknown> = Promise.resolve();
 
@@ -13,7 +15,14 @@ export function holdLaterParts(until: Promise<unknown>): void {
 }
 
 export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
-  held.then(load);
+  held.then(() => tryOnce(load));
+
+/** `lazy` keeps its error, so each part that has failed leaves a function here that replaces it. */
+const renewals: (() => void)[] = [];
+
+export function forgetFailedParts(): void {
+  for (const renew of renewals.splice(0)) renew();
+}
 
 /** A module that is no component. The function is returned as it is. */
 export function fetchLater<Module>(load: () => Promise<Module>): () => Promise<Module> {
@@ -21,22 +30,41 @@ export function fetchLater<Module>(load: () => Promise<Module>): () => Promise<M
   return load;
 }
 
-/** The component that a module exports as `name`. Render it inside a `Suspense`. */
+/** The component that a module exports as `name`. Render it inside a `Loading`. */
 export function later<Name extends string, Module extends Record<Name, unknown>>(
   load: () => Promise<Module>,
   name: Name,
+  { prefetch = true } = {},
 ): Module[Name] {
   let arrived: ComponentType | undefined;
-  const fetchPart = fetchLater(async () => (arrived = (await load())[name] as ComponentType));
-  const Lazy = lazy(async () => ({ default: await afterFirstScreen(fetchPart) }));
-  return function Later(props: object): ReactNode {
+  const fetchPart = async () => (arrived = (await load())[name] as ComponentType);
+  if (prefetch) fetchLater(fetchPart);
+  const newLazy = (): ComponentType =>
+    lazy(async () => {
+      try {
+        return { default: await afterFirstScreen(fetchPart) };
+      } catch (error) {
+        renewals.push(() => (Lazy = newLazy()));
+        throw error;
+      }
+    });
+  let Lazy = newLazy();
+  function Later(props: object): ReactNode {
     // `lazy` leaves a blank at first, even if its module is there. The choice is kept, because another type would lose its state.
     const [Part] = useState(() => arrived ?? Lazy);
     return createElement(Part, props);
-  } as Module[Name];
+  }
+  loadOf.set(Later, fetchPart);
+  return Later as Module[Name];
+}
+
+/** Fetches these components ahead of the rest, so that they open without delay and miss no key. */
+export function fetchSoon(...parts: readonly unknown[]): void {
+  for (const [part, load] of loadOf)
+    if (parts.includes(part)) afterFirstScreen(load).catch(() => undefined);
 }
 
 export async function fetchTheRest(): Promise<void> {
   // One that fails is fetched again when it is shown, and says so there.
-  for (const load of loads) await load().catch(() => undefined);
+  for (const load of loads) await tryOnce(load).catch(() => undefined);
 }

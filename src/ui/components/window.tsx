@@ -3,6 +3,7 @@
 import { Dialog } from 'radix-ui';
 import { useRef, type ReactNode } from 'react';
 import { Icon } from './icon.tsx';
+import { Loading } from './loading.tsx';
 
 interface WindowProps {
   readonly open: boolean;
@@ -47,7 +48,7 @@ export function Window(props: WindowProps) {
           {about !== undefined && (
             <Dialog.Description className="dialog-text">{about}</Dialog.Description>
           )}
-          {children}
+          <Loading withScreen>{children}</Loading>
           {closes !== undefined && (
             <Dialog.Close className="button button-bare dialog-close" aria-label={closes}>
               <Icon name="close" />

@@ -17,11 +17,11 @@ export const otherLanguages = (): { code: string; name: string }[] =>
     .filter(({ code }) => code !== spokenCode());
 
 function sayNotLoaded(code: string): void {
-  const text = t(
-    'The translation ({name}) could not be loaded. Check your network, then reload the page.',
-    { name: LANGUAGE_NAMES[code] ?? code },
-  );
-  showNotice({ topic: 'language', text });
+  const text = t('The translation ({name}) could not be loaded.', {
+    name: LANGUAGE_NAMES[code] ?? code,
+  });
+  const again = { label: t('Try again'), run: () => void chooseLanguage(code) };
+  showNotice({ topic: 'language', text, buttons: [again] });
 }
 
 export async function chooseLanguage(code: string): Promise<void> {

@@ -11,6 +11,7 @@ import { singleFile } from '../../browser/protocol/single-file.ts';
 import { onLanguageChange } from '../../language/translate.ts';
 import { fetchTheRest } from '../components/later.ts';
 import { ownFiles } from './updates.ts';
+import { download } from '../../browser/protocol/downloads.ts';
 
 interface Offline {
   /** What works without a network. */
@@ -57,7 +58,7 @@ async function keep(isKept: Promise<boolean>): Promise<void> {
     // Importing the files of another build would start a second Loom in this page.
     const parts = await ownFiles();
     if (parts === null) return;
-    if (!isSecureContext) for (const part of parts.filter(isProgram)) preload(part);
+    if (!isSecureContext) await download(parts.filter(isProgram));
     await later;
     await loadRest(parts);
     useOffline.setState({ works: 'until-reload' });
@@ -77,31 +78,14 @@ async function keepLanguage(): Promise<void> {
 /** A worker's script is for workers alone, and a language for its readers. */
 const isProgram = (part: string): boolean => /(?<!\.(?:worker|language)-[\w-]+)\.js$/.test(part);
 
-function preload(href: string): void {
-  const link = document.createElement('link');
-  document.head.append(Object.assign(link, { rel: 'modulepreload', href }));
-}
-
 /** Every part of the program, under the address at which the page will ask for it. */
 async function loadRest(parts: readonly string[]): Promise<void> {
-  const styles = parts.filter((part) => part.endsWith('.css'));
   const programs = parts.filter(isProgram);
+  await download(programs);
   await Promise.all([
-    ...styles.map(loadStyle),
     ...programs.map((part) => import(/* @vite-ignore */ part) as Promise<unknown>),
     ...[...document.fonts].map((font) => font.load()),
   ]);
-}
-
-function loadStyle(href: string): Promise<void> | undefined {
-  if ([...document.styleSheets].some((sheet) => sheet.href === href)) return undefined;
-  const link = document.createElement('link');
-  Object.assign(link, { rel: 'stylesheet', href });
-  return new Promise((loaded, failed) => {
-    link.addEventListener('load', () => loaded());
-    link.addEventListener('error', () => failed(new Error(href)));
-    document.head.append(link);
-  });
 }
 
 /** Whether a service worker has this build's files. */

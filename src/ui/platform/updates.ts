@@ -1,15 +1,16 @@
 // A deployment removes the files of the build before it. A tab that still needs one of them says so, instead of reporting a bug.
 
 import { create } from 'zustand';
+import { isStalled, onDownloads } from '../../browser/protocol/downloads.ts';
 
 interface Updates {
   /** A part of the page could not be loaded, and the server now has another build. */
   readonly updated: boolean;
-  /** The errors of the parts that could not be loaded, as a failure reports them. */
-  readonly notLoaded: readonly string[];
+  /** An import waits for Try again. */
+  readonly isStalled: boolean;
 }
 
-export const useUpdates = create<Updates>()(() => ({ updated: false, notLoaded: [] }));
+export const useUpdates = create<Updates>()(() => ({ updated: false, isStalled: false }));
 
 /** The addresses of this build's files; null if the server has another build. Rejects without a network. */
 export async function ownFiles(): Promise<string[] | null> {
@@ -19,14 +20,18 @@ export async function ownFiles(): Promise<string[] | null> {
   return files.includes(import.meta.url) ? files : null;
 }
 
-/** Vite reports every import that fails, whoever asked for it. */
 export function watchForUpdates(): void {
-  addEventListener('vite:preloadError', ({ payload }) => {
-    const reason = payload.stack ?? payload.message;
-    useUpdates.setState(({ notLoaded }) => ({ notLoaded: [...new Set([...notLoaded, reason])] }));
-    ownFiles().then(
-      (files) => useUpdates.setState({ updated: files === null }),
-      () => undefined,
-    );
+  let asking: Promise<unknown> | null = null;
+  useUpdates.setState({ isStalled: isStalled() });
+  onDownloads((news) => {
+    if (news !== 'failed') useUpdates.setState({ isStalled: isStalled() });
+    if (news === 'resumed') return;
+    // Many downloads fail together, and one question is enough.
+    asking ??= ownFiles()
+      .then(
+        (files) => useUpdates.setState({ updated: files === null }),
+        () => undefined,
+      )
+      .finally(() => (asking = null));
   });
 }

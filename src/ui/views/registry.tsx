@@ -112,7 +112,9 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
 
 /** Each frame has its own boundary, because React would keep the last view mounted while the next one loads. */
 export const View = (props: ViewProps): ReactNode => (
-  <Loading key={familyOf(props.name) ?? props.name}>{VIEW_PARTS[props.name].draw(props)}</Loading>
+  <Loading key={familyOf(props.name) ?? props.name} shows={props.name}>
+    {VIEW_PARTS[props.name].draw(props)}
+  </Loading>
 );
 
 export function ViewText(props: TextProps): ReactNode {

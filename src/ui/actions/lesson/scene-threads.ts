@@ -84,6 +84,9 @@ function resume({ session, source }: Live): void {
   stopFrames = startFrames(session, source);
 }
 
+/** The visitor's own cluster, once the page has opened it. */
+export const homeSession = (): Live['session'] | undefined => home?.session;
+
 /** Pauses whichever cluster is drawn. */
 function pause(): void {
   stopFrames();

@@ -1,11 +1,11 @@
 // Help: the manual in a dialog. Its pages and the Markdown library load later than this frame.
 
-import { Suspense } from 'react';
 import { t } from '../../../language/translate.ts';
 import { later } from '../../components/later.ts';
 import { Window } from '../../components/window.tsx';
-import { closeLayer, useRoute } from '../../navigation/navigate.ts';
+import { closeLayer } from '../../navigation/navigate.ts';
 import { useReader } from './reader-store.ts';
+import { Loading } from '../../components/loading.tsx';
 
 const Manual = later(() => import('./manual.tsx'), 'Manual');
 
@@ -22,19 +22,18 @@ function endSearch(event: KeyboardEvent): void {
 }
 
 export function HelpDialog() {
-  const open = useRoute(({ help }) => help !== undefined);
   return (
     <Window
       title={t('Help')}
       className="help"
       closes={t('Close help')}
-      open={open}
+      open
       onClose={close}
       onEscapeKeyDown={endSearch}
     >
-      <Suspense fallback={<p className="dialog-text">{t('Loading the manual …')}</p>}>
+      <Loading whileLoading={<p className="dialog-text">{t('Loading the manual …')}</p>}>
         <Manual />
-      </Suspense>
+      </Loading>
     </Window>
   );
 }

@@ -1,6 +1,6 @@
 // Opens and closes the palette on every screen: its keys, the way to the workbench, and the focus.
 
-import { Suspense, useEffect, type ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { later } from '../../components/later.ts';
 import { FIELDS, isInside, listenToKeys } from '../../navigation/keys.ts';
@@ -15,6 +15,7 @@ import { usePanels } from '../../state/selection/panels.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { hasEarlyLines, PROMPT_ID, startEarlyLine, takeEarlyLine } from './early-line.ts';
 import { homeOf, type Home } from './home.ts';
+import { Loading } from '../../components/loading.tsx';
 
 const PagePalette = later(() => import('./palette.tsx'), 'PagePalette');
 
@@ -23,7 +24,14 @@ export function PaletteHost({ hasCluster }: { readonly hasCluster: boolean }): R
   const isOpen = usePalette(({ opened }) => opened !== null);
   const isPage = useRoute((route) => homeOf(route, { hasCluster, isChallenge: false }) === 'page');
   useEffect(() => hostPalette(hasCluster), [hasCluster]);
-  return <Suspense>{isOpen && isPage && <PagePalette hasCluster={hasCluster} />}</Suspense>;
+  return (
+    isOpen &&
+    isPage && (
+      <Loading onClose={closePalette}>
+        <PagePalette hasCluster={hasCluster} />
+      </Loading>
+    )
+  );
 }
 
 const isInPalette = (): boolean =>

@@ -1,6 +1,6 @@
 // The state of the rules, in the top bar. It opens Rules, and so does a rule that breaks.
 
-import { Suspense, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { Button } from '../../components/button.tsx';
@@ -9,6 +9,7 @@ import { showSide, usePanels } from '../../state/selection/panels.ts';
 import { useRuleTools } from '../../state/selection/rule-tools.ts';
 import { useSessionState } from '../../state/cluster/live.ts';
 import { useVisitorActs } from '../../state/lesson/scene-store.ts';
+import { Loading } from '../../components/loading.tsx';
 
 const ReproductionDialog = later(() => import('./reproduction-dialog.tsx'), 'ReproductionDialog');
 
@@ -35,13 +36,13 @@ export function InvariantsChip({ short }: { readonly short: boolean }) {
           : t('{broken, plural, one {# rule} other {# rules}} broken', { broken })}
       </Button>
       {isFinding !== null && (
-        <Suspense>
+        <Loading onClose={() => useRuleTools.setState({ isFinding: null })}>
           <ReproductionDialog
             open={isFinding}
             onClose={() => useRuleTools.setState({ isFinding: false })}
             onCloseAutoFocus={() => chip.current?.focus()}
           />
-        </Suspense>
+        </Loading>
       )}
     </>
   );

@@ -1,6 +1,6 @@
 // The lasting notices of a cluster, each for as long as it holds. They render nothing here, because the status line shows them.
 
-import { Suspense, useEffect } from 'react';
+import { useEffect } from 'react';
 import { ORIGINAL, type Notice } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { editionWords } from '../../../projections/cluster/edition-words.ts';
@@ -22,6 +22,7 @@ import { useInScene } from '../../state/lesson/scene-store.ts';
 import { recoveryWithout } from '../../actions/lost-majority.ts';
 import { Lasting } from './lasting.ts';
 import { sessionWords } from './session-words.ts';
+import { tellInStatusLine, Loading } from '../../components/loading.tsx';
 
 const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
@@ -55,7 +56,9 @@ export function ClusterNotices() {
         />
       )}
       {!isInScene && <Recovery />}
-      <Suspense>{playground !== null && <PlaygroundNotices playground={playground} />}</Suspense>
+      <Loading failed={tellInStatusLine}>
+        {playground !== null && <PlaygroundNotices playground={playground} />}
+      </Loading>
       {notices.map((notice) => (
         <SessionNotice key={notice.id} notice={notice} />
       ))}

@@ -1,6 +1,6 @@
 // The status line of every screen but the workbench. It takes a row only while it has something to say.
 
-import { Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
 import { later } from '../../components/later.ts';
@@ -8,6 +8,7 @@ import { useNavigation } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
 import { closeNotice, useNotices, type Notice } from '../../platform/notices.ts';
 import { NoticeView } from './notice-view.tsx';
+import { Loading } from '../../components/loading.tsx';
 
 const NoticeList = later(() => import('./notice-list.tsx'), 'NoticeList');
 
@@ -26,9 +27,9 @@ export function OtherNotices({ shown }: { readonly shown: Notice | undefined }) 
   const lasting = useNotices(({ notices }) => notices).filter(({ topic }) => topic !== undefined);
   if (lasting.every(({ topic }) => topic === shown?.topic)) return null;
   return (
-    <Suspense>
+    <Loading isSmall>
       <NoticeList notices={lasting} />
-    </Suspense>
+    </Loading>
   );
 }
 

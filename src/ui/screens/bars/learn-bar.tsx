@@ -1,6 +1,6 @@
 // The bar above the first screen, a lesson, a rule, an assignment and the teachers' pages.
 
-import { Suspense, type ReactNode } from 'react';
+import { type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -14,6 +14,7 @@ import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import type { Way } from '../../actions/lesson/item-list.ts';
 import { Brand } from '../first-visit/opening-parts.tsx';
+import { Loading } from '../../components/loading.tsx';
 
 const ShareButton = soon(() => import('../../panels/share/share.tsx'), 'ShareButton');
 
@@ -59,9 +60,9 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
         )}
         {share && <ShareButton />}
         {phone && title !== undefined ? (
-          <Suspense>
+          <Loading isSmall>
             <LookMenu />
-          </Suspense>
+          </Loading>
         ) : (
           <>
             <LanguageButton />

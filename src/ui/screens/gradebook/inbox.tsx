@@ -36,9 +36,7 @@ export function useDrops(sift?: Sift): boolean {
       setOver(true);
     };
     const onDrop = (event: DragEvent) => {
-      // The browser would leave the page to show a file that is dropped on a dialog.
       const hasFiles = (event.dataTransfer?.files.length ?? 0) > 0;
-      if (hasFiles) event.preventDefault();
       take(event, event.dataTransfer, hasFiles);
     };
     const onPaste = (event: ClipboardEvent) => {

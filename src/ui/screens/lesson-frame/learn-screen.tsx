@@ -1,7 +1,6 @@
 // The frame of lessons and of the plain cluster: words left, picture right, time below. Everything else is closed, and one
 // click away.
 
-import { Suspense } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -31,6 +30,7 @@ import { FirstVisit } from '../first-visit/first-visit.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
+import { leaveOut, Loading } from '../../components/loading.tsx';
 
 const BrokenChip = later(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = later(() => import('../challenge/challenge-column.tsx'), 'ChallengeColumn');
@@ -83,12 +83,22 @@ function ProgramLesson() {
       data-tight={phone || narrow || low || sharesColumn || undefined}
       data-low={low || undefined}
     >
-      <LessonBar />
-      <SceneColumn />
+      <Loading withScreen>
+        <LessonBar />
+      </Loading>
+      <Loading withScreen area="words">
+        <SceneColumn />
+      </Loading>
       <main className="learn-picture" aria-label={t('Cluster')}>
-        <ProgramPicture parts={<Parts />} />
+        <Loading withScreen>
+          <ProgramPicture parts={<Parts />} />
+        </Loading>
       </main>
-      {events && <Events />}
+      {events && (
+        <Loading withScreen area={phone ? 'words' : 'events'}>
+          <Events />
+        </Loading>
+      )}
       {phone && <Parts />}
       <Foot timeline={timeline} phone={phone} />
     </div>
@@ -118,22 +128,46 @@ function ClusterScreen() {
       data-tight={tight || undefined}
       data-low={low || undefined}
     >
-      {scene === null ? <PlainBar /> : <LessonBar />}
-      {scene === null ? <FirstVisit /> : <SceneColumn />}
+      {scene === null ? (
+        <PlainBar />
+      ) : (
+        <Loading withScreen>
+          <LessonBar />
+        </Loading>
+      )}
+      <Loading withScreen area="words">
+        {scene === null ? <FirstVisit /> : <SceneColumn />}
+      </Loading>
       <main className="learn-picture" aria-label={t('Cluster')}>
         {challenge === null ? (
-          world && <BrokenChip />
+          world && (
+            <Loading withScreen isSmall>
+              <BrokenChip />
+            </Loading>
+          )
         ) : (
           <div className="challenge-head">
-            <RefereeChip />
+            <Loading withScreen isSmall>
+              <RefereeChip />
+            </Loading>
             {!phone && <Parts />}
           </div>
         )}
-        {scene === null ? <PlainPicture /> : <ScenePicture phone={phone} />}
+        <Loading withScreen shows={picture}>
+          {scene === null ? <PlainPicture /> : <ScenePicture phone={phone} />}
+        </Loading>
         {!phone && challenge === null && <Parts />}
-        {challenge !== null && <ChallengeTools challenge={challenge} />}
+        {challenge !== null && (
+          <Loading withScreen isSmall>
+            <ChallengeTools challenge={challenge} />
+          </Loading>
+        )}
       </main>
-      {events && <Events />}
+      {events && (
+        <Loading withScreen area={phone ? 'words' : 'events'}>
+          <Events />
+        </Loading>
+      )}
       {phone && <Parts />}
       <Foot timeline={timeline} phone={phone} />
     </div>
@@ -145,7 +179,11 @@ function Foot({ timeline, phone }: { readonly timeline: boolean; readonly phone:
   return (
     <div className="learn-deck">
       <LearnStatus isKept={timeline && !phone && !lowPanel} />
-      {timeline && <TimeControls phone={phone} />}
+      {timeline && (
+        <Loading withScreen>
+          <TimeControls phone={phone} />
+        </Loading>
+      )}
     </div>
   );
 }
@@ -204,9 +242,9 @@ function PlainBar() {
   const { phone } = useScreenKind();
   return (
     <LearnBar>
-      <Suspense>
+      <Loading failed={leaveOut}>
         <HistoriesMenu short={phone} />
-      </Suspense>
+      </Loading>
       <Button look="plain" icon="book" onClick={openList}>
         {t('Course')}
       </Button>

@@ -2,23 +2,19 @@
 
 import { useState } from 'react';
 import { sceneOfRun } from '../../../browser/page/replays.ts';
-import type { Done, Session } from '../../../browser/protocol/session-types.ts';
-import { isHandInFile } from '../../../grading/hand-in.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { useScreenKind } from '../../components/use-size.ts';
-import { navigate } from '../../navigation/navigate.ts';
 import { askForFile } from '../../platform/file-text.ts';
-import { keepSceneText, readRun } from '../../actions/lesson/open-address.ts';
-import { keepExercise } from '../../state/library/own-exercises.ts';
 import { freeSceneId, keepScene, useOwnScenes } from '../../state/library/own-scenes.ts';
-import { openHandIn, openScene } from '../../actions/lesson/scene-player.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
 import { ActionRow, Rows } from '../course/rows.tsx';
 import { CopyLesson } from '../authoring/copy-lesson.tsx';
 import { openEditor } from '../authoring/editor-store.ts';
 import type { Say } from './stored-rows.tsx';
+import { openExercise, openLesson, type Opener } from '../../actions/open-file.ts';
 
 interface Props {
   readonly say: Say;
@@ -33,7 +29,7 @@ export function MakeLessons({ say, forget }: Props) {
   const [isCopying, setCopying] = useState(false);
   const refuse = (name: string, reason: string): void =>
     say(t('Loom could not open {name}. {reason}', { name, reason }));
-  const openFile = async (endings: string, open: (text: string) => Promise<Done>) => {
+  const openFile = async (endings: string, open: Opener) => {
     const file = await askForFile(endings, refuse);
     if (file === null) return;
     const opened = await open(file.text);
@@ -83,27 +79,6 @@ export function MakeLessons({ say, forget }: Props) {
       />
     </Rows>
   );
-}
-
-/** Opens the file of a lesson, an experiment or a hand-in. */
-async function openLesson(text: string): Promise<Done> {
-  if (isHandInFile(text)) {
-    const run = readRun(text);
-    if (run.ok) openHandIn(run.scene, run.handIn);
-    return run;
-  }
-  const { isExperimentText } = await import('../../../experiments/experiment-text.ts');
-  if (isExperimentText(text))
-    return (await import('../../actions/open-experiment.ts')).openExperimentText(text);
-  const kept = await keepSceneText(text);
-  if (kept.ok) openScene(kept.scene);
-  return kept;
-}
-
-function openExercise(text: string): Promise<Done> {
-  const kept = keepExercise(text);
-  if (kept.ok) navigate({ screen: 'rule', name: kept.exercise.name });
-  return Promise.resolve(kept);
 }
 
 async function saveRun(session: Session, { say, forget }: Props): Promise<void> {

@@ -1,7 +1,7 @@
 // The workbench: the side panel, the picture with its drawer, the status line and the timeline. It is fetched after the first
 // screen, which needs none of it.
 
-import { Suspense, type CSSProperties, type ReactNode } from 'react';
+import { type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { toolKind } from '../../actions/tool-work.ts';
 import { ThingBar } from '../../panels/action-bar/thing-bar.tsx';
@@ -12,7 +12,7 @@ import { TooltipGroup } from '../../components/tooltip.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { withCommandKey } from '../../navigation/keys.ts';
 import { Stage } from '../../views/stage.tsx';
-import { usePalette } from '../../state/selection/palette-store.ts';
+import { closePalette, usePalette } from '../../state/selection/palette-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { TimeControls } from '../../panels/timeline/time-controls.tsx';
@@ -22,6 +22,7 @@ import { Drawer } from './drawer.tsx';
 import { usePanelMemory } from './panel-memory.ts';
 import { PictureTools } from './picture-tools.tsx';
 import { Side } from './side.tsx';
+import { Loading } from '../../components/loading.tsx';
 
 /** The cursor carries the tool in hand. */
 const cursorStyle = (tool: Tool) =>
@@ -55,14 +56,16 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
         <BenchBar />
         {side === 'palette' ? (
           <div className="bench-palette">
-            <Suspense>{palette}</Suspense>
+            <Loading onClose={closePalette}>{palette}</Loading>
           </div>
         ) : (
           <Side isOpen={side === 'open'} />
         )}
         <main className="bench-picture" aria-label={t('Cluster')}>
           <Stage phone={phone} tools={phone ? undefined : PICTURE_TOOLS} />
-          <ThingBar />
+          <Loading isSmall>
+            <ThingBar />
+          </Loading>
           <Drawer />
         </main>
         {!phone && (
@@ -74,8 +77,12 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
             />
           </div>
         )}
-        <StatusLine />
-        <TimeControls phone={phone} />
+        <Loading area="status">
+          <StatusLine />
+        </Loading>
+        <Loading area="deck">
+          <TimeControls phone={phone} />
+        </Loading>
       </div>
     </TooltipGroup>
   );

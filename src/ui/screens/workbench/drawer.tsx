@@ -6,6 +6,7 @@ import { typeScale, useScreenKind } from '../../components/use-size.ts';
 import { LinksPart, LogsPart } from '../../panels/drawer-parts.tsx';
 import { usePalette } from '../../state/selection/palette-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
+import { Loading } from '../../components/loading.tsx';
 
 const USUAL_HEIGHT = 280;
 const LEAST_HEIGHT = 120;
@@ -51,8 +52,16 @@ export function Drawer() {
         onKeyDown={nudge}
         onDoubleClick={() => usePanels.setState({ drawerHeight: null })}
       />
-      {shown.includes('logs') && <LogsPart />}
-      {shown.includes('links') && <LinksPart />}
+      {shown.includes('logs') && (
+        <Loading>
+          <LogsPart />
+        </Loading>
+      )}
+      {shown.includes('links') && (
+        <Loading>
+          <LinksPart />
+        </Loading>
+      )}
     </div>
   );
 }

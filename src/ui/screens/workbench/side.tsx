@@ -1,6 +1,5 @@
 // The place of the side panel. On a phone it is a sheet, which its headline opens.
 
-import { Suspense } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -11,13 +10,14 @@ import { closeSheet, showSide, usePanels } from '../../state/selection/panels.ts
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { later } from '../../components/later.ts';
 import { useView } from '../../state/view/use-view.ts';
+import { Loading } from '../../components/loading.tsx';
 
 const ProgramColumn = later(() => import('./program-column.tsx'), 'ProgramColumn');
 
 const PROGRAM = (
-  <Suspense>
+  <Loading>
     <ProgramColumn />
-  </Suspense>
+  </Loading>
 );
 
 export function Side({ isOpen }: { readonly isOpen: boolean }) {
@@ -25,12 +25,19 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const isInScene = useInScene();
   const job = usePanels(({ side }) => side);
   const isCalls = useView() === 'calls';
-  if (!isOpen) return phone ? <Headline /> : null;
+  if (!isOpen)
+    return phone ? (
+      <Loading area="side">
+        <Headline />
+      </Loading>
+    ) : null;
   const isLesson = isInScene && job === 'now';
   return (
     <aside className="bench-side" aria-label={t('Side panel')} data-job={isLesson ? 'lesson' : job}>
       <div className="bench-side-job">
-        <SidePanel now={isInScene ? <SceneColumn /> : isCalls ? PROGRAM : undefined} />
+        <Loading withScreen shows={job}>
+          <SidePanel now={isInScene ? <SceneColumn /> : isCalls ? PROGRAM : undefined} />
+        </Loading>
       </div>
       {phone && !isLesson && (
         <button

@@ -43,7 +43,7 @@ function finishAnimations(): void {
     if (animation.effect?.getTiming().iterations !== Infinity) animation.finish();
 }
 
-/** Runs until the answer is called, or until something throws: then the page says what. */
+/** Runs until the answer is called. If something throws, the page says what, and the cluster runs on. */
 export function startFrames(session: Session, world: WorldSource): () => void {
   let told = 0;
   let framedAt = 0;
@@ -77,7 +77,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       if (wallMs - changedAt <= REST_AFTER_MS)
         for (const listener of listeners) listener(now, wallMs);
     } catch (error) {
-      return reportFailure(error);
+      reportFailure(error);
     }
     requestAnimationFrame(frame);
     return undefined;

@@ -7,6 +7,7 @@ import {
   useEffect,
   useLayoutEffect,
   useRef,
+  useState,
   useSyncExternalStore,
 } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
@@ -106,7 +107,20 @@ export function useFrame(draw: FrameListener): void {
     latest.current = draw;
     stir();
   });
-  useEffect(() => onFrame((now, wallMs) => latest.current(now, wallMs)), []);
+  const [caught, setCaught] = useState<{ readonly error: unknown } | null>(null);
+  useEffect(
+    () =>
+      onFrame((now, wallMs) => {
+        try {
+          latest.current(now, wallMs);
+        } catch (error) {
+          setCaught({ error });
+        }
+      }),
+    [],
+  );
+  // The boundary around this component catches only what is thrown while React renders.
+  if (caught !== null) throw caught.error;
 }
 
 /** Draws once per animation frame, and immediately after React has rendered its target again, so it is never a frame late. */

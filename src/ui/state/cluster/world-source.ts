@@ -53,6 +53,8 @@ export class WorldSource {
   #rendered = 0;
   #rendersPerFrame = 1;
   #reached: Micros = 0;
+  /** Why a record could not be folded. The world is then incomplete, and Try again must not draw it. */
+  #foldError: unknown = null;
   readonly #session: Session;
   readonly #listeners = new Set<() => void>();
   readonly #stage = new Set<() => void>();
@@ -62,6 +64,7 @@ export class WorldSource {
     this.lookBack = new LookBack(session, () => this.version++);
     session.onRecords({
       reset: (begin) => {
+        this.#foldError = null;
         this.live = begin ?? newWorld();
         this.#list = new EventLines(this.live);
         this.#numbers = new RecordNumbers();
@@ -80,6 +83,7 @@ export class WorldSource {
 
   #rewind(begin: World, shared: number): void {
     const kept = this.#session.kept();
+    this.#foldError = null;
     this.live = begin;
     this.#list.rewind(begin, shared, kept);
     this.#numbers.forgetFrom(kept.length === 0 ? 0 : shared);
@@ -105,6 +109,7 @@ export class WorldSource {
         this.lookBack.note(this.live);
       }
     } catch (error) {
+      this.#foldError ??= error;
       reportFailure(error);
     }
     const first = this.#session.kept()[0]?.n ?? 0;
@@ -189,6 +194,7 @@ export class WorldSource {
 
   /** Tells every view, where anything has changed since the last time. */
   announce(): void {
+    if (this.#foldError !== null) reportFailure(this.#foldError);
     this.announceStage();
     const now = this.version + this.liveVersion;
     if (this.#announced === now) return;

@@ -160,11 +160,13 @@ export function select(selection: Selection | null): void {
   setViewer({ selection, panelOpen: selection !== null });
 }
 
+export const failureText = (error: unknown): string =>
+  error instanceof Error ? (error.stack ?? error.message) : String(error);
+
 /** Something of ours threw: the first report stands. */
 export function reportFailure(error: unknown): void {
   if (useViewer.getState().failure !== null) return;
-  const failure = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  setViewer({ failure });
+  setViewer({ failure: failureText(error) });
 }
 
 export function setTheme(theme: ViewerState['theme']): void {

@@ -1,9 +1,10 @@
 // Opens "Change the setup" over an experiment's screen. The dialog brings an editor, so it loads only when it is needed.
 
-import { Suspense, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { Experiment } from '../../../../experiments/experiment.ts';
 import { later } from '../../../components/later.ts';
 import type { Draft } from './draft.ts';
+import { Loading } from '../../../components/loading.tsx';
 
 const SetupDialog = later(() => import('./setup-dialog.tsx'), 'SetupDialog');
 
@@ -19,9 +20,9 @@ export function useSetup(
 ): SetupOpener {
   const [tab, setTab] = useState<Draft['tab'] | null>(opensAtOnce ? 'form' : null);
   const dialog = tab !== null && (
-    <Suspense>
+    <Loading onClose={() => setTab(null)}>
       <SetupDialog experiment={experiment} isOwn={isOwn} tab={tab} onClose={() => setTab(null)} />
-    </Suspense>
+    </Loading>
   );
   return { open: setTab, dialog };
 }

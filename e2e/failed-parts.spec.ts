@@ -1,0 +1,170 @@
+// A part that cannot be downloaded or drawn takes only its own place. The cluster is in memory, so a reload would lose it.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { importPart } from '../src/browser/protocol/downloads.ts';
+import { root } from '../src/scripts/house.mjs';
+import { showView, sidePanel, statusLine } from './support/bench.ts';
+import { complete, openStopped } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { shootThemes } from './support/shots.ts';
+import { expect, test, type Locator, type Page } from './support/test.ts';
+
+const IN_MEMORY = '?bench&storage=memory&host=one';
+
+const button = (within: Page | Locator, name: string): Locator =>
+  within.getByRole('button', { name, exact: true });
+
+/** The server answers 503 for the files whose names begin with a member of the returned set. */
+async function refuse(page: Page, names: readonly string[]): Promise<Set<string>> {
+  const refused = new Set(names);
+  await page.route('**/assets/*', (route) => {
+    const isRefused = [...refused].some((name) => route.request().url().includes(`/${name}`));
+    return isRefused ? route.fulfill({ status: 503 }) : route.continue();
+  });
+  return refused;
+}
+
+/** The build's files that the first screen does not need. Each comes after those that it imports. */
+function laterFiles(): string[] {
+  const folder = join(root, 'dist/assets');
+  const names = readdirSync(folder).filter((name) => /\.(?:js|css)$/.test(name));
+  const ordered = new Set<string>();
+  const add = (name: string): void => {
+    if (ordered.has(name)) return;
+    const code = readFileSync(join(folder, name), 'utf8');
+    code.match(/(?<=(?:from|import)"\.\/)[\w.-]+\.js/g)?.forEach(add);
+    ordered.add(name);
+  };
+  names.filter((name) => /^(?:boot|main|session|\w+\.worker)-/.test(name)).forEach(add);
+  const first = ordered.size;
+  names.forEach(add);
+  return [...ordered].slice(first);
+}
+
+async function savedCluster(page: Page): Promise<string> {
+  const download = page.waitForEvent('download');
+  await button(page, 'Save the cluster').click();
+  return readFileSync(await (await download).path(), 'utf8');
+}
+
+test('each kind of part fails in its own place, and Try again brings it back', async ({ page }) => {
+  const refused = await refuse(page, ['later-code', 'help-dialog', 'messages-store', 'road-']);
+  const mend = async (name: string, place: Page | Locator): Promise<void> => {
+    await expect(button(place, 'Try again')).toBeVisible();
+    await shootThemes(page, `failed-${name}`);
+    refused.delete(name);
+    await button(place, 'Try again').click();
+  };
+  await openStopped(page, IN_MEMORY);
+  await expect(sidePanel(page)).toBeVisible();
+  await expect(button(page, 'Try again')).toHaveCount(0);
+
+  await test.step('the worker’s console', async () => {
+    const writing = complete(page, 'put precious 1');
+    expect(await savedCluster(page)).toContain('"seed"');
+    await mend('later-code', statusLine(page));
+    expect(await writing).toMatchObject({ status: 'ok' });
+  });
+  await test.step('a dialog', async () => {
+    const dialog = page.getByRole('dialog');
+    await button(page, 'Help').click();
+    await button(dialog, 'Try again').click();
+    await expect(button(dialog, 'Try again')).toBeFocused();
+    expect(await axeFindings(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect(button(page, 'Help')).toBeFocused();
+    await button(page, 'Help').click();
+    await mend('help-dialog', dialog);
+    await button(page, 'Close help').click();
+  });
+  await test.step('a file that a view imports', async () => {
+    await showView(page, 'Messages');
+    await mend('messages-store', page.locator('.stage'));
+    await expect(page.locator('.part-failed, [data-loading]')).toHaveCount(0);
+  });
+  await test.step('a view that throws while it draws', async () => {
+    await page.evaluate(() => {
+      SVGPathElement.prototype.setAttribute = function (name, value) {
+        if (this.closest('.stage') !== null) throw new Error('No paths today.');
+        Element.prototype.setAttribute.call(this, name, value);
+      };
+    });
+    await showView(page, 'One Region');
+    await page.evaluate(() => window.lab.play());
+    await expect(page.locator('.stage')).toContainText('could not be shown');
+    const failedAt = await page.evaluate(() => window.lab.now());
+    await expect.poll(() => page.evaluate(() => window.lab.now())).toBeGreaterThan(failedAt);
+    await page.evaluate(() => window.lab.stop());
+    await page.evaluate(() => Reflect.deleteProperty(SVGPathElement.prototype, 'setAttribute'));
+    await mend('drawing', page.locator('.stage'));
+    await expect(page.locator('.ring .card')).toHaveCount(3);
+  });
+  await test.step('a screen', async () => {
+    await button(page, 'Course').click();
+    expect(await savedCluster(page)).toContain('precious');
+    await expect(button(page, 'Reload the page')).toHaveCount(0);
+    await mend('road-', page);
+    await expect(page.getByRole('button', { name: /^What survives a power cut/ })).toBeVisible();
+  });
+});
+
+test.describe('on a first visit', () => {
+  test.use({ storageState: { cookies: [], origins: [] } });
+
+  test('the workbench and a translation arrive without a reload', async ({ page }) => {
+    const refused = await refuse(page, ['styles-', 'judges-', 'zh.language']);
+    await page.goto(`/${IN_MEMORY}&lang=zh`);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText(/could not be loaded/);
+    await shootThemes(page, 'failed-start');
+    refused.clear();
+    await button(page, 'Try again').click();
+    await expect(page.locator('.bench')).toHaveCSS('display', 'grid');
+    await button(page, '2 notices').click();
+    await button(page, 'Try again').last().click();
+    await expect(page.locator('html')).toHaveAttribute('lang', /^zh/);
+  });
+
+  test('every later file fails and then arrives in turn, and the cluster stays', async ({
+    page,
+  }) => {
+    const later = laterFiles();
+    expect(later.length).toBeGreaterThan(100);
+    const refused = await refuse(page, later);
+    const failed = new Set<string>();
+    page.on('response', (answer) => answer.status() === 503 && failed.add(basename(answer.url())));
+    await page.goto('/?storage=memory&host=one');
+    await page.getByRole('button', { name: /^Kill the leader/ }).click();
+    expect(await savedCluster(page)).toContain('"kill"');
+    await page.evaluate(() => window.lab.stop());
+    await shootThemes(page, 'failed-all');
+    const hash = await page.evaluate(() => window.lab.hash());
+    // From now on, a file arrives once it has failed.
+    for (const name of failed) refused.delete(name);
+    page.on('response', (answer) => refused.delete(basename(answer.url())));
+    await page.evaluate(
+      importInTurn,
+      later.filter((name) => name.endsWith('.js')),
+    );
+    expect(later.filter((name) => !failed.has(name))).toEqual([]);
+    await button(page, 'Workbench').click();
+    await expect(sidePanel(page)).toBeVisible();
+    await expect(button(page, 'Try again')).toHaveCount(0);
+    expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
+  });
+});
+
+/** Runs in the page. It imports each file as the build does, and presses Try again whenever that appears. */
+async function importInTurn(names: readonly string[]): Promise<void> {
+  const { src = '' } =
+    document.querySelector<HTMLScriptElement>('script[src*="boot-shared"]') ?? {};
+  // The build has shortened the function's name.
+  const exported = Object.values((await import(src)) as Record<string, typeof importPart>);
+  const load = exported.find((each) => String(each).includes('new URL('));
+  const pressing = setInterval(() => {
+    for (const each of document.querySelectorAll('button'))
+      if (each.textContent === 'Try again') each.click();
+  }, 10);
+  for (const name of names) await load?.(() => import(new URL(name, src).href), [name], src);
+  clearInterval(pressing);
+}

@@ -1,0 +1,135 @@
+// Every `import()` of the built page goes through `importPart`, in every thread. If a download fails, the import waits for
+// Try again, so its caller needs no error handling and continues where it was. (architecture.md#when-a-part-fails)
+
+/** The message is the file's address. */
+export class NotLoaded extends Error {}
+
+/** `failed` comes for each download that fails, even if nothing waits for it. */
+type Listener = (news: 'failed' | 'stalled' | 'resumed') => void;
+
+/** Adds a file to the document, which a worker does not have. */
+let link = (_address: string): Promise<void> | undefined => undefined;
+
+export function setLinker(linker: typeof link): void {
+  link = linker;
+}
+
+/** The files that this thread needs no network for. */
+export const loaded = new Set<string>();
+
+const fetching = new Map<string, Promise<void>>();
+const failed = new Set<string>();
+const waiting = new Set<() => void>();
+const listeners = new Set<Listener>();
+let mode: 'waits' | 'once' | 'startup' = 'waits';
+
+const tell: Listener = (news) => listeners.forEach((listener) => listener(news));
+
+export function onDownloads(listener: Listener): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+export const isStalled = (): boolean => waiting.size > 0;
+
+/** Counts as stalled until Try again calls `resume`, or until the returned function is called. */
+export function stall(resume: () => void): () => void {
+  waiting.add(resume);
+  tell('stalled');
+  return () => {
+    if (waiting.delete(resume) && !isStalled()) tell('resumed');
+  };
+}
+
+/** For whatever should wait for `needed`, but not for Try again. */
+export const settledOrStalled = (needed: Promise<unknown>): Promise<void> =>
+  new Promise((resolve) => {
+    const end = (): void => {
+      stopListening();
+      resolve();
+    };
+    const stopListening = onDownloads((news) => news === 'stalled' && end());
+    needed.then(end, end);
+  });
+
+export function retryDownloads(): void {
+  const resumes = [...waiting];
+  waiting.clear();
+  tell('resumed');
+  for (const resume of resumes) resume();
+}
+
+/** The mode applies to the imports that `load` starts before its first `await`. */
+function inMode<Result>(chosen: typeof mode, load: () => Result): Result {
+  mode = chosen;
+  try {
+    return load();
+  } finally {
+    mode = 'waits';
+  }
+}
+
+/** These imports reject with `NotLoaded` instead of waiting. It suits a prefetch, or a caller that shows the failure itself. */
+export const tryOnce = <Result>(load: () => Result): Result => inMode('once', load);
+
+/** These imports take the fastest way, and cannot be retried. Until they are done, a reload loses nothing. */
+export const atStartup = <Result>(load: () => Result): Result => inMode('startup', load);
+
+async function fetchFile(address: string): Promise<void> {
+  try {
+    // The browser may have cached the error.
+    const response = await fetch(address, { cache: failed.has(address) ? 'reload' : 'default' });
+    await response.arrayBuffer();
+    if (!isFile(response)) throw new NotLoaded(address);
+  } catch {
+    failed.add(address);
+    tell('failed');
+    throw new NotLoaded(address);
+  } finally {
+    fetching.delete(address);
+  }
+  // Imports that wait for this file need not wait for Try again.
+  if (failed.delete(address)) retryDownloads();
+}
+
+/** Some hosts answer every unknown address with a page. */
+const isFile = ({ ok, headers }: Response): boolean =>
+  ok && headers.get('content-type')?.includes('html') !== true;
+
+function fetchShared(address: string): Promise<void> {
+  const arriving = fetching.get(address) ?? fetchFile(address);
+  fetching.set(address, arriving);
+  return arriving;
+}
+
+/** Makes these files ready to be imported. They are fetched first, because a browser may remember a failed import until a reload. */
+export async function download(addresses: readonly string[], fetchesFirst = true): Promise<void> {
+  const missing = addresses.filter((address) => !loaded.has(address));
+  if (fetchesFirst) await Promise.all(missing.map(fetchShared));
+  await Promise.all(missing.map(async (address) => link(address)));
+}
+
+/** @public The build calls this with the files that `load` needs, relative to `importer`. (scripts/page-parts.mjs) */
+export async function importPart<Module>(
+  load: () => Promise<Module>,
+  files: readonly string[] = [],
+  importer?: string,
+): Promise<Module> {
+  const waits = mode === 'waits';
+  const fetchesFirst = mode !== 'startup';
+  const addresses = files.map((file) => new URL(file, importer).href);
+  try {
+    await download(addresses, fetchesFirst);
+    const module = await load().catch(async (error: unknown) => {
+      // The error does not say whether the network has gone since the download.
+      await download(addresses, fetchesFirst);
+      throw error;
+    });
+    for (const address of addresses) loaded.add(address);
+    return module;
+  } catch (error) {
+    if (!waits || !(error instanceof NotLoaded)) throw error;
+    await new Promise<void>((resume) => void stall(resume));
+    return importPart(load, files, importer);
+  }
+}

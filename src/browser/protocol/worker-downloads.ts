@@ -1,0 +1,28 @@
+// Lets the page's Try again reach the imports that wait in a worker.
+
+import { onDownloads, retryDownloads, stall } from './downloads.ts';
+import type { Port } from './rpc.ts';
+
+interface DownloadMessage {
+  readonly downloads?: 'failed' | 'stalled' | 'resumed' | 'retry';
+}
+
+/** The worker's end. */
+export function tellDownloads(page: Port): void {
+  onDownloads((downloads) => page.postMessage({ downloads } satisfies DownloadMessage));
+  page.addEventListener('message', ({ data }) => {
+    if ((data as DownloadMessage).downloads === 'retry') retryDownloads();
+  });
+}
+
+/** The page's end. Call the returned function when the worker has ended. */
+export function hearDownloads(worker: Port): () => void {
+  const retry = (): void => worker.postMessage({ downloads: 'retry' } satisfies DownloadMessage);
+  let endStall: (() => void) | undefined;
+  worker.addEventListener('message', ({ data }) => {
+    const { downloads } = data as DownloadMessage;
+    if (downloads === 'stalled') endStall = stall(retry);
+    if (downloads === 'resumed') endStall?.();
+  });
+  return () => endStall?.();
+}

@@ -1,0 +1,66 @@
+// Opens a file as what its text says that it is: a lesson, a hand-in, an experiment, a rule exercise, a recording or a script.
+
+import type { Done } from '../../browser/protocol/session-types.ts';
+import { isExperimentText } from '../../experiments/experiment-text.ts';
+import { isAssignmentText } from '../../grading/assignment-link.ts';
+import { isHandInFile } from '../../grading/hand-in.ts';
+import { refuse } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
+import { navigate } from '../navigation/navigate.ts';
+import { readChosen } from '../platform/file-text.ts';
+import { closeNotice, noticesNow, showNotice } from '../platform/notices.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { keepExercise } from '../state/library/own-exercises.ts';
+import { keepSceneText, readRun } from './lesson/open-address.ts';
+import { openHandIn, openScene } from './lesson/scene-player.ts';
+import { openExperimentText } from './open-experiment.ts';
+import { openRecording } from './open-recording.ts';
+
+export type Opener = (text: string) => Done | Promise<Done>;
+
+export const openExercise: Opener = (text) => {
+  const kept = keepExercise(text);
+  if (kept.ok) navigate({ screen: 'rule', name: kept.exercise.name });
+  return kept;
+};
+
+const openRun: Opener = (text) => {
+  const run = readRun(text);
+  if (run.ok) openHandIn(run.scene, run.handIn);
+  return run;
+};
+
+const openSceneText: Opener = async (text) => {
+  const kept = await keepSceneText(text);
+  if (kept.ok) openScene(kept.scene);
+  return kept;
+};
+
+const refuseAssignment: Opener = () =>
+  refuse(t('It is an assignment. Open it in Assignments or the Gradebook, under For teachers.'));
+
+/** A file of an earlier kind in this list can contain one of a later kind. */
+function openerOf(text: string): Opener | null {
+  if (isHandInFile(text)) return openRun;
+  if (isAssignmentText(text)) return refuseAssignment;
+  if (isExperimentText(text)) return openExperimentText;
+  if (/format["']?\s*:\s*["'“‘]?loom-rule\//.test(text)) return openExercise;
+  return /^[ \t]*script:|"script"\s*:\s*\[/m.test(text) ? openSceneText : null;
+}
+
+/** A text of no known kind is read as a lesson, so that the refusal says what it lacks. */
+export const openLesson: Opener = (text) => (openerOf(text) ?? openSceneText)(text);
+
+export async function openFile(live: Live, file: File): Promise<void> {
+  const { name } = file;
+  closeNotice('file');
+  const before = noticesNow();
+  const otherwise: Opener = /\.ya?ml$/i.test(name)
+    ? openSceneText
+    : (text) => openRecording(live, { name, text }, before);
+  const read = await readChosen(file);
+  const done = read.ok ? await (openerOf(read.text) ?? otherwise)(read.text) : read;
+  if (done.ok) return;
+  const text = t('Loom could not open {name}. {reason}', { name, reason: done.reason });
+  showNotice({ topic: 'file', icon: 'close', tone: 'fault', text });
+}

@@ -1,0 +1,33 @@
+// Takes the files that are dropped on any screen.
+
+import { t } from '../../language/translate.ts';
+import { showNotice } from '../platform/notices.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { openFile } from '../actions/cluster-files.ts';
+
+async function open(live: Live, files: FileList): Promise<void> {
+  const [file, another] = files;
+  // A screen or a dialog with a file button gets them as if they were chosen there. Dialogs come last in the document.
+  const input = [...document.querySelectorAll<HTMLInputElement>('input[type="file"]')].at(-1);
+  if (file !== undefined && input !== undefined) {
+    input.files = files;
+    input.dispatchEvent(new Event('change', { bubbles: true }));
+  } else if (file === undefined || another !== undefined)
+    showNotice({ topic: 'file', text: t('Loom opens one file at a time. Drop a single file.') });
+  else await openFile(live, file);
+}
+
+/** `live` is the visitor's own cluster. */
+export function listenToDrops(live: Live): void {
+  const onDrag = (event: DragEvent): void => {
+    // Untranslated: this is the browser’s name for a type of data.
+    if (event.dataTransfer?.types.includes('Files') !== true) return;
+    // The gradebook and the text editors take drops themselves.
+    if (event.defaultPrevented) return;
+    // Otherwise the browser would show the file in place of Loom.
+    event.preventDefault();
+    if (event.type === 'drop') void open(live, event.dataTransfer.files);
+  };
+  addEventListener('dragover', onDrag);
+  addEventListener('drop', onDrag);
+}

@@ -1,0 +1,64 @@
+// What a place shows whose part could not be loaded or drawn.
+
+import type { ReactNode } from 'react';
+import { NotLoaded } from '../../browser/protocol/downloads.ts';
+import { t } from '../../language/translate.ts';
+import { Button } from './button.tsx';
+
+export interface Place {
+  /** The part's area in the screen's grid. */
+  readonly area?: string;
+  /** The part is a control in a bar, which has room for only a button. */
+  readonly isSmall?: boolean;
+  /** The part lies over the page, as a dialog or a menu does, and this closes it. */
+  readonly onClose?: () => void;
+}
+
+interface Props extends Place {
+  readonly error: unknown;
+  readonly retry: () => void;
+}
+
+/** The browser's own dialog needs no download. */
+function showModal(dialog: HTMLDialogElement): () => void {
+  dialog.showModal();
+  return () => dialog.close();
+}
+
+export function PartFailed({ error, retry, area, isSmall, onClose }: Props): ReactNode {
+  const isDownload = error instanceof NotLoaded;
+  const words = isDownload
+    ? t('This part of Loom could not be loaded.')
+    : t('This part of Loom could not be shown.');
+  const again = (
+    <Button icon="restart" hint={isSmall ? words : undefined} onClick={retry}>
+      {t('Try again')}
+    </Button>
+  );
+  if (isSmall) return again;
+  const message = (
+    <div className="part-failed" role="alert" style={{ gridArea: area }}>
+      <p>
+        {words}
+        {!isDownload && <small>{String(error)}</small>}
+      </p>
+      <div className="page-actions">
+        {again}
+        {onClose && <Button onClick={onClose}>{t('Close')}</Button>}
+      </div>
+    </div>
+  );
+  if (onClose === undefined) return message;
+  return (
+    // The page's keys look for this role.
+    <dialog
+      role="dialog"
+      className="floating part-dialog"
+      aria-label={words}
+      ref={showModal}
+      onCancel={onClose}
+    >
+      {message}
+    </dialog>
+  );
+}

@@ -1,0 +1,186 @@
+// The page of last resort, for when a whole screen cannot be loaded or drawn, or a bug has stopped the cluster. Trying again and
+// saving the cluster need no download.
+
+import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
+import { NotLoaded } from '../../../browser/protocol/downloads.ts';
+import type { Session, SessionState } from '../../../browser/protocol/session-types.ts';
+import { t } from '../../../language/translate.ts';
+import { saveRecording } from '../../actions/cluster-files.ts';
+import { clusterScreen } from '../../actions/cluster-screen.ts';
+import { homeSession } from '../../actions/lesson/scene-threads.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { Button } from '../../components/button.tsx';
+import { tryAgain } from '../../components/loading.tsx';
+import { navigate, useRoute } from '../../navigation/navigate.ts';
+import { kindOf } from '../../navigation/route.ts';
+import { useUpdates } from '../../platform/updates.ts';
+import { useSession, useSessionState } from '../../state/cluster/live.ts';
+import { useInScene } from '../../state/lesson/scene-store.ts';
+import { failureText, setViewer } from '../../state/selection/viewer-store.ts';
+import { OtherClusters, Page, Reload, Report, WaysOn } from './pages.tsx';
+
+function drawAgain(): void {
+  setViewer({ failure: null });
+  tryAgain();
+}
+
+function backToCluster(): void {
+  navigate(clusterScreen());
+  drawAgain();
+}
+
+const survivesReload = ({ storage, notices }: SessionState): boolean =>
+  storage.kind === 'indexeddb' &&
+  !notices.some(({ kind }) =>
+    ['nothing-stored', 'recording-not-stored', 'storage-full'].includes(kind),
+  );
+
+const noChanges = () => () => undefined;
+
+/** The visitor's own cluster, also while a scene is open. It is undefined while the page starts. */
+function useHomeState(): SessionState | undefined {
+  const home = homeSession();
+  return useSyncExternalStore(home?.subscribe ?? noChanges, () => home?.state());
+}
+
+interface WaysProps {
+  readonly canRetry: boolean;
+  /** A reload is offered only if it could help, and if the cluster survives it. */
+  readonly reloadHelps: boolean;
+}
+
+function Ways({ canRetry, reloadHelps }: WaysProps): ReactNode {
+  const home = homeSession();
+  const state = useHomeState();
+  const isAway = useRoute(kindOf) !== 'cluster';
+  const isRunning = home !== undefined && state?.phase.name === 'running';
+  const isAtRisk = isRunning && !survivesReload(state);
+  return (
+    <>
+      {isRunning && (
+        <p>
+          {isAtRisk
+            ? t(
+                'Your cluster is still open, but this browser has not stored it. Save it before you reload or close this tab.',
+              )
+            : t('Your cluster is still open, and is stored in this browser.')}
+        </p>
+      )}
+      <div className="page-actions">
+        {canRetry && (
+          <Button look="primary" icon="restart" onClick={drawAgain}>
+            {t('Try again')}
+          </Button>
+        )}
+        {isRunning && (
+          <Button icon="download" onClick={() => void saveRecording(home)}>
+            {t('Save the cluster')}
+          </Button>
+        )}
+        {isRunning && isAway && (
+          <Button onClick={backToCluster}>{t('Back to your cluster')}</Button>
+        )}
+        {reloadHelps && !isAtRisk && <Reload look="" />}
+      </div>
+    </>
+  );
+}
+
+export function ScreenNotLoaded(): ReactNode {
+  const { updated } = useUpdates();
+  return (
+    <Page title={updated ? t('Loom was updated') : t('A part of Loom could not be loaded')}>
+      <p>
+        {updated
+          ? t('This tab still runs the earlier version, whose files are no longer on the server.')
+          : t('Check your network, then try again.')}
+      </p>
+      <Ways canRetry reloadHelps={updated} />
+    </Page>
+  );
+}
+
+export const CannotStart = ({ error }: { readonly error: unknown }): ReactNode => (
+  <Page title={t('Loom cannot start')}>
+    <p>
+      {t('Loom has a bug, or this browser lacks something it needs. Your data is not touched.')}
+    </p>
+    <Ways canRetry={false} reloadHelps />
+    <Report text={failureText(error)} />
+  </Page>
+);
+
+/** The `failed` of a boundary around a whole screen. */
+export const screenFailed = (error: unknown): ReactNode =>
+  error instanceof NotLoaded ? <ScreenNotLoaded /> : <Failed reason={failureText(error)} />;
+
+export function Failed({ reason }: { readonly reason: string }): ReactNode {
+  const isScene = useInScene();
+  const session = useSession();
+  const state = useSessionState();
+  const isCluster = useRoute(kindOf) === 'cluster';
+  const hasStopped = state.phase.name === 'failed';
+  useRedrawForOtherCluster(state);
+  if (hasStopped && !isScene)
+    return (
+      <Page title={t('Loom stopped because of a bug')}>
+        <p>{stoppedWords(state)}</p>
+        <WaysOn first="reload" />
+        <Report text={reason}>
+          <SaveDatabases session={session} />
+        </Report>
+      </Page>
+    );
+  return (
+    <Page
+      title={
+        hasStopped
+          ? t('The scene stopped because of a bug in Loom')
+          : t('This screen could not be shown')
+      }
+    >
+      <Ways canRetry={!hasStopped} reloadHelps={isCluster} />
+      {isCluster && survivesReload(state) && <OtherClusters />}
+      <Report text={reason} />
+    </Page>
+  );
+}
+
+function stoppedWords(state: SessionState): string {
+  if (state.storage.kind === 'memory')
+    return t('This cluster was only in memory, so it starts over when you reload.');
+  return survivesReload(state)
+    ? t(
+        'Your data is safe in this browser. Reload the page to go on; if that does not help, open another cluster.',
+      )
+    : t('After a reload, this cluster has only what the browser was able to store.');
+}
+
+function useRedrawForOtherCluster({ phase, cluster }: SessionState): void {
+  const failed = useRef(cluster?.id);
+  useEffect(() => {
+    if (phase.name === 'running' && cluster?.id !== failed.current) drawAgain();
+  }, [phase, cluster]);
+}
+
+function SaveDatabases({ session }: { readonly session: Session }): ReactNode {
+  const [problem, setProblem] = useState<string | null>(null);
+  const save = () =>
+    session.clusters.dump().then(
+      (text) => offerFile(text, 'loom-databases.json'),
+      (error: unknown) =>
+        setProblem(t('The databases cannot be read: {error}', { error: String(error) })),
+    );
+  return (
+    <>
+      <Button look="small" icon="download" onClick={() => void save()}>
+        {t('Save this cluster’s databases')}
+      </Button>
+      {problem !== null && (
+        <p className="dialog-problem" role="alert">
+          {problem}
+        </p>
+      )}
+    </>
+  );
+}
