@@ -1,4 +1,4 @@
-// What accompanies a running cluster on every screen: its notices, its words for screen readers, and the dialog of a long link.
+// What accompanies a running cluster on every screen: its notices, its words for screen readers, and its dialogs.
 
 import { useEffect, type ReactNode } from 'react';
 import { followCommands } from '../actions/follow-commands.ts';
@@ -8,6 +8,7 @@ import { useRoute } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 import { useLive } from '../state/cluster/live.ts';
 import { Spoken } from './spoken.tsx';
+import { ClusterLayers } from './cluster-layers.tsx';
 
 export function AroundCluster(): ReactNode {
   const live = useLive();
@@ -18,6 +19,7 @@ export function AroundCluster(): ReactNode {
       <ShareDialog />
       {!isPage && <ClusterNotices />}
       <Spoken />
+      <ClusterLayers />
     </>
   );
 }

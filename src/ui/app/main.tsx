@@ -35,7 +35,6 @@ import { holdWhileLooking } from '../actions/playground.ts';
 import { followPublicAddress } from '../platform/public-address.ts';
 import { PageOverlays } from './page-overlays.tsx';
 import { actingInPast } from '../actions/act-in-past.ts';
-import { keepPage } from '../platform/offline.ts';
 import { endWhenCached } from '../platform/page-cache.ts';
 import { keepClock, keepView } from '../state/view/page-memory.ts';
 import { followLinks, linkToOpen } from '../actions/page-link.ts';
@@ -156,7 +155,8 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
       root.render(<App live={live} />);
     });
     session.loadRest();
-    if (!isPackaged() && !isPlayground()) keepPage();
+    if (!isPackaged() && !isPlayground())
+      void import('../platform/offline.ts').then(({ keepPage }) => keepPage());
     const { route, by } = useNavigation.getState();
     if (route.screen === 'bank' && by === 'address')
       void import('../actions/open-bank.ts').then((bank) => bank.openBankAddress(live));

@@ -4,7 +4,6 @@ import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { fetchSoon, later } from '../components/later.ts';
 import { soon } from '../components/soon.ts';
 import { useScreenKind } from '../components/use-size.ts';
-import { listenToMenus } from '../panels/action-bar/open-menu.ts';
 import { LearnScreen } from '../screens/lesson-frame/learn-screen.tsx';
 import {
   isOnBench,
@@ -17,14 +16,10 @@ import {
 import { closeLayer, useNavigation, useRoute } from '../navigation/navigate.ts';
 import { KeepScroll } from './keep-scroll.ts';
 import { listenToClusterKeys } from './keys.ts';
-import { useLive, useLiveModel } from '../state/cluster/live.ts';
-import { hasProgram } from '../state/cluster/program.ts';
-import { closeDialog, useDialog } from '../state/selection/dialogs.ts';
-import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
+import { useLive } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
-import { useRunOn } from '../actions/run-on.ts';
 import { PaletteHost } from './palette/palette-host.tsx';
-import { leaveOut, Loading, tellInStatusLine } from '../components/loading.tsx';
+import { leaveOut, Loading } from '../components/loading.tsx';
 import { screenFailed } from '../panels/clusters/failed.tsx';
 
 const AroundCluster = soon(() => import('./around-cluster.tsx'), 'AroundCluster');
@@ -51,27 +46,12 @@ const ExperimentPage = later(
   () => import('../screens/experiments/experiment-page.tsx'),
   'ExperimentPage',
 );
-const TargetMenu = later(() => import('../panels/action-bar/target-menu.tsx'), 'TargetMenu');
-const ClusterDialogs = later(
-  () => import('../panels/clusters/cluster-dialogs.tsx'),
-  'ClusterDialogs',
-);
-const LinkEditor = later(() => import('../panels/links/link-editor.tsx'), 'LinkEditor');
-const CallKeeper = later(() => import('../views/calls/program-store.ts'), 'CallKeeper');
-const RecoveryView = later(() => import('../screens/recovery/recovery-view.tsx'), 'RecoveryView');
-const RecoveryStages = later(
-  () => import('../screens/recovery/recovery-stages.tsx'),
-  'RecoveryStages',
-);
-const RunUntil = later(() => import('../panels/timeline/run-until.tsx'), 'RunUntil');
 const RuleTask = later(() => import('../screens/homework/rule-task.tsx'), 'RuleTask');
 const OddsScreen = later(() => import('../screens/experiments/odds/odds-screen.tsx'), 'OddsScreen');
 const ExperimentTask = later(
   () => import('../screens/homework/experiment-task.tsx'),
   'ExperimentTask',
 );
-const WhyLayer = later(() => import('../panels/why/why-layer.tsx'), 'WhyLayer');
-const WhatIfView = later(() => import('../screens/what-if/what-if-view.tsx'), 'WhatIfView');
 
 /** Tells the style sheets whether this is a phone. */
 function useLayoutMark(): void {
@@ -83,18 +63,8 @@ function useLayoutMark(): void {
 
 export function Screen() {
   const live = useLive();
-  const recovery = useViewer((viewer) => viewer.recovery);
-  const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
-  const opened = useViewer((viewer) => viewer.opened?.what);
-  const { why, whatIf } = useRoute((route) => route);
-  // A scene that is on its way to a step has not given all its commands yet.
-  const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
-  const hasDialog = useDialog(({ open }) => open !== null);
-  const isProgram = useLiveModel(hasProgram);
-  const asksUntil = useRunOn(({ isAsking }) => isAsking);
   useEffect(() => listenToClusterKeys(live), [live]);
-  useEffect(() => listenToMenus(live), [live]);
-  useEffect(() => fetchSoon(HelpDialog, TargetMenu, LinkEditor), []);
+  useEffect(() => fetchSoon(HelpDialog), []);
   useLayoutMark();
   return (
     <>
@@ -104,45 +74,9 @@ export function Screen() {
       <WholeScreen>
         <Frame />
       </WholeScreen>
-      {hasDialog && (
-        <Loading onClose={closeDialog}>
-          <ClusterDialogs />
-        </Loading>
-      )}
       <PaletteHost hasCluster />
-      {asksUntil && (
-        <Loading onClose={() => useRunOn.setState({ isAsking: false })}>
-          <RunUntil />
-        </Loading>
-      )}
       <AroundCluster />
       <Help />
-      {opened !== undefined && (
-        <Loading onClose={() => setViewer({ opened: null })}>
-          {opened === 'menu' ? <TargetMenu /> : <LinkEditor />}
-        </Loading>
-      )}
-      <Loading failed={tellInStatusLine}>{isProgram && <CallKeeper />}</Loading>
-      {recovery !== null && (
-        <Loading onClose={() => setViewer({ recovery: null })}>
-          <RecoveryView request={recovery} />
-        </Loading>
-      )}
-      {stagesOpen && (
-        <Loading onClose={() => setViewer({ recoveryStagesOpen: false })}>
-          <RecoveryStages />
-        </Loading>
-      )}
-      {whatIf !== undefined && isSettled && (
-        <Loading key={whatIf} onClose={() => closeLayer('whatIf')}>
-          <WhatIfView number={whatIf} />
-        </Loading>
-      )}
-      {why !== undefined && (
-        <Loading onClose={() => closeLayer('why')}>
-          <WhyLayer op={why} />
-        </Loading>
-      )}
     </>
   );
 }

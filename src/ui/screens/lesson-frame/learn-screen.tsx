@@ -83,7 +83,7 @@ function ProgramLesson() {
       data-tight={phone || narrow || low || sharesColumn || undefined}
       data-low={low || undefined}
     >
-      <Loading withScreen>
+      <Loading withScreen area="bar">
         <LessonBar />
       </Loading>
       <Loading withScreen area="words">
@@ -131,7 +131,7 @@ function ClusterScreen() {
       {scene === null ? (
         <PlainBar />
       ) : (
-        <Loading withScreen>
+        <Loading withScreen area="bar">
           <LessonBar />
         </Loading>
       )}

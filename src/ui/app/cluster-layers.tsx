@@ -1,0 +1,84 @@
+// The dialogs and menus that can open over a running cluster. Each is mounted only while it is open.
+
+import { useEffect, type ReactNode } from 'react';
+import { fetchSoon, later } from '../components/later.ts';
+import { Loading, tellInStatusLine } from '../components/loading.tsx';
+import { closeLayer, useRoute } from '../navigation/navigate.ts';
+import { useLive, useLiveModel } from '../state/cluster/live.ts';
+import { useScene } from '../state/lesson/scene-store.ts';
+import { listenToMenus } from '../panels/action-bar/open-menu.ts';
+import { hasProgram } from '../state/cluster/program.ts';
+import { closeDialog, useDialog } from '../state/selection/dialogs.ts';
+import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
+import { useRunOn } from '../actions/run-on.ts';
+
+const TargetMenu = later(() => import('../panels/action-bar/target-menu.tsx'), 'TargetMenu');
+const ClusterDialogs = later(
+  () => import('../panels/clusters/cluster-dialogs.tsx'),
+  'ClusterDialogs',
+);
+const LinkEditor = later(() => import('../panels/links/link-editor.tsx'), 'LinkEditor');
+const CallKeeper = later(() => import('../views/calls/program-store.ts'), 'CallKeeper');
+const RecoveryView = later(() => import('../screens/recovery/recovery-view.tsx'), 'RecoveryView');
+const RecoveryStages = later(
+  () => import('../screens/recovery/recovery-stages.tsx'),
+  'RecoveryStages',
+);
+const RunUntil = later(() => import('../panels/timeline/run-until.tsx'), 'RunUntil');
+const WhyLayer = later(() => import('../panels/why/why-layer.tsx'), 'WhyLayer');
+const WhatIfView = later(() => import('../screens/what-if/what-if-view.tsx'), 'WhatIfView');
+
+export function ClusterLayers(): ReactNode {
+  const live = useLive();
+  const recovery = useViewer((viewer) => viewer.recovery);
+  const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
+  const opened = useViewer((viewer) => viewer.opened?.what);
+  const { why, whatIf } = useRoute((route) => route);
+  // A scene that is on its way to a step has not given all its commands yet.
+  const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
+  const hasDialog = useDialog(({ open }) => open !== null);
+  const isProgram = useLiveModel(hasProgram);
+  const asksUntil = useRunOn(({ isAsking }) => isAsking);
+  useEffect(() => listenToMenus(live), [live]);
+  useEffect(() => fetchSoon(TargetMenu, LinkEditor), []);
+  return (
+    <>
+      {hasDialog && (
+        <Loading onClose={closeDialog}>
+          <ClusterDialogs />
+        </Loading>
+      )}
+      {asksUntil && (
+        <Loading onClose={() => useRunOn.setState({ isAsking: false })}>
+          <RunUntil />
+        </Loading>
+      )}
+      {opened !== undefined && (
+        <Loading onClose={() => setViewer({ opened: null })}>
+          {opened === 'menu' ? <TargetMenu /> : <LinkEditor />}
+        </Loading>
+      )}
+      <Loading failed={tellInStatusLine}>{isProgram && <CallKeeper />}</Loading>
+      {recovery !== null && (
+        <Loading onClose={() => setViewer({ recovery: null })}>
+          <RecoveryView request={recovery} />
+        </Loading>
+      )}
+      {stagesOpen && (
+        <Loading onClose={() => setViewer({ recoveryStagesOpen: false })}>
+          <RecoveryStages />
+        </Loading>
+      )}
+      {whatIf !== undefined && isSettled && (
+        <Loading key={whatIf} onClose={() => closeLayer('whatIf')}>
+          <WhatIfView number={whatIf} />
+        </Loading>
+      )}
+      {why !== undefined && (
+        <Loading onClose={() => closeLayer('why')}>
+          <WhyLayer op={why} />
+        </Loading>
+      )}
+    </>
+  );
+}
