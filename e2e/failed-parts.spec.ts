@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { importPart } from '../src/browser/protocol/downloads.ts';
 import { root } from '../src/scripts/house.mjs';
-import { showView, sidePanel, statusLine } from './support/bench.ts';
+import { fromClusterMenu, showView, sidePanel, statusLine } from './support/bench.ts';
 import { complete, openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
@@ -49,7 +49,13 @@ async function savedCluster(page: Page): Promise<string> {
 }
 
 test('each kind of part fails in its own place, and Try again brings it back', async ({ page }) => {
-  const refused = await refuse(page, ['later-code', 'help-dialog', 'messages-store', 'road-']);
+  const refused = await refuse(page, [
+    'later-code',
+    'help-dialog',
+    'messages-store',
+    'road-',
+    'cluster-dialogs',
+  ]);
   const mend = async (name: string, place: Page | Locator): Promise<void> => {
     await expect(button(place, 'Try again')).toBeVisible();
     await shootThemes(page, `failed-${name}`);
@@ -77,6 +83,11 @@ test('each kind of part fails in its own place, and Try again brings it back', a
     await button(page, 'Help').click();
     await mend('help-dialog', dialog);
     await button(page, 'Close help').click();
+  });
+  await test.step('the dialog that saves the cluster', async () => {
+    await fromClusterMenu(page, /^Export/);
+    expect(await savedCluster(page)).toContain('precious');
+    await button(page.getByRole('dialog'), 'Close').click();
   });
   await test.step('a file that a view imports', async () => {
     await showView(page, 'Messages');

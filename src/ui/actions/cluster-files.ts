@@ -1,25 +1,14 @@
-// What can be done with a cluster's recording as a whole: saving it, opening another, and starting over.
+// What can be done with a cluster's recording as a whole: saving it, and starting over.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
-import { chooseFile } from '../platform/choose-file.ts';
 import { showNotice } from '../platform/notices.ts';
-import type { Live } from '../state/cluster/live.ts';
 import { offerFile, say, undoStartOver } from './say-done.ts';
 
 export async function saveRecording(session: Session): Promise<void> {
   const name = session.state().cluster?.name ?? 'loom';
   const text = await session.exportRecording();
   offerFile(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
-}
-
-/** The code that reads a file is fetched with the first one. */
-export const openFile = async (live: Live, file: File): Promise<void> =>
-  (await import('./open-file.ts')).openFile(live, file);
-
-export async function chooseRecording(live: Live): Promise<void> {
-  const file = await chooseFile('.json,.txt,.loom,application/json');
-  if (file !== null) await openFile(live, file);
 }
 
 export async function startOver(session: Session): Promise<void> {

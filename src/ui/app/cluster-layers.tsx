@@ -11,6 +11,7 @@ import { hasProgram } from '../state/cluster/program.ts';
 import { closeDialog, useDialog } from '../state/selection/dialogs.ts';
 import { setViewer, useViewer } from '../state/selection/viewer-store.ts';
 import { useRunOn } from '../actions/run-on.ts';
+import { SaveCluster } from '../panels/clusters/failed.tsx';
 
 const TargetMenu = later(() => import('../panels/action-bar/target-menu.tsx'), 'TargetMenu');
 const ClusterDialogs = later(
@@ -44,7 +45,7 @@ export function ClusterLayers(): ReactNode {
   return (
     <>
       {hasDialog && (
-        <Loading onClose={closeDialog}>
+        <Loading onClose={closeDialog} also={<SaveCluster session={live.session} />}>
           <ClusterDialogs />
         </Loading>
       )}

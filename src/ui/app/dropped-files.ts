@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 import { showNotice } from '../platform/notices.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { openFile } from '../actions/cluster-files.ts';
+import { takeFile } from '../actions/files/take-file.ts';
 
 async function open(live: Live, files: FileList): Promise<void> {
   const [file, another] = files;
@@ -14,7 +14,7 @@ async function open(live: Live, files: FileList): Promise<void> {
     input.dispatchEvent(new Event('change', { bubbles: true }));
   } else if (file === undefined || another !== undefined)
     showNotice({ topic: 'file', text: t('Loom opens one file at a time. Drop a single file.') });
-  else await openFile(live, file);
+  else await takeFile(live, file);
 }
 
 /** `live` is the visitor's own cluster. */

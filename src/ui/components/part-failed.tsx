@@ -12,6 +12,8 @@ export interface Place {
   readonly isSmall?: boolean;
   /** The part lies over the page, as a dialog or a menu does, and this closes it. */
   readonly onClose?: () => void;
+  /** A button for what must be possible even without the part. */
+  readonly also?: ReactNode;
 }
 
 interface Props extends Place {
@@ -25,7 +27,7 @@ function showModal(dialog: HTMLDialogElement): () => void {
   return () => dialog.close();
 }
 
-export function PartFailed({ error, retry, area, isSmall, onClose }: Props): ReactNode {
+export function PartFailed({ error, retry, area, isSmall, onClose, also }: Props): ReactNode {
   const isDownload = error instanceof NotLoaded;
   const words = isDownload
     ? t('This part of Loom could not be loaded.')
@@ -44,6 +46,7 @@ export function PartFailed({ error, retry, area, isSmall, onClose }: Props): Rea
       </p>
       <div className="page-actions">
         {again}
+        {also}
         {onClose && <Button onClick={onClose}>{t('Close')}</Button>}
       </div>
     </div>

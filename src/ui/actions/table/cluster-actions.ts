@@ -6,10 +6,11 @@ import { beginTalk } from '../lesson/talk.ts';
 import { openDialog } from '../../state/selection/dialogs.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { chooseRecording, saveRecording, startOver } from '../cluster-files.ts';
+import { saveRecording, startOver } from '../cluster-files.ts';
 import { undoStartOver } from '../say-done.ts';
 import type { Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
+import { chooseRecording } from '../files/take-file.ts';
 
 const SHOW = { place: 'cluster', section: 'show' } as const;
 const MANAGE = { place: 'cluster', section: 'manage' } as const;

@@ -5,7 +5,6 @@ import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/se
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
 import { t } from '../../../language/translate.ts';
-import { chooseRecording } from '../../actions/cluster-files.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { storeCount } from '../../state/cluster/readings.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -14,6 +13,7 @@ import { say } from '../../actions/say-done.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
 import { bytesWords } from './size-words.ts';
 import { RowActions } from '../../components/row-actions.tsx';
+import { chooseRecording } from '../../actions/files/take-file.ts';
 
 /** Nobody answers: there is nothing to offer. */
 const NOTHING: Listed = { clusters: [], usage: null, quota: null };

@@ -43,6 +43,12 @@ function useHomeState(): SessionState | undefined {
   return useSyncExternalStore(home?.subscribe ?? noChanges, () => home?.state());
 }
 
+export const SaveCluster = ({ session }: { readonly session: Session }): ReactNode => (
+  <Button icon="download" onClick={() => void saveRecording(session)}>
+    {t('Save the cluster')}
+  </Button>
+);
+
 interface WaysProps {
   readonly canRetry: boolean;
   /** A reload is offered only if it could help, and if the cluster survives it. */
@@ -72,11 +78,7 @@ function Ways({ canRetry, reloadHelps }: WaysProps): ReactNode {
             {t('Try again')}
           </Button>
         )}
-        {isRunning && (
-          <Button icon="download" onClick={() => void saveRecording(home)}>
-            {t('Save the cluster')}
-          </Button>
-        )}
+        {isRunning && <SaveCluster session={home} />}
         {isRunning && isAway && (
           <Button onClick={backToCluster}>{t('Back to your cluster')}</Button>
         )}

@@ -14,7 +14,7 @@ import { ActionRow, Rows } from '../course/rows.tsx';
 import { CopyLesson } from '../authoring/copy-lesson.tsx';
 import { openEditor } from '../authoring/editor-store.ts';
 import type { Say } from './stored-rows.tsx';
-import { openExercise, openLesson, type Opener } from '../../actions/open-file.ts';
+import { openExercise, openLesson, type Opener } from '../../actions/files/open-file.ts';
 
 interface Props {
   readonly say: Say;

@@ -1,20 +1,20 @@
 // Opens a file as what its text says that it is: a lesson, a hand-in, an experiment, a rule exercise, a recording or a script.
 
-import type { Done } from '../../browser/protocol/session-types.ts';
-import { isExperimentText } from '../../experiments/experiment-text.ts';
-import { isAssignmentText } from '../../grading/assignment-link.ts';
-import { isHandInFile } from '../../grading/hand-in.ts';
-import { refuse } from '../../lab/recording/recording-format.ts';
-import { t } from '../../language/translate.ts';
-import { navigate } from '../navigation/navigate.ts';
-import { readChosen } from '../platform/file-text.ts';
-import { closeNotice, noticesNow, showNotice } from '../platform/notices.ts';
-import type { Live } from '../state/cluster/live.ts';
-import { keepExercise } from '../state/library/own-exercises.ts';
-import { keepSceneText, readRun } from './lesson/open-address.ts';
-import { openHandIn, openScene } from './lesson/scene-player.ts';
-import { openExperimentText } from './open-experiment.ts';
-import { openRecording } from './open-recording.ts';
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import { isExperimentText } from '../../../experiments/experiment-text.ts';
+import { isAssignmentText } from '../../../grading/assignment-link.ts';
+import { isHandInFile } from '../../../grading/hand-in.ts';
+import { refuse } from '../../../lab/recording/recording-format.ts';
+import { t } from '../../../language/translate.ts';
+import { navigate } from '../../navigation/navigate.ts';
+import { readChosen } from '../../platform/file-text.ts';
+import { closeNotice, noticesNow, showNotice } from '../../platform/notices.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { keepExercise } from '../../state/library/own-exercises.ts';
+import { keepSceneText, readRun } from '../lesson/open-address.ts';
+import { openHandIn, openScene } from '../lesson/scene-player.ts';
+import { openExperimentText } from '../open-experiment.ts';
+import { openRecording } from '../open-recording.ts';
 
 export type Opener = (text: string) => Done | Promise<Done>;
 
