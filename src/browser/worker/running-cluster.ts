@@ -21,7 +21,6 @@ import {
 } from './live-cluster.ts';
 import type { Found } from './start-again.ts';
 import type * as soonCode from './soon-code.ts';
-import { laterPart } from './later-part.ts';
 import { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
 import { Outbox } from './outbox.ts';
@@ -184,7 +183,7 @@ export class RunningCluster {
   }
 
   async loadSoon(): Promise<typeof soonCode> {
-    return (this.soon ??= await laterPart(import('./soon-code.ts')));
+    return (this.soon ??= await import('./soon-code.ts'));
   }
 
   /**

@@ -3,6 +3,7 @@
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { PageStatus } from '../panels/status-line/status-row.tsx';
 import { soon } from '../components/soon.ts';
+import { Loading } from '../components/loading.tsx';
 
 const StorageNotices = soon(
   () => import('../panels/status-line/storage-notices.tsx'),
@@ -12,7 +13,9 @@ const CopyDialog = soon(() => import('./copy-dialog.tsx'), 'CopyDialog');
 
 export const PageOverlays = ({ session }: { readonly session?: Session }) => (
   <>
-    <PageStatus />
+    <Loading isSmall>
+      <PageStatus />
+    </Loading>
     {session && <StorageNotices session={session} />}
     <CopyDialog />
   </>

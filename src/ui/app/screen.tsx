@@ -1,10 +1,9 @@
 // The whole screen, as a function of the route.
 
-import { lazy, Suspense, useEffect, useLayoutEffect, type ReactNode } from 'react';
-import { later } from '../components/later.ts';
+import { useEffect, useLayoutEffect, type ReactNode } from 'react';
+import { fetchSoon, later } from '../components/later.ts';
 import { soon } from '../components/soon.ts';
 import { useScreenKind } from '../components/use-size.ts';
-import { listenToMenus } from '../panels/action-bar/open-menu.ts';
 import { LearnScreen } from '../screens/lesson-frame/learn-screen.tsx';
 import {
   isOnBench,
@@ -14,17 +13,14 @@ import {
   type Route,
   type TeachersPage,
 } from '../navigation/route.ts';
-import { useNavigation, useRoute } from '../navigation/navigate.ts';
+import { closeLayer, useNavigation, useRoute } from '../navigation/navigate.ts';
 import { KeepScroll } from './keep-scroll.ts';
 import { listenToClusterKeys } from './keys.ts';
-import { useLive, useLiveModel } from '../state/cluster/live.ts';
-import { hasProgram } from '../state/cluster/program.ts';
-import { useDialog } from '../state/selection/dialogs.ts';
-import { useViewer } from '../state/selection/viewer-store.ts';
+import { useLive } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
-import { useRunOn } from '../actions/run-on.ts';
-import { useDroppedFile } from './open-file.tsx';
 import { PaletteHost } from './palette/palette-host.tsx';
+import { leaveOut, Loading } from '../components/loading.tsx';
+import { screenFailed } from '../panels/clusters/failed.tsx';
 
 const AroundCluster = soon(() => import('./around-cluster.tsx'), 'AroundCluster');
 
@@ -34,9 +30,9 @@ const ForOperators = later(() => import('../screens/course/for-operators.tsx'), 
 const ForTeachers = later(() => import('../screens/teachers/for-teachers.tsx'), 'ForTeachers');
 const Bench = later(() => import('../screens/workbench/bench.tsx'), 'Bench');
 const ClassLinks = later(() => import('../screens/teachers/class-links.tsx'), 'ClassLinks');
-const LessonEditor = lazy(async () => ({
-  default: (await import('../screens/authoring/lesson-editor.tsx')).LessonEditor,
-}));
+const LessonEditor = later(() => import('../screens/authoring/lesson-editor.tsx'), 'LessonEditor', {
+  prefetch: false,
+});
 const Handouts = later(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
 const HandIns = later(() => import('../screens/gradebook/hand-in-list.tsx'), 'HandIns');
 const Assignments = later(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');
@@ -50,27 +46,12 @@ const ExperimentPage = later(
   () => import('../screens/experiments/experiment-page.tsx'),
   'ExperimentPage',
 );
-const TargetMenu = later(() => import('../panels/action-bar/target-menu.tsx'), 'TargetMenu');
-const ClusterDialogs = later(
-  () => import('../panels/clusters/cluster-dialogs.tsx'),
-  'ClusterDialogs',
-);
-const LinkEditor = later(() => import('../panels/links/link-editor.tsx'), 'LinkEditor');
-const CallKeeper = later(() => import('../views/calls/program-store.ts'), 'CallKeeper');
-const RecoveryView = later(() => import('../screens/recovery/recovery-view.tsx'), 'RecoveryView');
-const RecoveryStages = later(
-  () => import('../screens/recovery/recovery-stages.tsx'),
-  'RecoveryStages',
-);
-const RunUntil = later(() => import('../panels/timeline/run-until.tsx'), 'RunUntil');
 const RuleTask = later(() => import('../screens/homework/rule-task.tsx'), 'RuleTask');
 const OddsScreen = later(() => import('../screens/experiments/odds/odds-screen.tsx'), 'OddsScreen');
 const ExperimentTask = later(
   () => import('../screens/homework/experiment-task.tsx'),
   'ExperimentTask',
 );
-const WhyLayer = later(() => import('../panels/why/why-layer.tsx'), 'WhyLayer');
-const WhatIfView = later(() => import('../screens/what-if/what-if-view.tsx'), 'WhatIfView');
 
 /** Tells the style sheets whether this is a phone. */
 function useLayoutMark(): void {
@@ -82,42 +63,41 @@ function useLayoutMark(): void {
 
 export function Screen() {
   const live = useLive();
-  const recovery = useViewer((viewer) => viewer.recovery);
-  const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
-  const { why, whatIf } = useRoute((route) => route);
-  // A scene that is on its way to a step has not given all its commands yet.
-  const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
-  const hasDialog = useDialog(({ open }) => open !== null);
-  const isProgram = useLiveModel(hasProgram);
-  const asksUntil = useRunOn(({ isAsking }) => isAsking);
   useEffect(() => listenToClusterKeys(live), [live]);
-  useEffect(() => listenToMenus(live), [live]);
+  useEffect(() => fetchSoon(HelpDialog), []);
   useLayoutMark();
   return (
     <>
-      <Suspense>
+      <Loading failed={leaveOut}>
         <StageTerms />
-      </Suspense>
-      <Suspense>
+      </Loading>
+      <WholeScreen>
         <Frame />
-      </Suspense>
-      <Suspense>{hasDialog && <ClusterDialogs />}</Suspense>
+      </WholeScreen>
       <PaletteHost hasCluster />
-      <Suspense>{asksUntil && <RunUntil />}</Suspense>
       <AroundCluster />
-      <Suspense>
-        <HelpDialog />
-        <TargetMenu />
-        <LinkEditor />
-      </Suspense>
-      <Suspense>{isProgram && <CallKeeper />}</Suspense>
-      <Suspense>{recovery !== null && <RecoveryView request={recovery} />}</Suspense>
-      <Suspense>{stagesOpen && <RecoveryStages />}</Suspense>
-      <Suspense>
-        {whatIf !== undefined && isSettled && <WhatIfView key={whatIf} number={whatIf} />}
-      </Suspense>
-      <Suspense>{why !== undefined && <WhyLayer op={why} />}</Suspense>
+      <Help />
     </>
+  );
+}
+
+function WholeScreen({ children }: { children: ReactNode }) {
+  const route = useRoute((now) => now);
+  return (
+    <Loading failed={screenFailed} shows={route}>
+      {children}
+    </Loading>
+  );
+}
+
+function Help() {
+  const isOpen = useRoute(({ help }) => help !== undefined);
+  return (
+    isOpen && (
+      <Loading onClose={() => closeLayer('help')}>
+        <HelpDialog />
+      </Loading>
+    )
   );
 }
 
@@ -167,10 +147,10 @@ function pageOf(route: Route): ReactNode {
 function Page() {
   const { route, visit } = useNavigation();
   return (
-    <Suspense key={visit}>
+    <WholeScreen key={visit}>
       {pageOf(route)}
       <KeepScroll visit={visit} />
-    </Suspense>
+    </WholeScreen>
   );
 }
 
@@ -181,7 +161,9 @@ function BesideEditor({ children }: { children: ReactNode }) {
   if (!isEditor || phone) return children;
   return (
     <div className="with-editor">
-      <LessonEditor />
+      <Loading withScreen>
+        <LessonEditor />
+      </Loading>
       {children}
     </div>
   );
@@ -193,11 +175,9 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   useLayoutMark();
   return (
     <>
-      <Suspense>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</Suspense>
+      <WholeScreen>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</WholeScreen>
       <PaletteHost hasCluster={false} />
-      <Suspense>
-        <HelpDialog />
-      </Suspense>
+      <Help />
     </>
   );
 }
@@ -205,7 +185,6 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
 function Frame() {
   const route = useRoute((now) => now);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
-  useDroppedFile(route);
   if (kindOf(route) === 'page') return <Page />;
   if (route.present === true && !challenge) return <Present />;
   if (isOnBench(route)) return <Bench palette={<Palette />} />;
