@@ -48,13 +48,13 @@ export const clientMap = defineScene({
       ask: {
         question: 'Now c1 reads bob, for the first time. Where does it ask first?',
         options: [
+          { id: 'store', text: 'The leader', note: 'Of Region {{$first}}' },
           {
             id: 'pd',
             text: 'PD',
             note: 'bob is a new key',
             why: 'c1 caches ranges, not keys. [bob](key:bob) falls in the range that it learned for ann, so one answer from PD serves every key in that Region.',
           },
-          { id: 'store', text: 'The leader', note: 'Of Region {{$first}}' },
         ],
         answer: `${LOOKUPS} == 1 ? 'store' : 'pd'`,
         rule: 'A client asks PD only when its map has no Region for the key. Data never passes through PD.',

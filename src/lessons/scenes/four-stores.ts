@@ -93,13 +93,13 @@ export const fourStores = defineScene({
       ask: {
         question: 'Now S1 dies. Can the next leader lack that write?',
         options: [
+          { id: 'no', text: 'No' },
           {
             id: 'yes',
             text: 'Yes',
             note: 'S4 could win',
             why: 'S4 would need three votes, and three stores [saved the write](mark:saved). Some store is [in both](mark:both) groups, and it refuses a candidate whose log is behind. So they [elected S2](mark:elected).',
           },
-          { id: 'no', text: 'No' },
         ],
         answer: "peer(leader('r1')).lastIndex > peer('s4').lastIndex ? 'no' : 'yes'",
         rule: 'Any two majorities share a store, and it votes for no candidate that lacks its writes. So every leader has every committed write.',

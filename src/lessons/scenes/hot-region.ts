@@ -99,13 +99,13 @@ export const hotRegion = defineScene({
       ask: {
         question: 'PD has moved Region {{$hot}} to {{$to}}. Is the Region less busy now?',
         options: [
-          { id: 'same', text: 'No', note: 'It has only moved to another store' },
           {
             id: 'less',
             text: 'Yes',
             note: '{{$to}} has nothing else to do',
             why: '{{$to}} has room for it, but [the Region](region:r{{$hot}}) still gets every one of these writes, through one leader.',
           },
+          { id: 'same', text: 'No', note: 'It has only moved to another store' },
         ],
         answer: "$still > $rate ? 'same' : 'less'",
         rule: 'Moving a Region moves its load. Only a split divides it.',

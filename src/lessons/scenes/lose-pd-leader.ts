@@ -109,12 +109,12 @@ export const losePdLeader = defineScene({
         question:
           'Now PD2 hands its leadership to PD1 on request. Does PD1 wait for the lease too?',
         options: [
+          { id: 'at-once', text: 'No, it takes over at once' },
           {
             id: 'waits',
             text: 'Yes, as before',
             why: 'The wait is for a leader that may still be serving. PD2 stops first, and tells the other members that it has given up its lease. So [PD1 leads](mark:leads) at once.',
           },
-          { id: 'at-once', text: 'No, it takes over at once' },
         ],
         answer: "count('pd/lease-awaited') == 1 ? 'at-once' : 'waits'",
         rule: 'A leader that resigns gives up its lease.',

@@ -94,12 +94,12 @@ export const loseTheLeader = defineScene({
       ask: {
         question: 'ann was written through {{$leader}}. Is it still there?',
         options: [
-          { id: 'yes', text: 'Yes' },
           {
             id: 'no',
             text: 'No',
             why: '[ann](key:ann) was on two of three disks before c1 heard that it was saved. So losing one store cannot lose it, and [{{$next}}](store:{{$next}}) has it.',
           },
+          { id: 'yes', text: 'Yes' },
         ],
         answer: "op(2).value == '100' ? 'yes' : 'no'",
         rule: 'A confirmed write is on a majority of disks, and every new leader has it.',

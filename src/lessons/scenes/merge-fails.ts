@@ -85,12 +85,12 @@ export const mergeFails = defineScene({
       ask: {
         question: 'One frozen replica has seen the new epoch. Is that enough to roll back?',
         options: [
+          { id: 'no', text: 'No' },
           {
             id: 'yes',
             text: 'Yes',
             why: 'A store that missed a successful merge also finds the target changed. So one replica can be wrong, and the leader waits until [a majority has asked](mark:ballots).',
           },
-          { id: 'no', text: 'No' },
         ],
         answer: "count('raftstore/merge-doubted') > 1 ? 'no' : 'yes'",
         rule: 'A merge is rolled back only if a majority of the source’s replicas ask for it.',

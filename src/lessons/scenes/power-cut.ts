@@ -43,13 +43,13 @@ export const powerCut = defineScene({
       ask: {
         question: 'All three stores lose power right now. Which writes survive?',
         options: [
-          { id: 'ann', text: 'Only ann' },
           {
             id: 'both',
             text: 'ann and bob',
             note: 'The leader has both',
             why: '{{$leader}} had [bob](mark:lost) only in memory, and the copies arrived at stores without power. But c1 never got an answer for bob, so no promise is broken.',
           },
+          { id: 'ann', text: 'Only ann' },
           {
             id: 'none',
             text: 'Neither',

@@ -53,12 +53,12 @@ export const splitVote = defineScene({
       ask: {
         question: 'Each store has voted for itself. Who becomes the leader?',
         options: [
-          { id: 'nobody', text: 'Nobody' },
           {
             id: 'all',
             text: 'All three',
             why: 'A leader needs [two of three votes](mark:majority). With one vote each, there is none in this term.',
           },
+          { id: 'nobody', text: 'Nobody' },
           {
             id: 's3',
             text: 'S3, the highest number',

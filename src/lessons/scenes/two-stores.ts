@@ -31,13 +31,13 @@ export const twoStores = defineScene({
       ask: {
         question: 'One of two stores dies. Can c1 still write?',
         options: [
-          { id: 'no', text: 'No' },
           {
             id: 'yes',
             text: 'Yes',
             note: 'The other one has all the data',
             why: 'It has the data, but [a majority of two](mark:voters) is two. Alone it cannot know whether the other one is dead or only cut off. So [ann = 2](mark:open) is not committed.',
           },
+          { id: 'no', text: 'No' },
         ],
         answer: "peer($leader).commit == $entry ? 'no' : 'yes'",
         rule: 'A majority of two is two.',

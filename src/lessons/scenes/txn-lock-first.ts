@@ -55,12 +55,12 @@ export const txnLockFirst = defineScene({
       ask: {
         question: 'Both read 100 without a lock. When does c2 learn of the conflict?',
         options: [
+          { id: 'committing', text: 'When it commits' },
           {
             id: 'reading',
             text: 'When it reads',
             why: 'When c2 reads, c1 has changed nothing yet. Only the [check](mark:refused) in c2’s commit finds the change, and its work is [thrown away](mark:wasted). This is called optimistic.',
           },
-          { id: 'committing', text: 'When it commits' },
           {
             id: 'never',
             text: 'Never',

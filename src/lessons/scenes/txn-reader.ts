@@ -28,7 +28,6 @@ export const txnReader = defineScene({
       ask: {
         question: 'c2 reads ann, which is locked. What does it get?',
         options: [
-          { id: 'old', text: '100, without waiting', note: 'The old value' },
           {
             id: 'new',
             text: '70',
@@ -41,6 +40,7 @@ export const txnReader = defineScene({
             note: 'It has to wait',
             why: 'It doesn’t have to wait. It [asks the primary](mark:ask), and makes sure that c1 commits at a later timestamp. Then it [reads 100](mark:read).',
           },
+          { id: 'old', text: '100, without waiting', note: 'The old value' },
         ],
         answer: "!op(7).ended ? 'waits' : op(7).value == '100' ? 'old' : 'new'",
         rule: 'A reader at a lock asks the primary. If that is committed, it reads the new value. If the transaction is still running, it reads the old value, and the commit must get a later timestamp.',

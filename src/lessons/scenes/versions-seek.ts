@@ -78,13 +78,13 @@ export const versionsSeek = defineScene({
         question:
           'Garbage collection frees the space of old versions. It runs up to timestamp 8. Which values of ann does it remove?',
         options: [
+          { id: 'two', text: '100 and 90', note: 'Both were replaced before 8' },
           {
             id: 'three',
             text: '100, 90 and 70',
             note: 'All are older than 8',
             why: '70 is older than 8, but nothing replaced it until {{$newer}}. Without it, a read at 10 would find no ann at all. Only [100 and 90](mark:removed) can go.',
           },
-          { id: 'two', text: '100 and 90', note: 'Both were replaced before 8' },
           {
             id: 'four',
             text: 'All but 25',

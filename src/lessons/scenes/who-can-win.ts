@@ -158,12 +158,12 @@ export const whoCanWin = defineScene({
       ask: {
         question: 'What happens to S3, which still lacks joe?',
         options: [
-          { id: 'gets-it', text: 'S2 sends it joe' },
           {
             id: 'stays',
             text: 'It never gets joe',
             why: 'It does get [joe](entry:s3/{{$joe}}): the new leader compares logs with each follower and sends what is missing.',
           },
+          { id: 'gets-it', text: 'S2 sends it joe' },
         ],
         answer: "peer('s3').applied == peer('s2').applied ? 'gets-it' : 'stays'",
         rule: 'The leader makes every follower’s log match its own.',
