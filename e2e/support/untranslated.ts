@@ -13,8 +13,7 @@ export type TextReader = JSHandle<() => Text[]>;
 /** Returns the function that lists what the page shows or tells a screen reader. It runs in the page. */
 function textReader(): () => Text[] {
   /** Console lines, code and keyboard keys stay as they are, and the English manual says that it is English. */
-  const NOT_PROSE =
-    'script, style, noscript, code, pre, kbd, textarea, .cm-content, body [lang=en]';
+  const NOT_PROSE = 'script, style, code, pre, kbd, textarea, .cm-content, body [lang=en]';
   const ATTRIBUTES = [
     'aria-label',
     'aria-description',

@@ -5,12 +5,14 @@ import { strFromU8, strToU8, zipSync } from 'fflate';
 import { base64Of } from '../lab/recording/base64.ts';
 import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { sceneFragment } from '../scenes/scene-link.ts';
 import { assignmentFragment } from './assignment-link.ts';
 import type { Assignment } from './assignment.ts';
 import { builtFiles, withMeta, type ReadBuilt } from './built-files.ts';
+import { withNoScriptAdvice } from './no-scripts.ts';
 
 /** The file carries links, so it withholds from students exactly what a link does, and stays readable as long as links do. */
 export interface ClassContent {
@@ -18,6 +20,8 @@ export interface ClassContent {
   readonly opens: string;
   /** The links of the lessons that the course lists. */
   readonly lessons: readonly string[];
+  /** The file shows this where scripts cannot run. */
+  readonly title?: Text | undefined;
 }
 
 export function classContent(
@@ -25,16 +29,20 @@ export function classContent(
   scenes: readonly Scene[],
 ): ClassContent {
   const lessons = scenes.map(sceneFragment);
-  if (assignment !== null) return { opens: assignmentFragment(assignment), lessons };
-  return { opens: lessons.length > 1 ? '?course' : (lessons[0] ?? ''), lessons };
+  if (assignment !== null)
+    return { opens: assignmentFragment(assignment), lessons, title: assignment.title };
+  if (lessons.length > 1) return { opens: '?course', lessons };
+  return { opens: lessons[0] ?? '', lessons, title: scenes[0]?.title };
 }
 
+// Untranslated: Loom is a name.
+const NAME = 'Loom';
 const EMPTY_ARCHIVE = /(<script [^>]*id="loom-archive"[^>]*>)(<\/script>)/;
 const EMBEDDED = /\.\/((?:assets\/)?[\w-]+\.(woff2|svg))/g;
 const TYPES: Readonly<Record<string, string>> = { woff2: 'font/woff2', svg: 'image/svg+xml' };
 
 export async function classFile(
-  { opens, lessons }: ClassContent,
+  { opens, lessons, title = NAME }: ClassContent,
   read: ReadBuilt,
 ): Promise<Read<{ readonly html: Uint8Array }>> {
   const length = Math.max(...[opens, ...lessons].map((link) => link.length));
@@ -58,5 +66,6 @@ export async function classFile(
     ...(opens === '' ? [] : [['loom-opens', opens] as const]),
     ...lessons.map((link) => ['loom-lesson', link] as const),
   ];
-  return { ok: true, html: strToU8(withMeta(page, pairs)) };
+  const html = withNoScriptAdvice(withMeta(page, pairs), 'file', title, files);
+  return { ok: true, html: strToU8(html) };
 }

@@ -4,6 +4,7 @@ import { strFromU8, strToU8, zipSync } from 'fflate';
 import { assignmentBody } from './assignment-link.ts';
 import { studentsCopy, type Assignment } from './assignment.ts';
 import { builtFiles, escapedMarkup, withMeta, type ReadBuilt } from './built-files.ts';
+import { withNoScriptAdvice } from './no-scripts.ts';
 import { mainText } from '../language/authored.ts';
 
 // There is no mastery score: a platform would use it to fail a student who only takes a break.
@@ -43,6 +44,6 @@ export async function scormPackage(assignment: Assignment, read: ReadBuilt): Pro
   return zipSync({
     'imsmanifest.xml': strToU8(manifestOf(assignment, Object.keys(files))),
     ...files,
-    'index.html': strToU8(page),
+    'index.html': strToU8(withNoScriptAdvice(page, 'scorm', assignment.title, files)),
   });
 }

@@ -15,7 +15,7 @@ const codesOf = (text: Text): string[] =>
   typeof text === 'string' ? [] : Object.keys(text).toSorted();
 
 /** A reader of `zh-Hans` is content with `zh`, and then with `zh-CN`. */
-function codeFor(text: Text, locale: string): string | undefined {
+export function codeFor(text: Text, locale: string): string | undefined {
   const codes = codesOf(text);
   return codes.includes(locale) ? locale : codes.find((code) => baseOf(code) === baseOf(locale));
 }

@@ -37,7 +37,7 @@ export const firstScreen = () => ({
     );
     if (sheet?.type !== 'asset' || script?.type !== 'chunk')
       throw new Error('The build has no style sheet or no first script.');
-    const markup = `<div class="early">${(await screenRenderer())().screen}</div>`;
+    const markup = `<div class="early" hidden>${(await screenRenderer())().screen}</div>`;
     const translated = [...earlyFiles].map(([code, content]) => ({
       tag: 'meta',
       attrs: { name: `loom-early-${code}`, content },

@@ -8,7 +8,7 @@ import { root } from './house.mjs';
 const MODULE_SCRIPT = /<script type="module"[^>]*src="\.\/assets\/([^"]+)"><\/script>\s*/g;
 const PRELOAD = /<link rel="modulepreload"[^>]*>\s*/g;
 const POLICY = /(?<=http-equiv="Content-Security-Policy" content=")[^"]*/;
-const ADVICE = /(?<=<p class="late">)[^<]*/;
+const ADVICE = /(?<=<p class="late" hidden>)[^<]*/;
 
 /** @returns {import('vite').Plugin} */
 export const singleFile = () => ({

@@ -3,6 +3,7 @@
 
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
+import { noScriptAdvice, type Advice } from '../../../../grading/no-scripts.ts';
 import { languageOf, type Catalog } from '../../../../language/catalog.ts';
 import { ENGLISH, setLanguage, t } from '../../../../language/translate.ts';
 import { Brand, NextButton, VisitColumn } from '../opening-parts.tsx';
@@ -50,10 +51,11 @@ function Layout({ layout }: { readonly layout: (typeof LAYOUTS)[number] }): Reac
 }
 
 /** What index.html shows in one language: the layouts inside `.early`, and the advice behind them. */
-export function earlyWords(catalog?: Catalog): { screen: string; late: string } {
+export function earlyWords(catalog?: Catalog): { screen: string; late: string; noScripts: Advice } {
   setLanguage(catalog === undefined ? ENGLISH : languageOf(catalog));
   return {
     screen: renderToStaticMarkup(LAYOUTS.map((layout) => <Layout key={layout} layout={layout} />)),
     late: t('Loom is still loading. If nothing happens, check the network and reload the page.'),
+    noScripts: noScriptAdvice(),
   };
 }

@@ -1,0 +1,59 @@
+// What a packed page shows where scripts cannot run, as in a platform's preview: its title, and what to do. Nothing can ask
+// for the reader's language there, so the languages are chosen when the page is packed.
+
+import { strFromU8 } from 'fflate';
+import { codeFor, inLanguage, type Text } from '../language/authored.ts';
+import { inEnglish, languageNow, t } from '../language/translate.ts';
+import { escapedMarkup } from './built-files.ts';
+
+export type Advice = Readonly<Record<'file' | 'scorm', string>>;
+
+export const noScriptAdvice = (): Advice => ({
+  file: t(
+    'Download this file, then open it in a browser. It needs JavaScript, which is blocked here.',
+  ),
+  scorm: t(
+    'This assignment needs JavaScript, which is blocked here. Allow JavaScript, or ask your teacher for a file that you can download and open.',
+  ),
+});
+
+interface Worded {
+  readonly locale: string;
+  readonly noScripts: Advice;
+}
+
+type Files = Readonly<Record<string, Uint8Array>>;
+
+/** Node loads no catalog, so the translations come from the files that scripts/first-screen.mjs builds. */
+const translationsIn = (files: Files): Worded[] =>
+  Object.entries(files)
+    .filter(([path]) => /\.language-\w+\.json$/.test(path))
+    .map(([, bytes]) => JSON.parse(strFromU8(bytes)) as Worded);
+
+/** A plain title names no language, so it gets English, the teacher's language, and Chinese if it has such characters. */
+function isWanted(locale: string, title: Text): boolean {
+  if (typeof title !== 'string') return codeFor(title, locale) !== undefined;
+  if (locale === 'en' || locale === languageNow().locale) return true;
+  return locale.startsWith('zh') && /\p{Script=Han}/u.test(title);
+}
+
+export function withNoScriptAdvice(
+  page: string,
+  kind: keyof Advice,
+  title: Text,
+  files: Files,
+): string {
+  const english = { locale: 'en', noScripts: inEnglish(noScriptAdvice) };
+  const wanted = [english, ...translationsIn(files)].filter(({ locale }) =>
+    isWanted(locale, title),
+  );
+  // Untranslated: this is HTML.
+  const elements = (wanted.length > 0 ? wanted : [english]).flatMap(({ locale, noScripts }) => [
+    `<h1 dir="auto">${escapedMarkup(inLanguage(title, locale))}</h1>`,
+    `<p lang="${locale}">${escapedMarkup(noScripts[kind])}</p>`,
+  ]);
+  return page.replace(
+    /(<main class="no-scripts">).*?(?=<\/main>)/s,
+    (_, start: string) => start + [...new Set(elements)].join(''),
+  );
+}
