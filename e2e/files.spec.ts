@@ -21,7 +21,7 @@ test('an old script opens, a dropped folder and a zip get their rows, and the ed
   expect(await page.evaluate(() => window.lab.export())).toContain('"caf\u00C3\u00A9"');
 
   await openDoor(page, 'teachers');
-  await page.getByRole('button', { name: /^Hand-ins/ }).click();
+  await page.getByRole('button', { name: /^Gradebook/ }).click();
   const folder = info.outputPath('class');
   mkdirSync(join(folder, 'Mia Park_1_assignsubmission_file'), { recursive: true });
   writeFileSync(join(folder, 'form.csv'), 'Name;Link\n<b>Bo</b>;Sorry');

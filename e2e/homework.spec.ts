@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
 import { writeAssignmentText } from '../src/grading/assignment-text.ts';
+import { writeWork } from '../src/grading/work.ts';
 import { assignmentWith, generateClass, linkOf, RULES } from '../src/testing/fixtures/class.ts';
 import { savedTable } from './support/files.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -160,7 +161,7 @@ test('equal runs are marked in both rows, and open from the cell and the button'
   await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
 });
 
-test('a classmate’s link in a student’s folder is a copy in Hand-ins and in the gradebook', async ({
+test('a classmate’s link in a student’s folder is a copy with and without an assignment', async ({
   page,
 }) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name });
@@ -172,7 +173,7 @@ test('a classmate’s link in a student’s folder is a copy in Hand-ins and in 
   const signed = strToU8(link.replace(/by=[^&#]*/, 'by=Ann+Lee'));
   await page.goto('/?host=one&storage=memory');
   await openDoor(page, 'teachers');
-  await button(/^Hand-ins/).click();
+  await button(/^Gradebook/).click();
   await add('class.zip', zipSync({ 'Bo Kim_2_assignsubmission_onlinetext/text.txt': signed }));
   await expect(page.getByRole('row', { name: /^Bo Kim .* Copied/ })).toBeVisible();
   await add('ann.zip', zipSync({ 'Ann Lee_1_assignsubmission_onlinetext/text.txt': signed }));
@@ -180,13 +181,54 @@ test('a classmate’s link in a student’s folder is a copy in Hand-ins and in 
   expect(await savedTable(page)).toMatch(/\nBo Kim,Copied,[^]*\nAnn Lee,Solved,/);
   await shootThemes(page, 'hand-ins-copied');
 
-  await page.getByRole('button', { name: 'For teachers' }).click();
-  await button(/^Gradebook/).click();
   const week = assignmentWith([{ challenge: 'two-leaders', seed: 'fixed' }]);
   await add('week.yaml', strToU8(writeAssignmentText(week)));
   await expect(page.getByRole('row', { name: /^Bo Kim 1 copied from Ann 0%/ })).toBeVisible();
   expect(await savedTable(page)).toContain('Bo Kim,0,0,0,Copied: from Ann,');
   await shootThemes(page, 'gradebook-copied');
+});
+
+test('one drop takes an assignment, its homework and a single challenge, and loses none', async ({
+  page,
+}) => {
+  const button = (name: string) => page.getByRole('button', { name });
+  const add = (texts: Record<string, string>) =>
+    page.locator('input[type=file]').setInputFiles(
+      Object.entries(texts).map(([name, text]) => ({
+        name,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text),
+      })),
+    );
+  const week = assignmentWith([{ lesson: 'two-stores' }], { title: 'Week 1' });
+  const tasks = { 'lesson:two-stores': { kind: 'lesson', answers: { 'one-dies': 'no' } } } as const;
+  const handIns = {
+    'a.txt': readFileSync('src/testing/testdata/820c564/hand-in-link.txt', 'utf8'),
+    'b.json': writeWork({ assignment: week.id, by: 'Li Liu', tasks }),
+    'c.json': writeWork({ assignment: 'week-9', by: 'Cy Diaz', tasks }),
+  };
+  await page.goto('/?teachers=hand-ins&host=one&storage=memory');
+  await expect(page).toHaveTitle('Gradebook · Loom');
+  await add({ 'bad.yaml': 'format: loom-assignment/1' });
+  await expect(page.getByText('bad.yaml: Line 1')).toBeVisible();
+  await add({ ...handIns, 'week.yaml': writeAssignmentText(week) });
+  await expect(page.getByRole('row', { name: /^Li Liu .*100%/ })).toBeVisible();
+  await expect(page.getByText('a hand-in for the assignment week-9')).toBeVisible();
+  await shootThemes(page, 'gradebook-mixed');
+  await button('Show 1 hand-in for “Single challenges”').click();
+  await expect(page.getByText('1 of 3 runs solved')).toBeVisible();
+  const table = await savedTable(page);
+  await shootThemes(page, 'gradebook-single');
+
+  // The address keeps the choice, although the browser now has an assignment.
+  await page.reload();
+  await add(handIns);
+  expect(await savedTable(page)).toBe(table);
+  // A later file does not replace the assignment.
+  await add({ 'week.yaml': writeAssignmentText({ ...week, title: 'Easier' }) });
+  await expect(page.getByText('1 of 4 runs solved')).toBeVisible();
+  await page.getByLabel('Assignment').selectOption('Week 1');
+  await expect(page.getByRole('row', { name: /^Li Liu .*100%/ })).toBeVisible();
 });
 
 test('giving up a question is announced, and a corrected name keeps the work', async ({ page }) => {

@@ -2,8 +2,9 @@
 // their folder; without it there is nothing to test.
 
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { decodeText } from '../src/lab/files/decode.ts';
 import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/files.ts';
 import { openStopped } from './support/live-page.ts';
@@ -91,7 +92,7 @@ if (folder !== undefined) {
   test('hand-ins', async ({ page }) => {
     await openStopped(page, QUERY);
     await openDoor(page, 'teachers');
-    await page.getByRole('button', { name: /^Hand-ins/ }).click();
+    await page.getByRole('button', { name: /^Gradebook/ }).click();
     const rowsOf = (csv: string) => csv.trim().split('\r\n').slice(1);
     for (const { name, path, right } of filesOf('hand-ins', HAND_INS)) {
       const rows = right.map((row) => expect.stringMatching(row));
@@ -135,6 +136,18 @@ if (folder !== undefined) {
       await expect(page.locator('.editor-text')).toContainText(right[1]);
       await expect(page.locator('.editor-said')).toContainText('warning');
     }
+  });
+
+  test('a preview of the file for a class', async ({ browser }, info) => {
+    const workshop = resolve(folder, 'workshop');
+    loom('site', '--single', info.outputPath('class.html'), join(workshop, 'workshop.yaml'));
+    const preview = info.outputPath('preview.html');
+    copyFileSync(join(workshop, 'preview-a.html'), preview);
+    const page = await browser.newPage();
+    await page.goto(pathToFileURL(preview).href);
+    const shown = await page.frameLocator('iframe').locator('body').innerText();
+    expect(shown).toMatch(/^Workshop\n+Download this file, then open it.*$/);
+    await page.close();
   });
 
   test('scripts', async ({ page }) => {

@@ -45,7 +45,7 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   await expect(page.locator('.handed-lines')).toHaveText(/pause s1.*campaign s2/);
 
   await page.getByRole('button', { name: 'For teachers' }).click();
-  await page.getByRole('button', { name: /^Hand-ins/ }).click();
+  await page.getByRole('button', { name: /^Gradebook/ }).click();
   await page
     .getByLabel('Links')
     .fill([link, link.replace('Mia', 'Tom'), link.slice(0, link.indexOf('&s=') - 9)].join('\n'));

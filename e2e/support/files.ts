@@ -22,7 +22,7 @@ export async function dropOn(page: Page, target: Locator, paths: readonly string
   await devtools.detach();
 }
 
-/** The table of Hand-ins as it is saved, once all runs are replayed. */
+/** The gradebook's table as it is saved, once all runs are replayed. */
 export async function savedTable(page: Page): Promise<string> {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save as a table (CSV)' }).click();

@@ -86,7 +86,7 @@ const ROAD: readonly State[] = [
 const TEACHERS: readonly State[] = [
   { name: 'the door', open: load('teachers'), shows: '.door' },
   { ...teachersPage('Handouts'), open: click('Handouts') },
-  ...['Class links', 'Hand-ins', 'Assignments', 'Gradebook'].map(teachersPage),
+  ...['Class links', 'Assignments', 'Gradebook'].map(teachersPage),
   { ...teachersPage('Write a lesson'), shows: '.editor', needsDesk: true },
   {
     name: 'a copy of a lesson',

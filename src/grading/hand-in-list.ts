@@ -1,4 +1,4 @@
-// A gradebook of single challenges as a list with a line for each submission. Hand-ins shows it, and `loom grade` prints it.
+// A gradebook of single challenges as a list with a line for each submission. The page shows it, and `loom grade` prints it.
 
 import { guessNote } from '../lab/files/decode.ts';
 import { inEnglish, paragraph, t } from '../language/translate.ts';

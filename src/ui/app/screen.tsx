@@ -38,7 +38,6 @@ const LessonEditor = lazy(async () => ({
   default: (await import('../screens/authoring/lesson-editor.tsx')).LessonEditor,
 }));
 const Handouts = later(() => import('../screens/handouts/handouts.tsx'), 'Handouts');
-const HandIns = later(() => import('../screens/gradebook/hand-in-list.tsx'), 'HandIns');
 const Assignments = later(() => import('../screens/gradebook/assignments.tsx'), 'Assignments');
 const Gradebook = later(() => import('../screens/gradebook/gradebook.tsx'), 'Gradebook');
 const Homework = later(() => import('../screens/homework/homework-screen.tsx'), 'HomeworkScreen');
@@ -124,7 +123,7 @@ export function Screen() {
 const TEACHERS: Readonly<Record<TeachersPage, ReactNode>> = {
   handouts: <Handouts />,
   links: <ClassLinks />,
-  'hand-ins': <HandIns />,
+  'hand-ins': <Gradebook wantsSingle />,
   assignments: <Assignments />,
   gradebook: <Gradebook />,
 };

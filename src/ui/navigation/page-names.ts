@@ -6,7 +6,7 @@ import type { TeachersPage } from './route.ts';
 const NAMES: Readonly<Record<TeachersPage, () => string>> = {
   handouts: () => t('Handouts'),
   links: () => t('Class links'),
-  'hand-ins': () => t('Hand-ins'),
+  'hand-ins': () => t('Gradebook'),
   assignments: () => t('Assignments'),
   gradebook: () => t('Gradebook'),
 };

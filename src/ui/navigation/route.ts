@@ -2,6 +2,7 @@
 
 import type { ViewAddress } from '../../projections/views/names.ts';
 
+/** `hand-ins` is the gradebook with single challenges chosen. */
 export const TEACHERS_PAGES = [
   'handouts',
   'links',

@@ -111,9 +111,11 @@ function doorActions(): Action[] {
     },
     door('handouts', t('Handouts'), { screen: 'teachers', page: 'handouts' }),
     door('class-links', t('Class links'), { screen: 'teachers', page: 'links' }),
-    door('hand-ins', t('Hand-ins'), { screen: 'teachers', page: 'hand-ins' }),
     door('assignments', t('Assignments'), { screen: 'teachers', page: 'assignments' }),
-    door('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
+    {
+      ...door('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
+      keywords: [t('Hand-ins'), t('Single challenges')],
+    },
     {
       ...door('write-lesson', t('Write a lesson'), { screen: 'editor' }),
       keywords: [t('Edit or change a lesson'), t('Copy a built-in lesson')],

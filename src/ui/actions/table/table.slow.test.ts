@@ -313,7 +313,7 @@ const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'Speed and running on':
     'faster slower hurry next-notable previous-notable run-until zoom-in zoom-out',
   'The event counter': 'panel-events',
-  'The teachers’ pages': 'handouts class-links hand-ins assignments gradebook',
+  'The teachers’ pages': 'handouts class-links assignments gradebook',
   'One’s own lessons and exercises': 'write-lesson teachers',
 };
 

@@ -53,7 +53,7 @@ export function HandInColumn({ scene, handIn }: Props) {
       {!sceneNamed(scene.id).ok && (
         <p className="lesson-rule">
           {t(
-            'The challenge came with this link. To grade the run against your own file, add both to Hand-ins.',
+            'The challenge came with this link. To grade the run against your own file, add both to the gradebook.',
           )}
         </p>
       )}

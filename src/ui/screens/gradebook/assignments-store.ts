@@ -85,7 +85,7 @@ export const carriedAssignment = (): AssignmentRead | null =>
   readOpeningAssignment(openingAddress() ?? '', LIBRARY);
 
 /** What a file is comes before its size, because the kind is the real cause if a package or a PDF file is refused. */
-async function textOf(file: File): Promise<Read<{ readonly text: string }>> {
+export async function textOf(file: File): Promise<Read<{ readonly text: string }>> {
   const start = readFileText(new Uint8Array(await file.slice(0, 4096).arrayBuffer()));
   if (!start.ok) return start;
   const problem = sizeProblem(file.size, isClassFile(start.text) ? undefined : SCENE_BYTES_MAX);

@@ -3,7 +3,10 @@
 import type { Source } from '../../../grading/files/collect.ts';
 import { isHidden } from '../../../grading/files/people.ts';
 
-const sourceOf = (file: File, path: string): Source => ({
+export type Dropped = Source & { readonly file?: File };
+
+const sourceOf = (file: File, path: string): Dropped => ({
+  file,
   path,
   size: file.size,
   read: async () => new Uint8Array(await file.arrayBuffer()),
@@ -12,7 +15,7 @@ const sourceOf = (file: File, path: string): Source => ({
 const byPath = (a: Source, b: Source): number => (a.path < b.path ? -1 : Number(a.path > b.path));
 
 /** Files from different folders may have one name, and must still be told apart. */
-function apart(sources: readonly Source[]): Source[] {
+function apart(sources: readonly Dropped[]): Dropped[] {
   const counts = new Map<string, number>();
   return sources.toSorted(byPath).map((source) => {
     const count = (counts.get(source.path) ?? 0) + 1;
@@ -23,7 +26,7 @@ function apart(sources: readonly Source[]): Source[] {
 }
 
 /** From an input for files, or for a folder. */
-export const sourcesOfFiles = (files: Iterable<File>): Source[] =>
+export const sourcesOfFiles = (files: Iterable<File>): Dropped[] =>
   apart(
     [...files]
       .map((file) => sourceOf(file, file.webkitRelativePath || file.name))
@@ -31,7 +34,7 @@ export const sourcesOfFiles = (files: Iterable<File>): Source[] =>
   );
 
 /** Call it during the event: a browser empties the transfer afterward. Empty if it has only text. */
-export async function sourcesOfDrop({ items }: DataTransfer): Promise<Source[]> {
+export async function sourcesOfDrop({ items }: DataTransfer): Promise<Dropped[]> {
   const found = [...items].map(async (item) => {
     const entry = item.webkitGetAsEntry();
     const file = item.getAsFile();
@@ -41,7 +44,7 @@ export async function sourcesOfDrop({ items }: DataTransfer): Promise<Source[]> 
   return apart((await Promise.all(found)).flat());
 }
 
-async function under(entry: FileSystemEntry): Promise<Source[]> {
+async function under(entry: FileSystemEntry): Promise<Dropped[]> {
   const path = entry.fullPath.replace(/^\//, '');
   try {
     if (entry.isFile) {

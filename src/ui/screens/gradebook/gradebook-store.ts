@@ -1,18 +1,20 @@
-// What the gradebook and Hand-ins have been given. The roster and the teacher's decisions are kept in the browser; hand-ins
+// What the gradebook has been given. The roster and the teacher's decisions are kept in the browser; hand-ins
 // last until the page is left.
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
 import { ClassCheck, type Checked } from '../../../browser/page/class-check.ts';
-import type { Assignment } from '../../../grading/assignment.ts';
+import { assignmentOfChallenges, type Assignment } from '../../../grading/assignment.ts';
 import type { Decisions } from '../../../grading/attribution.ts';
 import type { Entry } from '../../../grading/entry.ts';
-import { collect, type Source, type Submission } from '../../../grading/files/collect.ts';
+import { collect, type Submission } from '../../../grading/files/collect.ts';
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { noRoomWords, recall, remember } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
+import { builtInChallenges } from '../../state/library/known-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import {
   assignmentNamed,
@@ -20,6 +22,8 @@ import {
   keepAssignment,
   useAssignments,
 } from './assignments-store.ts';
+import type { Dropped } from './dropped-files.ts';
+import { withoutAssignment, withoutChallenge } from './teachers-files.ts';
 
 interface GradebookState extends Checked {
   readonly assignment: Assignment | null;
@@ -31,13 +35,8 @@ interface GradebookState extends Checked {
   readonly check: ClassCheck | null;
   /** How many drops are still being read. */
   readonly reading: number;
-  /** How many of the submissions that were added last were there already. */
-  readonly repeated: number;
   readonly pastes: number;
 }
-
-/** Takes out of what was dropped what is no submission; null if it took this one. */
-export type Sift = (submission: Submission) => Submission | null;
 
 const UNCHECKED: Checked = { entries: [], progress: null, questions: new Map() };
 
@@ -59,7 +58,6 @@ export const useGradebook = create<GradebookState>()(() => ({
   submissions: [],
   check: null,
   reading: 0,
-  repeated: 0,
   pastes: 0,
 }));
 
@@ -102,18 +100,34 @@ useAssignments.subscribe(({ all }) => {
   chooseAssignment((assignmentNamed(id) ?? all.at(-1))?.id ?? '');
 });
 
+/** The runs are checked again whenever the assignment is another object, so each list of own scenes keeps its one. */
+const ofChallenges = new WeakMap<readonly Scene[], Assignment>();
+
+export function singleChallenges(ownScenes: readonly Scene[]): Assignment {
+  const known = ofChallenges.get(ownScenes);
+  if (known !== undefined) return known;
+  const own = ownScenes.filter(({ challenge }) => challenge !== null);
+  const builtIn = builtInChallenges().filter(({ id }) => !own.some((scene) => scene.id === id));
+  const assignment = assignmentOfChallenges([
+    ...own.map((scene) => ({ scene, isOwn: true })),
+    ...builtIn.map((scene) => ({ scene, isOwn: false })),
+  ]);
+  ofChallenges.set(ownScenes, assignment);
+  return assignment;
+}
+
 /** Checks all submissions from the start. */
 function checkAgainst(assignment: Assignment | null): void {
   const { check: before, submissions } = useGradebook.getState();
   before?.stop();
   const report = (change: Partial<Checked>) => useGradebook.setState(change);
   const check = assignment && new ClassCheck(assignment, LIBRARY, report);
-  useGradebook.setState({ ...UNCHECKED, check });
-  check?.add(submissions).catch(reportFailure);
+  useGradebook.setState({ ...UNCHECKED, check, submissions: [] });
+  addSubmissions(submissions);
 }
 
 /** The submissions that have been checked against this assignment so far. The rest follow. */
-export function useEntries(assignment: Assignment | null): readonly Entry[] {
+export function useEntries(assignment: Assignment): readonly Entry[] {
   useEffect(() => {
     if (useGradebook.getState().check?.assignment !== assignment) checkAgainst(assignment);
   }, [assignment]);
@@ -126,37 +140,43 @@ export function useEntries(assignment: Assignment | null): readonly Entry[] {
 const identityOf = ({ path, place, payload }: Submission): string =>
   JSON.stringify([path, place, payload]);
 
-function addSubmissions(added: readonly Submission[]): void {
-  const { submissions, check } = useGradebook.getState();
+function addSubmissions(given: readonly Submission[]): void {
+  const { submissions, check, assignment } = useGradebook.getState();
+  // An assignment has its challenges inside, so only single challenges need their files.
+  const added = check?.assignment === assignment ? given : given.flatMap(withoutChallenge);
   const known = new Set(submissions.map(identityOf));
   const fresh = added.filter((submission) => !known.has(identityOf(submission)));
-  useGradebook.setState({
-    submissions: [...submissions, ...fresh],
-    repeated: added.length - fresh.length,
-  });
+  useGradebook.setState({ submissions: [...submissions, ...fresh] });
   check?.add(fresh).catch(reportFailure);
+  if (fresh.length < added.length)
+    showNotice({
+      text: t(
+        '{count, plural, one {# submission was} other {# submissions were}} in the table already, from a file of the same name.',
+        { count: added.length - fresh.length },
+      ),
+    });
 }
 
 export async function addSources(
-  sources: readonly Source[] | Promise<readonly Source[]>,
-  sift: Sift = (submission) => submission,
+  sources: readonly Dropped[] | Promise<readonly Dropped[]>,
 ): Promise<void> {
   useGradebook.setState(({ reading }) => ({ reading: reading + 1 }));
   try {
     const added: Submission[] = [];
-    for await (const submission of collect(await sources)) added.push(submission);
-    addSubmissions(added.flatMap((submission) => sift(submission) ?? []));
+    const handedIn = await withoutAssignment(await sources);
+    for await (const submission of collect(handedIn)) added.push(submission);
+    addSubmissions(added);
   } finally {
     useGradebook.setState(({ reading }) => ({ reading: reading - 1 }));
   }
 }
 
 /** Each paste is a place of its own, because an unchanged copy of a classmate's link looks like a second paste. */
-export function addPaste(text: string, sift?: Sift): Promise<void> {
+export function addPaste(text: string): Promise<void> {
   const pastes = useGradebook.getState().pastes + 1;
   useGradebook.setState({ pastes });
   // Untranslated: This stands for a file name, and goes into the saved table.
-  return addSources([{ path: `paste ${pastes}`, text }], sift);
+  return addSources([{ path: `paste ${pastes}`, text }]);
 }
 
 /** A hand-in whose link was clicked. It says which assignment it is for. */
@@ -169,7 +189,7 @@ export function addLink(search: string, hash: string): Promise<void> {
 
 export function clearHandIns(): void {
   const { submissions, check } = useGradebook.getState();
-  useGradebook.setState({ submissions: [], repeated: 0 });
+  useGradebook.setState({ submissions: [] });
   checkAgainst(check?.assignment ?? null);
   showNotice({
     topic: 'lesson',

@@ -1,11 +1,12 @@
-// The gradebook: who has done what, and what needs the teacher.
+// The gradebook: who has done what, and what needs the teacher. Without an assignment, it lists runs of single challenges.
 
 import { useLayoutEffect, useMemo, useState, type ReactNode } from 'react';
-import { paragraph, t } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import { capital, counted, listed } from '../../../projections/state/format.ts';
 import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
 import { concernWords, someOf } from '../../../grading/concern.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
+import { stateOf } from '../../../grading/diagnosis.ts';
 import { locationWords } from '../../../grading/files/place.ts';
 import {
   gradebookOf,
@@ -14,56 +15,69 @@ import {
   type Look,
   type Row,
 } from '../../../grading/gradebook.ts';
+import { listSpreadsheet } from '../../../grading/hand-in-list.ts';
 import { readRoster, rosterSeparator } from '../../../grading/roster.ts';
 import { gradebookCsv, handInCount, handInsIn, withoutHandIn } from '../../../grading/tables.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import { navigate } from '../../navigation/navigate.ts';
 import { showNotice } from '../../platform/notices.ts';
+import { useOwnScenes } from '../../state/library/own-scenes.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { TeachBar } from '../bars/teach-bar.tsx';
-import { carriedAssignment, openAssignmentFiles, useAssignments } from './assignments-store.ts';
-import { FileButton } from './file-button.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
 import {
   adoptCarried,
-  chooseAssignment,
   decide,
+  singleChallenges,
   useEntries,
   useGradebook,
 } from './gradebook-store.ts';
-import { Inbox, useDrops } from './inbox.tsx';
+import { HandInList } from './hand-in-list.tsx';
+import { Inbox } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replay, show } from './open-cell.ts';
+import { SINGLE, WhatToGrade } from './what-to-grade.tsx';
 
-export function Gradebook() {
-  const assignment = useGradebook((state) => state.assignment);
+export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
+  const chosen = useGradebook((state) => (wantsSingle ? null : state.assignment));
+  const ownScenes = useOwnScenes(({ scenes }) => scenes);
+  const assignment = chosen ?? singleChallenges(ownScenes);
+  const isBusy = useGradebook(({ progress, reading }) => progress !== null || reading > 0);
   const entries = useEntries(assignment);
   const roster = useGradebook((state) => state.roster);
   const decisions = useGradebook((state) => state.decisions);
   const { phone } = useScreenKind();
-  const isOver = useDrops();
   useLayoutEffect(adoptCarried, []);
   const people = useMemo(() => readRoster(roster ?? ''), [roster]);
   const book = useMemo(
-    () => assignment && gradebookOf(assignment, entries, people, decisions),
-    [assignment, entries, people, decisions],
+    () =>
+      chosen
+        ? gradebookOf(chosen, entries, people, decisions)
+        : gradebookOf(assignment, entries, []),
+    [chosen, assignment, entries, people, decisions],
   );
   return (
     <div className="desk-page">
       <TeachBar page="gradebook" />
       <main className="desk-split">
         <section className="desk-words" aria-label={t('What needs a look')}>
-          {book === null ? (
-            <NoAssignment />
-          ) : (
-            <Words book={book} students={people.length > 0 ? book.rows.length : 0} />
+          <WhatToGrade chosen={chosen?.id ?? SINGLE} entries={entries} />
+          {chosen !== null && (
+            <Words
+              book={book}
+              students={people.length > 0 ? book.rows.length : 0}
+              isBusy={isBusy}
+            />
           )}
-          {book !== null && <Inbox isOver={isOver} />}
+          {chosen === null && !isBusy && <SingleWords book={book} />}
+          {isBusy && <Progress />}
+          <Inbox />
         </section>
-        {book !== null && (
+        {chosen === null ? (
+          <HandInList book={book} />
+        ) : (
           <section className="desk-sheet book" aria-label={t('Students by tasks')}>
             <Legend book={book} />
             <MarksTable book={book} phone={phone} />
@@ -71,60 +85,58 @@ export function Gradebook() {
           </section>
         )}
       </main>
-      {book !== null && <GradebookDialog book={book} />}
+      <GradebookDialog book={book} />
     </div>
   );
 }
 
-function NoAssignment() {
-  const [problem, setProblem] = useState('');
-  const [carried] = useState(carriedAssignment);
-  const waiting = useGradebook(({ submissions }) => submissions.length);
-  const open = async (files: File[]) => {
-    const read = await openAssignmentFiles(files);
-    if (!read.ok) setProblem(read.reason);
-  };
+function Progress() {
+  const { done, of } = useGradebook((state) => state.progress) ?? { done: 0, of: 0 };
   return (
     <>
-      <h1 className="lesson-head">{t('Which assignment is it?')}</h1>
+      <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>
       <p className="lesson-say">
-        {paragraph([
-          carried?.ok === false
-            ? carried.reason
-            : t(
-                'This browser knows none yet. Open a file that you saved under Assignments, or one that you wrote, together with any lessons that it names.',
-              ),
-          waiting > 0
-            ? t('Loom then checks {count, plural, one {# hand-in} other {# hand-ins}}.', {
-                count: waiting,
-              })
-            : null,
-        ])}
+        {of === 0
+          ? t('Reading the files.')
+          : t('{done} of {total} are checked.', { done, total: of })}
       </p>
-      <FileButton className="big-button big-primary" onFiles={(files) => void open(files)}>
-        <Icon name="upload" />
-        <strong>{t('Open the assignment’s file')}</strong>
-      </FileButton>
-      <button
-        type="button"
-        className="big-button"
-        onClick={() => navigate({ screen: 'teachers', page: 'assignments' })}
-      >
-        <strong>{t('Set an assignment')}</strong>
-      </button>
-      <p className="desk-note" role="status">
-        {problem}
-      </p>
+      <progress aria-label={t('Checked (context: hand-ins)')} value={done} max={of || 1} />
     </>
   );
 }
 
-function Words({ book, students }: { book: Book; students: number }) {
-  const { all } = useAssignments();
+function SingleWords({ book }: { book: Book }) {
+  const hasAssignment = useGradebook(({ assignment }) => assignment !== null);
+  const count = book.outcomes.length;
+  const solved = book.outcomes.filter(({ diagnosis }) => stateOf(diagnosis) === 'solved').length;
+  const save = () => offerFile(listSpreadsheet(book), 'hand-ins.csv', 'text/csv');
+  return (
+    <>
+      <h1 className="lesson-head" aria-live="polite">
+        {count === 0
+          ? t('Add the hand-ins.')
+          : t('{solved} of {count, plural, one {# run} other {# runs}} solved', { solved, count })}
+      </h1>
+      {!hasAssignment && (
+        <p className="lesson-say">
+          {t(
+            'Single challenges need no assignment. For homework, add the assignment’s file, together with any files that it names.',
+          )}
+        </p>
+      )}
+      {count > 0 && (
+        <button type="button" className="big-button big-primary" onClick={save}>
+          <Icon name="download" />
+          <strong>{t('Save as a table (CSV)')}</strong>
+        </button>
+      )}
+      <p className="desk-note">{t('Nothing leaves this browser.')}</p>
+    </>
+  );
+}
+
+function Words({ book, students, isBusy }: { book: Book; students: number; isBusy: boolean }) {
   const isAsked = useGradebook(({ roster }) => roster !== null);
-  const checking = useGradebook((state) => state.progress);
-  const isReading = useGradebook(({ reading }) => reading > 0);
-  const progress = checking ?? (isReading ? { done: 0, of: 0 } : null);
   const count = handInCount(book);
   const title = assignmentTitle(book.assignment);
   return (
@@ -142,42 +154,13 @@ function Words({ book, students }: { book: Book; students: number }) {
           {t('Change')}
         </button>
       </p>
-      {all.length > 1 && (
-        <select
-          className="input"
-          aria-label={t('Assignment')}
-          value={book.assignment.id}
-          onChange={({ target }) => chooseAssignment(target.value)}
-        >
-          {all.map((each) => (
-            <option key={each.id} value={each.id}>
-              {assignmentTitle(each)}
-            </option>
-          ))}
-        </select>
-      )}
-      {progress !== null && (
-        <>
-          <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>
-          <p className="lesson-say">
-            {progress.of === 0
-              ? t('Reading the files.')
-              : t('{done} of {total} are checked.', { done: progress.done, total: progress.of })}
-          </p>
-          <progress
-            aria-label={t('Checked (context: hand-ins)')}
-            value={progress.done}
-            max={progress.of || 1}
-          />
-        </>
-      )}
-      {progress === null && count > 0 && <Checked book={book} count={count} />}
-      {progress === null && count === 0 && (
+      {!isBusy && count > 0 && <Checked book={book} count={count} />}
+      {!isBusy && count === 0 && (
         <h1 className="lesson-head">
           {isAsked ? t('Add the hand-ins.') : t('Who is in your class?')}
         </h1>
       )}
-      {progress === null && count === 0 && (
+      {!isBusy && count === 0 && (
         <p className="lesson-say">
           {isAsked
             ? t('Loom checks them against “{title}”', { title })
@@ -186,7 +169,7 @@ function Words({ book, students }: { book: Book; students: number }) {
           {t('Nothing leaves this browser.')}
         </p>
       )}
-      {!isAsked && count === 0 && (
+      {!isBusy && !isAsked && count === 0 && (
         <button
           type="button"
           className="big-button big-primary"

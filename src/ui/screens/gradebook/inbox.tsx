@@ -5,10 +5,10 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { sourcesOfDrop, sourcesOfFiles } from './dropped-files.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
-import { addPaste, addSources, clearHandIns, useGradebook, type Sift } from './gradebook-store.ts';
+import { addPaste, addSources, clearHandIns, useGradebook } from './gradebook-store.ts';
 
-function addText(text: string, sift?: Sift): void {
-  if (text.trim() !== '') addPaste(text, sift).catch(reportFailure);
+function addText(text: string): void {
+  if (text.trim() !== '') addPaste(text).catch(reportFailure);
 }
 
 /** A link that was copied from a page may show other words, and have its address only in the HTML. */
@@ -19,7 +19,7 @@ function textIn(data: DataTransfer): string {
 }
 
 /** Takes whatever is dropped or pasted on the page. True while something is dragged over it. */
-export function useDrops(sift?: Sift): boolean {
+function useDrops(): boolean {
   const [isOver, setOver] = useState(false);
   useEffect(() => {
     const listening = new AbortController();
@@ -28,8 +28,8 @@ export function useDrops(sift?: Sift): boolean {
       if (data === null || (event.target instanceof Element && event.target.closest('.dialog')))
         return;
       event.preventDefault();
-      if (hasFiles) addSources(sourcesOfDrop(data), sift).catch(reportFailure);
-      else addText(textIn(data), sift);
+      if (hasFiles) addSources(sourcesOfDrop(data)).catch(reportFailure);
+      else addText(textIn(data));
     };
     const onDragOver = (event: DragEvent) => {
       event.preventDefault();
@@ -56,11 +56,12 @@ export function useDrops(sift?: Sift): boolean {
     document.addEventListener('drop', onDrop, { signal });
     document.addEventListener('paste', onPaste, { signal });
     return () => listening.abort();
-  }, [sift]);
+  }, []);
   return isOver;
 }
 
-export function Inbox({ isOver, sift }: { isOver: boolean; sift?: Sift }) {
+export function Inbox() {
+  const isOver = useDrops();
   const [text, setText] = useState('');
   const canClear = useGradebook(({ submissions }) => submissions.length > 0);
   const input = useRef<HTMLInputElement>(null);
@@ -69,11 +70,11 @@ export function Inbox({ isOver, sift }: { isOver: boolean; sift?: Sift }) {
     input.current?.click();
   };
   const onChosen = ({ target }: ChangeEvent<HTMLInputElement>) => {
-    addSources(sourcesOfFiles(target.files ?? []), sift).catch(reportFailure);
+    addSources(sourcesOfFiles(target.files ?? [])).catch(reportFailure);
     target.value = '';
   };
   const check = () => {
-    addText(text, sift);
+    addText(text);
     setText('');
   };
   return (

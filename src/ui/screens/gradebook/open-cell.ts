@@ -38,7 +38,7 @@ export function replay({ task, best }: Cell): void {
   openHandIn(scene, { ...handIn, revision: revisionOf(scene) });
 }
 
-/** Opens the run in a line of Hand-ins. */
+/** Opens the run in a line of the table for single challenges. */
 export function replayListed({ entry, task, row }: Outcome): void {
   if (task?.kind !== 'challenge') return;
   const handIn = handInOf(entry, task);

@@ -50,11 +50,10 @@ export function ForTeachers() {
         <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
           <PageRow page="handouts" icon="print" about={t('Print questions or answers')} />
           <PageRow page="links" icon="link" about={t('Open a lesson at any question')} />
-          <PageRow page="hand-ins" icon="inbox" about={t('Check single challenges')} />
         </Rows>
         <Rows icon="flag" title={t('Homework')} about={t('Loom replays the work to grade it.')}>
           <PageRow page="assignments" icon="list" about={t('Set homework with one file or link')} />
-          <PageRow page="gradebook" icon="check" about={t('See who has done what')} />
+          <PageRow page="gradebook" icon="check" about={t('Check homework or single challenges')} />
         </Rows>
         <MakeLessons say={say} forget={forget} />
       </div>

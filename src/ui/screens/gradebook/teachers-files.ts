@@ -1,0 +1,62 @@
+// The teacher's own files among the hand-ins. An assignment or a challenge is kept, to judge the rest by.
+
+import { isAssignmentText } from '../../../grading/assignment-link.ts';
+import { isSceneText } from '../../../grading/entry.ts';
+import type { Submission } from '../../../grading/files/collect.ts';
+import { isClassFile } from '../../../grading/files/markup.ts';
+import { personOfPath } from '../../../grading/files/people.ts';
+import { reading, unread } from '../../../grading/files/unread.ts';
+import { t } from '../../../language/translate.ts';
+import { readSceneText } from '../../../scenes/scene-text.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { replaceRoute, routeNow } from '../../navigation/navigate.ts';
+import { closeNotice, showNotice } from '../../platform/notices.ts';
+import { keepScene, wouldReplace } from '../../state/library/own-scenes.ts';
+import { openAssignmentFiles, textOf, useAssignments } from './assignments-store.ts';
+import type { Dropped } from './dropped-files.ts';
+
+/** Only a browser's first assignment is opened here, so that no student's file can replace the teacher's. */
+export async function withoutAssignment(sources: readonly Dropped[]): Promise<readonly Dropped[]> {
+  if (useAssignments.getState().all.length > 0) return sources;
+  const loose = sources.flatMap(({ path, file }) =>
+    file?.name === path && personOfPath(path) === null ? [file] : [],
+  );
+  for (const file of loose) {
+    const read = await textOf(file).catch(() => null);
+    const text = read?.ok ? read.text : '';
+    // Among other files, the class's file is one that a student handed in by mistake.
+    if (isClassFile(text) ? sources.length > 1 : !isAssignmentText(text)) continue;
+    const own = loose.filter((each) => each === file || text.includes(each.name));
+    closeNotice();
+    const opened = await openAssignmentFiles(own);
+    // A form's table or a mail may only quote an assignment.
+    if (!opened.ok && !/\.(ya?ml|json|html?)$/i.test(file.name)) continue;
+    if (!opened.ok) showNotice({ tone: 'waiting', text: opened.reason });
+    else if (routeNow().screen === 'teachers')
+      replaceRoute({ screen: 'teachers', page: 'gradebook' });
+    return sources.filter((source) => !own.some((each) => each === source.file));
+  }
+  return sources;
+}
+
+/** A challenge that a student handed in is never kept. */
+export function withoutChallenge(submission: Submission): Submission[] {
+  const { payload, owner } = submission;
+  if (payload.kind !== 'file' || owner !== null || !isSceneText(payload.text)) return [submission];
+  const read = reading(() => readSceneText(payload.text));
+  // The file may be a learner's, with easier goals.
+  if (read.ok && !wouldReplace(read.scene)) {
+    const title = sceneTitle(keepScene(read.scene));
+    showNotice({ text: t('Added your challenge “{title}”', { title }) });
+    return [];
+  }
+  const problem = read.ok
+    ? unread('nothing', () =>
+        t(
+          'This file differs from your challenge {challenge}, so it is ignored. To use it instead, open it under For teachers.',
+          { challenge: read.scene.id },
+        ),
+      )
+    : read;
+  return [{ ...submission, payload: { kind: 'none', problem } }];
+}

@@ -1,0 +1,59 @@
+// Chooses between the assignments and single challenges, and points to the hand-ins that belong to another choice.
+
+import { useState } from 'react';
+import { assignmentTitle } from '../../../grading/assignment.ts';
+import type { Entry } from '../../../grading/entry.ts';
+import { t } from '../../../language/translate.ts';
+import { replaceRoute } from '../../navigation/navigate.ts';
+import { carriedAssignment, useAssignments } from './assignments-store.ts';
+import { chooseAssignment } from './gradebook-store.ts';
+
+/** Any other choice is the id of an assignment. */
+export const SINGLE = '';
+
+function choose(id: string): void {
+  if (id !== SINGLE) chooseAssignment(id);
+  replaceRoute({ screen: 'teachers', page: id === SINGLE ? 'hand-ins' : 'gradebook' });
+}
+
+const isFor = (id: string, { problem }: Entry): boolean =>
+  problem?.kind === 'other-assignment'
+    ? id === problem.assignment
+    : problem?.kind === 'other-challenge' && id === SINGLE;
+
+export function WhatToGrade({ chosen, entries }: { chosen: string; entries: readonly Entry[] }) {
+  const { all } = useAssignments();
+  const [carried] = useState(carriedAssignment);
+  if (all.length === 0) return carried?.ok === false && <p>{carried.reason}</p>;
+  const choices = [
+    ...all.map((each) => ({ id: each.id, title: assignmentTitle(each) })),
+    { id: SINGLE, title: t('Single challenges') },
+  ];
+  const others = choices
+    .map((each) => ({ ...each, count: entries.filter((entry) => isFor(each.id, entry)).length }))
+    .filter(({ id, count }) => id !== chosen && count > 0);
+  return (
+    <>
+      <select
+        className="input"
+        aria-label={t('Assignment')}
+        value={chosen}
+        onChange={({ target }) => choose(target.value)}
+      >
+        {choices.map(({ id, title }) => (
+          <option key={id} value={id}>
+            {title}
+          </option>
+        ))}
+      </select>
+      {others.map(({ id, title, count }) => (
+        <button key={id} type="button" className="lesson-link" onClick={() => choose(id)}>
+          {t('Show {count, plural, one {# hand-in} other {# hand-ins}} for “{title}”', {
+            count,
+            title,
+          })}
+        </button>
+      ))}
+    </>
+  );
+}
