@@ -24,7 +24,7 @@ import { isClassFile } from '../grading/files/markup.ts';
 import { gradebookOf, type Gradebook } from '../grading/gradebook.ts';
 import { Marker } from '../grading/marks.ts';
 import { readRosterFile } from '../grading/roster-file.ts';
-import { isSummary, readRoster, type Student } from '../grading/roster.ts';
+import { isSummary, type Student } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
 import { listCsv, listSpreadsheet } from '../grading/hand-in-list.ts';
 import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
@@ -34,6 +34,7 @@ import { listSummary, looksSummary } from './grade-summary.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
 import { readLimited, type Decode } from './read-file.ts';
+import { givenRoster, prepareReturn, type GivenRoster } from './roster.ts';
 import { checkFiles, sceneNamed } from './scenes.ts';
 import { sourcesUnder } from './sources.ts';
 
@@ -73,9 +74,11 @@ export function assignmentIn(file: string): Assignment {
   return read.assignment;
 }
 
-function rosterIn(file: string | undefined): Student[] {
-  if (file === undefined) return [];
-  return readRoster(textOf(file, FILE_BYTES_MAX, readRosterFile));
+function rosterIn(file: string | undefined, names: string | undefined): GivenRoster {
+  if (file !== undefined)
+    return givenRoster(file, textOf(file, FILE_BYTES_MAX, readRosterFile), names);
+  if (names !== undefined) throw new ExitError(2, '--names needs --roster FILE.');
+  return { students: [], table: null };
 }
 
 /** Ends the program if a task is not ready for a class. `print` hears every finding. */
@@ -118,26 +121,28 @@ export async function checkAny(names: readonly string[]): Promise<void> {
   }
 }
 
-export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster FILE]
+export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster FILE] [--names COLUMNS]
 
   ASSIGNMENT      a YAML file that lists the tasks
   --page ADDRESS  where your students reach Loom; without it, only the link's ending is printed
-  --roster FILE   tries the solutions with the seeds of exactly these students`;
+  --roster FILE   tries the solutions with the seeds of exactly these students
+  --names         the roster's columns with the names, as for loom grade`;
 
 export async function printLink(args: readonly string[]): Promise<void> {
   const {
     name,
     page = '',
     roster,
+    names,
   } = readOptions(
     args,
-    { page: { type: 'string' }, roster: { type: 'string' } },
+    { page: { type: 'string' }, roster: { type: 'string' }, names: { type: 'string' } },
     { usage: ASSIGN_USAGE, which: 'The assignment is missing.' },
   );
   if (page !== '' && !/^https?:\/\/[^\s#]+$/.test(page))
     throw new ExitError(2, `${page} is not the address of a page. Try https://example.org/loom/.`);
   const assignment = assignmentIn(name);
-  await checkTasks(assignment, rosterIn(roster));
+  await checkTasks(assignment, rosterIn(roster, names).students);
   const made = writeAssignmentLink(assignment);
   if (!made.ok) throw new ExitError(1, made.reason);
   say(`${page}${made.fragment}`);
@@ -188,40 +193,71 @@ export async function gradeClass(
 const GRADE_OPTIONS = {
   out: { type: 'string' },
   roster: { type: 'string' },
+  names: { type: 'string' },
+  return: { type: 'string' },
+  into: { type: 'string' },
+  'out-of': { type: 'string' },
   give: { type: 'string', multiple: true },
 } as const;
+
+type GradeFlags = Partial<Record<Exclude<keyof typeof GRADE_OPTIONS, 'give'>, string>>;
 
 const LIST_USAGE =
   'Write: grade CHALLENGE FOLDER [--out FILE]. The folder has the links and files that learners handed in.';
 const GRADEBOOK_USAGE =
-  'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE] [--give FILE=STUDENT]';
+  'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE] [--give FILE=STUDENT] [--names COLUMNS] [--return FILE] [--into COLUMN] [--out-of NUMBER]';
 
 /** `loom grade`. A single challenge has a row for each run, unless there is a roster to check it against. */
 export async function gradeAnything(args: string[]): Promise<void> {
   const loose = parseArgs({ args, options: GRADE_OPTIONS, allowPositionals: true, strict: false });
   const [name = '', place = '', more] = loose.positionals;
-  const { out, roster, give = [], ...unknown } = loose.values;
-  const isList = !isAssignment(name) && roster === undefined;
-  if (
-    place === '' ||
-    more !== undefined ||
-    Object.keys(unknown).length > 0 ||
-    give.includes(true) ||
-    typeof out === 'boolean' ||
-    typeof roster === 'boolean'
-  )
+  const { give = [], ...values } = loose.values;
+  const isList = !isAssignment(name) && values.roster === undefined;
+  const isWrong = Object.entries(values).some(
+    ([flag, value]) => !Object.hasOwn(GRADE_OPTIONS, flag) || typeof value !== 'string',
+  );
+  if (place === '' || more !== undefined || isWrong || give.includes(true))
     throw new ExitError(2, isList ? LIST_USAGE : GRADEBOOK_USAGE);
+  const flags = values as GradeFlags;
+  const { out, return: back } = flags;
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
-  // The two tables were released with different exit codes for this mistake.
-  if (out !== undefined && !existsSync(dirname(out)))
-    throw new ExitError(isList ? 1 : 2, `Cannot write ${out}: there is no folder ${dirname(out)}.`);
-  const book = await gradeClass(assignment, place, rosterIn(roster), give.map(String));
+  checkOutputs(flags, isList);
+  const roster = rosterIn(flags.roster, flags.names);
+  const fill =
+    back === undefined ? null : prepareReturn(roster.table, assignmentTitle(assignment), flags);
+  const book = await gradeClass(assignment, place, roster.students, give.map(String));
   if (!isList) process.stdout.write(resultsCsv(book));
   else if (out === undefined) process.stdout.write(listCsv(book));
   process.stderr.write(`${isList ? listSummary(book) : looksSummary(book)}\n`);
-  if (out === undefined) return;
-  const table = isList ? listSpreadsheet(book) : gradebookCsv(book);
-  await orExit(() => writeFileSync(out, table), `Cannot write ${out}`);
+  if (out !== undefined) await save(out, isList ? listSpreadsheet(book) : gradebookCsv(book));
+  if (back === undefined || fill === null) return;
+  const { csv, notes } = fill(book);
+  await save(back, csv);
+  process.stderr.write(`Wrote ${back}. ${notes.join('\n')}\n`);
+}
+
+const save = (file: string, table: string): Promise<void> =>
+  orExit(() => writeFileSync(file, table), `Cannot write ${file}`);
+
+function checkOutputs(flags: GradeFlags, isList: boolean): void {
+  const { out, roster, return: back } = flags;
+  // The two tables were released with different exit codes for this mistake.
+  for (const file of [out, back])
+    if (file !== undefined && !existsSync(dirname(file)))
+      throw new ExitError(
+        isList ? 1 : 2,
+        `Cannot write ${file}: there is no folder ${dirname(file)}.`,
+      );
+  if (back === undefined && (flags.into ?? flags['out-of']) !== undefined)
+    throw new ExitError(2, '--into and --out-of need --return FILE.');
+  if (back === undefined) return;
+  if (roster === undefined)
+    throw new ExitError(
+      2,
+      '--return names the file to write. Give your platform’s table with --roster FILE.',
+    );
+  if ([out, roster].some((file) => file !== undefined && resolve(file) === resolve(back)))
+    throw new ExitError(2, `--return would overwrite ${back}. Give it a file of its own.`);
 }
 
 function singleChallenge(name: string): Assignment {

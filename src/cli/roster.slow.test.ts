@@ -84,7 +84,11 @@ test.each([
   const book = await bookOf(files, `${ANNS}\nBen Sato,\nCy Diaz,`);
   const note = 'A hand-in that may be this student’s is waiting for a decision: a.json.';
   for (const csv of [gradebookCsv(book), resultsCsv(book)])
-    expect(notesIn(csv).slice(0, 4)).toEqual(noted.map((isNoted) => (isNoted ? note : '')));
+    expect(
+      notesIn(csv)
+        .slice(0, 4)
+        .map((each) => each.includes(note)),
+    ).toEqual(noted);
 });
 
 const namesakes = (name: string): string =>
@@ -252,8 +256,11 @@ test.each([
   ['Name,Year,Group\nAnn Lee,2026,A\nAnn Lee,2026,B', 'A', 'B'],
   [ANNS, 'al1@example.org', 'al2@example.org'],
 ])('namesakes in the roster %j are shown with %s and %s', async (roster, ...marks) => {
-  const { rows, short } = await bookOf({}, roster);
-  expect(rows.map(({ name }) => short(name))).toEqual(marks.map((mark) => `Ann Lee (${mark})`));
+  const book = await bookOf({}, roster);
+  const labels = marks.map((mark) => `Ann Lee (${mark})`);
+  expect(book.rows.map(({ name }) => book.short(name))).toEqual(labels);
+  expect(labels.map((label) => book.roster.named(label))).toEqual(['Ann Lee', 'Ann Lee (2)']);
+  expect(notesIn(gradebookCsv(book))).toEqual(labels.map((label) => `This student is ${label}.`));
 });
 
 test('a number in quotes is named as the cause', () => {
@@ -286,6 +293,14 @@ test('`grade --give` decides one hand-in', async () => {
   await expect(grade(ANNS, '--give', 'c.json=Ann Lee')).rejects.toThrow(/no hand-in c\.json/);
   await expect(grade(ANNS, '--give', 'a.json=Bo')).rejects.toThrow(/no student Bo/);
   await expect(grade(ANNS, '--give', 'a.json')).rejects.toThrow(/FILE=STUDENT/);
+});
+
+test('`grade` refuses flags that lack their partner', async () => {
+  await expect(grade(ANNS, '--into', '3')).rejects.toThrow(/need --return/);
+  await expect(grade(ANNS, '--return')).rejects.toThrow(/^Write: grade/);
+  const flags = ['stop-writes', '.', '--return', 'a.csv'];
+  await expect(gradeAnything(flags)).rejects.toThrow(/--roster FILE/);
+  await expect(gradeAnything([...flags, '--roster', './a.csv'])).rejects.toThrow(/would overwrite/);
 });
 
 test('the command line takes the class’s file for its assignment, large as it is', () => {

@@ -111,12 +111,16 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   FOLDER     the links and files that students handed in; or one file, zip, table or mailbox
   --out      writes the table to a file for a spreadsheet, as the page saves it
 
-loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT]
+loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT] [--return FILE]
 
   ASSIGNMENT  a YAML file that lists the tasks
   --roster    the class: one name on each line, or a table. It works for a challenge too
   --out       writes the gradebook, with a row for each student
-  --give      says whose one hand-in is, by email address, ID or name. May be given more than once`,
+  --give      says whose one hand-in is, by email address, ID or name. May be given more than once
+  --names     the roster's columns with the names, by heading or number: --names First,Last
+  --return    writes the roster's own table with the grades filled in, for your platform to import
+  --into      the column that gets those grades, by heading or number
+  --out-of    that column's maximum grade, if the table does not have it`,
     main: gradeAnything,
   },
   {

@@ -5,11 +5,12 @@ import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 import { fullRoom, isZip, readZip } from './files/archive.ts';
 import { workbookSheets } from './files/markup.ts';
-import { headerOf } from './files/people.ts';
-import { writeTable } from './files/table.ts';
-import { readRoster } from './roster.ts';
+import { headerOf } from './files/columns.ts';
+import { writeRaw } from './files/table.ts';
+import { noNamesWords } from './roster-words.ts';
+import { readRoster, rosterTable } from './roster.ts';
 
-/** Returns text in which `readRoster` finds at least one name, or says why the file has none. */
+/** Returns text with a name, or with rows in which the teacher can choose the names, or says why the file has neither. */
 export function readRosterFile(bytes: Uint8Array): Read<Decoded> {
   const read = readWorkbook(bytes) ?? readFileText(bytes);
   const problem = read.ok ? rosterProblem(read.text) : null;
@@ -31,7 +32,7 @@ function readWorkbook(bytes: Uint8Array): Read<Decoded> | null {
         count: filled.length,
       }),
     );
-  return { ok: true, text: writeTable(rows.map(({ cells }) => cells)), guess: null };
+  return { ok: true, text: writeRaw(rows.map(({ cells }) => cells)), guess: null };
 }
 
 /** Why the text of a file cannot be a roster; null if it can. */
@@ -42,7 +43,5 @@ function rosterProblem(text: string): string | null {
       'Line {line} has a NUL character, so this file is damaged or is not text. Retype that line, or save the table as CSV again.',
       { line },
     );
-  return readRoster(text).length > 0
-    ? null
-    : t('This file has no names. Write one on each line, or save the table as CSV.');
+  return (rosterTable(text)?.body ?? readRoster(text)).length > 0 ? null : noNamesWords();
 }

@@ -2,14 +2,18 @@
 
 import { inEnglish } from '../language/translate.ts';
 import { plainLines } from '../lab/files/decode.ts';
-import { headerOf, nameWords, peopleOf, type Person } from './files/people.ts';
+import { headerOf, peopleOf, tableOf, type PersonRow, type Table } from './files/columns.ts';
+import { meaningOf } from './files/headings.ts';
+import { nameWords, type Person } from './files/people.ts';
 import { readTable, separatorOf, type Row } from './files/table.ts';
 import { locationWords, type Location } from './files/place.ts';
 import type { Entry } from './entry.ts';
 import { nameKey, Names, orderedKey } from './names.ts';
+import { guessHeader, nameColumnsOf, type NameColumns } from './roster-guess.ts';
 
 /** Canvas puts these rows into the table of a class. */
-const NOBODY = /^(?:points possible|student, test|test student)$/i;
+const NOBODY =
+  /^(?:points possible|student, test|test student|teststudent|estudiante de prueba|prueba, estudiante de|étudiant test|test, étudiant|测试学生)$/i;
 
 /** Spreadsheets end in rows with these words, and perhaps a number. */
 // Untranslated: this is a pattern.
@@ -19,6 +23,22 @@ const SUMMARY =
 export interface Student extends Person {
   /** These are the cells of the student's row in the roster, each with the heading of its column. */
   readonly columns?: readonly (readonly [heading: string, cell: string])[];
+  /** The number of that row. */
+  readonly row?: number;
+  /** The student may also sign with this form of the name. */
+  readonly alias?: string;
+}
+
+export interface RosterTable extends Table, NameColumns {
+  /** As it was pasted or saved. */
+  readonly text: string;
+  /** Every column has one, even without a header. */
+  readonly headings: readonly string[];
+  readonly students: Student[];
+  /** Each row that is neither the header nor a student is here, by its name or its first text. */
+  readonly leftOut: readonly string[];
+  /** Canvas and Google Classroom have each assignment's maximum in this row. */
+  readonly pointsRow: Row | null;
 }
 
 /** Whether a row seems to sum up the class, as `Total` does. */
@@ -29,39 +49,65 @@ export function isSummary({ name, email, columns }: Student): boolean {
 }
 
 /** One name on each line, the recipients of a mail, or a table with a header, with numbers or with mail addresses. */
-export function readRoster(saved: string): Student[] {
-  const text = plainLines(saved).replaceAll(
-    /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g,
-    '',
-  );
-  const rows = readTable(text);
-  const people = isTable(text, rows) ? tabled(rows) : listed(text);
-  return people
-    .map((person) => ({ ...person, name: person.name || person.email }))
-    .filter(({ name }) => name !== '' && !NOBODY.test(name));
-}
+export const readRoster = (saved: string, chosen: readonly number[] | null = null): Student[] =>
+  rosterTable(saved, chosen)?.students ??
+  listed(visible(saved)).filter(({ name }) => name !== '' && !NOBODY.test(name));
+
+const visible = (saved: string): string =>
+  plainLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
 
 const isTable = (text: string, rows: readonly Row[]): boolean =>
   headerOf(rows) !== null ||
-  (!/<\S+@\S+>/.test(text) && /\S[\t;,] *\S+@|\S\t\S|^\d+[;,] *\S|[;,] *\d+$/m.test(text));
+  (!/<\S+@\S+>/.test(text) &&
+    /\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|\S[;,]\d+[;,]|\S\t\S|^\d+[;,] *\S|[;,] *\d+$/m.test(text));
 
 /** A spreadsheet that saves semicolons splits only at semicolons. Tabs come from pasted cells, and say nothing about it. */
 export const rosterSeparator = (saved: string): ',' | ';' =>
   isTable(plainLines(saved), readTable(saved)) && separatorOf(saved) === ';' ? ';' : ',';
 
-function tabled(rows: readonly Row[]): Student[] {
-  const header = headerOf(rows)?.cells ?? [];
-  const people = peopleOf(rows);
-  const width = [header, ...people.map(({ cells }) => cells)].reduce(
+const firstText = ({ cells }: Row): string => cells.find(Boolean) ?? '';
+
+/** A row such as `Points` or `Date` describes the assignments. A student with that name has an address or an ID. */
+function isStudent({ person: { name, email, id } }: PersonRow): boolean {
+  if (name === '') return email !== '';
+  const meaning = email === '' && id === '' ? meaningOf(name) : null;
+  return meaning !== 'points' && meaning !== 'date' && !NOBODY.test(name);
+}
+
+/** Null if the roster is a list. `chosen` has the columns that the teacher chose for the names. */
+export function rosterTable(
+  text: string,
+  chosen: readonly number[] | null = null,
+): RosterTable | null {
+  const rows = readTable(visible(text));
+  if (!isTable(visible(text), rows)) return null;
+  const table = tableOf(rows, headerOf(rows) ?? guessHeader(rows));
+  const header = table.header?.cells ?? [];
+  const width = [header, ...table.body.map(({ cells }) => cells)].reduce(
     (widest, cells) => Math.max(widest, cells.findLastIndex((cell) => cell !== '') + 1),
     0,
   );
   // Untranslated: programs find the columns by these names.
   const headings = Array.from({ length: width }, (_, i) => header[i] || `column ${i + 1}`);
-  return people.map(({ person, cells }) => ({
+  const { names, isGuess } = chosen
+    ? { names: chosen, isGuess: false }
+    : nameColumnsOf(table, width);
+  const people = peopleOf(table, names);
+  const students = people.filter(isStudent).map(({ person, alias, number, cells }): Student => ({
     ...person,
+    name: person.name || person.email,
+    alias,
+    row: number,
     columns: headings.map((heading, i) => [heading, cells[i] ?? '']),
   }));
+  const others = people.filter((row) => !isStudent(row));
+  const titles = rows.filter(({ number }) => number < (table.header?.number ?? 0));
+  const leftOut = [
+    ...titles.map(firstText),
+    ...others.map((row) => row.person.name || firstText(row)),
+  ];
+  const pointsRow = others.find((row) => meaningOf(firstText(row)) === 'points') ?? null;
+  return { ...table, text, headings, names, isGuess, students, leftOut, pointsRow };
 }
 
 /** A comma may be part of a name, so it parts two people only after an address. */
@@ -75,7 +121,7 @@ function listed(text: string): Student[] {
       .replace(/^ ?(?:\d+[.)]|[-–•*]) /, '')
       .replace(/[;, ]+$/, '');
     const columns = email === '' ? [] : [['email', email] as const];
-    return { name: unquoted(name.trim()), email, id: '', columns };
+    return { name: unquoted(name.trim()) || email, email, id: '', columns };
   });
 }
 
@@ -158,17 +204,25 @@ export class Roster {
       let student = person.name;
       for (let n = 2; this.students.has(student); n++) student = `${person.name} (${n})`;
       this.students.set(student, person);
-      this.names.add(person.name, student);
-      for (const handle of handlesOf(person)) this.names.addHandle(person.name, handle, student);
+      for (const name of new Set([person.name, person.alias || person.name])) {
+        this.names.add(name, student);
+        for (const handle of handlesOf(person)) this.names.addHandle(name, handle, student);
+      }
       if (person.email !== '') this.#byEmail.set(person.email.toLowerCase(), student);
       if (person.id !== '') this.#byId.set(person.id, student);
     }
   }
 
-  /** The student whom a teacher means by a row's name, a mail address or an ID. */
+  /** The student whom a teacher means by a row's name or label, a mail address or an ID. */
   named(handle: string): string | null {
     if (this.students.has(handle)) return handle;
-    return this.#byEmail.get(handle.toLowerCase()) ?? this.#byId.get(handle) ?? null;
+    const known = this.#byEmail.get(handle.toLowerCase()) ?? this.#byId.get(handle);
+    // Earlier releases read some names from fewer columns, and stored decisions under those.
+    const goesBy = (student: string): boolean => {
+      const { alias, columns = [] } = this.students.get(student) ?? {};
+      return [this.labelOf(student), alias, ...columns.map(([, cell]) => cell)].includes(handle);
+    };
+    return known ?? only(this.names.fitting(handle.replace(/ \(.*\)$/, '')).filter(goesBy));
   }
 
   /** What `named` takes. Namesakes go by address or ID, because their numbers change with the roster's order. */

@@ -67,11 +67,16 @@ function givenCells({ task, best }: Cell): string[] {
   return [guessWords(experiment, guess), optionWords(experiment, answer)];
 }
 
-/** The points that a student earned, and those that were possible. Spreadsheets that use semicolons have a decimal comma. */
-function pointsCells({ cells }: Row, separator: string): string[] {
+/** The points that a student earned, and those that were possible. */
+export function pointsIn({ cells }: Row): [earned: number, possible: number] {
   const earned = cells.reduce((sum, cell) => sum + pointsOf(cell.task) * creditIn(cell), 0);
   const possible = cells.reduce((sum, { task }) => sum + pointsOf(task), 0);
-  return [earned, possible].map((points) =>
+  return [earned, possible];
+}
+
+/** Spreadsheets that use semicolons have a decimal comma. */
+function pointsCells(row: Row, separator: string): string[] {
+  return pointsIn(row).map((points) =>
     `${Math.round(100 * points) / 100}`.replace('.', separator === ';' ? ',' : '.'),
   );
 }
@@ -87,12 +92,17 @@ export function gradebookCsv(
     const student = unknown === null ? roster.students.get(name) : undefined;
     return headings.map((_, i) => student?.columns?.[i]?.[1] ?? '');
   };
+  // Programs know a namesake as `Ann Lee (2)`, so the page's label goes into the note.
+  const labelNote = ({ name, unknown }: Row): string | null => {
+    const label = unknown === null ? roster.labelOf(name) : name;
+    return label === name ? null : t('This student is {label}.', { label });
+  };
   const lineOf = (row: Row): string[] => [
     row.name,
     `${solvedIn(row)}`,
     `${scoreIn(row)}`,
     ...row.cells.flatMap((cell) => [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)]),
-    rowNote(row, short),
+    paragraph([rowNote(row, short) || null, labelNote(row)]),
     row.entries.map(locationWords).join('; '),
     ...row.cells.flatMap(givenCells),
     ...(hasPoints(assignment) ? pointsCells(row, separator) : []),

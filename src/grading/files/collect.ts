@@ -16,7 +16,8 @@ import {
   textOfMarkup,
   workbookSheets,
 } from './markup.ts';
-import { headerOf, isHidden, peopleOf, personOfPath, type Person } from './people.ts';
+import { headerOf, peopleOf, tableOf } from './columns.ts';
+import { isHidden, personOfPath, type Person } from './people.ts';
 import type { Location, Part } from './place.ts';
 import { readTable, type Row } from './table.ts';
 import { unread, type Unread } from './unread.ts';
@@ -221,7 +222,7 @@ function hasColumns(rows: readonly Row[]): boolean {
 }
 
 function* ofTable(at: Inside, rows: readonly Row[]): Generator<Submission> {
-  const people = peopleOf(rows);
+  const people = peopleOf(tableOf(rows));
   if (people.length === 0) yield none(at, 'nothing', () => t('This table has no rows.'));
   for (const { number, cells, person } of people) {
     const isNamed = person.name !== '' || person.email !== '' || person.id !== '';

@@ -5,7 +5,8 @@ import { describe, expect, test } from 'vitest';
 import { writeBody } from '../../lab/recording/link-body.ts';
 import { collect, type Source, type Submission } from './collect.ts';
 import { binaryKind, decodeText } from '../../lab/files/decode.ts';
-import { peopleOf, personOfPath } from './people.ts';
+import { peopleOf, tableOf } from './columns.ts';
+import { personOfPath } from './people.ts';
 import { readTable, writeTable } from './table.ts';
 
 const BODY = writeBody(JSON.stringify(Array.from({ length: 150 }, (_, i) => (i * 7919) % 1013)));
@@ -259,7 +260,7 @@ describe('a table', () => {
   });
 
   test('names people by first and last name, or without a header', () => {
-    const of = (text: string) => peopleOf(readTable(text)).map(({ person }) => person);
+    const of = (text: string) => peopleOf(tableOf(readTable(text))).map(({ person }) => person);
     const mia = { name: 'Mia Park', email: 'mia@example.org' };
     expect(of('Surname;First name;ID number;Email\nPark;Mia;7;mia@example.org')).toEqual([
       { ...mia, id: '7' },

@@ -15,8 +15,8 @@ const SEPARATORS = ['\t', ';', ',', '|'];
 const SAMPLE = 50;
 const DECLARATION = /^"?sep=(.)"?\n/i;
 
-/** All rows that are neither empty nor the line under a Markdown header, titles and header among them. Cells are trimmed. */
-export function readTable(saved: string): Row[] {
+/** All rows that are neither empty nor the line under a Markdown header, titles and header among them. */
+export function rawRows(saved: string): Row[] {
   const text = plainLines(saved).replace(DECLARATION, '');
   const options = { delimiter: separatorOf(saved), newline: '\n' };
   const { data, errors } = papa.parse(text, options);
@@ -25,9 +25,13 @@ export function readTable(saved: string): Row[] {
     ? text.split('\n').map((line) => papa.parse(line, options).data[0] ?? [])
     : data;
   return rows
-    .map((cells, i) => ({ number: i + 1, cells: cells.map((cell) => cell.trim()) }))
-    .filter(({ cells }) => cells.some((cell) => !/^(?::?-{3,}:?)?$/.test(cell)));
+    .map((cells, i) => ({ number: i + 1, cells }))
+    .filter(({ cells }) => cells.some((cell) => !/^(?::?-{3,}:?)?$/.test(cell.trim())));
 }
+
+/** The same rows, with their cells trimmed. */
+export const readTable = (saved: string): Row[] =>
+  rawRows(saved).map(({ number, cells }) => ({ number, cells: cells.map((cell) => cell.trim()) }));
 
 /** The one that the table declares, or else the one that splits the most rows into the same number of cells. */
 export function separatorOf(saved: string): string {
@@ -42,6 +46,10 @@ export function separatorOf(saved: string): string {
   const best = Math.max(...scores);
   return best === 0 ? ',' : (SEPARATORS[scores.indexOf(best)] ?? ',');
 }
+
+/** CSV in which every cell is as given, even a formula. */
+export const writeRaw = (rows: readonly (readonly string[])[], delimiter = ','): string =>
+  `${papa.unparse(rows, { delimiter, newline: '\r\n', escapeFormulae: false })}\r\n`;
 
 /** CSV for programs, without a byte order mark. Rows can be written in pieces, since each ends its line. */
 export const writeTable = (rows: readonly (readonly string[])[], separator = ','): string =>

@@ -1,9 +1,6 @@
-// The gradebook's dialogs: the roster, one student, one cell, and how the class answered a task.
+// The gradebook's dialogs: the roster, the platform's table, one student, one cell, and how the class answered a task.
 
-import { useState } from 'react';
-import { guessNote } from '../../../lab/files/decode.ts';
-import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
-import { paragraph, t } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import { keyOf, type LessonTask } from '../../../grading/assignment.ts';
 import type { ExperimentTask } from '../../../grading/experiment-task.ts';
 import { concernNote, concernWords } from '../../../grading/concern.ts';
@@ -11,22 +8,21 @@ import { noteWords } from '../../../grading/diagnosis-words.ts';
 import { locationWords } from '../../../grading/files/place.ts';
 import { scoreIn, type Cell, type Gradebook, type Row } from '../../../grading/gradebook.ts';
 import { questionOf, wordedQuestions } from '../../../grading/marks.ts';
-import { readRosterFile } from '../../../grading/roster-file.ts';
-import { isSummary, readRoster } from '../../../grading/roster.ts';
 import { cellWords, tallyOf } from '../../../grading/tables.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { Window } from '../../components/window.tsx';
 import { ExperimentAnswer } from './experiment-answer.tsx';
-import { FileButton } from './file-button.tsx';
-import { decide, setRoster, useGradebook } from './gradebook-store.ts';
+import { decide, useGradebook } from './gradebook-store.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
 import { MarkButton, Share } from './marks-table.tsx';
 import { canReplay, replay, show, useOpened, type Opened } from './open-cell.ts';
+import { PlatformForm } from './platform-table.tsx';
+import { RosterForm } from './roster-form.tsx';
 
 function titleOf(book: Gradebook, opened: Opened): string {
   if (opened.kind === 'roster') return t('Who is in your class?');
+  if (opened.kind === 'platform') return t('Save for my platform');
   if (opened.kind === 'class')
     return t('How the class answered “{task}”', { task: taskTitle(opened.task) });
   const { name, unknown } = opened.row;
@@ -45,73 +41,11 @@ export function GradebookDialog({ book }: { book: Gradebook }) {
       onClose={() => show(null)}
     >
       {opened?.kind === 'roster' && <RosterForm />}
+      {opened?.kind === 'platform' && <PlatformForm book={book} />}
       {opened?.kind === 'class' && <ClassAnswers book={book} task={opened.task} />}
       {opened?.kind === 'row' && <Student book={book} row={opened.row} />}
       {opened?.kind === 'cell' && <OneCell book={book} cell={opened.cell} />}
     </Window>
-  );
-}
-
-function RosterForm() {
-  const { roster, decisions } = useGradebook();
-  const [text, setText] = useState(roster ?? '');
-  const [problem, setProblem] = useState<string | null>(null);
-  const rows = readRoster(text);
-  const people = rows.filter((row) => !isSummary(row));
-  const questions = rows
-    .filter(isSummary)
-    .map(({ name }) => concernNote({ kind: 'summary', name }, String));
-  const read = async ([file]: File[]) => {
-    const tooLarge = sizeProblem(file?.size ?? 0, 4 * SCENE_BYTES_MAX);
-    if (file === undefined || tooLarge !== null) return setProblem(tooLarge);
-    const decoded = readRosterFile(new Uint8Array(await file.arrayBuffer()));
-    if (!decoded.ok) return setProblem(decoded.reason);
-    setText(decoded.text);
-    return setProblem(decoded.guess === null ? null : guessNote(decoded.guess));
-  };
-  const keep = () => {
-    setRoster(text);
-    show(null);
-  };
-  return (
-    <>
-      <label className="desk-field">
-        {t('One name on each line, or a table with a column of names. It stays in this browser.')}
-        <textarea
-          className="input"
-          rows={10}
-          value={text}
-          onChange={({ target }) => setText(target.value)}
-        />
-      </label>
-      <p className="desk-note" role="status">
-        {problem}{' '}
-        {people.length === 0
-          ? t('Without a roster, the class is everybody who hands in.')
-          : t('{count, plural, one {# student} other {# students}}, beginning with {name}.', {
-              count: people.length,
-              name: people[0]?.name ?? '',
-            })}{' '}
-        {paragraph(questions)}
-      </p>
-      {[...decisions].map(([key, student]) => (
-        <p key={key} className="teach-line desk-note">
-          {t('You gave “{name}” to {student}.', { name: key.trim(), student })}
-          <Button look="small" onClick={() => decide(key, null)}>
-            {t('Undo')}
-          </Button>
-        </p>
-      ))}
-      <div className="dialog-actions">
-        <FileButton className="button" onFiles={(files) => void read(files)}>
-          <Icon name="upload" />
-          {t('Open a table')}
-        </FileButton>
-        <Button look="primary" onClick={keep}>
-          {t('Keep the roster')}
-        </Button>
-      </div>
-    </>
   );
 }
 

@@ -25,6 +25,8 @@ interface GradebookState extends Checked {
   readonly assignment: Assignment | null;
   /** As it was pasted; null: not asked yet. Empty: the class is everybody who hands in. */
   readonly roster: string | null;
+  /** The roster's columns that the teacher chose for the names; null: Loom finds them. */
+  readonly nameColumns: readonly number[] | null;
   readonly decisions: Decisions;
   readonly submissions: readonly Submission[];
   /** Checks the submissions for the view that was open last. */
@@ -43,12 +45,13 @@ const UNCHECKED: Checked = { entries: [], progress: null, questions: new Map() }
 
 const KEY = 'gradebook';
 
-function stored(): Pick<GradebookState, 'assignment' | 'roster' | 'decisions'> {
-  const { assignment, roster, decisions } = recall('localStorage', KEY) ?? {};
+function stored(): Pick<GradebookState, 'assignment' | 'roster' | 'nameColumns' | 'decisions'> {
+  const { assignment, roster, nameColumns, decisions } = recall('localStorage', KEY) ?? {};
   const pairs = (Array.isArray(decisions) ? decisions : []).filter(Array.isArray);
   return {
     assignment: assignmentNamed(String(assignment)) ?? useAssignments.getState().all.at(-1) ?? null,
     roster: typeof roster === 'string' ? roster : null,
+    nameColumns: Array.isArray(nameColumns) ? nameColumns.map(Number) : null,
     decisions: new Map(pairs.map(([key, student]) => [String(key), String(student)])),
   };
 }
@@ -65,8 +68,8 @@ export const useGradebook = create<GradebookState>()(() => ({
 
 function store(change: Partial<GradebookState>): void {
   useGradebook.setState(change);
-  const { assignment, roster, decisions } = useGradebook.getState();
-  const data = { assignment: assignment?.id, roster, decisions: [...decisions] };
+  const { assignment, roster, nameColumns, decisions } = useGradebook.getState();
+  const data = { assignment: assignment?.id, roster, nameColumns, decisions: [...decisions] };
   if (!remember('localStorage', KEY, data))
     showNotice({
       topic: 'lesson',
@@ -74,7 +77,8 @@ function store(change: Partial<GradebookState>): void {
     });
 }
 
-export const setRoster = (roster: string): void => store({ roster });
+export const setRoster = (roster: string, nameColumns: readonly number[] | null): void =>
+  store({ roster, nameColumns });
 
 /** `student` null takes the decision back. */
 export function decide(key: string, student: string | null): void {

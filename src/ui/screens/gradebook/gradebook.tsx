@@ -37,6 +37,8 @@ import {
 import { Inbox, useDrops } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replay, show } from './open-cell.ts';
+import { PlatformButton } from './platform-table.tsx';
+import { GuessedNames } from './roster-form.tsx';
 
 export function Gradebook() {
   const assignment = useGradebook((state) => state.assignment);
@@ -46,7 +48,8 @@ export function Gradebook() {
   const { phone } = useScreenKind();
   const isOver = useDrops();
   useLayoutEffect(adoptCarried, []);
-  const people = useMemo(() => readRoster(roster ?? ''), [roster]);
+  const nameColumns = useGradebook((state) => state.nameColumns);
+  const people = useMemo(() => readRoster(roster ?? '', nameColumns), [roster, nameColumns]);
   const book = useMemo(
     () => assignment && gradebookOf(assignment, entries, people, decisions),
     [assignment, entries, people, decisions],
@@ -142,6 +145,7 @@ function Words({ book, students }: { book: Book; students: number }) {
           {t('Change')}
         </button>
       </p>
+      <GuessedNames />
       {all.length > 1 && (
         <select
           className="input"
@@ -265,6 +269,7 @@ function Checked({ book, count }: { book: Book; count: number }) {
         <Icon name="download" />
         <strong>{t('Save as a table (CSV)')}</strong>
       </button>
+      <PlatformButton />
       <p className="desk-note">{t('After a reload, add the hand-ins again.')}</p>
     </>
   );

@@ -14,6 +14,7 @@ export type Opened =
   | { readonly kind: 'cell'; readonly row: Row; readonly cell: Cell }
   | { readonly kind: 'row'; readonly row: Row }
   | { readonly kind: 'class'; readonly task: LessonTask | ExperimentTask }
+  | { readonly kind: 'platform' }
   | { readonly kind: 'roster' };
 
 export const useOpened = create<{ readonly opened: Opened | null }>()(() => ({ opened: null }));

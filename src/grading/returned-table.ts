@@ -1,0 +1,126 @@
+// The roster's own table with the grades filled in, for a learning platform to import.
+
+import { t } from '../language/translate.ts';
+import { someOf } from './concern.ts';
+import { rawRows, writeRaw } from './files/table.ts';
+import { isUngraded, numberIn, type GradeColumn } from './grade-columns.ts';
+import type { Gradebook } from './gradebook.ts';
+import { rosterSeparator, type RosterTable } from './roster.ts';
+import { pointsIn } from './tables.ts';
+
+export interface Returned {
+  /** It has no byte order mark, which Canvas would take for a part of the first heading. */
+  readonly csv: string;
+  /** These say what was filled in, and what was not. */
+  readonly notes: readonly string[];
+}
+
+export const noTableWords = (): string =>
+  t(
+    'The roster must be your platform’s own table, with its headings: the gradebook’s export, or Moodle’s grading worksheet.',
+  );
+
+/** Why the column cannot take grades out of this maximum; null if it can. */
+export function columnProblem({ kind, heading }: GradeColumn, maximum: number): string | null {
+  if (kind === 'scale')
+    return t(
+      '“{heading}” uses a scale, and Loom gives points. Set the assignment to points on your platform, and export it again.',
+      { heading },
+    );
+  return maximum > 0
+    ? null
+    : t('Loom needs the maximum grade of “{heading}”, as a number above 0.', { heading });
+}
+
+/** Importers need a hyphen or a signed number as it is, and a spreadsheet runs neither. */
+const isFormula = (cell: string): boolean =>
+  /^\s*[=+\-@]/.test(cell) && !/^(?:-+|[+-][\d., ]+%?)$/.test(cell.trim());
+
+/** Fills only cells that have no grade. `book` must have been made with the students of `table`. */
+export function returnedTable(
+  book: Gradebook,
+  table: RosterTable,
+  column: GradeColumn,
+  maximum: number,
+): Returned {
+  const separator = rosterSeparator(table.text);
+  const decimalSign = /([.,])\d*$/.exec(column.maximum)?.[1] ?? (separator === ';' ? ',' : '.');
+  const written = (points: number): string => `${points}`.replace('.', decimalSign);
+  const cellByRow = new Map<number | undefined, string>();
+  const kept: string[] = [];
+  const missing: string[] = [];
+  for (const row of book.rows) {
+    const student = book.roster.students.get(row.name);
+    const name = book.roster.labelOf(row.name);
+    const before = student?.columns?.[column.at]?.[1] ?? '';
+    const [earned, possible] = pointsIn(row);
+    const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
+    if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
+    else if (isUngraded(before)) cellByRow.set(student?.row, written(grade));
+    else if (numberIn(before) !== grade)
+      kept.push(
+        t('{name} keeps {before}, which the table already has. Loom’s grade is {grade}.', {
+          name,
+          before,
+          grade: written(grade),
+        }),
+      );
+  }
+  const filled = filledWords(column, cellByRow.size, written(maximum));
+  if (column.kind === 'new')
+    cellByRow
+      .set(table.header?.number, column.heading)
+      .set(table.pointsRow?.number, written(maximum));
+  const raw = rawRows(table.text);
+  // Both importers need rows of one length, and a workbook omits the empty cells at a row's end.
+  const length = raw.reduce((most, { cells }) => Math.max(most, cells.length), column.at + 1);
+  const rows = raw.map(({ number, cells }) =>
+    Array.from(
+      { length },
+      (_, i) => (i === column.at ? cellByRow.get(number) : null) ?? cells[i] ?? '',
+    ),
+  );
+  const safe = rows.map((cells) => cells.map((cell) => (isFormula(cell) ? `'${cell}` : cell)));
+  const formulas = rows.flat().filter(isFormula).length;
+  return {
+    csv: writeRaw(safe, separator),
+    notes: [filled, ...kept, ...cautions(book, missing, formulas)],
+  };
+}
+
+function filledWords({ kind, heading }: GradeColumn, count: number, maximum: string): string {
+  if (kind === 'new')
+    return t(
+      'A new column, “{heading}”, gets {count, plural, one {# grade} other {# grades}} out of {maximum}.',
+      { heading, count, maximum },
+    );
+  return kind === 'own'
+    ? t('“{heading}” gets {count, plural, one {# grade} other {# grades}} out of {maximum}.', {
+        heading,
+        count,
+        maximum,
+      })
+    : t(
+        '“{heading}” gets {count, plural, one {# grade} other {# grades}} out of {maximum}. That is not this assignment’s title, so check that it is the right column.',
+        { heading, count, maximum },
+      );
+}
+
+function cautions({ waiting }: Gradebook, missing: readonly string[], formulas: number): string[] {
+  return [
+    missing.length > 0 &&
+      t('Left unchanged, with no work to grade: {names}.', { names: someOf(missing) }),
+    waiting.length > 0 &&
+      t('Left out until you pick the student: {names}.', {
+        names: someOf(waiting.map(({ name }) => name)),
+      }),
+    formulas > 0 &&
+      t(
+        '{count, plural, one {# cell looks like a formula, so it gets} other {# cells look like formulas, so each gets}} an apostrophe in front.',
+        { count: formulas },
+      ),
+    t(
+      'Use a fresh export as the roster. Importing an old one can undo later changes on your platform.',
+    ),
+  ].filter((note) => note !== false);
+}

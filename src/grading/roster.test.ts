@@ -1,0 +1,97 @@
+// A roster gives every student's whole name, or says that it guessed.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { writeTable } from './files/table.ts';
+import { readRoster, Roster, rosterTable } from './roster.ts';
+
+const namesIn = (text: string, chosen?: number[]): string[] =>
+  readRoster(text, chosen).map(({ name }) => name);
+
+test.each([
+  ['First name,Last name\nLi,Liu\nWei,Wei\nAna,Santa Ana', 'Li Liu|Wei Wei|Ana Santa Ana'],
+  ['Name,Surname\nJohn,Johnson', 'John Johnson'],
+  ['Name;Vorname\nJansen;Jan\nWei;Wei', 'Jan Jansen|Wei Wei'],
+  ['Name,First name\nLi Liu,Li', 'Li Liu'],
+  ['First,Last,Email\nLi,Liu,l@x.org', 'Li Liu'],
+  ['Name (Last),Name (First)\nLiu,Li', 'Li Liu'],
+  ['Team,Attendee name (required),Email\nSite Ops,Li Liu,l@x.org', 'Li Liu'],
+  ['Name,What is your full name?\n,Li Liu\nBo Kim,', 'Li Liu|Bo Kim'],
+  ['Nombre,Apellido(s),Dirección de correo\nEva,Gil,e@x.org', 'Eva Gil'],
+  ['Segundo apellido,Primer apellido,Nombre\nGil,Gil,Eva', 'Eva Gil Gil'],
+  ['Last name,First name,Middle name\nLee,Ann,Marie\nKim,Bo,', 'Ann Marie Lee|Bo Kim'],
+  ['Nome,Sobrenome\nRui,Sá', 'Rui Sá'],
+  ['Фамилия,Имя,Отчество\nИванов,Иван,Ильич', 'Иван Ильич Иванов'],
+  ['名,姓\n芳,王\nAnn,Lee', '王芳|Ann Lee'],
+  ['성,이름\n김,민수', '김민수'],
+  ['Last Name,First Name,Email,Quiz\n,,Date,May 3\n,,Pisteet,5\nDate,Ken,,4', 'Ken Date'],
+  ['Nachname,Vorname,E-Mail,Quiz\nDatum,,,3.5.\nPunkte,,,5\nRoth,Max,,4', 'Max Roth'],
+  ['LastName,FirstName,ID\n  Points Possible,,\nLee,Ann,1\nStudent,Test,2', 'Ann Lee'],
+  ['Email\nl@x.org', 'l@x.org'],
+])('the roster %j has %s', (text, names) => {
+  expect(namesIn(text).join('|')).toBe(names);
+  expect(rosterTable(text)?.isGuess).toBe(false);
+});
+
+test.each([
+  'Team,Hacker,Email\nOps,Li Liu,a@x.org\nSRE,Bo Kim,b@x.org',
+  'Eesnimi,Perenimi,Kontakt\nLi,Liu,a@x.org\nBo,Kim,b@x.org',
+  'Clan,First name\nLiu,Li\nKim,Bo',
+  'Li,Liu,a@x.org\nBo,Kim,b@x.org',
+  'Li Liu,a@x.org,Student\nBo Kim,b@x.org,Student',
+  'Li Liu,7,Student\nBo Kim,8,Student',
+  'Li Liu\n8,Bo Kim',
+])('the names in %j are a guess', (text) => {
+  expect(namesIn(text)).toEqual(['Li Liu', 'Bo Kim']);
+  expect(rosterTable(text)?.isGuess).toBe(true);
+});
+
+test('a name in a list is not taken for a heading in another language', () => {
+  expect(namesIn('Bo\nAd\nNimi\nCy')).toHaveLength(4);
+});
+
+test('the columns that the teacher chose give the names, in that order', () => {
+  expect(namesIn('Name,B,A\nOps,Liu,Li', [2, 1])).toEqual(['Li Liu']);
+});
+
+test('signatures and stored decisions that have a part of the name still find the student', () => {
+  const text = 'First name,Middle name,Last name\nAnn,Marie,Lee\nLi,,Liu\n芳,,王';
+  const roster = new Roster(readRoster(text));
+  const found = ['Ann Lee', 'Liu', '芳 王', 'Wu'].map((handle) => roster.named(handle));
+  expect(found).toEqual(['Ann Marie Lee', 'Li Liu', '王芳', null]);
+  expect(roster.names.closest('Lee, Ann')).toEqual(['Ann Marie Lee']);
+});
+
+test('no headings and no order of columns lose a part of a name in silence', () => {
+  const oneOf = (list: string) => fc.constantFrom(...list.split('|'));
+  const part = oneOf('Li|Liu|John|Johnson|Wei|de la Cruz|O’Neil|Zoë|Mary Jo|Date|Nimi|王|芳|Иван');
+  const rosters = fc.record({
+    headings: fc.tuple(
+      oneOf('First name|FIRST|Given name(s)|Prénom|Nombre|Imię|名|Name|Eesnimi'),
+      oneOf('Middle name|Segundo nombre|Apellido materno|Other names'),
+      oneOf('Last name|last_name|Nom|Apellido(s)|Cognome|姓|Name|Clan'),
+      oneOf('Email|Adresse de courriel|Kontakt'),
+      oneOf('Team|Institución'),
+    ),
+    people: fc.array(fc.tuple(part, part, part), { minLength: 1, maxLength: 5 }),
+    order: fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 5 }),
+    hasMiddle: fc.boolean(),
+    separator: oneOf(',|;|\t'),
+  });
+  const letters = (name: string): string => name.split('').toSorted().join('').trim();
+  let certain = 0;
+  const property = fc.property(rosters, ({ headings, people, order, hasMiddle, separator }) => {
+    const isUsed = (column: number): boolean => hasMiddle || column !== 1;
+    const rows = [headings, ...people.map((parts, i) => [...parts, `s${i}@x.org`, 'Ops'])];
+    const shuffled = rows.map((row) => order.filter(isUsed).map((column) => row[column] ?? ''));
+    const text = writeTable(shuffled, separator);
+    const whole = people.map((parts) => letters(parts.filter((_, i) => isUsed(i)).join('')));
+    const chosen = [0, 1, 2].filter(isUsed).map((column) => order.filter(isUsed).indexOf(column));
+    expect(namesIn(text, chosen).map(letters)).toEqual(whole);
+    if (rosterTable(text)?.isGuess === true) return;
+    certain++;
+    expect(namesIn(text).map(letters)).toEqual(whole);
+  });
+  fc.assert(property, { numRuns: 300 });
+  expect(certain).toBeGreaterThan(100);
+});

@@ -1,0 +1,107 @@
+// Save for my platform: the teacher checks which column gets the grades, and saves the roster's own table.
+
+import { useMemo, useState } from 'react';
+import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
+import { gradeColumns, likelyColumn, numberIn } from '../../../grading/grade-columns.ts';
+import type { Gradebook } from '../../../grading/gradebook.ts';
+import { columnProblem, noTableWords, returnedTable } from '../../../grading/returned-table.ts';
+import { columnLabel } from '../../../grading/roster-words.ts';
+import type { RosterTable } from '../../../grading/roster.ts';
+import { t } from '../../../language/translate.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { show } from './open-cell.ts';
+import { useRosterTable } from './roster-form.tsx';
+
+export function PlatformButton() {
+  return (
+    <button type="button" className="big-button" onClick={() => show({ kind: 'platform' })}>
+      <Icon name="download" />
+      <strong>{t('Save for my platform')}</strong>
+    </button>
+  );
+}
+
+function ChangeRoster() {
+  return <Button onClick={() => show({ kind: 'roster' })}>{t('Change the roster')}</Button>;
+}
+
+export function PlatformForm({ book }: { book: Gradebook }) {
+  const table = useRosterTable();
+  if (table?.header && table.students.length > 0) return <ColumnForm book={book} table={table} />;
+  return (
+    <>
+      <p>{noTableWords()}</p>
+      <div className="dialog-actions">
+        <ChangeRoster />
+      </div>
+    </>
+  );
+}
+
+function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
+  const title = assignmentTitle(book.assignment);
+  const columns = useMemo(() => gradeColumns(table, title), [table, title]);
+  const [column, setColumn] = useState(() => likelyColumn(table, columns));
+  const [typed, setTyped] = useState<string | null>(null);
+  const outOf = typed ?? column?.maximum ?? '';
+  const maximum = numberIn(outOf.trim());
+  const problem =
+    column === null
+      ? t('Several columns could take the grades. Choose one.')
+      : columnProblem(column, maximum);
+  const returned = column && problem === null ? returnedTable(book, table, column, maximum) : null;
+  const choose = (value: string): void => {
+    setColumn(columns.find(({ at }) => `${at}` === value) ?? null);
+    setTyped(null);
+  };
+  const save = (): void => {
+    if (returned === null) return;
+    offerFile(returned.csv, `${fileNameOf(book.assignment)}-import.csv`, 'text/csv');
+    show(null);
+  };
+  return (
+    <>
+      <label className="desk-field">
+        {t('Column for the grades')}
+        <select
+          className="input"
+          value={column?.at ?? ''}
+          onChange={({ target }) => choose(target.value)}
+        >
+          {column === null && <option value="">{t('Choose a column')}</option>}
+          {columns.map(({ at, kind }) => (
+            <option key={at} value={at}>
+              {kind === 'new' ? t('A new column') : columnLabel(table, at)}
+            </option>
+          ))}
+        </select>
+      </label>
+      {column !== null && column.kind !== 'scale' && (
+        <label className="desk-field">
+          {t('Maximum grade')}
+          <input
+            className="input"
+            inputMode="decimal"
+            value={outOf}
+            onChange={({ target }) => setTyped(target.value)}
+          />
+        </label>
+      )}
+      <div className="roster-notes" role="status">
+        {(returned?.notes ?? [problem]).map((note, i) => (
+          <p key={i} className={i === 0 ? undefined : 'desk-note'}>
+            {note}
+          </p>
+        ))}
+      </div>
+      <div className="dialog-actions">
+        <ChangeRoster />
+        <Button look="primary" icon="download" disabled={returned === null} onClick={save}>
+          {t('Save')}
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,131 @@
+// The roster's dialog. It shows the names that Loom read, and lets the teacher choose their columns.
+
+import { useMemo, useState } from 'react';
+import { concernNote } from '../../../grading/concern.ts';
+import { readRosterFile } from '../../../grading/roster-file.ts';
+import { columnLabel, columnWords, leftOutWords } from '../../../grading/roster-words.ts';
+import { isSummary, readRoster, rosterTable, type RosterTable } from '../../../grading/roster.ts';
+import { guessNote } from '../../../lab/files/decode.ts';
+import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { FileButton } from './file-button.tsx';
+import { decide, setRoster, useGradebook } from './gradebook-store.ts';
+import { show } from './open-cell.ts';
+
+/** The stored roster, if it is a table. */
+export function useRosterTable(): RosterTable | null {
+  const roster = useGradebook((state) => state.roster);
+  const chosen = useGradebook((state) => state.nameColumns);
+  return useMemo(() => rosterTable(roster ?? '', chosen), [roster, chosen]);
+}
+
+/** An earlier release may have stored a roster whose columns the teacher has never confirmed. */
+export function GuessedNames() {
+  const table = useRosterTable();
+  return table?.isGuess === true && <p className="desk-note">{columnWords(table)}</p>;
+}
+
+export function RosterForm() {
+  const { roster, nameColumns, decisions } = useGradebook();
+  const [text, setText] = useState(roster ?? '');
+  const [problem, setProblem] = useState<string | null>(null);
+  const [chosen, setChosen] = useState(nameColumns);
+  const table = rosterTable(text, chosen);
+  const rows = table?.students ?? readRoster(text);
+  const people = rows.filter((row) => !isSummary(row));
+  const questions = rows
+    .filter(isSummary)
+    .map(({ name }) => concernNote({ kind: 'summary', name }, String));
+  const change = (next: string): void => {
+    // A choice of columns holds only for the same headings.
+    if (chosen && rosterTable(next)?.headings.join() !== table?.headings.join()) setChosen(null);
+    setText(next);
+  };
+  const read = async ([file]: File[]) => {
+    const tooLarge = sizeProblem(file?.size ?? 0, 4 * SCENE_BYTES_MAX);
+    if (file === undefined || tooLarge !== null) return setProblem(tooLarge);
+    const decoded = readRosterFile(new Uint8Array(await file.arrayBuffer()));
+    if (!decoded.ok) return setProblem(decoded.reason);
+    change(decoded.text);
+    return setProblem(decoded.guess === null ? null : guessNote(decoded.guess));
+  };
+  const keep = () => {
+    setRoster(text, table?.isGuess === true ? table.names : chosen);
+    show(null);
+  };
+  return (
+    <>
+      <label className="desk-field">
+        {t('One name on each line, or a table with a column of names. It stays in this browser.')}
+        <textarea
+          className="input"
+          rows={6}
+          value={text}
+          onChange={({ target }) => change(target.value)}
+        />
+      </label>
+      {table !== null && <NameColumns table={table} onChoose={setChosen} />}
+      <p className="desk-note" role="status">
+        {table?.isGuess === true && <strong>{columnWords(table)} </strong>}
+        {paragraph([
+          problem,
+          table?.isGuess === false ? columnWords(table) : null,
+          table && leftOutWords(table),
+          ...questions,
+          people.length === 0
+            ? t('Without a roster, the class is everybody who hands in.')
+            : t('{count, plural, one {# student} other {# students}}:', { count: people.length }),
+        ])}
+      </p>
+      {people.length > 0 && (
+        <ul className="roster-names" aria-label={t('Students')} tabIndex={0}>
+          {people.map(({ name }, i) => (
+            <li key={i}>{name}</li>
+          ))}
+        </ul>
+      )}
+      {[...decisions].map(([key, student]) => (
+        <p key={key} className="teach-line desk-note">
+          {t('You gave “{name}” to {student}.', { name: key.trim(), student })}
+          <Button look="small" onClick={() => decide(key, null)}>
+            {t('Undo')}
+          </Button>
+        </p>
+      ))}
+      <div className="dialog-actions">
+        <FileButton className="button" onFiles={(files) => void read(files)}>
+          <Icon name="upload" />
+          {t('Open a table')}
+        </FileButton>
+        <Button look="primary" onClick={keep}>
+          {t('Keep the roster')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function NameColumns({
+  table,
+  onChoose,
+}: {
+  table: RosterTable;
+  onChoose: (columns: readonly number[]) => void;
+}) {
+  const { headings, names } = table;
+  const toggle = (column: number): void =>
+    onChoose(names.includes(column) ? names.filter((each) => each !== column) : [...names, column]);
+  return (
+    <fieldset className="roster-columns">
+      <legend>{t('Columns with the names')}</legend>
+      {headings.map((_, column) => (
+        <label key={column}>
+          <input type="checkbox" checked={names.includes(column)} onChange={() => toggle(column)} />
+          {columnLabel(table, column)}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
