@@ -10,7 +10,7 @@ import { expect, test, type Page } from './support/test.ts';
 
 const week = assignmentWith([{ rule: 'vote' }]);
 const ROSTER = [
-  'Team,Hacker,Clan,Email,Quiz,Essay',
+  'Crew,Hacker,Clan,Email,Quiz,Essay',
   ',,,Points,5,20',
   'Site Ops,Bo,Kim,s1@example.org,,',
   'Data Tools,Cy,Wu,s2@example.org,,-',
@@ -48,10 +48,10 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await button('Add the roster').click();
   await dialog.getByRole('textbox').fill(ROSTER);
   await expect(dialog).toContainText(
-    'Loom guessed that the names are in “Team”. Not counted as students: “Points”.',
+    'Loom guessed that the names are in “Crew”. Not counted as students: “Points”.',
   );
   await look(page, 'roster');
-  for (const name of ['Team', 'Hacker', 'Clan'])
+  for (const name of ['Crew', 'Hacker', 'Clan'])
     await dialog.getByRole('checkbox', { name }).press('Space');
   await expect(dialog.getByRole('listitem')).toHaveText(['Bo Kim', 'Cy Wu']);
   await button('Keep the roster').click();
@@ -62,7 +62,9 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await button('Save for my platform').click();
   await expect(button('Save')).toBeDisabled();
   await dialog.getByRole('combobox').selectOption('Essay');
-  await expect(dialog).toContainText(/“Essay” gets 1 grade out of 20\..*no work to grade: Cy Wu\./);
+  await expect(dialog).toContainText(
+    /“Essay” gets 1 grade, with a maximum of 20\..*no work to grade: Cy Wu\./,
+  );
   await look(page, 'platform');
   const download = page.waitForEvent('download');
   await button('Save').click();

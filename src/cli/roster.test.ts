@@ -51,6 +51,8 @@ const canvas = (headings: string, cells: string): string =>
 // In each table, `{before>after}` marks what changes.
 test.each([
   canvas('Quiz (1),Raft (2)', ',{>3.33}'),
+  canvas('Quiz (1),Raft （2）', ',{>3.33}'),
+  'Raft,Student\n6,Points Possible\n{>2},Bo Kim',
   canvas('Week 2 (1),Quiz (2)', '{>10},9.00'),
   'Student;ID;Section;Raft (2)\nPoints Possible;;;1.000,00\nKim, Bo;7;A;{>333,33}',
   'Student,ID,Section,Quiz (1){>,Raft}\nPoints Possible,,,5{>,100}\nBo Kim,7,A,4{>,33.33}\nCy Wu,8,A,{>,}',
@@ -84,7 +86,9 @@ test('Loom asks for a column or a maximum that the table does not settle', async
   const two = canvas('Quiz (1),Essay (2)', ',');
   await expect(returned(two)).rejects.toThrow(/--into.* 4 “Quiz \(1\)”, 5 “Essay \(2\)”, 7 “Raft”/);
   await expect(returned(two, { into: 'Final Score' })).rejects.toThrow(/not a column/);
-  expect((await returned(two, { into: 'essay (2)' })).notes).toMatch(/out of 10\. That is not/);
+  expect((await returned(two, { into: 'essay (2)' })).notes).toMatch(
+    /maximum of 10\. Its heading is not/,
+  );
   const moodle = 'First name\tLast name\tAssignment: Raft (Real)\nBo\tKim\t-';
   await expect(returned(moodle)).rejects.toThrow(/--out-of/);
   expect((await returned(moodle, { 'out-of': '15' })).csv).toMatch(/Bo,Kim,5$/);
@@ -103,11 +107,11 @@ test('a workbook’s hyphens and negative numbers come back as they were', async
 });
 
 test('a guess is said with its names, and `--names` replaces it', () => {
-  const roster = 'Team,Hacker,Email\nSite Ops,Bo,b@x.org';
+  const roster = 'Crew,Hacker,Email\nSite Ops,Bo,b@x.org';
   for (const names of ['hacker', '2'])
     expect(givenRoster('a.csv', roster, names).students).toMatchObject([{ name: 'Bo' }]);
   expect(said).not.toHaveBeenCalled();
   givenRoster('a.csv', roster, undefined);
-  expect(said.mock.calls.join()).toMatch(/guessed .*“Team”\. It read Site Ops\.\n.*--names/);
+  expect(said.mock.calls.join()).toMatch(/guessed .*“Crew”\. It read Site Ops\.\n.*--names/);
   expect(() => givenRoster('a.csv', roster, 'Who')).toThrow(/“Who” is not .* 2 “Hacker”/);
 });

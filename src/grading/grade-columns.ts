@@ -24,7 +24,7 @@ export const isUngraded = (cell = ''): boolean =>
 
 /** Platforms write `Week 2 (101)`, `Assignment: Week 2 (Real)` and `Week 2 [Total Pts: 10 Score] |101`. */
 function hasTitle(heading: string, title: string): boolean {
-  const plain = heading.replace(/\(\d+\)$|\[[^[]*\](?: ?\|\d+)?$/, '');
+  const plain = heading.normalize('NFKC').replace(/\(\d+\)$|\[[^[]*\](?: ?\|\d+)?$/, '');
   const moodle = /^[^:]+:(.*)\((?:real|punkte|brut)\)$/i.exec(heading)?.[1] ?? heading;
   return [heading, plain, moodle].some(
     (text) => nameWords(text).join() === nameWords(title).join(),

@@ -91,17 +91,20 @@ export function returnedTable(
 function filledWords({ kind, heading }: GradeColumn, count: number, maximum: string): string {
   if (kind === 'new')
     return t(
-      'A new column, “{heading}”, gets {count, plural, one {# grade} other {# grades}} out of {maximum}.',
+      'A new column, “{heading}”, gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}.',
       { heading, count, maximum },
     );
   return kind === 'own'
-    ? t('“{heading}” gets {count, plural, one {# grade} other {# grades}} out of {maximum}.', {
-        heading,
-        count,
-        maximum,
-      })
+    ? t(
+        '“{heading}” gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}.',
+        {
+          heading,
+          count,
+          maximum,
+        },
+      )
     : t(
-        '“{heading}” gets {count, plural, one {# grade} other {# grades}} out of {maximum}. That is not this assignment’s title, so check that it is the right column.',
+        '“{heading}” gets {count, plural, one {# grade} other {# grades}}, with a maximum of {maximum}. Its heading is not this assignment’s title, so check that it is the right column.',
         { heading, count, maximum },
       );
 }

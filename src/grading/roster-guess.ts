@@ -76,7 +76,9 @@ export function nameColumnsOf(table: Table, width: number): NameColumns {
     return isBeside && ['middle', 'secondLast', ...kinds].includes(meaning);
   };
   if (halves.length > 1) return { names: headed, isGuess: spare.some(mayBePart) };
-  const isGuess = spare.some(mayBePart) || (unknown.length > 0 && (isOneWord || !isSaidWhole));
+  // A column that is just called Name may hold only surnames, even if they have several words.
+  const mayBeHalf = isOneWord || !isSaidWhole || /^(?:name|naam)$/i.test(header?.cells[main] ?? '');
+  const isGuess = spare.some(mayBePart) || (unknown.length > 0 && mayBeHalf);
   const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
   const names = headed.length > 0 ? headed : [main];
   if (isSaidWhole || !isOneWord || neighbor === undefined) return { names, isGuess };

@@ -40,6 +40,9 @@ test.each([
   'Li,Liu,a@x.org\nBo,Kim,b@x.org',
   'Li Liu,a@x.org,Student\nBo Kim,b@x.org,Student',
   'Li Liu,7,Student\nBo Kim,8,Student',
+  'Ops,Li Liu,Oslo\nSRE,Bo Kim,Rome',
+  'Name,Eesnimi\nLi Liu,Jo\nBo Kim,Al',
+  'Company,Hacker,Email\nBig Data,Li Liu,a@x.org\nSmall Data,Bo Kim,b@x.org',
   'Li Liu\n8,Bo Kim',
 ])('the names in %j are a guess', (text) => {
   expect(namesIn(text)).toEqual(['Li Liu', 'Bo Kim']);

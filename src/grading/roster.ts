@@ -56,10 +56,14 @@ export const readRoster = (saved: string, chosen: readonly number[] | null = nul
 const visible = (saved: string): string =>
   plainLines(saved).replaceAll(/[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g, '');
 
-const isTable = (text: string, rows: readonly Row[]): boolean =>
-  headerOf(rows) !== null ||
-  (!/<\S+@\S+>/.test(text) &&
-    /\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|\S[;,]\d+[;,]|\S\t\S|^\d+[;,] *\S|[;,] *\d+$/m.test(text));
+/** A tab, or a separator beside an address or a number, is no part of a name. */
+const TWO_CELLS = /\S\t\S|\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|(?:^|[;,])\d+[;,] *\S|[;,] *\d+$/m;
+
+function isTable(text: string, rows: readonly Row[]): boolean {
+  if (headerOf(rows) !== null) return true;
+  const isWide = rows.length > 1 && rows.every(({ cells }) => cells.filter(Boolean).length > 2);
+  return !/<\S+@\S+>/.test(text) && (isWide || TWO_CELLS.test(text));
+}
 
 /** A spreadsheet that saves semicolons splits only at semicolons. Tabs come from pasted cells, and say nothing about it. */
 export const rosterSeparator = (saved: string): ',' | ';' =>
@@ -106,7 +110,7 @@ export function rosterTable(
     ...titles.map(firstText),
     ...others.map((row) => row.person.name || firstText(row)),
   ];
-  const pointsRow = others.find((row) => meaningOf(firstText(row)) === 'points') ?? null;
+  const pointsRow = others.find(({ cells }) => cells.map(meaningOf).includes('points')) ?? null;
   return { ...table, text, headings, names, isGuess, students, leftOut, pointsRow };
 }
 

@@ -23,8 +23,8 @@ const WORDS = {
     nome completo, nome e cognome, naam, volledige naam, namn, navn, nimi, imię i nazwisko, ad soyad, adı soyadı,
     фио, полное имя, họ và tên, الاسم الكامل, 姓名, 全名, 氏名, 名前, お名前, 성명`,
   /** A column with such a heading may also hold numbers or answers. */
-  person: `student, learner, participant, attendee, registrant, who, teilnehmer, teilnehmerin, étudiant, élève,
-    estudiante, alumno, participante, aluno, studente, студент, 学生, 學生`,
+  person: `student, learner, participant, attendee, registrant, guest, member, who,
+    teilnehmer, teilnehmerin, étudiant, élève, estudiante, alumno, participante, aluno, studente, студент, 学生, 學生`,
   email: `email, email address, mail, e-mail-adresse, courriel, adresse de courriel, adresse e-mail, correo,
     correo electrónico, dirección de correo, dirección de correo electrónico, dirección email, endereço de email,
     indirizzo email, e-mailadres, adres e-mail, e-postadress, адрес электронной почты, 邮箱, 电子邮箱, 电子邮件,
@@ -42,6 +42,9 @@ const WORDS = {
     punkte, mögliche punkte, points possibles, puntos, puntos posibles, pontos, pontos possíveis, punti, punten,
     punkty, баллы, 分数, 满分, 点数, 配点, 점수`,
   date: 'date, due, due date, datum, fecha, fecha de entrega, data, дата, 日期, 日付, 날짜',
+  /** These columns have words that could pass for names. */
+  group: `team, team name, group, groups, section, role, job title, status, company, company name, organization,
+    institution, department, city, gruppe, abteilung, groupe, grupo, institución, departamento, 班级`,
   other: 'timestamp, answer, submission, hand-in, online text',
 };
 
