@@ -4,6 +4,7 @@
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from 'react';
 import { NotLoaded } from '../../../browser/protocol/downloads.ts';
 import type { Session, SessionState } from '../../../browser/protocol/session-types.ts';
+import { isAllStored } from '../../../browser/protocol/storage-advice.ts';
 import { t } from '../../../language/translate.ts';
 import { saveRecording } from '../../actions/cluster-files.ts';
 import { clusterScreen } from '../../actions/cluster-screen.ts';
@@ -28,12 +29,6 @@ function backToCluster(): void {
   navigate(clusterScreen());
   drawAgain();
 }
-
-const survivesReload = ({ storage, notices }: SessionState): boolean =>
-  storage.kind === 'indexeddb' &&
-  !notices.some(({ kind }) =>
-    ['nothing-stored', 'recording-not-stored', 'storage-full'].includes(kind),
-  );
 
 const noChanges = () => () => undefined;
 
@@ -60,7 +55,7 @@ function Ways({ canRetry, reloadHelps }: WaysProps): ReactNode {
   const state = useHomeState();
   const isAway = useRoute(kindOf) !== 'cluster';
   const isRunning = home !== undefined && state?.phase.name === 'running';
-  const isAtRisk = isRunning && !survivesReload(state);
+  const isAtRisk = isRunning && !isAllStored(state);
   return (
     <>
       {isRunning && (
@@ -142,7 +137,7 @@ export function Failed({ reason }: { readonly reason: string }): ReactNode {
       }
     >
       <Ways canRetry={!hasStopped} reloadHelps={isCluster} />
-      {isCluster && survivesReload(state) && <OtherClusters />}
+      {isCluster && isAllStored(state) && <OtherClusters />}
       <Report text={reason} />
     </Page>
   );
@@ -151,7 +146,7 @@ export function Failed({ reason }: { readonly reason: string }): ReactNode {
 function stoppedWords(state: SessionState): string {
   if (state.storage.kind === 'memory')
     return t('This cluster was only in memory, so it starts over when you reload.');
-  return survivesReload(state)
+  return isAllStored(state)
     ? t(
         'Your data is safe in this browser. Reload the page to go on; if that does not help, open another cluster.',
       )

@@ -39,6 +39,8 @@ import { Inbox } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replay, show } from './open-cell.ts';
 import { SINGLE, WhatToGrade } from './what-to-grade.tsx';
+import { PlatformButton } from './platform-table.tsx';
+import { GuessedNames } from './roster-form.tsx';
 
 export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
   const chosen = useGradebook((state) => (wantsSingle ? null : state.assignment));
@@ -50,7 +52,8 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
   const decisions = useGradebook((state) => state.decisions);
   const { phone } = useScreenKind();
   useLayoutEffect(adoptCarried, []);
-  const people = useMemo(() => readRoster(roster ?? ''), [roster]);
+  const nameColumns = useGradebook((state) => state.nameColumns);
+  const people = useMemo(() => readRoster(roster ?? '', nameColumns), [roster, nameColumns]);
   const book = useMemo(
     () =>
       chosen
@@ -154,6 +157,7 @@ function Words({ book, students, isBusy }: { book: Book; students: number; isBus
           {t('Change')}
         </button>
       </p>
+      <GuessedNames />
       {!isBusy && count > 0 && <Checked book={book} count={count} />}
       {!isBusy && count === 0 && (
         <h1 className="lesson-head">
@@ -248,6 +252,7 @@ function Checked({ book, count }: { book: Book; count: number }) {
         <Icon name="download" />
         <strong>{t('Save as a table (CSV)')}</strong>
       </button>
+      <PlatformButton />
       <p className="desk-note">{t('After a reload, add the hand-ins again.')}</p>
     </>
   );
