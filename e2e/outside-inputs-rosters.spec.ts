@@ -32,7 +32,8 @@ if (folder !== undefined)
     const place = resolve(folder, 'workshop');
     const at = (name: string): string => join(place, name);
     const button = (name: string) => page.getByRole('button', { name, exact: true });
-    const [out, back] = [info.outputPath('out.csv'), info.outputPath('back.csv')];
+    const out = info.outputPath('out.csv');
+    const back = info.outputPath('back.csv');
     const grade = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', at('workshop.yaml')];
     const tables = readdirSync(place).filter((name) => name.endsWith('.csv'));
     expect(tables.toSorted()).toEqual(Object.keys(ROSTERS));

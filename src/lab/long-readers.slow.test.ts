@@ -69,7 +69,7 @@ const CASES: [
 
 const lastOutcome = ({ world }: Lab) => world.clients.c1?.ended.at(-1)?.outcome;
 
-test.each(CASES)('a reader still reads although %s', async (_what, rule, steps, isJudged, more) => {
+test.for(CASES)('a reader still reads although %s', async ([, rule, steps, isJudged, more]) => {
   const settings = { 'raftstore.hibernate-regions': true, ...more };
   const lab = await labAfter(steps, [], settings);
   expect([lastOutcome(lab)?.status, problemsOf(lab)]).toEqual(['ok', []]);
