@@ -10,6 +10,7 @@ import { Logo } from '../../components/icon.tsx';
 import { soon } from '../../components/soon.ts';
 import { openList, reloadPage } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
+import { useSessionState } from '../../state/cluster/live.ts';
 
 const ClusterRows = soon(() => import('./cluster-list.tsx'), 'ClusterRows');
 const NewClusterForm = soon(() => import('./new-cluster.tsx'), 'NewClusterForm');
