@@ -6,7 +6,7 @@ import { encodeKey } from '../mvcc/key.ts';
 import { physicalOf } from '../mvcc/timestamp.ts';
 import { HEARTBEAT_FAILURES_MAX, MANAGED_LOCK_TTL, MAX_TXN_TTL } from './limits.ts';
 import type { Calls } from './region-request.ts';
-import { Ended, inBackground, type Part } from './wait.ts';
+import { isKept, Ended, inBackground, type Part } from './wait.ts';
 
 interface Kept {
   readonly startTs: number;
@@ -25,8 +25,7 @@ export function* keepAlive(calls: Calls, kept: Kept): Part<void> {
 function* beat(calls: Calls, { startTs, primary, heartbeat }: Kept): Part<void> {
   for (let failures = 0; failures <= HEARTBEAT_FAILURES_MAX;) {
     yield { type: 'rest', ms: MANAGED_LOCK_TTL / 2 };
-    const kept = yield { type: 'is-kept', startTs, heartbeat };
-    if (kept.type !== 'kept' || !kept.isKept) return;
+    if (!(yield* isKept(startTs, heartbeat))) return;
     const now = yield* calls.anew().timestamp();
     const age = physicalOf(now) - physicalOf(startTs);
     if (age > MAX_TXN_TTL) return;

@@ -18,6 +18,7 @@ import type { Calls } from './region-request.ts';
 import { outwaitsLockWait, releasesUnansweredLocks } from './rules.ts';
 import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
 import {
+  clock,
   Ended,
   failed,
   inBackground,
@@ -99,12 +100,6 @@ export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
 export function leastTimeout(request: StoreRequest, broken: Broken): Micros {
   const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;
   return mayWait && outwaitsLockWait(broken) ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
-}
-
-function* clock(): Part<Micros> {
-  const answer = yield { type: 'clock' };
-  assert(answer.type === 'clock', 'a client knows the time');
-  return answer.now;
 }
 
 /** The client knows by itself that the key has a value. */

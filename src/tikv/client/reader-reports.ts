@@ -1,13 +1,11 @@
 // A reader tells PD at which timestamp it still reads, so that garbage collection stays behind it.
 // (TiDB: pkg/domain/infosync ReportMinStartTS)
 
-import { assert } from '../../base/assert.ts';
 import { microsOf } from '../config.ts';
-import type { Micros } from '../ids.ts';
 import { REPORT_AGAIN_AFTER, REPORT_READER_EVERY } from './limits.ts';
 import type { Calls } from './region-request.ts';
 import { keepsReporting, withdrawsOwnReport } from './rules.ts';
-import { failed, type Part } from './wait.ts';
+import { clock, failed, isKept, type Part } from './wait.ts';
 
 export interface ReaderStart {
   readonly startTs: number;
@@ -15,12 +13,6 @@ export interface ReaderStart {
   readonly reader: number;
   /** `startTs` is not fresh, so the first report cannot wait. */
   readonly isOld: boolean;
-}
-
-function* clock(): Part<Micros> {
-  const answer = yield { type: 'clock' };
-  assert(answer.type === 'clock', 'a client knows its own clock');
-  return answer.now;
 }
 
 /** Gets a reader's timestamp, which is the present one unless `at` names a moment in the past. */
@@ -54,13 +46,8 @@ export function* reportReader(
   let isKnown = isOld;
   for (let ms = isOld ? yield* report() : REPORT_READER_EVERY; ; ms = yield* report()) {
     yield { type: 'rest', ms };
-    if (kind === 'transaction' && !(yield* isOpen(startTs))) break;
+    if (kind === 'transaction' && !(yield* isKept(startTs, null))) break;
     isKnown = true;
   }
   if (isKnown) yield* calls.anew().gcState({ ...call, startTs: null });
-}
-
-function* isOpen(startTs: number): Part<boolean> {
-  const answer = yield { type: 'is-kept', startTs, heartbeat: null };
-  return answer.type === 'kept' && answer.isKept;
 }

@@ -1,7 +1,7 @@
 // What operations yield and are fed. An operation is made of generators; their bodies touch nothing but what they yield, so
 // it is saved as its arguments and the answers so far.
 
-import { must } from '../../base/assert.ts';
+import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../ids.ts';
 import type { PdCall, PdAnswer } from '../pd/message.ts';
@@ -142,6 +142,18 @@ export interface Fork {
 
 export type Part<T> = Generator<Wait | Fork, T, Answer>;
 export type Operation = Part<ClientOutcome>;
+
+export function* clock(): Part<Micros> {
+  const answer = yield { type: 'clock' };
+  assert(answer.type === 'clock', 'a client knows the time');
+  return answer.now;
+}
+
+/** Whether the transaction is still open, and has this heartbeat if one is named. */
+export function* isKept(startTs: number, heartbeat: number | null): Part<boolean> {
+  const answer = yield { type: 'is-kept', startTs, heartbeat };
+  return answer.type === 'kept' && answer.isKept;
+}
 
 /** Runs parts side by side and goes on when all have ended. */
 export function* together(
