@@ -38,7 +38,7 @@ if (folder !== undefined)
     const tables = readdirSync(place).filter((name) => name.endsWith('.csv'));
     expect(tables.toSorted()).toEqual(Object.keys(ROSTERS));
     await page.goto('/?teachers=gradebook&host=one&storage=memory');
-    await chooseWith(page, button('Open the assignment’s file'), at('workshop.yaml'));
+    await chooseWith(page, button('Choose files'), at('workshop.yaml'));
     await expect(button('Add the roster')).toBeVisible();
     await page
       .locator('.inbox input[type=file]')

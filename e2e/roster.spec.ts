@@ -40,11 +40,7 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const dialog = page.getByRole('dialog');
   await page.goto('/?teachers=gradebook&host=one&storage=memory');
-  await chooseWith(
-    page,
-    button('Open the assignment’s file'),
-    fileOf('week.yaml', writeAssignmentText(week)),
-  );
+  await chooseWith(page, button('Choose files'), fileOf('week.yaml', writeAssignmentText(week)));
   await button('Add the roster').click();
   await dialog.getByRole('textbox').fill(ROSTER);
   await expect(dialog).toContainText(
