@@ -464,3 +464,12 @@ test('if PD has missed the moves too, the forecast promises nothing until the su
   await runAll(late, ['release all', 'wait 5s']);
   expect(await read(late, 'ann')).toBe('1');
 });
+
+test('a store that PD has buried deletes the replica whose removal it missed', async () => {
+  const buried = ['isolate s3', 'store delete s3', "wait until {store('s3').pd == 'Tombstone'}"];
+  const { world } = await labAfter([...ANN, ...buried, 3, 'heal', 8], [], {
+    ...ON_THREE,
+    stores: 4,
+  });
+  expect(world.replicas.s3).toEqual({});
+});

@@ -109,11 +109,14 @@ export class StorePd {
 
   /** True if the answer belongs to one of these calls. */
   onAnswer(call: number, answer: PdAnswer): boolean {
+    const place = this.#beats.findIndex((beat) => beat.call === call);
+    const askedAt = this.#beats[place]?.at ?? null;
+    this.#beats = this.#beats.slice(place + 1);
+    // No recovery counts on a store that PD has buried.
+    if (answer.type === 'refused' && answer.isBuried)
+      this.#options.store.recovery.onStranded([], askedAt);
     if (answer.type === 'store-heartbeat') {
       this.#onSlowness(answer.slowness);
-      const place = this.#beats.findIndex((beat) => beat.call === call);
-      const askedAt = this.#beats[place]?.at ?? null;
-      this.#beats = this.#beats.slice(place + 1);
       this.#options.store.recovery.onStranded(answer.stranded ?? [], askedAt);
     }
     if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {

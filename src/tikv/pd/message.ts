@@ -175,7 +175,8 @@ export type PdAnswer =
   /** This member of a group does not serve. The call may be repeated at the leader. */
   | ({ readonly type: 'not-leader' } & KnownLeader)
   /** A definite refusal. */
-  | { readonly type: 'refused'; readonly reason: FixedText };
+  /** `isBuried` answers the heartbeat of a store that is not part of the cluster. (STORE_TOMBSTONE) */
+  | { readonly type: 'refused'; readonly reason: FixedText; readonly isBuried?: true };
 
 /** Why PD refuses stores before there is a first Region. */
 export const NOT_BOOTSTRAPPED = 'the cluster is not bootstrapped';

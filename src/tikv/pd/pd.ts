@@ -7,6 +7,7 @@ import { microsOf, type SettingName, type Settings } from '../config.ts';
 import { putOp, type DiskImage, type DiskOp } from '../disk.ts';
 import { PD_NODE, type Micros, type NodeId } from '../ids.ts';
 import { LAST_FIXED_ID } from '../raftstore/bootstrap.ts';
+import { leasesRemovals } from '../raftstore/recovery-rules.ts';
 import type { Region } from '../raftstore/region.ts';
 import { RaftCluster } from './cluster.ts';
 import type { PdCommand } from './command.ts';
@@ -233,7 +234,10 @@ export class PlacementDriver {
     heldUpBy,
   }: PdCall & { type: 'store-heartbeat' }): Done {
     const reason = this.#cluster.onStoreHeartbeat(store, stats);
-    if (reason !== null) return refused(reason);
+    if (reason !== null)
+      return leasesRemovals(this.#broken.rules)
+        ? now({ type: 'refused', reason, isBuried: true })
+        : refused(reason);
     const { schedulers } = this.#cluster.coordinator;
     const slowness = schedulers.isFor('evict-slow-store-scheduler', store) ? 'evicted' : 'watched';
     const stranded = this.#cluster.recovery.strandedFor(store);
