@@ -32,7 +32,7 @@ const FEATURES = {
   'change-in-tail': 25,
   // PD forgets what it allowed, because it restarts before the recovery.
   'pd-restarts': 20,
-  // A survivor that missed its removal hears nothing from the other stores until the command is given.
+  // A survivor that missed its removal hears nothing from the other stores until the command, which comes as early as it can.
   'late-news': 20,
 } as const;
 

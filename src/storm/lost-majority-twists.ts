@@ -8,7 +8,7 @@ import type { Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Command } from '../sim/command.ts';
 import { microsOf } from '../tikv/config.ts';
-import { storeNode, type Micros, type RegionId, type StoreId } from '../tikv/ids.ts';
+import { storeNode, type Micros, type StoreId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';
 import type { WantedChange } from '../tikv/raftstore/admin-command.ts';
 import { peerOn, type Region } from '../tikv/raftstore/region.ts';
@@ -108,16 +108,12 @@ export function planWith(twist: Twist, plan: LossPlan): LossPlan {
   const { features } = plan;
   if (twist === 'forgotten-split')
     return { ...plan, replicas: 3, modes: [], features: [...features, 'pd-restarts'] };
-  return {
-    ...plan,
-    replicas: 3,
-    features: twist === 'late-tombstone' ? [...features, 'late-news'] : features,
-  };
+  return { ...plan, replicas: 3 };
 }
 
 /** Stages the twist and destroys the stores that die in it, which it returns. */
 export async function playTwist(twist: Twist, stage: Stage): Promise<StoreId[]> {
-  const { conductor, world } = stage.storm;
+  const { conductor, world, breaches } = stage.storm;
   const region = stage.region();
   const leader = leaderOf(world, region.id)?.store;
   const followers = region.peers.filter(({ storeId }) => storeNode(storeId) !== leader);
@@ -125,22 +121,37 @@ export async function playTwist(twist: Twist, stage: Stage): Promise<StoreId[]> 
   const doomed = await TWISTS[twist](stage, survivor);
   for (const id of doomed) await conductor.give({ type: 'destroy', node: storeNode(id) });
   await conductor.give({ type: 'restart', node: storeNode(survivor) });
-  if (twist === 'missed-removal') await hesitate(stage, survivor, region.id);
+  if (twist === 'missed-removal' || twist === 'late-tombstone') {
+    await (twist === 'missed-removal' ? hesitate(stage) : tellLate(stage, doomed));
+    // A forecast made afterward would be exact even if the last copy were gone.
+    if (!replicasOf(world, region.id).some(({ store }) => world.nodes[store]?.status === 'up'))
+      breaches.push(
+        `recovery:last-copy: S${survivor} deleted the last replica of Region ${region.id}`,
+      );
+  }
   return doomed.toSorted((a, b) => a - b);
 }
 
-/** Waits until the survivor has asked PD. A forecast made afterward would be exact even if the last copy were gone. */
-async function hesitate(stage: Stage, survivor: StoreId, region: RegionId): Promise<void> {
-  const { world, breaches } = stage.storm;
-  const { settings } = world;
+/** Waits until the survivor has asked PD. */
+async function hesitate(stage: Stage): Promise<void> {
+  const { settings } = stage.storm.world;
   const asksAfter =
     settings['raftstore.max-leader-missing-duration'] +
     2 * settings['raftstore.peer-stale-state-check-interval'];
   await stage.pass(microsOf(asksAfter));
-  const isLeft = replicasOf(world, region).some(({ store }) => world.nodes[store]?.status === 'up');
-  if (!isLeft)
-    breaches.push(`recovery:last-copy: S${survivor} deleted the last replica of Region ${region}`);
 }
+
+/** The survivor hears of its removal at the first moment at which a recovery could begin. */
+async function tellLate(stage: Stage, failed: readonly StoreId[]): Promise<void> {
+  const { conductor, world } = stage.storm;
+  for (const hold of newsHolds(world)) await conductor.give(hold);
+  await stage.pass(5_000_000, () => isGivenUp(world, failed));
+  await releaseNews(stage.storm, failed);
+  await stage.pass(300_000);
+}
+
+export const isGivenUp = ({ pd }: World, failed: readonly StoreId[]): boolean =>
+  failed.every((id) => pd.stores[id]?.state !== 'Up');
 
 /** Holds what the other stores tell a store that has missed a replica's removal. */
 export function newsHolds(world: World): Command[] {

@@ -7,6 +7,7 @@ import type {
 } from '../projections/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../projections/recovery/recovery-transactions.ts';
 import { runLostMajority } from './lost-majority.ts';
+import { drawLoss } from './lost-majority-plan.ts';
 import { forecastProblems, type Trial } from './recovery-oracle.ts';
 
 const SEEDS = [
@@ -48,7 +49,16 @@ const breaches: string[] = [];
 
 beforeAll(async () => {
   for (const seed of SEEDS) {
-    const result = await runLostMajority({ seed, onTrial: (trial) => void trials.push(trial) });
+    // These two features would lead a seed away from the case that it stands for.
+    const drawn = drawLoss(seed);
+    const features = drawn.features.filter(
+      (name) => name !== 'pd-restarts' && name !== 'late-news',
+    );
+    const result = await runLostMajority({
+      seed,
+      plan: { ...drawn, features },
+      onTrial: (trial) => void trials.push(trial),
+    });
     breaches.push(...result.breaches.map((breach) => `seed ${seed}: ${breach}`));
   }
 }, 300_000);

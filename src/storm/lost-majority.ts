@@ -23,6 +23,7 @@ import {
   type Moment,
 } from './lost-majority-plan.ts';
 import {
+  isGivenUp,
   newsHolds,
   planWith,
   playTwist,
@@ -82,6 +83,8 @@ export interface LossOptions {
   readonly broken?: readonly string[];
   /** Stages this loss, in place of the moment and the lag that the seed draws. */
   readonly twist?: Twist | undefined;
+  /** Replaces the plan that the seed draws. */
+  readonly plan?: LossPlan;
   /** Its recording is not run again. */
   readonly isRunOnce?: boolean;
   /** Gets what the oracle judges, if the storm comes that far. */
@@ -92,7 +95,9 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   const { seed, stores, broken = [], isRunOnce = seed % REPLAYED_ONE_IN !== 0 } = options;
   const { twist } = options;
   const plan =
-    twist === undefined ? drawLoss(seed, stores) : planWith(twist, drawLoss(seed, TWIST_STORES));
+    twist === undefined
+      ? (options.plan ?? drawLoss(seed, stores))
+      : planWith(twist, drawLoss(seed, TWIST_STORES));
   const ledger = new RecoveryLedger();
   const steps = { taken: 0 };
   const watch = (records: readonly JournalRecord[]): void => {
@@ -498,8 +503,11 @@ class LostMajority {
     const node = storeNode(pick(rng, servingStores(world)));
     if (this.#has('almost-full'))
       await this.#give({ type: 'disk', node, fault: { type: 'almost-full' } });
-    await this.#pass(pick(rng, [3_200_000, 3_200_000, 3_200_000, between(rng, 4, 14) * 1_000_000]));
-    await this.#pass(5_000_000, () => failed.every((id) => world.pd.stores[id]?.state !== 'Up'));
+    if (!this.#has('late-news'))
+      await this.#pass(
+        pick(rng, [3_200_000, 3_200_000, 3_200_000, between(rng, 4, 14) * 1_000_000]),
+      );
+    await this.#pass(5_000_000, () => isGivenUp(world, failed));
   }
 
   // ---- the recovery --------------------------------------------------------------------------------------------

@@ -127,27 +127,8 @@ export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly
         kept: null,
         isExact: true,
       }));
-    case 'raftstore/region-salvaged': {
-      const { described: region, from } = event;
-      const firsts = regions.get(from.id);
-      const kept = firsts === undefined ? -1 : lastKept(firsts, event);
-      const place = kept - (firsts?.base ?? 0);
-      const since = firsts?.records[place];
-      // After a split in the salvaged log, another Region may have written these keys.
-      const isSplit = firsts?.shapes.some(({ index }) => index > event.applied && index <= kept);
-      const firstLost =
-        since === undefined || isSplit === true ? undefined : firsts?.records[place + 1];
-      return [
-        {
-          region,
-          since: since ?? 0,
-          firstLost,
-          until: n,
-          kept: null,
-          isExact: since !== undefined,
-        },
-      ];
-    }
+    case 'raftstore/region-salvaged':
+      return [salvaged(order, event, n)];
     case 'raftstore/leader-forced':
       return forced(order, event, n);
     default:
@@ -206,4 +187,26 @@ function forced(
   );
   const lost = parts.map((region) => ({ region, since, firstLost, until, kept, isExact: true }));
   return [...lost, ...ofSources];
+}
+
+function salvaged(
+  { regions }: AppliedOrder,
+  event: Extract<JournalRecord['event'], { type: 'raftstore/region-salvaged' }>,
+  until: number,
+): Loss {
+  const unknown = { region: event.described, since: 0, until, kept: null, isExact: false };
+  const firsts = regions.get(event.from.id);
+  if (firsts === undefined) return unknown;
+  const { records, base, shapes } = firsts;
+  const kept = lastKept(firsts, event);
+  const since = records[kept - base];
+  if (since === undefined) return unknown;
+  // After a split in the salvaged log, another Region may have written these keys.
+  const isSplit = shapes.some(({ index }) => index > event.applied && index <= kept);
+  return {
+    ...unknown,
+    since,
+    firstLost: isSplit ? undefined : records[kept + 1 - base],
+    isExact: true,
+  };
 }
