@@ -44,7 +44,7 @@ function laterFiles(): string[] {
 
 async function savedCluster(page: Page): Promise<string> {
   const download = page.waitForEvent('download');
-  await button(page, 'Save the cluster').click();
+  await button(page, 'Save the recording').click();
   return readFileSync(await (await download).path(), 'utf8');
 }
 

@@ -4,7 +4,7 @@ import { expect, test } from './support/test.ts';
 import { card, chooseByKey, type } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
-import { shoot } from './support/shots.ts';
+import { shoot, shootThemes } from './support/shots.ts';
 
 const BEHIND =
   'wait 3s; split f; wait 2s; split p; wait 3s; put ann 100; put joe 30; put zoe 5; wait 1s; isolate s1; wait 4s; put ann 60; wait 1s; put kim 40; wait 2s; kill s2; kill s3; heal; wait 1s';
@@ -54,6 +54,43 @@ test('the page asks before it loses writes', async ({ page }) => {
     .poll(() => page.evaluate(async () => 's5' in (await window.lab.state()).nodes))
     .toBe(true);
   expect(await page.evaluate(() => window.lab.status().violations)).toEqual([]);
+});
+
+/** S3 has the last copy. Neither it nor PD has heard of its removal, and S2's word of that is held. */
+const AT_RISK = [
+  'config set schedule.replica-schedule-limit 0; config set schedule.region-schedule-limit 0',
+  'config set schedule.leader-schedule-limit 0; wait 3s; transfer-leader r1 s1; join s4; join s5; put ann 1; wait 1s',
+  'kill s3; hold region-heartbeat; add-peer r1 s4; wait 1s; remove-peer r1 s3; wait 1s',
+  'add-peer r1 s5; wait 1s; remove-peer r1 s2; wait 1s; destroy s1; destroy s4; destroy s5',
+  'hold all from s2 to s3; restart s3; wait 4s',
+].flatMap((lines) => lines.split('; '));
+
+test('the page promises nothing that a late message can undo', async ({ page }) => {
+  await openStopped(page, '?seed=2&host=one&storage=memory');
+  for (const line of AT_RISK) await run(page, line);
+  await expect(page.getByText('your replica was removed').first()).toBeAttached();
+  const recording = await page.evaluate(() => window.lab.export());
+  const view = page.getByRole('dialog');
+  const press = (name: string) => page.getByRole('button', { name }).click();
+
+  await type(page, 'unsafe remove-failed-stores 1,4,5');
+  await expect(view).toHaveAccessibleName('What recovery will lose is not certain yet.');
+  await shootThemes(page, 'recovery-uncertain');
+  await expect(view.getByRole('heading', { level: 4 })).toHaveText('These keys may be lost');
+  await expect(view).toContainText('1 of 3 replicas');
+  for (const line of ['release all from s2 to s3', 'wait 1s']) await run(page, line);
+  await press('Recover anyway');
+  await expect(view.getByRole('alert')).toContainText('The forecast has changed');
+  await expect(view).toHaveAccessibleName('Recovery will lose one confirmed write.');
+  await shoot(page, 'recovery-changed');
+  await press('Not now');
+
+  await page.evaluate((text) => window.lab.import(text), recording);
+  await type(page, 'unsafe remove-failed-stores 1,4,5');
+  await press('Recover anyway');
+  await expect(view).toContainText('PD asks the surviving stores');
+  await run(page, 'wait 5s');
+  await expect(view).toHaveAccessibleName(/serving again. No/);
 });
 
 test.describe('by touch', () => {

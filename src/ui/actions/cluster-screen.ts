@@ -1,6 +1,7 @@
 // The screens of the visitor's own cluster: which of them “Your cluster” leads to, and the view in the bench's address.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
+import { t } from '../../language/translate.ts';
 import { addressOfView, viewAt } from '../../projections/views/names.ts';
 import {
   navigate,
@@ -11,6 +12,7 @@ import {
   useNavigation,
 } from '../navigation/navigate.ts';
 import type { ClusterScreen, Route } from '../navigation/route.ts';
+import { showNotice } from '../platform/notices.ts';
 import { whenRunning } from '../state/cluster/live.ts';
 import { recall, remember } from '../platform/memory.ts';
 import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
@@ -40,7 +42,12 @@ export const rememberTools = (all: boolean): void =>
 /** Leaves an address that cannot be opened for the cluster, where a notice says why. */
 export function refuseAddress(name: string, reason: string): void {
   redirect(last);
-  setViewer({ refusedFile: { name, reason } });
+  showNotOpened(name, reason);
+}
+
+export function showNotOpened(name: string, reason: string): void {
+  const text = t('Loom could not open {name}. {reason}', { name, reason });
+  showNotice({ topic: 'file', icon: 'close', tone: 'fault', text });
 }
 
 /** Closes Why or What if, because its address names something that this run does not have. The status line says so. */

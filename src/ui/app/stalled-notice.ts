@@ -11,7 +11,7 @@ export function followStalls(session: Session): void {
   const show = (): void => {
     if (!useUpdates.getState().isStalled) return closeNotice('stalled');
     const again = { label: t('Try again'), isMain: true, run: tryAgain };
-    const save = { label: t('Save the cluster'), run: () => void saveRecording(session) };
+    const save = { label: t('Save the recording'), run: () => void saveRecording(session) };
     const buttons = session.state().phase.name === 'running' ? [again, save] : [again];
     return showNotice({
       topic: 'stalled',

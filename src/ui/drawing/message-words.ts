@@ -9,8 +9,13 @@ import { messageLabel } from '../../projections/network/message-label.ts';
 import { stopwatch } from './words.ts';
 import { remainsOf } from './message-path.ts';
 
+/** A tombstone's answer is drawn like a rejected append, but it says something else. */
+const isOfTombstone = (message: Flight['message']): boolean =>
+  message.type === 'raft' && message.isTombstone === true;
+
 /** First line where space is short: `42`, `36 to 39`, `has 42`; null where the mark alone says enough. */
 export function shortLabel(flight: Flight): string | null {
+  if (isOfTombstone(flight.message)) return messageLabel(flight.message);
   if (flight.message.type === 'raft') {
     const { message } = flight.message;
     const first = message.index + 1;
@@ -36,7 +41,8 @@ export function shortLabel(flight: Flight): string | null {
 
 /** For somebody who knows nothing yet: `vote for me?`; null where the mark alone says enough. */
 export function plainLabel({ kind, sign, message }: Flight): string | null {
-  if (kind === 'client' || kind === 'client-answer') return messageLabel(message);
+  if (kind === 'client' || kind === 'client-answer' || isOfTombstone(message))
+    return messageLabel(message);
   const no = sign === '−';
   if (kind === 'pre-vote') return t('would you vote for me?');
   if (kind === 'pre-vote-answer') return no ? t('no (context: a vote)') : t('I would');

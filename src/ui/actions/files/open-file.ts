@@ -8,9 +8,10 @@ import { refuse } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { readChosen } from '../../platform/file-text.ts';
-import { closeNotice, noticesNow, showNotice } from '../../platform/notices.ts';
+import { closeNotice, noticesNow } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { keepExercise } from '../../state/library/own-exercises.ts';
+import { showNotOpened } from '../cluster-screen.ts';
 import { keepSceneText, readRun } from '../lesson/open-address.ts';
 import { openHandIn, openScene } from '../lesson/scene-player.ts';
 import { openExperimentText } from '../open-experiment.ts';
@@ -60,7 +61,5 @@ export async function openFile(live: Live, file: File): Promise<void> {
     : (text) => openRecording(live, { name, text }, before);
   const read = await readChosen(file);
   const done = read.ok ? await (openerOf(read.text) ?? otherwise)(read.text) : read;
-  if (done.ok) return;
-  const text = t('Loom could not open {name}. {reason}', { name, reason: done.reason });
-  showNotice({ topic: 'file', icon: 'close', tone: 'fault', text });
+  if (!done.ok) showNotOpened(name, done.reason);
 }

@@ -40,7 +40,7 @@ function useHomeState(): SessionState | undefined {
 
 export const SaveCluster = ({ session }: { readonly session: Session }): ReactNode => (
   <Button icon="download" onClick={() => void saveRecording(session)}>
-    {t('Save the cluster')}
+    {t('Save the recording')}
   </Button>
 );
 

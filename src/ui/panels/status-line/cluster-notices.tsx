@@ -15,7 +15,7 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
-import { REFUSED, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { REFUSED, setViewer } from '../../state/selection/viewer-store.ts';
 import { useLiveModel, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { recoveryWithout } from '../../actions/lost-majority.ts';
@@ -64,7 +64,7 @@ export function ClusterNotices() {
       {notices.map(
         (notice) => !isAboutStorage(notice) && <SessionNotice key={notice.id} notice={notice} />,
       )}
-      <PageTrouble />
+      <Offline />
       <Replays />
     </>
   );
@@ -134,32 +134,18 @@ function Replays() {
   );
 }
 
-function PageTrouble() {
-  const refused = useViewer((viewer) => viewer.refusedFile);
-  const offline = useOffline();
+function Offline() {
+  const { gone, works } = useOffline();
+  if (!gone || works === 'always') return null;
   return (
-    <>
-      {offline.gone && offline.works !== 'always' && (
-        <Lasting
-          topic="offline"
-          head={t('There is no network.')}
-          text={t(
-            'Loom goes on without it, but do not load this page again until the network is back.',
-          )}
-          cannotClose
-        />
+    <Lasting
+      topic="offline"
+      head={t('There is no network.')}
+      text={t(
+        'Loom goes on without it, but do not load this page again until the network is back.',
       )}
-      {refused !== null && (
-        <Lasting
-          // Untranslated: a topic is an id.
-          topic={`refused ${refused.name} ${refused.reason}`}
-          {...REFUSED}
-          head={t('Loom could not open {name}.', { name: refused.name })}
-          text={refused.reason}
-          onClose={() => setViewer({ refusedFile: null })}
-        />
-      )}
-    </>
+      cannotClose
+    />
   );
 }
 

@@ -116,7 +116,7 @@ function columnOf(
   harmed: readonly TxnForecast[],
   failed: readonly StoreId[],
 ): Column {
-  const { region, survivor, lost, unconfirmed, reverts, hasMore } = forecast;
+  const { region, survivor, lost, unconfirmed, reverts, hasMore, isAtRisk } = forecast;
   const { from, to } = mapped(region);
   const data = Object.values(world.regions).flatMap((each) =>
     each.data.filter(([key]) => regionHolds(region, boundOf('raw', key))),
@@ -126,7 +126,14 @@ function columnOf(
   const kept = [...values].flatMap(([key, value]) =>
     value === null ? [] : [[shown(key), shown(value)] as const],
   );
-  const alive = region.peers.filter(({ storeId }) => !failed.includes(storeId)).length;
+  // An outdated survivor may list members that have since deleted their replicas.
+  const alive = region.peers.filter(({ storeId }) => {
+    const store = storeNode(storeId);
+    return (
+      store === survivor ||
+      (!failed.includes(storeId) && world.replicas[store]?.[region.id] !== undefined)
+    );
+  }).length;
   return {
     name: survivor === null ? t('No Region') : t('Region {id}', { id: region.id }),
     keys:
@@ -147,7 +154,11 @@ function columnOf(
     kept: survivor === null ? [] : kept.slice(0, CELLS),
     hasHiddenKeys: survivor !== null && kept.length > CELLS,
     lost,
-    isHarmed: lost.length + unconfirmed.length + harmed.length > 0 || hasMore || survivor === null,
+    isHarmed:
+      lost.length + unconfirmed.length + harmed.length > 0 ||
+      hasMore ||
+      isAtRisk ||
+      survivor === null,
     outcome: outcomeOf(forecast, harmed),
     why: whyOf(forecast, harmed),
   };
@@ -157,6 +168,7 @@ function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): st
   const { survivor, lost, unconfirmed, reverts, hasMore } = forecast;
   const [first] = lost;
   if (survivor === null) return t('These keys start empty');
+  if (forecast.isAtRisk) return t('These keys may be lost');
   if (first === undefined) {
     if (hasMore) return t('Writes are lost');
     if (harmed.length > 0)
@@ -223,6 +235,8 @@ function whyNoneLost(
 
 function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string[] {
   const { survivor, lost, appearing } = forecast;
+  if (survivor !== null && forecast.isAtRisk)
+    return [t('{store} may delete them before PD’s plan arrives.', { store: nodeName(survivor) })];
   const last = lost.at(-1);
   const unconfirmed = listed(
     appearing.slice(0, CELLS).map(([key, value]) => writeWords(key, value)),

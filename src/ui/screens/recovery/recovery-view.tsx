@@ -80,7 +80,13 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     const fresh = modelNow();
     setModel(fresh);
     // People agreed to one cost, so a different one is put to them again.
-    if (costOf(fresh) !== costOf(model)) return setStartedAt(null);
+    const isLessCertain = isCertain(model.forecast) && !isCertain(fresh.forecast);
+    if (isLessCertain || costOf(fresh) !== costOf(model)) {
+      setRefusal(
+        t('The forecast has changed, so the recovery has not begun. Read it and choose again.'),
+      );
+      return setStartedAt(null);
+    }
     const at = source.shownAt();
     const given = await giveLogged(session, command);
     setRefusal(given.ok ? null : given.reason);

@@ -112,8 +112,6 @@ export interface ViewerState {
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   readonly recoveryStagesOpen: boolean;
   readonly said: SaidLine | null;
-  /** The last file that was chosen, where it could not be opened. */
-  readonly refusedFile: { readonly name: string; readonly reason: string } | null;
   /** An error of ours outside of React: the page says so instead of standing still. */
   readonly failure: string | null;
 }
@@ -146,7 +144,6 @@ export const useViewer = create<ViewerState>()(() => ({
   recovery: null,
   recoveryStagesOpen: false,
   said: null,
-  refusedFile: null,
   failure: null,
 }));
 
