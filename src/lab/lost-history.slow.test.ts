@@ -473,3 +473,14 @@ test('a store that PD has buried deletes the replica whose removal it missed', a
   });
   expect(world.replicas.s3).toEqual({});
 });
+
+test('the forecast names the risk that a living leader’s snapshot replaces the last copy', async () => {
+  const split = [...ANN, 'isolate s3', 'split m', 2, ...move(1001, 1, 4), ...move(1001, 2, 5)];
+  const { world } = await labAfter([...split, ...destroy(4, 5), 3.5], [], {
+    ...BY_HAND,
+    stores: 5,
+  });
+  expect(forecastText(forecastRecovery(world, [4, 5]))).toMatch(
+    /not certain yet.\nS3 missed a change/,
+  );
+});

@@ -7,8 +7,9 @@ import type {
 } from '../projections/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../projections/recovery/recovery-transactions.ts';
 import { runLostMajority } from './lost-majority.ts';
-import { drawLoss } from './lost-majority-plan.ts';
+import { drawLoss, type LossPlan } from './lost-majority-plan.ts';
 import { forecastProblems, type Trial } from './recovery-oracle.ts';
+import { stormWithout } from './storm-rules.ts';
 
 const SEEDS = [
   202, 211, 216, 227,
@@ -65,6 +66,36 @@ beforeAll(async () => {
 
 test('the forecast is exact, every key is served, and no replica is left over', () => {
   expect([breaches, trials.length]).toEqual([[], SEEDS.length]);
+});
+
+// A PD that has just restarted takes the command at once.
+test.each([
+  ['a replica that was told of its removal waits for its disk', 710_342],
+  ['a Region that PD never heard of needs an outdated replica to go', 710_476],
+  ['a survivor applies its own removal', 710_481],
+  ['a snapshot narrows a survivor', 710_625],
+  ['a snapshot brings keys that were to be lost', 710_467],
+  ['a survivor has not read its disk yet', 710_759],
+  ['a survivor has applied more than its log holds', 710_831],
+  ['a surviving leader still appends', 710_779],
+])('a recovery begins right after the loss, while %s', async (_what, seed) => {
+  const drawn = drawLoss(seed);
+  const plan: LossPlan = {
+    ...drawn,
+    lag: seed % 2 === 1 ? 'slow-disk' : drawn.lag,
+    features: [...drawn.features, 'late-news', 'far-behind', 'pd-restarts'],
+  };
+  expect((await runLostMajority({ seed, plan })).breaches).toEqual([]);
+});
+
+test.each([
+  ['client/keep-reporting', 8],
+  ['client/withdraw-own-report', 11],
+  ['pd/await-readers', 6],
+  ['pd/outrank-forgotten', 7],
+  ['raftstore/removal-lease', 1],
+])('a storm finds the harm without %s', async (rule, seed) => {
+  expect((await stormWithout(rule, seed, 60)).breaches).not.toEqual([]);
 });
 
 type Change = (forecast: RecoveryForecast) => RecoveryForecast;

@@ -507,7 +507,11 @@ class LostMajority {
       await this.#pass(
         pick(rng, [3_200_000, 3_200_000, 3_200_000, between(rng, 4, 14) * 1_000_000]),
       );
-    await this.#pass(5_000_000, () => isGivenUp(world, failed));
+    const isKnown = (id: StoreId): boolean => id in world.pd.stores;
+    await this.#pass(
+      5_000_000,
+      () => isGivenUp(world, failed) && servingStores(world).every(isKnown),
+    );
   }
 
   // ---- the recovery --------------------------------------------------------------------------------------------

@@ -3,10 +3,15 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../base/bytes.ts';
-import { forecastRecovery, isCertain } from '../projections/recovery/recovery-forecast.ts';
+import {
+  forecastRecovery,
+  isCertain,
+  lostWritesOf,
+} from '../projections/recovery/recovery-forecast.ts';
 import { isRecovering } from '../projections/state/recovery.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClientRequest } from '../tikv/client/request.ts';
+import { microsOf } from '../tikv/config.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../tikv/ids.ts';
 import { RECOVERY_TIMEOUT } from '../tikv/pd/recovery-plan.ts';
 import { peerOn, type Region } from '../tikv/raftstore/region.ts';
@@ -39,13 +44,30 @@ export function promiseOf(storm: Storm, failed: readonly StoreId[]): Promised {
   };
 }
 
-/** A forecast that names a risk promises nothing, so it is made again as soon as the survivors have reported. */
+/**
+ * A forecast that names a risk promises nothing, so it is made again as soon as the survivors have reported. Right after
+ * the loss, clients and surviving leaders are still at work, so only what it says of confirmed writes has to last until then.
+ */
 export async function certainPromise(storm: Storm, first: Promised): Promise<Promised> {
-  if (isCertain(first.forecast)) return first;
   const { conductor, world } = storm;
+  const { now } = conductor;
+  const { failed } = first.forecast;
+  const disconnect = microsOf(world.settings['pd.max-store-disconnect']);
+  const isEarly = failed.some((id) => now - (world.nodes[storeNode(id)]?.since ?? 0) < disconnect);
+  if (isCertain(first.forecast) && !isEarly) return first;
   const hasReports = (): boolean => world.recovery.run?.stages.length !== 1;
-  await conductor.advance(conductor.now + RECOVERY_TIMEOUT, hasReports);
-  return promiseOf(storm, first.forecast.failed);
+  await conductor.advance(now + RECOVERY_TIMEOUT, hasReports);
+  const second = promiseOf(storm, failed);
+  const [before, after] = [first, second].map(({ forecast }) =>
+    lostWritesOf(forecast)
+      .filter(({ confirmedAt }) => confirmedAt <= now)
+      .map(({ key, value }) => `${key}=${value}`)
+      .toSorted()
+      .join(' '),
+  );
+  if (isCertain(first.forecast) && before !== after)
+    storm.breaches.push(`recovery:forecast: it named [${before}] as lost, and later [${after}]`);
+  return second;
 }
 
 /** Waits for the end of the recovery that was asked for at `since`. Null if it finished. */

@@ -9,7 +9,7 @@ import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/r
 import type { Operation } from '../state/clients.ts';
 import { lacks, writesIn, type AppliedEntry } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
-import { isAtRisk } from './recovery-risks.ts';
+import { isCatchingUp, storeAtRisk } from './recovery-risks.ts';
 import { rescuesOf, type Rescue } from './recovery-survivors.ts';
 import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
 
@@ -38,8 +38,10 @@ export interface RegionForecast {
   readonly mergesInto: RegionId | null;
   /** Only an outdated replica has these keys, so they will get a new Region with its data. */
   readonly isSalvaged: boolean;
-  /** The survivor may delete these keys before it hears of the recovery, so the rest is not certain yet. */
-  readonly isAtRisk: boolean;
+  /** This store may yet delete these keys, so the rest is not certain. */
+  readonly atRiskOn: NodeId | null;
+  /** A survivor may yet get some of what it lacks. */
+  readonly isCatchingUp: boolean;
   /** The confirmed writes that will be lost, oldest first. */
   readonly lost: readonly LostWrite[];
   /** Raw writes that took effect and will be lost, but that no client has had confirmed so far. */
@@ -71,7 +73,7 @@ export interface RecoveryForecast {
 }
 
 export const isCertain = ({ regions }: RecoveryForecast): boolean =>
-  !regions.some((region) => region.isAtRisk);
+  !regions.some((region) => region.atRiskOn !== null || region.isCatchingUp);
 
 /** All the confirmed writes that will be lost. */
 export const lostWritesOf = ({ regions, lostElsewhere }: RecoveryForecast): LostWrite[] => [
@@ -147,7 +149,8 @@ function forecastRegion(
     survivor: store,
     mergesInto,
     isSalvaged,
-    isAtRisk: isAtRisk(world, rescue, gone),
+    atRiskOn: storeAtRisk(world, rescue, gone),
+    isCatchingUp: entries.length > 0 && isCatchingUp(world, region, gone),
     lost: [...raw, ...ofTxns.filter(({ key }) => holds(rescue, 'txn', key))].toSorted(
       (a, b) => a.confirmedAt - b.confirmedAt,
     ),

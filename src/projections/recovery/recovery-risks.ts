@@ -1,8 +1,8 @@
-// Whether a replica that a forecast counts on could still be deleted before its store hears of the recovery. No message
-// from PD can prevent that for certain, because it may be the last one to arrive.
+// What can still change a forecast before the survivors hear of the recovery. No message from PD can prevent such a change
+// for certain, because it may be the last one to arrive.
 
 import { microsOf } from '../../tikv/config.ts';
-import { PD_NODE, storeNode, type StoreId } from '../../tikv/ids.ts';
+import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import {
   keepsLastCopy,
   leasesRemovals,
@@ -13,13 +13,20 @@ import { peerById, regionsOverlap, type Region } from '../../tikv/raftstore/regi
 import type { Replica } from '../state/raft.ts';
 import { isRecovering } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
-import type { Rescue } from './recovery-survivors.ts';
+import { startsFromDisk, type Rescue } from './recovery-survivors.ts';
 
-export function isAtRisk(
+/** The store that could still delete the last copy of these keys, or null. */
+export function storeAtRisk(
   world: World,
-  { store, region }: Rescue,
+  rescue: Rescue,
   failed: readonly StoreId[],
-): boolean {
+): NodeId | null {
+  const { store, holder = store } = rescue;
+  // A living leader may send a snapshot in place of the split, even during the recovery.
+  return holder !== store || isAtRisk(world, rescue, failed) ? holder : null;
+}
+
+function isAtRisk(world: World, { store, region }: Rescue, failed: readonly StoreId[]): boolean {
   const replica = store === null ? undefined : world.replicas[store]?.[region.id];
   if (replica === undefined || isAcknowledged(world, failed)) return false;
   const newest = world.regions[region.id]?.region;
@@ -32,7 +39,32 @@ export function isAtRisk(
       newest.epoch.version !== region.epoch.version && (isInstalling || late.includes('snapshot'))
     );
   const isBusy = isInstalling || replica.commit > replica.applied;
-  return isBusy || late.length > 0 || !hasLeaseEnded(world, replica, region, failed);
+  return (
+    isBusy || late.length > 0 || !hasLeaseEnded(world, replica, replica.described ?? region, failed)
+  );
+}
+
+/** Whether a survivor may yet have more of these keys: from the network, a snapshot, or what it applied ahead of its log. */
+export function isCatchingUp(world: World, keys: Region, failed: readonly StoreId[]): boolean {
+  const gone = new Set(failed.map(storeNode));
+  const takes = (store: NodeId, id: RegionId | null): boolean => {
+    const region = id === null ? undefined : world.regions[id]?.region;
+    return !gone.has(store) && region !== undefined && regionsOverlap(region, keys);
+  };
+  const isArriving = world.flights
+    .filter(({ kind, from }) => gone.has(from) && (kind === 'append' || kind === 'snapshot'))
+    .some(
+      ({ to, region, heldAt, doomed }) => heldAt === null && doomed === null && takes(to, region),
+    );
+  const isLoading = Object.values(world.replicas)
+    .flatMap((held) => Object.values(held))
+    .filter(({ store, region }) => takes(store, region))
+    .some(
+      (replica) =>
+        replica.installing !== null ||
+        (startsFromDisk(world, replica) && replica.applied > replica.disk.lastIndex),
+    );
+  return (isArriving || isLoading) && !isAcknowledged(world, failed);
 }
 
 /** Every survivor has reported to PD, and from then on ignores the failed stores and all news of removals. */

@@ -15,7 +15,8 @@ import { afterPrepare } from '../../tikv/raftstore/merge.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
 import { partsOutside, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import { entryAt } from '../state/log-window.ts';
-import { lacks, type SurvivingLog } from '../state/recovery.ts';
+import type { Replica } from '../state/raft.ts';
+import { isRecovering, lacks, type SurvivingLog } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 
 export interface Rescue {
@@ -29,14 +30,21 @@ export interface Rescue {
   readonly mergesInto: RegionId | null;
   /** Only an outdated replica of `region` has these keys, so they get a new Region with its data. */
   readonly isSalvaged: boolean;
+  /** Only this store has these keys, and it has yet to get the split from `store`'s side. */
+  readonly holder?: NodeId;
+}
+
+/** A store that is down, or has not started its replicas yet, comes back with what its disk has. */
+export function startsFromDisk({ nodes }: World, { store, since }: Replica): boolean {
+  const { status, bootedAt = 0 } = nodes[store] ?? {};
+  return status === 'down' || since <= bootedAt;
 }
 
 function survivorsOn(world: World, store: StoreId): Survivor[] {
-  // A store that is down comes back with what its disk has.
-  const isDown = world.nodes[storeNode(store)]?.status === 'down';
   return Object.values(world.replicas[storeNode(store)] ?? {}).flatMap((replica): Survivor[] => {
     const { described: region, term, log, disk } = replica;
     if (region === null || region.peers.length === 0) return [];
+    const isDown = startsFromDisk(world, replica);
     const lastIndex = isDown ? disk.lastIndex : log.lastIndex;
     const lastTerm = entryAt(log, lastIndex)?.term ?? disk.lastTerm;
     const applied = isDown ? Math.min(replica.applied, lastIndex) : replica.applied;
@@ -98,8 +106,12 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
   const reports = reportsOf(world, failed);
   const newest = newestRegions(reports.survivors);
   const lost = lostRegions(reports);
+  const plans = isRecovering(world.recovery) ? world.recovery.run?.stages.at(-1)?.plans : [];
   const chosen = newest.flatMap((region) => {
-    const best = bestSurvivor(region, reports.survivors, world.broken);
+    // PD's choice stands, even if another survivor's log has grown since its report.
+    const forced = plans?.find(({ force }) => force?.includes(region.id))?.store;
+    const candidates = reports.survivors.filter(({ store }) => store === (forced ?? store));
+    const best = bestSurvivor(region, candidates, world.broken);
     return best === undefined ? [] : [{ region, best, tail: tailOf(world, best) }];
   });
   /** `logged` has the id of the log that the keys go by, and the last version in which they got writes that survive. */
@@ -131,7 +143,8 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
     ranges.map((range): Rescue => {
       const region = { ...holder.region, ...range };
       const leading = chosen.find((each) => each.region.id === region.id);
-      if (mayCatchUp && leading !== undefined) return from(leading, region, holder.region);
+      if (mayCatchUp && leading !== undefined)
+        return { ...from(leading, region, holder.region), holder: storeNode(holder.store) };
       const own = { region, best: holder, tail: tailOf(world, holder) };
       return { ...from(own, region, holder.region), isSalvaged: true };
     }),

@@ -60,19 +60,17 @@ export function forecastHeadline(forecast: RecoveryForecast): string {
 
 /** What has to be said before a forecast that is not certain. */
 export function riskSentences({ regions }: RecoveryForecast): string[] {
-  const sentences = regions
-    .filter(({ isAtRisk }) => isAtRisk)
-    .map(({ survivor, region: { id } }) =>
-      t(
-        '{store} missed a change to Region {id}. If that news arrives before PD’s plan, {store} may delete the last copy of some keys.',
-        { store: nodeName(survivor ?? ''), id },
-      ),
-    );
-  if (sentences.length === 0) return [];
-  return [
-    ...new Set(sentences),
-    t('The forecast is certain once every survivor has answered PD. If PD’s plan arrives first:'),
-  ];
+  const sentences = regions.flatMap(({ atRiskOn, region: { id } }) =>
+    atRiskOn === null
+      ? []
+      : t(
+          '{store} missed a change to Region {id}. If it hears of that now, it may delete the last copy of some keys.',
+          { store: nodeName(atRiskOn), id },
+        ),
+  );
+  if (regions.some(({ isCatchingUp }) => isCatchingUp))
+    sentences.push(t('A survivor is still catching up, so less may be lost.'));
+  return sentences.length === 0 ? [] : [...new Set(sentences), t('As things stand:')];
 }
 
 /** Writes that the text lists for one Region. The rest are counted. */

@@ -2,7 +2,7 @@
 // judges excuse: the recovery threw that data away.
 
 import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import type { Region } from '../../tikv/raftstore/region.ts';
+import { partsOutside, type Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 
 /** Plain data, so that a structured clone can copy it. */
@@ -10,10 +10,16 @@ export interface SurvivingKeys {
   /** The replicas with data, by store. */
   readonly replicas: Map<NodeId, Map<RegionId, Region>>;
   /** Those of the stores that the newest recovery did not give up, as they were when it began. */
-  survived: readonly Region[];
+  survived: readonly (Region & { readonly store: NodeId })[];
+  /** The survivors have yet to report, and first finish what their lost leaders had begun. */
+  isCollecting: boolean;
 }
 
-export const newSurvivingKeys = (): SurvivingKeys => ({ replicas: new Map(), survived: [] });
+export const newSurvivingKeys = (): SurvivingKeys => ({
+  replicas: new Map(),
+  survived: [],
+  isCollecting: false,
+});
 
 export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord): void {
   const { replicas } = keys;
@@ -22,6 +28,7 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
     const held = replicas.get(id.node) ?? new Map<RegionId, Region>();
     replicas.set(id.node, held.set(region.id, region));
   };
+  if (keys.isCollecting) noteLastOrders(keys, id.node, event);
   switch (event.type) {
     case 'raftstore/peer-started':
       return hold(event.region);
@@ -39,10 +46,25 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
     case 'node/destroyed':
       return void replicas.delete(event.node);
     case 'pd/recovery-stage':
-      if (event.stage !== 'CollectReport') return;
+      keys.isCollecting = event.stage === 'CollectReport';
+      if (!keys.isCollecting) return;
       for (const store of event.failed) replicas.delete(storeNode(store));
-      keys.survived = [...replicas.values()].flatMap((held) => [...held.values()]);
+      keys.survived = [...replicas].flatMap(([store, held]) =>
+        [...held.values()].map((region) => ({ ...region, store })),
+      );
       return;
     default:
   }
+}
+
+/** A committed removal and a leader's snapshot take keys from a survivor with or without a recovery. */
+function noteLastOrders(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
+  const isRemoval = event.type === 'raftstore/peer-destroyed' && event.reason === 'removed';
+  if (!isRemoval && event.type !== 'raftstore/snapshot-installed') return;
+  const before = keys.replicas.get(store)?.get(event.region);
+  if (before === undefined) return;
+  const taken = partsOutside(before, 'to' in event ? [event.to] : []);
+  keys.survived = keys.survived.flatMap((held) =>
+    held.store === store ? partsOutside(held, taken) : [held],
+  );
 }

@@ -4,8 +4,8 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { ConfChangeType } from '../raft/conf-change.ts';
 import type { Message as RaftCoreMessage } from '../raft/message.ts';
-import type { RecoveryOrder, StoreReport } from '../raftstore/recovery.ts';
-import type { Bounds, Peer, Region, RegionEpoch } from '../raftstore/region.ts';
+import type { RecoveryOrder, StoreReport, Stranded } from '../raftstore/recovery.ts';
+import type { Peer, Region, RegionEpoch } from '../raftstore/region.ts';
 
 export interface StoreInfo {
   readonly id: StoreId;
@@ -164,7 +164,7 @@ export type PdAnswer =
       readonly recovery?: RecoveryOrder;
       readonly slowness?: 'watched' | 'evicted';
       /** The keys of Regions without a majority. An outdated replica may hold their last copy. */
-      readonly stranded?: readonly Bounds[];
+      readonly stranded?: readonly Stranded[];
     }
   | { readonly type: 'region-heartbeat' }
   | { readonly type: 'ask-batch-split'; readonly ids: readonly SplitIds[] }

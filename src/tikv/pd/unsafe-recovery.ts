@@ -5,7 +5,12 @@
 import { clonePlain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
-import { canElect, type RecoveryOrder, type StoreReport } from '../raftstore/recovery.ts';
+import {
+  canElect,
+  type RecoveryOrder,
+  type StoreReport,
+  type Stranded,
+} from '../raftstore/recovery.ts';
 import {
   forgetsUnheldRegions,
   keepsLastCopy,
@@ -14,7 +19,7 @@ import {
   outranksTombstones,
   removalLease,
 } from '../raftstore/recovery-rules.ts';
-import { partsOutside, peerOn, sameEpoch, type Bounds } from '../raftstore/region.ts';
+import { partsOutside, peerOn, sameEpoch } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
@@ -88,19 +93,21 @@ export class UnsafeRecovery {
     return this.isRunning || !canElect(known.region, this.#silentStores());
   }
 
-  /** The keys for whose majority PD cannot vouch. An outdated replica may hold their last copy. */
-  strandedFor(store: StoreId): Bounds[] {
+  /** An outdated replica may hold the last copy of these keys. */
+  strandedFor(store: StoreId): Stranded[] {
     const { broken, settings } = this.#parts;
     const isLeased = leasesRemovals(broken.rules);
     const silent = this.#silentStores(isLeased ? removalLease(settings) : Infinity);
     if (silent.length === 0 || !keepsLastCopy(broken.rules)) return [];
+    if (isLeased && this.isRunning) return [ALL_KEYS];
     const regions = this.#parts.regions().map(({ region }) => region);
-    if (!isLeased)
-      return regions
-        .filter((region) => peerOn(region, store) === undefined && !canElect(region, silent))
-        .map(({ startKey, endKey }) => ({ startKey, endKey }));
-    const safe = this.isRunning ? [] : regions.filter((region) => canElect(region, silent));
-    return partsOutside(ALL_KEYS, safe);
+    const lost = regions
+      .filter(
+        (region) => (isLeased || peerOn(region, store) === undefined) && !canElect(region, silent),
+      )
+      .map(({ startKey, endKey }) => ({ startKey, endKey }));
+    const unknown = isLeased ? partsOutside(ALL_KEYS, regions) : [];
+    return [...lost, ...unknown.map((keys): Stranded => ({ ...keys, isUnknown: true }))];
   }
 
   /** The stores that are buried or disconnected, and those that PD has not heard for `patience`. */

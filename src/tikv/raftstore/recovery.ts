@@ -2,7 +2,7 @@
 // (kvproto: pdpb.proto RecoveryPlan, StoreReport)
 
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
-import type { Peer, Region, RegionEpoch } from './region.ts';
+import type { Bounds, Peer, Region, RegionEpoch } from './region.ts';
 
 /** The state of one replica that has data. */
 export interface PeerReport {
@@ -153,3 +153,12 @@ export type RecoveryEvent =
       readonly region: RegionId;
       readonly described: Region;
     };
+
+/** Keys for whose majority PD cannot vouch. */
+export interface Stranded extends Bounds {
+  /**
+   * PD knows no Region there, which spares only the replicas that lie wholly inside. A wider one has missed a split, and
+   * the unknown half may need its place to elect a first leader.
+   */
+  readonly isUnknown?: true;
+}

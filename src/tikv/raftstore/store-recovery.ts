@@ -32,8 +32,9 @@ import {
   type RecoveryOrder,
   type Salvage,
   type StoreReport,
+  type Stranded,
 } from './recovery.ts';
-import { regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
+import { partsOutside, regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
 import { writeSalvage } from './salvage.ts';
 import { stageClear } from './stale-data.ts';
 
@@ -71,7 +72,7 @@ export interface SavedRecovery {
   /** The stores whose messages it drops, which its disk may not name yet. */
   failed: readonly StoreId[];
   /** The keys for whose majority PD did not vouch in its last answer. */
-  stranded: readonly Bounds[];
+  stranded: readonly Stranded[];
   /** When the store sent the heartbeat that got that answer. */
   vouchedAt: Micros | null;
 }
@@ -115,10 +116,10 @@ export class StoreRecovery {
 
   /** The same holds for a replica of keys that have no majority, because a recovery may begin at any moment. */
   spares(range: Bounds | null): boolean {
-    const { stranded } = this.#state;
-    return (
-      this.sparesReplicas ||
-      (range !== null && stranded.some((keys) => regionsOverlap(keys, range)))
+    if (this.sparesReplicas) return true;
+    if (range === null) return false;
+    return this.#state.stranded.some((keys) =>
+      keys.isUnknown ? partsOutside(range, [keys]).length === 0 : regionsOverlap(keys, range),
     );
   }
 
@@ -129,12 +130,14 @@ export class StoreRecovery {
   keeps(peer: PeerFsm | undefined): boolean {
     const { sink, settings, broken } = this.#parts;
     if (peer?.storage.initialized !== true || !leasesRemovals(broken.rules)) return false;
+    // A deletion that waited for the disk could happen long after PD's answer has run out.
+    if (peer.installing || !peer.settled) return true;
     const age = sink.now - (this.#state.vouchedAt ?? -Infinity);
     return age < 0 || age >= removalLease(settings) || this.spares(peer.region);
   }
 
   /** `askedAt` is null if the answer is late, or a newer one has overtaken it. */
-  onStranded(stranded: readonly Bounds[], askedAt: Micros | null): void {
+  onStranded(stranded: readonly Stranded[], askedAt: Micros | null): void {
     if (askedAt === null && leasesRemovals(this.#parts.broken.rules)) return;
     this.#state.stranded = stranded;
     this.#state.vouchedAt = askedAt;

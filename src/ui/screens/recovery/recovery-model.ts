@@ -116,7 +116,7 @@ function columnOf(
   harmed: readonly TxnForecast[],
   failed: readonly StoreId[],
 ): Column {
-  const { region, survivor, lost, unconfirmed, reverts, hasMore, isAtRisk } = forecast;
+  const { region, survivor, lost, unconfirmed, reverts, hasMore, atRiskOn } = forecast;
   const { from, to } = mapped(region);
   const data = Object.values(world.regions).flatMap((each) =>
     each.data.filter(([key]) => regionHolds(region, boundOf('raw', key))),
@@ -157,7 +157,7 @@ function columnOf(
     isHarmed:
       lost.length + unconfirmed.length + harmed.length > 0 ||
       hasMore ||
-      isAtRisk ||
+      atRiskOn !== null ||
       survivor === null,
     outcome: outcomeOf(forecast, harmed),
     why: whyOf(forecast, harmed),
@@ -168,7 +168,7 @@ function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): st
   const { survivor, lost, unconfirmed, reverts, hasMore } = forecast;
   const [first] = lost;
   if (survivor === null) return t('These keys start empty');
-  if (forecast.isAtRisk) return t('These keys may be lost');
+  if (forecast.atRiskOn !== null) return t('These keys may be lost');
   if (first === undefined) {
     if (hasMore) return t('Writes are lost');
     if (harmed.length > 0)
@@ -235,8 +235,10 @@ function whyNoneLost(
 
 function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string[] {
   const { survivor, lost, appearing } = forecast;
-  if (survivor !== null && forecast.isAtRisk)
-    return [t('{store} may delete them before PD’s plan arrives.', { store: nodeName(survivor) })];
+  if (forecast.atRiskOn !== null)
+    return [
+      t('{store} has the last copy, and may delete it.', { store: nodeName(forecast.atRiskOn) }),
+    ];
   const last = lost.at(-1);
   const unconfirmed = listed(
     appearing.slice(0, CELLS).map(([key, value]) => writeWords(key, value)),
