@@ -35,13 +35,22 @@ async function look(page: Page, name: string): Promise<void> {
   }
 }
 
-test('the teacher chooses the columns for names and grades', async ({ page }) => {
+test.beforeEach(async ({ page }) => {
   test.slow(takesShots);
+  await page.goto('/?teachers=gradebook&host=one&storage=memory');
+  const file = fileOf('week.yaml', writeAssignmentText(week));
+  await chooseWith(page, page.getByRole('button', { name: 'Choose files' }), file);
+  await page.getByRole('button', { name: 'Add the roster' }).click();
+});
+
+function handIn(page: Page): Promise<void> {
+  const link = linkOf({ assignment: week.id, by: 'Bo Kim', tasks: {} });
+  return page.locator('.inbox input[type=file]').first().setInputFiles(fileOf('a.txt', link));
+}
+
+test('the teacher chooses the columns for names and grades', async ({ page }) => {
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   const dialog = page.getByRole('dialog');
-  await page.goto('/?teachers=gradebook&host=one&storage=memory');
-  await chooseWith(page, button('Choose files'), fileOf('week.yaml', writeAssignmentText(week)));
-  await button('Add the roster').click();
   await dialog.getByRole('textbox').fill(ROSTER);
   await expect(dialog).toContainText(
     'Loom guessed that the names are in “Crew”. Not counted as students: “Points”.',
@@ -53,10 +62,9 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await button('Keep the roster').click();
 
   await page.reload();
-  const link = linkOf({ assignment: week.id, by: 'Bo Kim', tasks: {} });
-  await page.locator('.inbox input[type=file]').first().setInputFiles(fileOf('a.txt', link));
+  await handIn(page);
   await button('Save for my platform').click();
-  await expect(button('Save')).toBeDisabled();
+  await expect.soft(dialog).toContainText('instead: “Quiz” and “Essay”.');
   await dialog.getByRole('combobox').selectOption('Essay');
   await expect(dialog).toContainText(
     /“Essay” gets 1 grade, with a maximum of 20\..*no work to grade: Cy Wu\./,
@@ -66,4 +74,60 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await button('Save').click();
   const saved = readFileSync(await (await download).path(), 'utf8');
   expect(saved.trim().split('\r\n')).toEqual(ROSTER.replace('org,,', 'org,,0').split('\n'));
+
+  await button('Change the roster').click();
+  await dialog.getByRole('textbox').fill('Name,Essay,Quiz,Exam\nPoints,20,5,50\nBo Kim,7,4,');
+  await button('Keep the roster').click();
+  await page.reload();
+  await handIn(page);
+  await button('Save for my platform').click();
+  await expect(dialog).toContainText(/“Essay” gets 0 grades.*Bo Kim keeps 7/);
+  const replace = dialog.getByRole('checkbox', { name: 'Replace' });
+  await replace.check();
+  await expect(dialog).toContainText('Bo Kim gets 0 instead of 7.');
+  await look(page, 'replace');
+  await dialog.getByRole('combobox').selectOption('Quiz');
+  await expect(replace).not.toBeChecked();
+  await replace.check();
+  await button('Save').click();
+  await button('Save for my platform').click();
+  await expect(replace).not.toBeChecked();
+});
+
+test('the teacher makes a table of a list', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox').fill('Goes by,Clan\nBo,Kim\nCy,Wu');
+  await expect(dialog).toContainText('Loom guessed that each line is one name.');
+  await look(page, 'list');
+  await dialog.getByRole('checkbox', { name: 'The first row has headings' }).check();
+  await page.getByRole('button', { name: 'Keep the roster' }).click();
+  await page.reload();
+  await expect(page.locator('.marks tbody th')).toHaveText(['Bo Kim', 'Cy Wu']);
+});
+
+test('nothing is missing, scored or saved while hand-ins are being checked', async ({ page }) => {
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('textbox').fill('Name\nBo Kim\nCy Wu');
+  await page.getByRole('button', { name: 'Keep the roster' }).click();
+  await handIn(page);
+  await page.getByRole('button', { name: 'Save for my platform' }).click();
+  // The next file is read only when the test lets it.
+  const gate = await page.evaluateHandle(() => {
+    const held = new EventTarget();
+    const opened = new Promise((resolve) => held.addEventListener('open', resolve));
+    File.prototype.arrayBuffer = function () {
+      return opened.then(() => new Response(this).arrayBuffer());
+    };
+    return held;
+  });
+  await handIn(page);
+  await expect(page.locator('progress')).toBeAttached();
+  await expect.soft(page.getByRole('button', { name: /^Save/ })).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.book')).not.toContainText(/missing|%|0 of/);
+  await look(page, 'checking');
+  await page.getByRole('button', { name: 'checking' }).first().click();
+  await expect(dialog).toContainText('Loom is checking the hand-ins.');
+  await gate.evaluate((held) => held.dispatchEvent(new Event('open')));
+  await expect(dialog).toContainText('Score: 0%');
 });

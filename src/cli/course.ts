@@ -74,10 +74,11 @@ export function assignmentIn(file: string): Assignment {
   return read.assignment;
 }
 
-function rosterIn(file: string | undefined, names: string | undefined): GivenRoster {
+function rosterIn(file: string | undefined, names?: string, headings?: string): GivenRoster {
   if (file !== undefined)
-    return givenRoster(file, textOf(file, FILE_BYTES_MAX, readRosterFile), names);
-  if (names !== undefined) throw new ExitError(2, '--names needs --roster FILE.');
+    return givenRoster(file, textOf(file, FILE_BYTES_MAX, readRosterFile), names, headings);
+  if ((names ?? headings) !== undefined)
+    throw new ExitError(2, '--names and --headings need --roster FILE.');
   return { students: [], table: null };
 }
 
@@ -126,7 +127,8 @@ export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster F
   ASSIGNMENT      a YAML file that lists the tasks
   --page ADDRESS  where your students reach Loom; without it, only the link's ending is printed
   --roster FILE   tries the solutions with the seeds of exactly these students
-  --names         the roster's columns with the names, as for loom grade`;
+  --names         the roster's columns with the names, as for loom grade
+  --headings      yes or no: whether the roster's first row has headings`;
 
 export async function printLink(args: readonly string[]): Promise<void> {
   const {
@@ -134,15 +136,21 @@ export async function printLink(args: readonly string[]): Promise<void> {
     page = '',
     roster,
     names,
+    headings,
   } = readOptions(
     args,
-    { page: { type: 'string' }, roster: { type: 'string' }, names: { type: 'string' } },
+    {
+      page: { type: 'string' },
+      roster: { type: 'string' },
+      names: { type: 'string' },
+      headings: { type: 'string' },
+    },
     { usage: ASSIGN_USAGE, which: 'The assignment is missing.' },
   );
   if (page !== '' && !/^https?:\/\/[^\s#]+$/.test(page))
     throw new ExitError(2, `${page} is not the address of a page. Try https://example.org/loom/.`);
   const assignment = assignmentIn(name);
-  await checkTasks(assignment, rosterIn(roster, names).students);
+  await checkTasks(assignment, rosterIn(roster, names, headings).students);
   const made = writeAssignmentLink(assignment);
   if (!made.ok) throw new ExitError(1, made.reason);
   say(`${page}${made.fragment}`);
@@ -194,18 +202,22 @@ const GRADE_OPTIONS = {
   out: { type: 'string' },
   roster: { type: 'string' },
   names: { type: 'string' },
+  headings: { type: 'string' },
   return: { type: 'string' },
   into: { type: 'string' },
   'out-of': { type: 'string' },
+  replace: { type: 'boolean' },
   give: { type: 'string', multiple: true },
 } as const;
 
-type GradeFlags = Partial<Record<Exclude<keyof typeof GRADE_OPTIONS, 'give'>, string>>;
+type GradeFlags = Partial<
+  Record<Exclude<keyof typeof GRADE_OPTIONS, 'give' | 'replace'>, string>
+> & { replace?: boolean };
 
 const LIST_USAGE =
   'Write: grade CHALLENGE FOLDER [--out FILE]. The folder has the links and files that learners handed in.';
 const GRADEBOOK_USAGE =
-  'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE] [--give FILE=STUDENT] [--names COLUMNS] [--return FILE] [--into COLUMN] [--out-of NUMBER]';
+  'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE] [--give FILE=STUDENT] [--names COLUMNS] [--headings yes|no] [--return FILE] [--into COLUMN] [--out-of NUMBER] [--replace]';
 
 /** `loom grade`. A single challenge has a row for each run, unless there is a roster to check it against. */
 export async function gradeAnything(args: string[]): Promise<void> {
@@ -214,7 +226,9 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const { give = [], ...values } = loose.values;
   const isList = !isAssignment(name) && values.roster === undefined;
   const isWrong = Object.entries(values).some(
-    ([flag, value]) => !Object.hasOwn(GRADE_OPTIONS, flag) || typeof value !== 'string',
+    ([flag, value]) =>
+      !Object.hasOwn(GRADE_OPTIONS, flag) ||
+      (flag === 'replace' ? value !== true : typeof value !== 'string'),
   );
   if (place === '' || more !== undefined || isWrong || give.includes(true))
     throw new ExitError(2, isList ? LIST_USAGE : GRADEBOOK_USAGE);
@@ -222,7 +236,7 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const { out, return: back } = flags;
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
   checkOutputs(flags, isList);
-  const roster = rosterIn(flags.roster, flags.names);
+  const roster = rosterIn(flags.roster, flags.names, flags.headings);
   const fill =
     back === undefined ? null : prepareReturn(roster.table, assignmentTitle(assignment), flags);
   const book = await gradeClass(assignment, place, roster.students, give.map(String));
@@ -248,8 +262,8 @@ function checkOutputs(flags: GradeFlags, isList: boolean): void {
         isList ? 1 : 2,
         `Cannot write ${file}: there is no folder ${dirname(file)}.`,
       );
-  if (back === undefined && (flags.into ?? flags['out-of']) !== undefined)
-    throw new ExitError(2, '--into and --out-of need --return FILE.');
+  if (back === undefined && (flags.into ?? flags['out-of'] ?? flags.replace) !== undefined)
+    throw new ExitError(2, '--into, --out-of and --replace need --return FILE.');
   if (back === undefined) return;
   if (roster === undefined)
     throw new ExitError(

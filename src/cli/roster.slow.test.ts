@@ -297,6 +297,8 @@ test('`grade --give` decides one hand-in', async () => {
 
 test('`grade` refuses flags that lack their partner', async () => {
   await expect(grade(ANNS, '--into', '3')).rejects.toThrow(/need --return/);
+  await expect(grade(ANNS, '--replace')).rejects.toThrow(/need --return/);
+  await expect(grade(ANNS, '--replace=no')).rejects.toThrow(/^Write: grade/);
   await expect(grade(ANNS, '--return')).rejects.toThrow(/^Write: grade/);
   const flags = ['stop-writes', '.', '--return', 'a.csv'];
   await expect(gradeAnything(flags)).rejects.toThrow(/--roster FILE/);

@@ -53,7 +53,7 @@ test.each([
   canvas('Quiz (1),Raft (2)', ',{>3.33}'),
   canvas('Quiz (1),Raft （2）', ',{>3.33}'),
   'Raft,Student\n6,Points Possible\n{>2},Bo Kim',
-  canvas('Week 2 (1),Quiz (2)', '{>10},9.00'),
+  'Student,Notes,Week 2 (1),Final Score\nPoints Possible,,30,(read only)\nBo Kim,,{>10},',
   'Student;ID;Section;Raft (2)\nPoints Possible;;;1.000,00\nKim, Bo;7;A;{>333,33}',
   'Student,ID,Section,Quiz (1){>,Raft}\nPoints Possible,,,5{>,100}\nBo Kim,7,A,4{>,33.33}\nCy Wu,8,A,{>,}',
   'Identifier,Full name,Grade,Maximum Grade,Last modified (grade),Feedback\nParticipant 7,Bo Kim,{>2},6.00,-," a\n""b"""',
@@ -84,8 +84,7 @@ test('a namesake’s grade goes into her own row, or waits', async () => {
 
 test('Loom asks for a column or a maximum that the table does not settle', async () => {
   const two = canvas('Quiz (1),Essay (2)', ',');
-  await expect(returned(two)).rejects.toThrow(/--into.* 4 “Quiz \(1\)”, 5 “Essay \(2\)”, 7 “Raft”/);
-  await expect(returned(two, { into: 'Final Score' })).rejects.toThrow(/not a column/);
+  await expect(returned(canvas('Raft (1),Raft (2)', ','))).rejects.toThrow(/Several.*--into/);
   expect((await returned(two, { into: 'essay (2)' })).notes).toMatch(
     /maximum of 10\. Its heading is not/,
   );
@@ -114,4 +113,68 @@ test('a guess is said with its names, and `--names` replaces it', () => {
   givenRoster('a.csv', roster, undefined);
   expect(said.mock.calls.join()).toMatch(/guessed .*“Crew”\. It read Site Ops\.\n.*--names/);
   expect(() => givenRoster('a.csv', roster, 'Who')).toThrow(/“Who” is not .* 2 “Hacker”/);
+});
+
+test.each([',', '9,'])(
+  'an empty column among others is named, and not taken: %j',
+  async (cells) => {
+    const { notes } = await returned(canvas('HW (1),Exam (2)', cells));
+    expect(notes).toMatch(/^A new column.*instead: “HW \(1\)” and “Exam \(2\)”\..*--into/);
+  },
+);
+
+test('a full column can be chosen, and only `--replace` changes its grades', async () => {
+  const csv = 'Name,Quiz,HW\nPoints,3,6\nBo Kim,3,1\nCy Wu,3,5';
+  expect(await returned(csv, { into: '3' })).toEqual({
+    csv,
+    notes: expect.stringMatching(/Bo Kim keeps 1.*--replace/),
+  });
+  expect(await returned(csv, { into: '3', replace: true })).toEqual({
+    csv: csv.replace('3,1', '3,2'),
+    notes: expect.stringContaining('Bo Kim gets 2 instead of 1.'),
+  });
+});
+
+const GERMAN = [
+  'Vorname;Nachname;Institution;Abteilung;Ort;Test: A (Punkte);Aufgabe: Summe (Punkte);Kurs gesamt (Punkte);Geladen',
+  'Bo;Kim;;;Ulm;7,5;-;-;1798400000',
+].join('\n');
+
+test('only the assignments of a Moodle gradebook are offered', async () => {
+  expect((await returned(GERMAN)).notes).toContain(
+    'instead: “Test: A (Punkte)” and “Aufgabe: Summe (Punkte)”.',
+  );
+  const one = GERMAN.replace('Test: A (Punkte);', '').replace('7,5;', '');
+  expect((await returned(one, { 'out-of': '3' })).csv).toContain('Ulm;1;-;');
+});
+
+test.each([
+  ['3', /“Institution” describes the students/, GERMAN],
+  ['Ort', /something other than points/, GERMAN],
+  ['8', /a total/, GERMAN],
+  ['Final Score', /a total/, canvas('A,B', ',')],
+  ['Feedback', /worksheet/, 'Name,Grade,Maximum Grade,Feedback\nBo Kim,,5,'],
+  ['12', /not a column of the roster/, GERMAN],
+])('`--into %s` is refused with its reason', async (into, reason, roster) => {
+  await expect(returned(roster, { into })).rejects.toThrow(reason);
+});
+
+test('a list that could be a table says so, and flags make it one', () => {
+  const read = (text: string, names?: string, headings?: string): string =>
+    givenRoster('a.csv', text, names, headings)
+      .students.map(({ name }) => name)
+      .join('|');
+  const roster = 'Goes by,Particle,Clan\nEva,de,Gil\nLi,,Liu';
+  expect(read(roster, 'goes by,2,Clan')).toBe('Eva de Gil|Li Liu');
+  expect(read(roster, '1,3', 'yes')).toBe('Eva Gil|Li Liu');
+  expect(read('Hacker\nLi Liu', 'Hacker')).toBe('Li Liu');
+  expect(read('Bo,none\nCy,7', '1', 'no')).toBe('Bo|Cy');
+  expect(read('Liu, Li\nKim, Bo')).toBe('Liu, Li|Kim, Bo');
+  expect(read('Liu, Li, Jr.\nKim, Bo, Sr.')).toBe('Liu, Li, Jr.|Kim, Bo, Sr.');
+  expect(said).not.toHaveBeenCalled();
+  expect(read(roster)).toBe(roster.replaceAll('\n', '|'));
+  expect(said.mock.calls.join()).toMatch(/guessed that each line is one name[^]*--names/);
+  expect(read('2,Li,Liu\n3,Bo,Kim', '2,3')).toBe('Li Liu|Bo Kim');
+  expect(said.mock.calls.join()).toMatch(/guessed that the table has no headings[^]*--headings/);
+  expect(() => read(roster, '1', 'maybe')).toThrow(/yes or no/);
 });

@@ -1,6 +1,13 @@
 // A roster on the command line: the columns that `--names` and `--into` mean, and the table for `--return`.
 
-import { gradeColumns, likelyColumn, numberIn } from '../grading/grade-columns.ts';
+import {
+  gradeColumnAt,
+  gradeColumns,
+  likelyColumn,
+  numberIn,
+  type GradeColumn,
+  type Unfit,
+} from '../grading/grade-columns.ts';
 import type { Gradebook } from '../grading/gradebook.ts';
 import {
   columnProblem,
@@ -9,8 +16,15 @@ import {
   type Returned,
 } from '../grading/returned-table.ts';
 import { someOf } from '../grading/concern.ts';
-import { columnWords, leftOutWords, noNamesWords } from '../grading/roster-words.ts';
-import { readRoster, rosterTable, type RosterTable, type Student } from '../grading/roster.ts';
+import { guessWords, leftOutWords, noNamesWords } from '../grading/roster-words.ts';
+import {
+  asTable,
+  readRoster,
+  rosterTable,
+  type Layout,
+  type RosterTable,
+  type Student,
+} from '../grading/roster.ts';
 import { ExitError } from './exit-error.ts';
 
 interface Column {
@@ -27,57 +41,88 @@ export interface GivenRoster {
 const choices = (columns: readonly Column[]): string =>
   `Use a heading or its number: ${columns.map(({ at, heading }) => `${at + 1} “${heading}”`).join(', ')}.`;
 
-function columnNamed<Found extends Column>(
+const columnsOf = ({ headings }: RosterTable): Column[] =>
+  headings.map((heading, at) => ({ at, heading }));
+
+function columnNamed(
   flag: string,
   given: string,
-  columns: readonly Found[],
-): Found {
+  columns: readonly Column[],
+  offered = columns,
+): Column {
   const wanted = given.trim().toLowerCase();
   const headed = columns.filter(({ heading }) => heading.toLowerCase() === wanted);
   const found = headed.length === 1 ? headed[0] : columns.find(({ at }) => `${at + 1}` === wanted);
   if (found !== undefined) return found;
-  const problem = headed.length > 1 ? 'heads several columns' : 'is not a column that it can use';
-  throw new ExitError(2, `${flag}: “${given}” ${problem}. ${choices(columns)}`);
+  const problem = headed.length > 1 ? 'heads several columns' : 'is not a column of the roster';
+  throw new ExitError(2, `${flag}: “${given}” ${problem}. ${choices(offered)}`);
 }
 
-function chosenNames(text: string, names: string): number[] {
-  const headings = rosterTable(text)?.headings;
-  if (headings === undefined)
-    throw new ExitError(
-      2,
-      '--names: The roster is a list. For columns, give it a header with “Name”.',
-    );
-  const columns = headings.map((heading, at) => ({ at, heading }));
-  const given = headings.includes(names) ? [names] : names.split(',');
-  return [...new Set(given.map((each) => columnNamed('--names', each, columns).at))];
+function layoutOf(text: string, names?: string, headings?: string): Layout {
+  if (headings !== undefined && headings !== 'yes' && headings !== 'no')
+    throw new ExitError(2, '--headings must be yes or no.');
+  const implied = /[^\d, ]/.test(names ?? '') || undefined;
+  const hasHeader = headings === undefined ? implied : headings === 'yes';
+  if (names === undefined) return { hasHeader };
+  const table = asTable(text, { hasHeader });
+  const given = table.headings.includes(names) ? [names] : names.split(',');
+  const chosen = given.map((each) => columnNamed('--names', each, columnsOf(table)).at);
+  return { hasHeader, nameColumns: [...new Set(chosen)] };
 }
 
 /** Says on standard error what Loom guessed, and which rows it left out. */
-export function givenRoster(file: string, text: string, names: string | undefined): GivenRoster {
-  const table = rosterTable(text, names === undefined ? null : chosenNames(text, names));
-  if (table === null) return { students: readRoster(text), table };
-  const { students, headings, isGuess, leftOut } = table;
-  const columns = headings.map((heading, at) => ({ at, heading }));
-  const advice = `Choose other columns with --names, separated by commas. ${choices(columns)}`;
+export function givenRoster(
+  file: string,
+  text: string,
+  names?: string,
+  headings?: string,
+): GivenRoster {
+  const table = rosterTable(text, layoutOf(text, names, headings));
+  const students = table?.students ?? readRoster(text);
+  const advice = [
+    'Choose the columns with --names, separated by commas.',
+    table?.header ? choices(columnsOf(table)) : 'Use their headings, or numbers from 1.',
+    'Say whether the first row has headings with --headings yes or --headings no.',
+  ].join(' ');
   if (students.length === 0) throw new ExitError(2, `${file}: ${noNamesWords()} ${advice}`);
+  const guess = guessWords(text, table);
   const read = someOf(students.map(({ name }) => name));
-  if (isGuess) process.stderr.write(`${file}: ${columnWords(table)} It read ${read}.\n${advice}\n`);
-  if (leftOut.length > 0) process.stderr.write(`${file}: ${leftOutWords(table)}\n`);
+  if (guess !== '') process.stderr.write(`${file}: ${guess} It read ${read}.\n${advice}\n`);
+  if (table?.leftOut.length) process.stderr.write(`${file}: ${leftOutWords(table)}\n`);
   return { students, table };
+}
+
+const UNFIT: Readonly<Record<Unfit, string>> = {
+  person: 'describes the students',
+  total: 'looks like a total that your platform computes',
+  text: 'holds something other than points',
+  worksheet: 'is not this worksheet’s grade',
+};
+
+function chosenColumn(table: RosterTable, title: string, into: string): GradeColumn {
+  const offered = gradeColumns(table, title);
+  const all = [...columnsOf(table), ...offered.filter(({ kind }) => kind === 'new')];
+  const { at, heading } = columnNamed('--into', into, all, offered);
+  const column = offered.find((each) => each.at === at) ?? gradeColumnAt(table, title, at);
+  if (typeof column !== 'string') return column;
+  throw new ExitError(
+    2,
+    `--into: “${heading}” ${UNFIT[column]}, so it cannot take the grades. ${choices(offered)}`,
+  );
 }
 
 /** Settles the column at once, so that a mistake shows before a whole class is graded. */
 export function prepareReturn(
   table: RosterTable | null,
   title: string,
-  flags: { readonly into?: string; readonly 'out-of'?: string },
+  flags: { readonly into?: string; readonly 'out-of'?: string; readonly replace?: boolean },
 ): (book: Gradebook) => Returned {
   if (!table?.header) throw new ExitError(2, `--return: ${noTableWords()}`);
   const columns = gradeColumns(table, title);
   const column =
     flags.into === undefined
       ? likelyColumn(table, columns)
-      : columnNamed('--into', flags.into, columns);
+      : chosenColumn(table, title, flags.into);
   if (column === null)
     throw new ExitError(
       2,
@@ -87,5 +132,16 @@ export function prepareReturn(
   const problem = columnProblem(column, maximum);
   const advice = column.kind === 'scale' ? '' : ' Give it with --out-of, as in --out-of 10.';
   if (problem !== null) throw new ExitError(2, `--return: ${problem}${advice}`);
-  return (book) => returnedTable(book, table, column, maximum);
+  return (book) => {
+    const returned = returnedTable(book, table, column, {
+      maximum,
+      replaces: flags.replace === true,
+    });
+    const notes = [...returned.notes];
+    if (column.kind === 'new' && columns.length > 1)
+      notes.push('To choose a column, add --into with its heading.');
+    if (returned.differs && !flags.replace)
+      notes.push('To replace the grades that differ, add --replace.');
+    return { ...returned, notes };
+  };
 }

@@ -118,9 +118,11 @@ loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT] 
   --out       writes the gradebook, with a row for each student
   --give      says whose one hand-in is, by email address, ID or name. May be given more than once
   --names     the roster's columns with the names, by heading or number: --names First,Last
+  --headings  yes or no: whether the roster's first row has headings. A heading in --names means yes
   --return    writes the roster's own table with the grades filled in, for your platform to import
   --into      the column that gets those grades, by heading or number
-  --out-of    that column's maximum grade, if the table does not have it`,
+  --out-of    that column's maximum grade, if the table does not have it
+  --replace   replaces the grades in that column that differ from Loom's`,
     main: gradeAnything,
   },
   {

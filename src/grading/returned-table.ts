@@ -2,10 +2,11 @@
 
 import { t } from '../language/translate.ts';
 import { someOf } from './concern.ts';
-import { rawRows, writeRaw } from './files/table.ts';
-import { isUngraded, numberIn, type GradeColumn } from './grade-columns.ts';
+import { rawRows, separatorOf, writeRaw } from './files/table.ts';
+import { gradeColumns, isUngraded, numberIn, type GradeColumn } from './grade-columns.ts';
 import type { Gradebook } from './gradebook.ts';
-import { rosterSeparator, type RosterTable } from './roster.ts';
+import { columnLabels } from './roster-words.ts';
+import type { RosterTable } from './roster.ts';
 import { pointsIn } from './tables.ts';
 
 export interface Returned {
@@ -13,6 +14,8 @@ export interface Returned {
   readonly csv: string;
   /** These say what was filled in, and what was not. */
   readonly notes: readonly string[];
+  /** Whether the column already had a grade that differs from Loom's. */
+  readonly differs: boolean;
 }
 
 export const noTableWords = (): string =>
@@ -36,18 +39,18 @@ export function columnProblem({ kind, heading }: GradeColumn, maximum: number): 
 const isFormula = (cell: string): boolean =>
   /^\s*[=+\-@]/.test(cell) && !/^(?:-+|[+-][\d., ]+%?)$/.test(cell.trim());
 
-/** Fills only cells that have no grade. `book` must have been made with the students of `table`. */
+/** `book` must have been made with the students of `table`. */
 export function returnedTable(
   book: Gradebook,
   table: RosterTable,
   column: GradeColumn,
-  maximum: number,
+  { maximum, replaces }: { readonly maximum: number; readonly replaces: boolean },
 ): Returned {
-  const separator = rosterSeparator(table.text);
+  const separator = separatorOf(table.text) === ';' ? ';' : ',';
   const decimalSign = /([.,])\d*$/.exec(column.maximum)?.[1] ?? (separator === ';' ? ',' : '.');
   const written = (points: number): string => `${points}`.replace('.', decimalSign);
   const cellByRow = new Map<number | undefined, string>();
-  const kept: string[] = [];
+  const differing: string[] = [];
   const missing: string[] = [];
   for (const row of book.rows) {
     const student = book.roster.students.get(row.name);
@@ -57,14 +60,10 @@ export function returnedTable(
     const grade = Math.min(maximum, Math.round((100 * maximum * earned) / possible) / 100);
     if (row.entries.every(({ problem }) => problem !== null)) missing.push(name);
     else if (isUngraded(before)) cellByRow.set(student?.row, written(grade));
-    else if (numberIn(before) !== grade)
-      kept.push(
-        t('{name} keeps {before}, which the table already has. Loom’s grade is {grade}.', {
-          name,
-          before,
-          grade: written(grade),
-        }),
-      );
+    else if (numberIn(before) !== grade) {
+      if (replaces) cellByRow.set(student?.row, written(grade));
+      differing.push(differenceWords(name, before, written(grade), replaces));
+    }
   }
   const filled = filledWords(column, cellByRow.size, written(maximum));
   if (column.kind === 'new')
@@ -84,8 +83,33 @@ export function returnedTable(
   const formulas = rows.flat().filter(isFormula).length;
   return {
     csv: writeRaw(safe, separator),
-    notes: [filled, ...kept, ...cautions(book, missing, formulas)],
+    notes: [
+      filled,
+      ...otherColumns(table, column),
+      ...differing,
+      ...cautions(book, missing, formulas),
+    ],
+    differs: differing.length > 0,
   };
+}
+
+const differenceWords = (name: string, before: string, grade: string, replaces: boolean): string =>
+  replaces
+    ? t('{name} gets {grade} instead of {before}.', { name, before, grade })
+    : t('{name} keeps {before}, which the table already has. Loom’s grade is {grade}.', {
+        name,
+        before,
+        grade,
+      });
+
+function otherColumns(table: RosterTable, { kind, heading }: GradeColumn): string[] {
+  const others = kind === 'new' ? gradeColumns(table, heading).slice(0, -1) : [];
+  if (others.length === 0) return [];
+  const columns = columnLabels(
+    table,
+    others.map(({ at }) => at),
+  );
+  return [t('You can choose an existing column instead: {columns}.', { columns })];
 }
 
 function filledWords({ kind, heading }: GradeColumn, count: number, maximum: string): string {

@@ -11,14 +11,17 @@ export interface NameColumns {
 }
 
 const WORDS = /^\p{L}[^\d:/@#]{0,79}$/u;
+const DATE = /^\d+[/.-]\d+[/.-]\d/;
 
-/** The first row is a header if it has words above a column of addresses or numbers, and has none of those itself. */
+/** The first row is a header if it has words above a column of addresses, numbers or dates, and no address or number itself. */
 export function guessHeader(rows: readonly Row[]): Row | null {
   const [first, ...rest] = rows.filter(({ cells }) => cells.filter(Boolean).length > 1);
   const isData = (cell = ''): boolean => EMAIL.test(cell) || /^[a-z]?\d+$/i.test(cell);
   if (first === undefined || first.cells.some((cell) => isData(cell))) return null;
   const isHeading = (cell: string, column: number): boolean =>
-    WORDS.test(cell) && rest.filter(({ cells }) => isData(cells[column])).length > rest.length / 2;
+    WORDS.test(cell) &&
+    rest.filter(({ cells }) => isData(cells[column]) || DATE.test(cells[column] ?? '')).length >
+      rest.length / 2;
   return first.cells.some(isHeading) ? first : null;
 }
 
@@ -32,6 +35,9 @@ function shareOf(
   return filled.filter((row) => test(row.cells[column] ?? '', row)).length / (filled.length || 1);
 }
 
+const hasWords = (table: Table, column: number): boolean =>
+  shareOf(table, column, (cell) => WORDS.test(cell)) >= 0.5;
+
 const isWhole = (cell: string): boolean =>
   /[\s,]/.test(cell) || (cell.length > 1 && EAST_ASIAN.test(cell));
 
@@ -40,11 +46,33 @@ function isInAddress(cell: string, { cells }: Row): boolean {
   return nameWords(cell).some((word) => word.length > 1 && user.toLowerCase().includes(word));
 }
 
+const variety = ({ body }: Table, column: number): number =>
+  new Set(body.flatMap(({ cells }) => cells[column] || [])).size / body.length;
+
 /** Names differ from row to row, have several words, and often recur in the email address. */
-function likeness(table: Table, column: number): number {
-  const distinct = new Set(table.body.flatMap(({ cells }) => cells[column] || [])).size;
-  const variety = distinct / table.body.length;
-  return 3 * variety + shareOf(table, column, isWhole) + shareOf(table, column, isInAddress);
+const likeness = (table: Table, column: number): number =>
+  3 * variety(table, column) +
+  shareOf(table, column, isWhole) +
+  shareOf(table, column, isInAddress);
+
+/** The columns on one side of `main` that may continue its name, nearest first. */
+function partsBeside(
+  table: Table,
+  main: number,
+  step: 1 | -1,
+  fits: (column: number) => boolean,
+): number[] {
+  const { body, meanings } = table;
+  const parts: number[] = [];
+  const particles: number[] = [];
+  for (let at = main + step; !meanings[at] && particles.length < 3; at += step) {
+    // Most names have no particle or middle name, so such a column counts only between two others.
+    if (body.filter(({ cells }) => cells[at]).length <= body.length / 2) particles.push(at);
+    else if (!hasWords(table, at) || !fits(at)) break;
+    else if (parts.length > 0 && shareOf(table, at, isWhole) >= 0.5) break;
+    else parts.push(...particles.splice(0).filter((each) => hasWords(table, each)), at);
+  }
+  return parts;
 }
 
 const ABOUT_NAMES = /name|naam|nom|apellid|姓|名/i;
@@ -58,7 +86,7 @@ export function nameColumnsOf(table: Table, width: number): NameColumns {
   );
   const spare = Array.from({ length: width }, (_, column) => column)
     .filter((column) => !headed.includes(column))
-    .filter((column) => shareOf(table, column, (cell) => WORDS.test(cell)) >= 0.5);
+    .filter((column) => hasWords(table, column));
   const unknown = spare
     .filter((column) => !meanings[column])
     .toSorted((a, b) => likeness(table, b) - likeness(table, a));
@@ -79,9 +107,15 @@ export function nameColumnsOf(table: Table, width: number): NameColumns {
   // A column that is just called Name may hold only surnames, even if they have several words.
   const mayBeHalf = isOneWord || !isSaidWhole || /^(?:name|naam)$/i.test(header?.cells[main] ?? '');
   const isGuess = spare.some(mayBePart) || (unknown.length > 0 && mayBeHalf);
-  const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
   const names = headed.length > 0 ? headed : [main];
-  if (isSaidWhole || !isOneWord || neighbor === undefined) return { names, isGuess };
-  const isBefore = headed.length > 0 ? kinds[0] !== 'first' : neighbor < main;
-  return { names: isBefore ? [neighbor, ...names] : [...names, neighbor], isGuess };
+  if (!isOneWord) return { names, isGuess };
+  const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
+  // A column with few values is a team or a role, unless the name needs it: many students may share a surname.
+  const fits = (column: number): boolean =>
+    variety(table, column) > 0.5 || (column === neighbor && !isSaidWhole);
+  const left = isSaidWhole ? [] : partsBeside(table, main, -1, fits).toReversed();
+  const right = partsBeside(table, main, 1, fits);
+  if (kinds[0] === 'first') return { names: [...names, ...left, ...right], isGuess };
+  if (kinds.includes('last')) return { names: [...left, ...right, ...names], isGuess };
+  return { names: [...left, ...names, ...right], isGuess };
 }

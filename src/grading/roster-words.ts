@@ -1,9 +1,9 @@
 // What the page and the command line say about how a roster was read.
 
-import { t } from '../language/translate.ts';
+import { paragraph, t } from '../language/translate.ts';
 import { listed } from '../projections/state/format.ts';
 import { someOf } from './concern.ts';
-import type { RosterTable } from './roster.ts';
+import { seemsTable, type RosterTable } from './roster.ts';
 
 const quoted = (text: string): string => `“${text}”`;
 
@@ -13,9 +13,24 @@ export const noNamesWords = (): string =>
 export const columnLabel = ({ header }: RosterTable, column: number): string =>
   header?.cells[column] || t('column {number}', { number: column + 1 });
 
+export const columnLabels = (table: RosterTable, columns: readonly number[]): string =>
+  listed(columns.map((column) => quoted(columnLabel(table, column))));
+
+/** All that Loom guessed about a roster; empty if it guessed nothing. `table` is null for a list. */
+export function guessWords(text: string, table: RosterTable | null): string {
+  if (table === null) return seemsTable(text) ? t('Loom guessed that each line is one name.') : '';
+  const header = table.header
+    ? t('Loom guessed that the first row has headings.')
+    : t('Loom guessed that the table has no headings.');
+  return paragraph([
+    table.isHeaderGuess ? header : null,
+    table.isGuess ? columnWords(table) : null,
+  ]);
+}
+
 export function columnWords(table: RosterTable): string {
   if (table.names.length === 0) return t('Loom has no column of names to go by.');
-  const columns = listed(table.names.map((column) => quoted(columnLabel(table, column))));
+  const columns = columnLabels(table, table.names);
   return table.isGuess
     ? t('Loom guessed that the names are in {columns}.', { columns })
     : t('The names come from {columns}.', { columns });

@@ -6,7 +6,7 @@ import { writeTable } from './files/table.ts';
 import { readRoster, Roster, rosterTable } from './roster.ts';
 
 const namesIn = (text: string, chosen?: number[]): string[] =>
-  readRoster(text, chosen).map(({ name }) => name);
+  readRoster(text, { nameColumns: chosen }).map(({ name }) => name);
 
 test.each([
   ['First name,Last name\nLi,Liu\nWei,Wei\nAna,Santa Ana', 'Li Liu|Wei Wei|Ana Santa Ana'],
@@ -49,8 +49,28 @@ test.each([
   expect(rosterTable(text)?.isGuess).toBe(true);
 });
 
+test.each([
+  'When,Goes by,Particle,Clan,Pizza\n1/2/2026,Eva,de,Gil,Ham\n1/2/2026,Li,,Liu,Ham',
+  'Goes by,Particle,Clan,Email\nEva,de,Gil,a@x.org\nLi,,Liu,b@x.org',
+  'Team name,Your name,The rest,Email\nOwls,Eva,de Gil,a@x.org\nBats,Li,Liu,',
+])('the guess for %j has the surnames', (text) => {
+  expect(namesIn(text)).toEqual(['Eva de Gil', 'Li Liu']);
+  expect(rosterTable(text)?.isGuess).toBe(true);
+});
+
+test('a guess keeps a surname that most of the class has', () => {
+  expect(namesIn('Bo,Kim,1\nCy,Kim,2')).toEqual(['Bo Kim', 'Cy Kim']);
+});
+
+test('a guess that adds too much to a name still finds its student', () => {
+  const roster = new Roster(readRoster('Name,Pizza\nBo,Ham\nCy,Cheese'));
+  expect([roster.named('Bo'), ...roster.names.find('Bo')]).toEqual(['Bo Ham', 'Bo Ham']);
+  expect(namesIn('Name,Track\nBo,Ops\nCy,Ops')).toEqual(['Bo', 'Cy']);
+});
+
 test('a name in a list is not taken for a heading in another language', () => {
   expect(namesIn('Bo\nAd\nNimi\nCy')).toHaveLength(4);
+  expect(namesIn('Liu, Li\nGuest, Ann')).toEqual(['Liu, Li', 'Guest, Ann']);
 });
 
 test('the columns that the teacher chose give the names, in that order', () => {

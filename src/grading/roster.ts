@@ -29,7 +29,15 @@ export interface Student extends Person {
   readonly alias?: string;
 }
 
+/** What the teacher said about a roster's table. Loom works out the rest. */
+export interface Layout {
+  readonly nameColumns?: readonly number[] | undefined;
+  readonly hasHeader?: boolean | undefined;
+}
+
 export interface RosterTable extends Table, NameColumns {
+  /** Neither the teacher nor a known heading says whether there is a header. */
+  readonly isHeaderGuess: boolean;
   /** As it was pasted or saved. */
   readonly text: string;
   /** Every column has one, even without a header. */
@@ -49,8 +57,8 @@ export function isSummary({ name, email, columns }: Student): boolean {
 }
 
 /** One name on each line, the recipients of a mail, or a table with a header, with numbers or with mail addresses. */
-export const readRoster = (saved: string, chosen: readonly number[] | null = null): Student[] =>
-  rosterTable(saved, chosen)?.students ??
+export const readRoster = (saved: string, layout: Layout = {}): Student[] =>
+  rosterTable(saved, layout)?.students ??
   listed(visible(saved)).filter(({ name }) => name !== '' && !NOBODY.test(name));
 
 const visible = (saved: string): string =>
@@ -59,15 +67,22 @@ const visible = (saved: string): string =>
 /** A tab, or a separator beside an address or a number, is no part of a name. */
 const TWO_CELLS = /\S\t\S|\S[\t;,] *\S+@|@\S+[;,] *[^\s;,]|(?:^|[;,])\d+[;,] *\S|[;,] *\d+$/m;
 
+/** In a list of names, a comma has a space after it or is inside quotes. */
+export const seemsTable = (text: string): boolean =>
+  text.trim().includes('\n') &&
+  /,\S|[;|\t] *\S/.test(text) &&
+  !/<\S+@\S+>/.test(text) &&
+  readTable(text).some(({ cells }) => cells.length > 1);
+
 function isTable(text: string, rows: readonly Row[]): boolean {
   if (headerOf(rows) !== null) return true;
-  const isWide = rows.length > 1 && rows.every(({ cells }) => cells.filter(Boolean).length > 2);
+  const isWide = seemsTable(text) && rows.every(({ cells }) => cells.filter(Boolean).length > 2);
   return !/<\S+@\S+>/.test(text) && (isWide || TWO_CELLS.test(text));
 }
 
 /** A spreadsheet that saves semicolons splits only at semicolons. Tabs come from pasted cells, and say nothing about it. */
-export const rosterSeparator = (saved: string): ',' | ';' =>
-  isTable(plainLines(saved), readTable(saved)) && separatorOf(saved) === ';' ? ';' : ',';
+export const rosterSeparator = (saved: string, layout: Layout = {}): ',' | ';' =>
+  rosterTable(saved, layout) !== null && separatorOf(saved) === ';' ? ';' : ',';
 
 const firstText = ({ cells }: Row): string => cells.find(Boolean) ?? '';
 
@@ -78,14 +93,19 @@ function isStudent({ person: { name, email, id } }: PersonRow): boolean {
   return meaning !== 'points' && meaning !== 'date' && !NOBODY.test(name);
 }
 
-/** Null if the roster is a list. `chosen` has the columns that the teacher chose for the names. */
-export function rosterTable(
-  text: string,
-  chosen: readonly number[] | null = null,
-): RosterTable | null {
+/** Null if the roster is a list. A list becomes a table once the teacher gives it columns or a header. */
+export function rosterTable(text: string, layout: Layout = {}): RosterTable | null {
+  const isSaid = layout.hasHeader === true || (layout.nameColumns?.length ?? 0) > 0;
+  return isSaid || isTable(visible(text), readTable(visible(text))) ? asTable(text, layout) : null;
+}
+
+/** Reads any roster as a table, even one that looks like a list. */
+export function asTable(text: string, { nameColumns, hasHeader }: Layout): RosterTable {
   const rows = readTable(visible(text));
-  if (!isTable(visible(text), rows)) return null;
-  const table = tableOf(rows, headerOf(rows) ?? guessHeader(rows));
+  const known = headerOf(rows);
+  const found = known ?? guessHeader(rows) ?? (hasHeader ? (rows[0] ?? null) : null);
+  const table = tableOf(rows, hasHeader === false ? null : found);
+  const isHeaderGuess = hasHeader === undefined && known === null;
   const header = table.header?.cells ?? [];
   const width = [header, ...table.body.map(({ cells }) => cells)].reduce(
     (widest, cells) => Math.max(widest, cells.findLastIndex((cell) => cell !== '') + 1),
@@ -93,8 +113,8 @@ export function rosterTable(
   );
   // Untranslated: programs find the columns by these names.
   const headings = Array.from({ length: width }, (_, i) => header[i] || `column ${i + 1}`);
-  const { names, isGuess } = chosen
-    ? { names: chosen, isGuess: false }
+  const { names, isGuess } = nameColumns
+    ? { names: nameColumns, isGuess: false }
     : nameColumnsOf(table, width);
   const people = peopleOf(table, names);
   const students = people.filter(isStudent).map(({ person, alias, number, cells }): Student => ({
@@ -111,7 +131,7 @@ export function rosterTable(
     ...others.map((row) => row.person.name || firstText(row)),
   ];
   const pointsRow = others.find(({ cells }) => cells.map(meaningOf).includes('points')) ?? null;
-  return { ...table, text, headings, names, isGuess, students, leftOut, pointsRow };
+  return { ...table, text, headings, names, isGuess, isHeaderGuess, students, leftOut, pointsRow };
 }
 
 /** A comma may be part of a name, so it parts two people only after an address. */

@@ -14,7 +14,7 @@ export interface Table {
 
 export interface PersonRow extends Row {
   readonly person: Person;
-  /** The first name and then the last name, without a middle name or a second surname. */
+  /** The first name and then the last name, without a middle name, a second surname, or an unknown column beside Name. */
   readonly alias: string;
 }
 
@@ -44,7 +44,7 @@ function headingCount({ cells, number }: Row, rows: readonly Row[]): number {
     (row) => row.cells[at] === cells[at] && row.cells.join() !== cells.join(),
   );
   const isName =
-    number !== rows[0]?.number && /^(?:ad|adi|nimi|ten|given|last)$/i.test(cells[at] ?? '');
+    number !== rows[0]?.number && /^(?:ad|adi|nimi|ten|given|last|guest)$/i.test(cells[at] ?? '');
   return Number(!isRole && !isName);
 }
 
@@ -115,7 +115,9 @@ export function peopleOf(table: Table, names: readonly number[] = headedNames(ta
   const isHeaded = IDENTIFYING.some((meaning) => meanings.includes(meaning));
   const parts = names.map((column) => meanings[column]);
   const isFamilyLast = parts[0] === 'first' || parts.at(-1) === 'last';
-  const main = names.filter((_, i) => parts[i] !== 'middle' && parts[i] !== 'secondLast');
+  const main = names.filter((_, i) =>
+    parts[i] ? parts[i] !== 'middle' && parts[i] !== 'secondLast' : !parts.includes('name'),
+  );
   return body.map((row) => {
     const filled = (columns: readonly number[] = []): string[] =>
       columns.flatMap((column) => row.cells[column] || []);

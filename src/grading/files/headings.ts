@@ -44,7 +44,8 @@ const WORDS = {
   date: 'date, due, due date, datum, fecha, fecha de entrega, data, дата, 日期, 日付, 날짜',
   /** These columns have words that could pass for names. */
   group: `team, team name, group, groups, section, role, job title, status, company, company name, organization,
-    institution, department, city, gruppe, abteilung, groupe, grupo, institución, departamento, 班级`,
+    institution, department, city, gruppe, abteilung, groupe, grupo, institución, departamento, département,
+    instituição, istituzione, dipartimento, instituut, afdeling, 班级, 机构, 部门`,
   other: 'timestamp, answer, submission, hand-in, online text',
 };
 

@@ -13,7 +13,7 @@ import { taskTitle } from '../../../grading/own-rule.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
 import { ExperimentAnswer } from './experiment-answer.tsx';
-import { decide, useGradebook } from './gradebook-store.ts';
+import { decide, useBusy, useGradebook } from './gradebook-store.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
 import { MarkButton, Share } from './marks-table.tsx';
 import { canReplay, replay, show, useOpened, type Opened } from './open-cell.ts';
@@ -40,13 +40,23 @@ export function GradebookDialog({ book }: { book: Gradebook }) {
       open={opened !== null}
       onClose={() => show(null)}
     >
-      {opened?.kind === 'roster' && <RosterForm />}
-      {opened?.kind === 'platform' && <PlatformForm book={book} />}
-      {opened?.kind === 'class' && <ClassAnswers book={book} task={opened.task} />}
-      {opened?.kind === 'row' && <Student book={book} row={opened.row} />}
-      {opened?.kind === 'cell' && <OneCell book={book} cell={opened.cell} />}
+      {opened !== null && <Content book={book} opened={opened} />}
     </Window>
   );
+}
+
+function Content({ book, opened }: { book: Gradebook; opened: Opened }) {
+  const isBusy = useBusy();
+  if (opened.kind === 'roster') return <RosterForm />;
+  if (opened.kind === 'cell') return <OneCell book={book} cell={opened.cell} />;
+  if (isBusy) return <p>{t('Loom is checking the hand-ins.')}</p>;
+  if (opened.kind === 'platform') return <PlatformForm book={book} />;
+  if (opened.kind === 'class') return <ClassAnswers book={book} task={opened.task} />;
+  // More of the student's work may have been checked since the dialog opened.
+  const row = [...book.rows, ...book.waiting].find(
+    ({ name, unknown }) => name === opened.row.name && unknown?.key === opened.row.unknown?.key,
+  );
+  return <Student book={book} row={row ?? opened.row} />;
 }
 
 function Student({ book, row }: { book: Gradebook; row: Row }) {
@@ -77,7 +87,7 @@ function TakeBack({ decision }: { decision: string | undefined }) {
   if (decision === undefined) return null;
   const takeBack = () => {
     decide(decision, null);
-    // The dialog holds the row as it was, and would hide the hand-in that waits again.
+    // The dialog would hide the hand-in that waits again.
     show(null);
   };
   return (

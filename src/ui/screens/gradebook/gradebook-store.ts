@@ -8,6 +8,7 @@ import { assignmentOfChallenges, type Assignment } from '../../../grading/assign
 import type { Decisions } from '../../../grading/attribution.ts';
 import type { Entry } from '../../../grading/entry.ts';
 import { collect, type Submission } from '../../../grading/files/collect.ts';
+import type { Layout } from '../../../grading/roster.ts';
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
@@ -29,8 +30,9 @@ interface GradebookState extends Checked {
   readonly assignment: Assignment | null;
   /** As it was pasted; null: not asked yet. Empty: the class is everybody who hands in. */
   readonly roster: string | null;
-  /** The roster's columns that the teacher chose for the names; null: Loom finds them. */
-  readonly nameColumns: readonly number[] | null;
+  readonly layout: Layout;
+  /** For each assignment's id, this has the heading of the column that the teacher chose for its grades. */
+  readonly gradeHeadings: ReadonlyMap<string, string>;
   readonly decisions: Decisions;
   readonly submissions: readonly Submission[];
   /** Checks the submissions for the view that was open last. */
@@ -44,14 +46,26 @@ const UNCHECKED: Checked = { entries: [], progress: null, questions: new Map() }
 
 const KEY = 'gradebook';
 
-function stored(): Pick<GradebookState, 'assignment' | 'roster' | 'nameColumns' | 'decisions'> {
-  const { assignment, roster, nameColumns, decisions } = recall('localStorage', KEY) ?? {};
-  const pairs = (Array.isArray(decisions) ? decisions : []).filter(Array.isArray);
+function mapOf(saved: unknown): Map<string, string> {
+  const pairs = (Array.isArray(saved) ? saved : []).filter(Array.isArray);
+  return new Map(pairs.map(([key, value]) => [String(key), String(value)]));
+}
+
+function stored(): Pick<
+  GradebookState,
+  'assignment' | 'roster' | 'layout' | 'gradeHeadings' | 'decisions'
+> {
+  const { assignment, roster, nameColumns, hasHeader, gradeHeadings, decisions } =
+    recall('localStorage', KEY) ?? {};
   return {
     assignment: assignmentNamed(String(assignment)) ?? useAssignments.getState().all.at(-1) ?? null,
     roster: typeof roster === 'string' ? roster : null,
-    nameColumns: Array.isArray(nameColumns) ? nameColumns.map(Number) : null,
-    decisions: new Map(pairs.map(([key, student]) => [String(key), String(student)])),
+    layout: {
+      nameColumns: Array.isArray(nameColumns) ? nameColumns.map(Number) : undefined,
+      hasHeader: typeof hasHeader === 'boolean' ? hasHeader : undefined,
+    },
+    gradeHeadings: mapOf(gradeHeadings),
+    decisions: mapOf(decisions),
   };
 }
 
@@ -64,10 +78,20 @@ export const useGradebook = create<GradebookState>()(() => ({
   pastes: 0,
 }));
 
+/** While this is true, a student's work may be among the hand-ins that are not in the table yet. */
+export const useBusy = (): boolean =>
+  useGradebook(({ progress, reading }) => progress !== null || reading > 0);
+
 function store(change: Partial<GradebookState>): void {
   useGradebook.setState(change);
-  const { assignment, roster, nameColumns, decisions } = useGradebook.getState();
-  const data = { assignment: assignment?.id, roster, nameColumns, decisions: [...decisions] };
+  const { assignment, roster, layout, gradeHeadings, decisions } = useGradebook.getState();
+  const data = {
+    assignment: assignment?.id,
+    roster,
+    ...layout,
+    gradeHeadings: [...gradeHeadings],
+    decisions: [...decisions],
+  };
   if (!remember('localStorage', KEY, data))
     showNotice({
       topic: 'lesson',
@@ -75,8 +99,10 @@ function store(change: Partial<GradebookState>): void {
     });
 }
 
-export const setRoster = (roster: string, nameColumns: readonly number[] | null): void =>
-  store({ roster, nameColumns });
+export const setRoster = (roster: string, layout: Layout): void => store({ roster, layout });
+
+export const setGradeHeading = ({ id }: Assignment, heading: string): void =>
+  store({ gradeHeadings: new Map(useGradebook.getState().gradeHeadings).set(id, heading) });
 
 /** `student` null takes the decision back. */
 export function decide(key: string, student: string | null): void {

@@ -31,6 +31,7 @@ import {
   adoptCarried,
   decide,
   singleChallenges,
+  useBusy,
   useEntries,
   useGradebook,
 } from './gradebook-store.ts';
@@ -46,14 +47,14 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
   const chosen = useGradebook((state) => (wantsSingle ? null : state.assignment));
   const ownScenes = useOwnScenes(({ scenes }) => scenes);
   const assignment = chosen ?? singleChallenges(ownScenes);
-  const isBusy = useGradebook(({ progress, reading }) => progress !== null || reading > 0);
+  const isBusy = useBusy();
   const entries = useEntries(assignment);
   const roster = useGradebook((state) => state.roster);
   const decisions = useGradebook((state) => state.decisions);
   const { phone } = useScreenKind();
   useLayoutEffect(adoptCarried, []);
-  const nameColumns = useGradebook((state) => state.nameColumns);
-  const people = useMemo(() => readRoster(roster ?? '', nameColumns), [roster, nameColumns]);
+  const layout = useGradebook((state) => state.layout);
+  const people = useMemo(() => readRoster(roster ?? '', layout), [roster, layout]);
   const book = useMemo(
     () =>
       chosen
@@ -82,7 +83,7 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
           <HandInList book={book} />
         ) : (
           <section className="desk-sheet book" aria-label={t('Students by tasks')}>
-            <Legend book={book} />
+            {!isBusy && <Legend book={book} />}
             <MarksTable book={book} phone={phone} />
             <Waiting book={book} />
           </section>
@@ -268,7 +269,8 @@ function saveTable(book: Book): void {
         { count },
       ),
     });
-  const separator = rosterSeparator(useGradebook.getState().roster ?? '');
+  const { roster, layout } = useGradebook.getState();
+  const separator = rosterSeparator(roster ?? '', layout);
   offerFile(gradebookCsv(book, separator), `${fileNameOf(book.assignment)}.csv`, 'text/csv');
 }
 

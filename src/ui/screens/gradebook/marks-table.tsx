@@ -18,6 +18,7 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
+import { useBusy } from './gradebook-store.ts';
 import { openCell, show } from './open-cell.ts';
 
 export const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
@@ -56,7 +57,9 @@ interface MarkProps {
 export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
   const { best, same, look, task } = cell;
   const state = isFlagged(cell) ? 'flagged' : stateIn(cell);
-  const words = best === null ? stateWord('missing') : briefWords(best.diagnosis, book.short);
+  const isPending = useBusy() && best === null;
+  const absent = isPending ? t('checking') : stateWord('missing');
+  const words = best === null ? absent : briefWords(best.diagnosis, book.short);
   const detail = best && detailWords(best.diagnosis);
   const flag =
     same.count > 0
@@ -75,7 +78,7 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
             ? SELF_REPORTED[task.kind]()
             : undefined
       }
-      onClick={() => openCell(row, cell)}
+      onClick={() => (isPending ? show({ kind: 'row', row }) : openCell(row, cell))}
     >
       {state === 'solved' && <Icon name="check" size={14} />}
       {state === 'flagged' ? (
@@ -129,6 +132,7 @@ export const MarksTable = memo(function MarksTable({
   book: Gradebook;
   phone: boolean;
 }) {
+  const isBusy = useBusy();
   const [most, setMost] = useState(ROWS_AT_ONCE);
   const { tasks } = book.assignment;
   const groups = Object.entries(GROUPS)
@@ -212,12 +216,13 @@ export const MarksTable = memo(function MarksTable({
                 </td>
               ))}
               <td>
-                {scoreIn(row)}%<small> {t('{count} solved', { count: solvedIn(row) })}</small>
+                {isBusy ? '…' : `${scoreIn(row)}%`}
+                {!isBusy && <small> {t('{count} solved', { count: solvedIn(row) })}</small>}
               </td>
             </tr>
           ))}
         </tbody>
-        <Totals book={book} ordered={ordered} startsGroup={startsGroup} />
+        {!isBusy && <Totals book={book} ordered={ordered} startsGroup={startsGroup} />}
       </table>
       {more}
     </div>
@@ -225,13 +230,15 @@ export const MarksTable = memo(function MarksTable({
 });
 
 function FoldedRow({ book, row, cells }: { book: Gradebook; row: Row; cells: readonly Cell[] }) {
+  const isBusy = useBusy();
+  const solved = t('{count} of {all}', { count: solvedIn(row), all: cells.length });
   return (
     <details>
       <summary>
         <bdi>{book.roster.labelOf(row.name)}</bdi>
         <span>
           {cells.some(isFlagged) && <strong>{t('Needs a look')} · </strong>}
-          {t('{count} of {all}', { count: solvedIn(row), all: cells.length })} · {scoreIn(row)}%
+          {isBusy ? t('checking') : `${solved} · ${scoreIn(row)}%`}
         </span>
       </summary>
       {cells.map((cell) => (

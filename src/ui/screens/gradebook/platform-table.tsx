@@ -11,6 +11,7 @@ import { t } from '../../../language/translate.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
+import { setGradeHeading, useGradebook } from './gradebook-store.ts';
 import { show } from './open-cell.ts';
 import { useRosterTable } from './roster-form.tsx';
 
@@ -43,7 +44,9 @@ export function PlatformForm({ book }: { book: Gradebook }) {
 function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
   const title = assignmentTitle(book.assignment);
   const columns = useMemo(() => gradeColumns(table, title), [table, title]);
-  const [column, setColumn] = useState(() => likelyColumn(table, columns));
+  const earlier = useGradebook(({ gradeHeadings }) => gradeHeadings.get(book.assignment.id));
+  const [column, setColumn] = useState(() => likelyColumn(table, columns, earlier));
+  const [replaces, setReplaces] = useState(false);
   const [typed, setTyped] = useState<string | null>(null);
   const outOf = typed ?? column?.maximum ?? '';
   const maximum = numberIn(outOf.trim());
@@ -51,13 +54,19 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
     column === null
       ? t('Several columns could take the grades. Choose one.')
       : columnProblem(column, maximum);
-  const returned = column && problem === null ? returnedTable(book, table, column, maximum) : null;
+  const returned =
+    column && problem === null ? returnedTable(book, table, column, { maximum, replaces }) : null;
   const choose = (value: string): void => {
-    setColumn(columns.find(({ at }) => `${at}` === value) ?? null);
+    const chosen = columns.find(({ at }) => `${at}` === value);
+    if (chosen === undefined) return;
+    setColumn(chosen);
+    setGradeHeading(book.assignment, chosen.heading);
+    setReplaces(false);
     setTyped(null);
   };
   const save = (): void => {
-    if (returned === null) return;
+    if (column === null || returned === null) return;
+    setGradeHeading(book.assignment, column.heading);
     offerFile(returned.csv, `${fileNameOf(book.assignment)}-import.csv`, 'text/csv');
     show(null);
   };
@@ -87,6 +96,12 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
             value={outOf}
             onChange={({ target }) => setTyped(target.value)}
           />
+        </label>
+      )}
+      {returned?.differs === true && (
+        <label className="roster-check">
+          <input type="checkbox" checked={replaces} onChange={() => setReplaces(!replaces)} />
+          {t('Replace the grades that differ')}
         </label>
       )}
       <div className="roster-notes" role="status">

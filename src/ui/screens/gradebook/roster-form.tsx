@@ -3,8 +3,20 @@
 import { useMemo, useState } from 'react';
 import { concernNote } from '../../../grading/concern.ts';
 import { readRosterFile } from '../../../grading/roster-file.ts';
-import { columnLabel, columnWords, leftOutWords } from '../../../grading/roster-words.ts';
-import { isSummary, readRoster, rosterTable, type RosterTable } from '../../../grading/roster.ts';
+import {
+  columnLabel,
+  columnWords,
+  guessWords,
+  leftOutWords,
+} from '../../../grading/roster-words.ts';
+import {
+  asTable,
+  isSummary,
+  readRoster,
+  rosterTable,
+  type Layout,
+  type RosterTable,
+} from '../../../grading/roster.ts';
 import { guessNote } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -17,8 +29,8 @@ import { show } from './open-cell.ts';
 /** The stored roster, if it is a table. */
 export function useRosterTable(): RosterTable | null {
   const roster = useGradebook((state) => state.roster);
-  const chosen = useGradebook((state) => state.nameColumns);
-  return useMemo(() => rosterTable(roster ?? '', chosen), [roster, chosen]);
+  const layout = useGradebook((state) => state.layout);
+  return useMemo(() => rosterTable(roster ?? '', layout), [roster, layout]);
 }
 
 /** An earlier release may have stored a roster whose columns the teacher has never confirmed. */
@@ -27,12 +39,15 @@ export function GuessedNames() {
   return table?.isGuess === true && <p className="desk-note">{columnWords(table)}</p>;
 }
 
+const headingsOf = (text: string): string => asTable(text, { hasHeader: true }).headings.join();
+
 export function RosterForm() {
-  const { roster, nameColumns, decisions } = useGradebook();
+  const { roster, layout, decisions } = useGradebook();
   const [text, setText] = useState(roster ?? '');
   const [problem, setProblem] = useState<string | null>(null);
-  const [chosen, setChosen] = useState(nameColumns);
+  const [chosen, setChosen] = useState(layout);
   const table = rosterTable(text, chosen);
+  const guess = guessWords(text, table);
   const rows = table?.students ?? readRoster(text);
   const people = rows.filter((row) => !isSummary(row));
   const questions = rows
@@ -40,7 +55,7 @@ export function RosterForm() {
     .map(({ name }) => concernNote({ kind: 'summary', name }, String));
   const change = (next: string): void => {
     // A choice of columns holds only for the same headings.
-    if (chosen && rosterTable(next)?.headings.join() !== table?.headings.join()) setChosen(null);
+    if (headingsOf(next) !== headingsOf(text)) setChosen({});
     setText(next);
   };
   const read = async ([file]: File[]) => {
@@ -52,7 +67,7 @@ export function RosterForm() {
     return setProblem(decoded.guess === null ? null : guessNote(decoded.guess));
   };
   const keep = () => {
-    setRoster(text, table?.isGuess === true ? table.names : chosen);
+    setRoster(text, table?.isGuess === true ? { ...chosen, nameColumns: table.names } : chosen);
     show(null);
   };
   return (
@@ -66,9 +81,14 @@ export function RosterForm() {
           onChange={({ target }) => change(target.value)}
         />
       </label>
-      {table !== null && <NameColumns table={table} onChoose={setChosen} />}
+      {text.trim() !== '' && (
+        <LayoutChoices
+          table={table ?? asTable(text, { nameColumns: [], hasHeader: false })}
+          onChoose={(more) => setChosen({ ...chosen, ...more })}
+        />
+      )}
       <p className="desk-note" role="status">
-        {table?.isGuess === true && <strong>{columnWords(table)} </strong>}
+        {guess !== '' && <strong>{guess} </strong>}
         {paragraph([
           problem,
           table?.isGuess === false ? columnWords(table) : null,
@@ -107,25 +127,45 @@ export function RosterForm() {
   );
 }
 
-function NameColumns({
+function LayoutChoices({
   table,
   onChoose,
 }: {
   table: RosterTable;
-  onChoose: (columns: readonly number[]) => void;
+  onChoose: (layout: Layout) => void;
 }) {
-  const { headings, names } = table;
+  const { header, headings, names } = table;
   const toggle = (column: number): void =>
-    onChoose(names.includes(column) ? names.filter((each) => each !== column) : [...names, column]);
+    onChoose({
+      nameColumns: names.includes(column)
+        ? names.filter((each) => each !== column)
+        : [...names, column],
+    });
   return (
-    <fieldset className="roster-columns">
-      <legend>{t('Columns with the names')}</legend>
-      {headings.map((_, column) => (
-        <label key={column}>
-          <input type="checkbox" checked={names.includes(column)} onChange={() => toggle(column)} />
-          {columnLabel(table, column)}
-        </label>
-      ))}
-    </fieldset>
+    <>
+      <label className="roster-check">
+        <input
+          type="checkbox"
+          checked={header !== null}
+          onChange={() => onChoose({ hasHeader: header === null })}
+        />
+        {t('The first row has headings')}
+      </label>
+      {headings.length > 1 && (
+        <fieldset className="roster-columns">
+          <legend>{t('Columns with the names')}</legend>
+          {headings.map((_, column) => (
+            <label key={column} className="roster-check">
+              <input
+                type="checkbox"
+                checked={names.includes(column)}
+                onChange={() => toggle(column)}
+              />
+              {columnLabel(table, column)}
+            </label>
+          ))}
+        </fieldset>
+      )}
+    </>
   );
 }
