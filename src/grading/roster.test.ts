@@ -52,7 +52,6 @@ test.each([
 test.each([
   'When,Goes by,Particle,Clan,Pizza\n1/2/2026,Eva,de,Gil,Ham\n1/2/2026,Li,,Liu,Ham',
   'Goes by,Particle,Clan,Email\nEva,de,Gil,a@x.org\nLi,,Liu,b@x.org',
-  'Team name,Your name,The rest,Email\nOwls,Eva,de Gil,a@x.org\nBats,Li,Liu,',
 ])('the guess for %j has the surnames', (text) => {
   expect(namesIn(text)).toEqual(['Eva de Gil', 'Li Liu']);
   expect(rosterTable(text)?.isGuess).toBe(true);
@@ -62,10 +61,9 @@ test('a guess keeps a surname that most of the class has', () => {
   expect(namesIn('Bo,Kim,1\nCy,Kim,2')).toEqual(['Bo Kim', 'Cy Kim']);
 });
 
-test('a guess that adds too much to a name still finds its student', () => {
-  const roster = new Roster(readRoster('Name,Pizza\nBo,Ham\nCy,Cheese'));
-  expect([roster.named('Bo'), ...roster.names.find('Bo')]).toEqual(['Bo Ham', 'Bo Ham']);
-  expect(namesIn('Name,Track\nBo,Ops\nCy,Ops')).toEqual(['Bo', 'Cy']);
+test('a column called Name gets no other column added, but is flagged if it may be half a name', () => {
+  const text = 'Name,Pizza\nBo,Ham\nCy,Cheese';
+  expect([namesIn(text), rosterTable(text)?.isGuess]).toEqual([['Bo', 'Cy'], true]);
 });
 
 test('a name in a list is not taken for a heading in another language', () => {
