@@ -111,8 +111,7 @@ export function nameColumnsOf(table: Table, width: number): NameColumns {
   if (isSaidWhole || !isOneWord) return { names, isGuess };
   const neighbor = unknown.find((column) => Math.abs(column - main) === 1);
   // A column with few values is a team or a role, unless the name needs it: many students may share a surname.
-  const fits = (column: number): boolean =>
-    variety(table, column) > 0.5 || column === neighbor;
+  const fits = (column: number): boolean => variety(table, column) > 0.5 || column === neighbor;
   const left = partsBeside(table, main, -1, fits).toReversed();
   const right = partsBeside(table, main, 1, fits);
   if (kinds[0] === 'first') return { names: [...names, ...left, ...right], isGuess };

@@ -20,7 +20,7 @@ import {
   requestSubject,
 } from '../../../projections/programs/program-words.ts';
 import { requestAction } from '../../../projections/transactions/txn-request-words.ts';
-import { purposeOf } from '../../../projections/programs/wire-words.ts';
+import { purposeOf } from '../../../projections/programs/rpc-purposes.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Chosen } from './program-store.ts';
 

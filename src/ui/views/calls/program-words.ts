@@ -4,7 +4,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { Call } from '../../../projections/programs/call.ts';
 import { explainCall } from '../../../projections/programs/call-explanation.ts';
 import type { CallLog } from '../../../projections/programs/program-calls.ts';
-import { purposeOf } from '../../../projections/programs/wire-words.ts';
+import { purposeOf } from '../../../projections/programs/rpc-purposes.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { isBusyAt, notableCall, type Chosen } from './program-store.ts';
 
