@@ -17,9 +17,10 @@ import { NodeLoop } from '../../sim/node-loop.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { DatabaseWatch } from '../storage/database-watch.ts';
 import type { DiskLog } from '../storage/disk-log.ts';
-import { deleteDisk, diskName, type IdbDisk } from '../storage/idb-disk.ts';
+import { diskName, type IdbDisk } from '../storage/idb-disk.ts';
 import { IdbNode, keptOf, openDisk, type NodeAnswer, type NodePlace } from './idb-node.ts';
 import type { Locks, Release } from '../storage/locks.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
 import { connect, type Caller, type Port } from '../protocol/rpc.ts';
 import { DamagedData, reasonOf } from '../protocol/stored.ts';
 
@@ -116,7 +117,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
     async wipe(node, life) {
       seen.delete(nameOf(node, life));
       options.watch.remove(nameOf(node, life));
-      await deleteDisk(nameOf(node, life));
+      await deleteDatabase(nameOf(node, life));
     },
     workers: () =>
       [...running].filter(([, host]) => host.terminate !== undefined).map(([node]) => node),

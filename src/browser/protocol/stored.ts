@@ -2,7 +2,8 @@
 // database, a damaged one and one that a newer Loom wrote are three different cases.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
-import { openDB, unwrap, type IDBPDatabase } from 'idb';
+import { unwrap, type IDBPDatabase } from 'idb';
+import { openDatabase } from './database-requests.ts';
 
 /** The number of the data's format. It grows when an older Loom could no longer read what is stored. */
 const DATA_FORMAT = 1;
@@ -46,29 +47,8 @@ const nameOf = (error: unknown): string => (error instanceof Error ? error.name 
 /** True if the browser's storage has no room left. */
 export const isQuotaExceeded = (error: unknown): boolean => nameOf(error) === 'QuotaExceededError';
 
-const SLOW_MS = 3000;
 /** A connection has this long to finish its writes before it closes for an upgrade. */
 const GIVE_WAY_MS = 5000;
-
-const overdue = new Map<Promise<unknown>, string>();
-let onWaiting: ((name: string | null) => void) | null = null;
-
-/** The listener hears which database this thread has long been waiting for, and null when the wait ends. */
-export function reportWaiting(listener: typeof onWaiting): void {
-  onWaiting = listener;
-}
-
-/** A request that queues behind another tab's blocked request gets no event, so only a timer can notice the wait. */
-export function waitFor<T>(name: string, request: Promise<T>): Promise<T> {
-  const timer = setTimeout(() => {
-    overdue.set(request, name);
-    onWaiting?.(name);
-  }, SLOW_MS);
-  return request.finally(() => {
-    clearTimeout(timer);
-    if (overdue.delete(request)) onWaiting?.([...overdue.values()][0] ?? null);
-  });
-}
 
 /** The browser aborts a connection's transactions before it reports the closing, so a failed request has to ask. */
 export const isClosed = (database: IDBPDatabase): Promise<boolean> =>
@@ -89,7 +69,7 @@ export async function openStored(
   let absent = false;
   let refused: unknown = null;
   try {
-    const opening = openDB(name, DATA_FORMAT, {
+    return await openDatabase(name, DATA_FORMAT, {
       upgrade(database, _oldVersion, _newVersion, transaction) {
         // Opening fails with its transaction, but says less about why.
         transaction.done.catch((error: unknown) => {
@@ -106,7 +86,6 @@ export async function openStored(
         else setTimeout(close, GIVE_WAY_MS);
       },
     });
-    return await waitFor(name, opening);
   } catch (error) {
     if (absent) return null;
     if (nameOf(error) === 'VersionError') throw laterFormat(name);

@@ -2,7 +2,7 @@
 // and its disks. Starting over creates a new one and then switches the row, so it is never half done. An unreadable row
 // is ignored, and a cluster without a row gets one back from its databases.
 
-import { deleteDB, type IDBPDatabase } from 'idb';
+import { type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import type { Plan } from '../../sim/recording.ts';
@@ -10,6 +10,7 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { SessionDb, type Head } from './session-db.ts';
 import type { ClusterInfo } from '../protocol/session-types.ts';
 import { databasesUnder } from './stored-rows.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
 import { isClosed, openWithFormat, unlessDamaged } from '../protocol/stored.ts';
 
 /** A name is its owner's text, so it stays in the language in which it was given. */
@@ -200,7 +201,7 @@ export async function openWholeList(
 ): Promise<{ list: ClusterList; found: number }> {
   let list = await unlessDamaged(ClusterList.open());
   if (list === null) {
-    await deleteDB(LIST_NAME);
+    await deleteDatabase(LIST_NAME);
     list = await ClusterList.open();
   }
   try {

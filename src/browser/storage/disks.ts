@@ -6,9 +6,10 @@ import { compareKeys, justAfter, startOf } from '../../sim/key.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { DiskImage } from '../../tikv/node/node.ts';
-import { deleteDisk, diskName, eraOf, IdbDisk, type StoredWindow } from './idb-disk.ts';
+import { diskName, eraOf, IdbDisk, type StoredWindow } from './idb-disk.ts';
 import type { Locks } from './locks.ts';
 import type { Clock } from './session-db.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
 import { unlessDamaged } from '../protocol/stored.ts';
 
 export interface FoundDisk {
@@ -42,7 +43,7 @@ export async function findDisks(
       ({ command }) => command.type === 'destroy' && command.node === node,
     ).length;
     for (let life = 1; life <= destroyed; life++)
-      await deleteDisk(diskName(cluster, generation, node, life));
+      await deleteDatabase(diskName(cluster, generation, node, life));
     const name = diskName(cluster, generation, node, destroyed + 1);
     if (destroyed > 0) return { node, name, state: 'destroyed', image: null, window: null };
     const release = await locks.hold(name);

@@ -5,7 +5,8 @@ import { expect, test, vi } from 'vitest';
 import type { Plain } from '../../base/plain.ts';
 import { imageDigest, MemoryDisk } from '../../sim/memory-disk.ts';
 import { DISK_STORES, type DiskKey, type DiskOp, type DiskStore } from '../../tikv/node/node.ts';
-import { deleteDisk, diskName, IdbDisk } from './idb-disk.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
+import { diskName, IdbDisk } from './idb-disk.ts';
 
 let databases = 0;
 const freshName = () => diskName(`test${databases++}`, 1, 's1');
@@ -84,7 +85,7 @@ test('after any commits, the database holds exactly what the disk in memory hold
           commits.length === 0 ? null : { ...window((commits.length - 1) * 1000), era: 0 },
         );
         reopened.close();
-        await deleteDisk(name);
+        await deleteDatabase(name);
       },
     ),
     { numRuns: 150 },

@@ -6,7 +6,7 @@
 // stored as readable plain data.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
-import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
+import { unwrap, type IDBPDatabase } from 'idb';
 import { assert, must } from '../../base/assert.ts';
 import { isPlain, type Plain } from '../../base/plain.ts';
 import type { DiskBackend } from '../../sim/host.ts';
@@ -20,7 +20,7 @@ import {
   type DiskOp,
   type DiskStore,
 } from '../../tikv/node/node.ts';
-import { DamagedData, isClosed, openWithFormat, waitFor } from '../protocol/stored.ts';
+import { DamagedData, isClosed, openWithFormat } from '../protocol/stored.ts';
 
 /** The window whose writes were committed last, and the era of the node's life that ran it. */
 export interface StoredWindow {
@@ -184,9 +184,6 @@ export async function fillDisk(name: string, image: DiskImage): Promise<void> {
   const disk = await IdbDisk.open(name);
   await disk.fill(image).finally(() => disk.close());
 }
-
-/** Deletes a disk. Resolves when it is gone, even if it never existed. */
-export const deleteDisk = (name: string): Promise<void> => waitFor(name, deleteDB(name));
 
 function apply(rows: IDBObjectStore, op: DiskOp): void {
   switch (op.type) {

@@ -9,7 +9,8 @@ import { regionStatesOn } from '../../tikv/raftstore/engines.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { imageDigest } from '../../sim/memory-disk.ts';
 import type { FoundDisk } from './disks.ts';
-import { deleteDisk, fillDisk } from './idb-disk.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
+import { fillDisk } from './idb-disk.ts';
 
 export type Images = readonly (readonly [NodeId, DiskImage])[];
 
@@ -117,7 +118,7 @@ export async function mendDisks(
   if (contradicts !== undefined && (!whole || others.length > 0 || !agrees))
     throw new DisksDiffer(`The disk of ${contradicts.node} does not match its history.`);
   for (const { node, name, state } of wrong) {
-    if (state === 'lost') await deleteDisk(name);
+    if (state === 'lost') await deleteDatabase(name);
     await fillDisk(name, right.get(node) ?? {});
   }
   return wrong.map(({ node }) => node);

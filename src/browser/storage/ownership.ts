@@ -5,7 +5,8 @@
 // it open, so deleting the token succeeds once its tab is gone. An owner that is alive notices the attempt, puts its next token
 // into the row, and then lets the old one go: the other tab finds the row changed, and gives up.
 
-import { deleteDB, openDB, type IDBPDatabase } from 'idb';
+import { deleteDB, type IDBPDatabase } from 'idb';
+import { openDatabase } from '../protocol/database-requests.ts';
 
 /** These names are outside `loom/`, where every database belongs to a cluster. */
 // Untranslated: it names a database.
@@ -37,7 +38,7 @@ const isSame = (a: Row | undefined, b: Row | undefined): boolean =>
 
 /** Resolves with a function that gives `name` up again, or with null if another tab owns it. Rejects if nothing can be stored. */
 export async function own(name: string, options: OwnershipOptions): Promise<(() => void) | null> {
-  const rows = await openDB(OWNERS, 1, {
+  const rows = await openDatabase(OWNERS, 1, {
     upgrade: (fresh) => void fresh.createObjectStore('rows'),
     blocking: (): void => rows.close(),
   });
@@ -132,7 +133,7 @@ class Ownership {
 }
 
 function openToken(row: Row): Promise<Token> {
-  const opening = openDB(tokenName(row)).then((database) => ({
+  const opening = openDatabase(tokenName(row)).then((database) => ({
     challenged: new Promise<void>((resolve) => {
       for (const type of ['versionchange', 'close'])
         database.addEventListener(type, () => resolve());

@@ -2,12 +2,13 @@
 // stored here before it is carried out. (determinism.md#write-ahead, #reloads, #one-owner)
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
-import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
+import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
 import type { InputKey } from '../../sim/key.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { FIRST_EDITION } from '../../tikv/editions.ts';
 import { isInputKey } from './idb-disk.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
 import { DamagedData, openWithFormat } from '../protocol/stored.ts';
 
 /** How a recording begins. `build` is the version of Loom that began it; any version may go on with it. */
@@ -152,7 +153,8 @@ export class SessionDb {
 }
 
 /** Takes the whole database away. */
-export const deleteSession = (cluster: string): Promise<void> => deleteDB(sessionName(cluster));
+export const deleteSession = (cluster: string): Promise<void> =>
+  deleteDatabase(sessionName(cluster));
 
 const commandsOf = (generation: number, from = 0): IDBKeyRange =>
   IDBKeyRange.bound([generation, from], [generation, []]);

@@ -1,29 +1,28 @@
 // Measures, dumps and deletes Loom's databases, whatever they contain. Nothing here trusts what it reads.
 
-import { deleteDB, openDB } from 'idb';
-import { reasonOf, waitFor } from '../protocol/stored.ts';
+import { deleteDatabase, listDatabases, openDatabase } from '../protocol/database-requests.ts';
+import { reasonOf } from '../protocol/stored.ts';
 
 /** The databases whose names begin with one of these prefixes, in the order of their names. */
 export async function databasesUnder(...prefixes: readonly string[]): Promise<string[]> {
-  const names = (await indexedDB.databases()).flatMap(({ name }) => name ?? []);
+  const names = (await listDatabases()).flatMap(({ name }) => name ?? []);
   return names.filter((name) => prefixes.some((prefix) => name.startsWith(prefix))).toSorted();
 }
 
 export async function deleteUnder(prefix: string): Promise<void> {
-  for (const name of await databasesUnder(prefix)) await waitFor(name, deleteDB(name));
+  for (const name of await databasesUnder(prefix)) await deleteDatabase(name);
 }
 
 type Row = readonly [key: unknown, value: unknown];
 
 async function rowsOf(name: string): Promise<[store: string, rows: Row[]][]> {
-  const opening = openDB(name, undefined, {
+  const database = await openDatabase(name, undefined, {
     // A database that was deleted meanwhile must not come back without its object stores.
     upgrade(_database, _from, _to, creation) {
       creation.done.catch(() => undefined);
       creation.abort();
     },
   });
-  const database = await waitFor(name, opening);
   try {
     const read = async (store: string): Promise<[string, Row[]]> => {
       const transaction = database.transaction(store, 'readonly');

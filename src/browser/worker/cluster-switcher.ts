@@ -9,6 +9,7 @@ import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import { clusterProblem, refuse, seedProblem } from '../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { misfitWords } from '../../projections/commands/refusal-words.ts';
+import type { Recording } from '../../sim/recording.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import {
   freshPlan,
@@ -39,7 +40,8 @@ import { sessionName, type SessionDb } from '../storage/session-db.ts';
 import { type ClusterPlan, type Clusters, type Done } from '../protocol/session-types.ts';
 import type { Opened } from './start-recording.ts';
 import { deleteUnder, dumpUnder, sizeUnder } from '../storage/stored-rows.ts';
-import { DamagedData, reasonOf, reportWaiting } from '../protocol/stored.ts';
+import { reportWaiting } from '../protocol/database-requests.ts';
+import { DamagedData, reasonOf } from '../protocol/stored.ts';
 
 const lockName = (id: string): string => `loom/${id}`;
 const DONE: Done = { ok: true };
@@ -270,21 +272,28 @@ export class ClusterSwitcher {
   async #hold(entry: ClusterEntry, work: (home: Home) => Promise<void>): Promise<void> {
     this.#show(entry);
     this.#cluster.set({ phase: { name: 'starting' } });
-    const release = await claim(this.#locks, lockName(entry.id), () => this.#yield());
-    if (release === null) return this.#yield();
-    this.#held = { release, session: null };
+    const held = await this.#claim(entry);
+    if (held === null) return;
     // Only the lock's holder may list a new cluster or trust a row: until now, another tab could change it.
     if (entry.starting === true) await this.#list?.put(entry);
     else if ((await this.#list?.isCurrent(entry)) === false)
       return this.#leave().then(() => this.#openRecent(entry.id));
     try {
-      await work({ entry, session: await this.#connectSession(this.#held, entry.id) });
+      await work({ entry, session: await this.#connectSession(held, entry.id) });
       // A full storage does not remember it, and that is all.
       await this.#list?.setRecent(entry.id).catch(() => undefined);
     } catch (error) {
       if (!(error instanceof DamagedData) || !error.later) throw error;
       this.#newer(error);
     }
+  }
+
+  /** Null if another tab has the cluster's lock. */
+  async #claim({ id }: ClusterEntry): Promise<Held | null> {
+    const release = await claim(this.#locks, lockName(id), () => this.#yield());
+    if (release === null) this.#yield();
+    this.#held = release && { release, session: null };
+    return this.#held;
   }
 
   /** Another tab owns the cluster. */
@@ -418,17 +427,19 @@ export class ClusterSwitcher {
       if (before === null) await this.#openRecent();
       else if (this.#list !== null) await this.#open(before);
       else if (recording === undefined) await this.#beginNew(before);
-      // Its recording is all that is left of a cluster in memory.
-      else
-        await this.#begin(before, (home) =>
-          this.#cluster.run((around) => startFromRecording(home, recording, around)),
-        );
+      else await this.#resume(before, recording);
     };
-    await this.#leave();
     try {
+      await this.#leave();
       await begin();
       return DONE;
     } catch (error) {
+      if ((await this.isInterrupted()) && this.#interruptions.has('lost')) {
+        await this.#leave();
+        await discard().catch(() => undefined);
+        if (before !== null && recording !== undefined) await this.#resume(before, recording);
+        return refuse(t('The browser closed or cleared Loom’s storage.'), 'cannot-start');
+      }
       await this.#back();
       return (
         refusalOf(error, this.#cluster) ??
@@ -438,6 +449,15 @@ export class ClusterSwitcher {
         )
       );
     }
+  }
+
+  /** Runs a cluster in memory when its recording is all that is left. After a loss, `recover` then stores it. */
+  async #resume(entry: ClusterEntry, recording: Recording): Promise<void> {
+    const isStored = this.#list !== null;
+    this.#show(entry);
+    if (isStored && (await this.#claim(entry)) === null) return;
+    await this.#cluster.run((around) => startFromRecording(null, recording, around));
+    this.#cluster.set({ isBehindOnStoring: isStored });
   }
 
   /** The engine stumbles over a recording that is followed: what was open before it is opened again. */

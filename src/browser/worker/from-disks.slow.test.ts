@@ -8,7 +8,8 @@ import { runLine } from '../../lab/run-line.ts';
 import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
 import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
 import type { RunningCluster } from './running-cluster.ts';
-import { deleteDisk, diskName } from '../storage/idb-disk.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
+import { diskName } from '../storage/idb-disk.ts';
 import { startNew } from './live-cluster.ts';
 import { deleteSession, SessionDb, sessionName } from '../storage/session-db.ts';
 
@@ -233,7 +234,7 @@ test('a setting that this version of Loom refuses costs the setting, not the clu
 });
 
 const lose = (stored: Stored, ...nodes: string[]) =>
-  Promise.all(nodes.map((node) => deleteDisk(stored.disk(node))));
+  Promise.all(nodes.map((node) => deleteDatabase(stored.disk(node))));
 
 test('one store’s database deleted: the store counts as destroyed, the others have its data', async () => {
   const stored = await Stored.written();

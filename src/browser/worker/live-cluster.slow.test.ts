@@ -11,7 +11,8 @@ import { checkpointBefore } from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
 import { redoLog } from '../storage/disk-log.ts';
 import { startFromDisks } from './from-disks.ts';
-import { deleteDisk, diskName, IdbDisk } from '../storage/idb-disk.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
+import { diskName, IdbDisk } from '../storage/idb-disk.ts';
 import { Savepoints } from './savepoints.ts';
 import {
   startFromRecording,
@@ -291,7 +292,7 @@ test('a store whose database is gone does not come back with an empty one', asyn
   );
   await conductor.advance(conductor.now + 300_000);
   await conductor.give({ type: 'kill', node: 's1' });
-  await deleteDisk(diskName(at.entry.id, 1, 's1'));
+  await deleteDatabase(diskName(at.entry.id, 1, 's1'));
   const given = await conductor.give({ type: 'restart', node: 's1' });
   expect(given).toMatchObject({
     refusal: { kind: 'host-died', error: expect.stringContaining('gone') },

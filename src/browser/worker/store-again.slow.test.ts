@@ -122,6 +122,69 @@ test('a clearing may come at any point of the repair, or of a change of history'
   await expectKeys(await reload(page), 'abc');
 });
 
+test('a clearing may leave a transaction without an answer', async () => {
+  const page = await load('one');
+  await put(page, 'a');
+  const committing = vi.spyOn(IDBTransaction.prototype, 'commit');
+  committing.mockImplementation(function (this: IDBTransaction) {
+    if (!this.db.name.endsWith('/log')) return;
+    committing.mockRestore();
+    const dispatch = this.dispatchEvent.bind(this);
+    // The fake takes only events of its own shape.
+    this.dispatchEvent = ({ type }) =>
+      type === 'complete' ||
+      dispatch({ type, initialized: true, eventPath: [], AT_TARGET: 2 } as never);
+    void clear();
+  });
+  await put(page, 'b');
+  await expectKeys(await reload(page), 'ab');
+});
+
+test('the repair repeats requests that get no answer', async () => {
+  const page = await load('one');
+  await put(page, 'a');
+  const deleting = deleteDB('loom/clusters');
+  vi.spyOn(indexedDB, 'open').mockReturnValueOnce(new IDBOpenDBRequest());
+  vi.spyOn(indexedDB, 'deleteDatabase').mockReturnValueOnce(new IDBOpenDBRequest());
+  vi.spyOn(indexedDB, 'databases').mockReturnValueOnce(new Promise(() => undefined));
+  await deleting;
+  await put(page, 'b');
+  await expectKeys(await reload(page), 'ab');
+});
+
+test.each([true, false])(
+  'a clearing that ends a switch brings the earlier cluster back (Web Locks %s)',
+  async (webLocks) => {
+    startBrowser(webLocks);
+    const page = await load();
+    const { call } = page;
+    const file = await call.export();
+    await put(page, 'a');
+    for (const change of [
+      () => call.create(PLAN),
+      () => call.import(file, 'end'),
+      () => call.startOver(),
+    ]) {
+      const creating = vi.spyOn(IDBDatabase.prototype, 'createObjectStore');
+      creating.mockImplementation(function (this: IDBDatabase, name) {
+        creating.mockRestore();
+        void clear();
+        return this.createObjectStore(name);
+      });
+      expect(await change()).toMatchObject({
+        ok: false,
+        reason: expect.stringContaining('cleared'),
+      });
+      await expectKeys(page, 'a');
+      expect(page.session.state().notices).toMatchObject([
+        { kind: 'storage-lost', cluster: 'stored' },
+      ]);
+      expect((await call.list()).clusters).toHaveLength(1);
+    }
+    await expectKeys(await reload(page), 'a');
+  },
+);
+
 test('every tab stores its own cluster again, and a recording plays on', async () => {
   const one = await load();
   const other = await load();
