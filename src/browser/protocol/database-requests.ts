@@ -37,8 +37,11 @@ interface Wait {
 
 /** A request that is dropped, or queues behind another tab's blocked request, gets no event, so only a timer can notice. */
 function waitFor<T>(answer: Promise<T>, { name, slow, repeat }: Wait): Promise<T> {
+  const factory = globalThis.indexedDB;
   let seconds = 0;
   const timer = setInterval(() => {
+    // Tests replace the factory, and a request must not be repeated in another one.
+    if (globalThis.indexedDB !== factory) return clearInterval(timer);
     seconds += 1;
     if (wasOpeningAborted) collectGarbage();
     if (Number.isInteger(Math.log2(seconds))) repeat?.();
