@@ -43,6 +43,8 @@ const SEEDS = [
   502_376,
   // A lost rollback of the primary was only a mark on another transaction's commit record.
   600_811,
+  // A second outdated survivor applies the split whose half was salvaged.
+  730_522,
 ];
 
 const trials: Trial[] = [];
@@ -73,6 +75,7 @@ test.each([
   ['a replica that was told of its removal waits for its disk', 710_342],
   ['a Region that PD never heard of needs an outdated replica to go', 710_476],
   ['a survivor applies its own removal', 710_481],
+  ['a survivor still has PD’s word that it may delete', 720_334],
   ['a snapshot narrows a survivor', 710_625],
   ['a snapshot brings keys that were to be lost', 710_467],
   ['a survivor has not read its disk yet', 710_759],
@@ -94,6 +97,8 @@ test.each([
   ['pd/await-readers', 6],
   ['pd/outrank-forgotten', 7],
   ['raftstore/removal-lease', 1],
+  ['pd/outrank-missed-split', 730_522],
+  ['pd/bury-with-whole-map', 740_132],
 ])('a storm finds the harm without %s', async (rule, seed) => {
   expect((await stormWithout(rule, seed, 60)).breaches).not.toEqual([]);
 });

@@ -64,6 +64,8 @@ const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
 /** Their harm needs one exact order of events, which a true story or a test plays. */
 const SHOWN_BY_SCRIPTS = [
+  'pd/bury-with-whole-map',
+  'pd/outrank-missed-split',
   'pd/force-above-terms',
   'pd/forget-unheld-regions',
   'client/commit-record-decides',
@@ -86,6 +88,7 @@ export const whyHarmless = (rule: string): string | null =>
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
   [['raftstore/room-among-answering'], fullDiskMix],
   [['raftstore/drop-leftovers'], replacementMix],
+  [['pd/bury-with-whole-map'], drawMix],
   [['pd/refit-replicas'], tightRulesMix],
   [['raftstore/drop-unused-peers'], emptyPeerMix],
   [CORRECTIONS.filter((rule) => !lackedBy(2).includes(rule)), drawMix],

@@ -46,6 +46,8 @@ const ADDED = {
     // Unsafe recovery.
     'pd/outrank-forgotten',
     'raftstore/removal-lease',
+    'pd/outrank-missed-split',
+    'pd/bury-with-whole-map',
   ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 

@@ -93,6 +93,12 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'pd/name-holdup': () =>
     t('The forced leader cannot report until every other survivor has answered it.'),
   'pd/force-above-terms': () => t('A voter ignores a vote request from a term below its own.'),
+  'pd/outrank-missed-split': () =>
+    t('Otherwise that split could bring back a second Region for the same keys.'),
+  'pd/bury-with-whole-map': () =>
+    t(
+      'A missing Region may have its leader on that store, and PD would refuse its heartbeats for good.',
+    ),
   'pd/outrank-forgotten': () =>
     t(
       'A client may have cached a lost version. If that version came back with other keys, its scans would skip some.',

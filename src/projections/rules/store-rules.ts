@@ -232,6 +232,17 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
       ),
     found: (_, holds) => (holds ? t('it waits for PD') : t('it deletes the replica at once')),
   },
+  'pd/outrank-missed-split': {
+    rule: () =>
+      t('Salvaged keys get a version above that of any split that a survivor may still apply.'),
+    found: (_, holds) => (holds ? t('the version jumps ahead') : t('a lost version can come back')),
+  },
+  'pd/bury-with-whole-map': {
+    rule: () =>
+      t('PD makes a deleted store a tombstone only while it knows a Region for every key.'),
+    found: (_, holds) =>
+      holds ? t('PD waits for the missing Regions') : t('PD takes the store for empty'),
+  },
   'pd/liveness-by-heartbeat': {
     rule: () =>
       t('PD tells whether a store is alive by its heartbeats, even after the store was deleted.'),

@@ -1,7 +1,7 @@
 // Which keys the surviving stores had when an unsafe recovery began. An empty Region in their place is no loss that the
 // judges excuse: the recovery threw that data away.
 
-import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { storeNode, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { partsOutside, type Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 
@@ -13,12 +13,18 @@ export interface SurvivingKeys {
   survived: readonly (Region & { readonly store: NodeId })[];
   /** The survivors have yet to report, and first finish what their lost leaders had begun. */
   isCollecting: boolean;
+  /** The stores that PD has not seen fall silent. */
+  readonly heard: Set<StoreId>;
+  /** PD had restarted, and gave up such a store. What it had told the survivors of their majority may not have run out. */
+  isEarly: boolean;
 }
 
 export const newSurvivingKeys = (): SurvivingKeys => ({
   replicas: new Map(),
   survived: [],
   isCollecting: false,
+  heard: new Set(),
+  isEarly: false,
 });
 
 export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord): void {
@@ -45,10 +51,18 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
       return;
     case 'node/destroyed':
       return void replicas.delete(event.node);
+    case 'pd/store-changed':
+      if (event.store.state === 'Up') keys.heard.add(event.store.id);
+      else if (event.store.state !== 'Tombstone') keys.heard.delete(event.store.id);
+      return;
     case 'pd/recovery-stage':
       keys.isCollecting = event.stage === 'CollectReport';
       if (!keys.isCollecting) return;
-      for (const store of event.failed) replicas.delete(storeNode(store));
+      keys.isEarly = event.failed.some((store) => keys.heard.has(store));
+      for (const store of event.failed) {
+        replicas.delete(storeNode(store));
+        keys.heard.delete(store);
+      }
       keys.survived = [...replicas].flatMap(([store, held]) =>
         [...held.values()].map((region) => ({ ...region, store })),
       );
@@ -59,7 +73,9 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
 
 /** A committed removal and a leader's snapshot take keys from a survivor with or without a recovery. */
 function noteLastOrders(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
-  const isRemoval = event.type === 'raftstore/peer-destroyed' && event.reason === 'removed';
+  const isRemoval =
+    event.type === 'raftstore/peer-destroyed' &&
+    (event.reason === 'removed' || (keys.isEarly && event.reason === 'told'));
   if (!isRemoval && event.type !== 'raftstore/snapshot-installed') return;
   const before = keys.replicas.get(store)?.get(event.region);
   if (before === undefined) return;

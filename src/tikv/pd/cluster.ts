@@ -7,8 +7,8 @@ import { withFields, equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
-import { ignoresFailedStores } from '../raftstore/recovery-rules.ts';
-import type { Region } from '../raftstore/region.ts';
+import { buriesWithWholeMap, ignoresFailedStores } from '../raftstore/recovery-rules.ts';
+import { partsOutside, type Region } from '../raftstore/region.ts';
 import type { ConfigCommand, PdCommand, SchedulerCommand } from './command.ts';
 import { Coordinator } from './coordinator.ts';
 import type { PdEvent } from './event.ts';
@@ -32,6 +32,7 @@ import {
 } from './stores.ts';
 import type { MergeStep } from './operator.ts';
 import { noteMerge } from './possible-versions.ts';
+import { ALL_KEYS } from './recovery-remnants.ts';
 import { RECOVERY_TIMER, UnsafeRecovery } from './unsafe-recovery.ts';
 
 const STORES_TIMER = 'stores';
@@ -204,8 +205,17 @@ export class RaftCluster {
   /** Stores that went and hold nothing any more are buried. (PD: checkStores, BuryStore) */
   #bury(): void {
     for (const store of this.stores.all())
-      if (store.membership === 'Removing' && this.regions.on(store.id).length === 0)
+      if (store.membership === 'Removing' && this.#isEmpty(store.id))
         this.#putStore({ ...store, membership: 'Removed' });
+  }
+
+  /** A Region that is missing from the map, as it is during a recovery, may have a replica on the store. */
+  #isEmpty(store: StoreId): boolean {
+    if (this.regions.on(store).length > 0) return false;
+    const known = this.regions.all().map(({ region }) => region);
+    return (
+      partsOutside(ALL_KEYS, known).length === 0 || !buriesWithWholeMap(this.#parts.broken.rules)
+    );
   }
 
   // ---- Regions ---------------------------------------------------------------------------------------------

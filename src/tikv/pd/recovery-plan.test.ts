@@ -101,7 +101,7 @@ test('each hole gets an empty Region, unless an old replica holds its keys', () 
     ],
   });
   const regions = [
-    { startKey: '', endKey: 'f', epoch: { version: 2 }, peers: [{ storeId: 2 }] },
+    { startKey: '', endKey: 'f', epoch: { version: 4 }, peers: [{ storeId: 2 }] },
     { startKey: 'p', endKey: '' },
   ];
   expect(plan([middle, survivor(2)], [3], [], [1, 2])).toMatchObject({

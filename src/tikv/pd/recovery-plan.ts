@@ -3,6 +3,7 @@
 
 import { must } from '../../base/assert.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
+import { outranksMissedSplit } from '../raftstore/recovery-rules.ts';
 import type { Amendment, RecoveryPlan, Salvage } from '../raftstore/recovery.ts';
 import {
   highestEpoch,
@@ -180,11 +181,15 @@ function newRegion(
 }
 
 function salvagesOf(remnants: readonly Remnant[], planning: Planning): Salvage[] | null {
+  const { survivors, versions = {}, broken = [] } = planning;
+  const missed = outranksMissedSplit(broken)
+    ? [...survivors.map(({ region }) => region.epoch.version), ...Object.values(versions)]
+    : [];
   const salvages: Salvage[] = [];
   for (const { holder, ranges } of remnants) {
     const { region: from, store } = holder;
     const regions = ranges.map((range) =>
-      newRegion(range, store, from.epoch.version + 1, planning),
+      newRegion(range, store, Math.max(from.epoch.version, ...missed) + 1, planning),
     );
     if (!regions.every((region) => region !== null)) return null;
     salvages.push({ from, regions });

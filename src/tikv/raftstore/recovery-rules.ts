@@ -51,6 +51,14 @@ export const namesHoldup = (broken: Broken): boolean => inForce('pd/name-holdup'
 export const outranksForgotten = (broken: Broken): boolean =>
   inForce('pd/outrank-forgotten', broken);
 
+/** Whether salvaged keys get a version above that of any split that an outdated survivor may still apply. */
+export const outranksMissedSplit = (broken: Broken): boolean =>
+  inForce('pd/outrank-missed-split', broken);
+
+/** Whether PD buries a deleted store only while it knows a Region for every key. */
+export const buriesWithWholeMap = (broken: Broken): boolean =>
+  inForce('pd/bury-with-whole-map', broken);
+
 /** Whether a store deletes a replica on another node's word only while PD vouches that its keys have a majority. */
 export const leasesRemovals = (broken: Broken): boolean =>
   inForce('raftstore/removal-lease', broken);
