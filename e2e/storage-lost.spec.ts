@@ -77,6 +77,24 @@ for (const query of ['bench', 'host=one', 'host=workers'])
     expect(await page.evaluate(() => window.lab.export())).not.toContain('crash');
   });
 
+test('after all site data is cleared, the nodes run on and no other tab takes the cluster', async ({
+  page,
+}) => {
+  await openStopped(page, '?host=workers&seed=21');
+  await put(page, 'a');
+  await clear(page, 'all');
+  await expect(page.getByText(STORED).first()).toBeAttached();
+  const other = await page.context().newPage();
+  await other.goto('/?bench');
+  await expect.soft(other.getByRole('heading', { level: 1 })).toHaveText(/another tab/);
+  await other.close();
+  for (const line of ['kill s2', 'restart s2']) await run(page, line);
+  await put(page, 'b');
+  expect(await page.evaluate(() => window.lab.export())).not.toContain('crash');
+  await reload(page);
+  await expectKeys(page, 'ab');
+});
+
 test('during a lesson, the cluster and the progress are stored again, or else offered as a file', async ({
   page,
 }) => {

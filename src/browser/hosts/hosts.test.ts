@@ -36,7 +36,11 @@ function fakeLocks() {
     await before;
     return release;
   };
-  const locks: Locks = { exclusive: true, hold, held: () => Promise.resolve(new Set()) };
+  const locks: Locks = {
+    exclusive: true,
+    hold,
+    held: () => Promise.resolve(new Set(tails.keys())),
+  };
   return locks;
 }
 
@@ -53,7 +57,7 @@ function fakeThread(locks: Locks, threads: NodeThread[]): NodeThread {
     },
   };
   let node: IdbNode | null = null;
-  serve<NodeCalls>(port1, {
+  serve<Omit<NodeCalls, 'hold' | 'held'>>(port1, {
     greet: () => undefined,
     async start(boot, place, saved) {
       node = await IdbNode.start(boot, { ...place, locks: own }, saved);

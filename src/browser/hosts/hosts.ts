@@ -30,6 +30,9 @@ export interface NodeCalls {
   greet(): void;
   start(boot: Boot, place: NodePlace, saved?: Plain): void;
   run(request: RunRequest): NodeAnswer;
+  /** The worker holds this lock until it ends. */
+  hold(name: string): void;
+  held(): ReadonlySet<string>;
 }
 
 /** A worker with one node in it. */
@@ -143,7 +146,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
 }
 
 /** False if the worker's script cannot be fetched, as after a deployment or without a network. Its node then runs in this thread. */
-function loads(thread: NodeThread): Promise<boolean> {
+export function loads(thread: NodeThread): Promise<boolean> {
   return new Promise((resolve) => {
     thread.addEventListener('error', () => resolve(false));
     const greeted = connect<NodeCalls>(thread).call.greet();
@@ -250,8 +253,8 @@ class WorkerHost implements RunningNode {
       this.#thread.terminate();
       throw error;
     }
-    // The worker now holds its lock, and we queue behind it.
-    if (!this.#place.options.locks.exclusive) return;
+    // This thread queues behind the worker's lock, unless it cannot see it: there may be no locks, or two sets (worker-locks.ts).
+    if (!(await this.#place.options.locks.held()).has(this.#place.name)) return;
     this.#ended = this.#place.options.locks.hold(this.#place.name);
     void this.#ended.then(() => this.#die('Its thread ended without an error message.'));
   }

@@ -12,6 +12,8 @@ let node: IdbNode | null = null;
 
 const table: Answering<NodeCalls> = {
   greet: () => undefined,
+  hold: async (name) => void (await browserLocks().hold(name)),
+  held: () => browserLocks().held(),
   /** Resolves once the node holds its disk. */
   async start(boot: Boot, place: NodePlace, saved?: Plain): Promise<void> {
     node = await IdbNode.start(boot, { ...place, locks: browserLocks() }, saved);

@@ -58,7 +58,8 @@ interface Held {
 
 export class ClusterSwitcher {
   readonly #cluster: RunningCluster;
-  readonly #locks: Locks;
+  #locks: Locks;
+  readonly #locksAfterLoss: Locks;
   /** Null: nothing is stored. */
   #list: ClusterList | null = null;
   #shelf = storedShelf;
@@ -75,9 +76,10 @@ export class ClusterSwitcher {
   /** What `recover` has yet to deal with, and the database that it began with. */
   readonly #interruptions = new Map<Interruption['kind'], string>();
 
-  constructor(cluster: RunningCluster, locks: Locks) {
+  constructor(cluster: RunningCluster, locks: Locks, locksAfterLoss: Locks = locks) {
     this.#cluster = cluster;
     this.#locks = locks;
+    this.#locksAfterLoss = locksAfterLoss;
   }
 
   /** The page's first call. `moment`: what its address leads to, in place of the cluster that was open last. */
@@ -176,6 +178,7 @@ export class ClusterSwitcher {
     const cluster = this.#cluster;
     const { running } = cluster;
     running?.live.interrupt('lost');
+    this.#locks = this.#locksAfterLoss;
     // A new history that could not get its disks gets them here.
     await this.histories?.settled().catch(() => undefined);
     try {
@@ -207,9 +210,9 @@ export class ClusterSwitcher {
     return this.#connectSession(must(this.#held, 'a stored cluster'), entry.id);
   }
 
-  /** Without Web Locks, the lock was itself in a database. */
+  /** The lock may have gone with the databases. */
   async #claimAgain({ id }: ClusterEntry): Promise<void> {
-    if (this.#locks.exclusive || this.#held === null) return;
+    if (this.#held === null) return;
     this.#held.release();
     const release = await claim(this.#locks, lockName(id), () => this.#yield());
     if (release === null) this.#yield();

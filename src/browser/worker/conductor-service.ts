@@ -21,6 +21,7 @@ import { goLive, moves, RunningCluster, type Running } from './running-cluster.t
 import type { NodeThread } from '../hosts/hosts.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import { workerLocks } from '../hosts/worker-locks.ts';
 import { browserLocks, type Locks } from '../storage/locks.ts';
 import type { Stretch } from '../protocol/pace.ts';
 import {
@@ -107,7 +108,11 @@ class ConductorService {
       wallMs: () => performance.now(),
       checkpointEvery: options.checkpointEvery ?? CHECKPOINT_EVERY,
     });
-    this.#switcher = new ClusterSwitcher(this.#cluster, locks);
+    this.#switcher = new ClusterSwitcher(
+      this.#cluster,
+      locks,
+      spawn !== null && locks.exclusive ? workerLocks(spawn, locks) : locks,
+    );
     this.#cluster.historyLines = {
       run: (request) =>
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),

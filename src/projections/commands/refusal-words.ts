@@ -7,7 +7,7 @@ import type { Misfit } from '../../sim/replay.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { series } from '../state/format.ts';
 import { mistakeWords } from '../wording/expression-mistake-words.ts';
-import { asSentence } from '../wording/line.ts';
+import { asSentence, withoutStop } from '../wording/line.ts';
 
 /** One sentence says what is wrong. The advice is for someone who typed the command. */
 type Words = readonly [problem: string, advice?: string];
@@ -70,7 +70,7 @@ const WORDS: Table = {
     t('A majority of its members elects one within seconds: {line}', { line: WAIT_FOR_PD }),
   ],
   'host-died': ({ node, error }) => [
-    asSentence(error),
+    asSentence(withoutStop(error)),
     t('This counts as a power loss of {node}.', { node: nameOf(node) }),
   ],
 
