@@ -149,6 +149,11 @@ test.describe('on a first visit', () => {
     expect(await savedCluster(page)).toContain('"kill"');
     await page.evaluate(() => window.lab.stop());
     await shootThemes(page, 'failed-all');
+    for (const screen of ['Course', 'Workbench']) {
+      await button(page, screen).click();
+      await expect(page.getByText('Check your network')).toBeVisible();
+      await button(page, 'Back to your cluster').click();
+    }
     const hash = await page.evaluate(() => window.lab.hash());
     // From now on, a file arrives once it has failed.
     for (const name of failed) refused.delete(name);

@@ -2,16 +2,29 @@
 // has nothing better to do, so that a click later finds them there.
 
 import { createElement, lazy, useState, type ComponentType, type ReactNode } from 'react';
-import { tryOnce } from '../../browser/protocol/downloads.ts';
+import {
+  isStalled,
+  NotLoaded,
+  settledOrStalled,
+  tryOnce,
+} from '../../browser/protocol/downloads.ts';
 
 const loads: (() => Promise<unknown>)[] = [];
 const loadOf = new Map<unknown, () => Promise<unknown>>();
 
 let held: Promise<unknown> = Promise.resolve();
+let isHeld = false;
 
 /** No part is fetched until then, so that the first screen has the network to itself. */
 export function holdLaterParts(until: Promise<unknown>): void {
-  held = until;
+  isHeld = true;
+  held = until.finally(() => (isHeld = false));
+}
+
+/** A part that is shown must not leave its place blank while the styles wait for Try again. */
+async function failIfHeldUp(): Promise<void> {
+  if (!isStalled()) await settledOrStalled(held);
+  if (isHeld) throw new NotLoaded();
 }
 
 export const afterFirstScreen = <Module>(load: () => Promise<Module>): Promise<Module> =>
@@ -42,6 +55,7 @@ export function later<Name extends string, Module extends Record<Name, unknown>>
   const newLazy = (): ComponentType =>
     lazy(async () => {
       try {
+        await failIfHeldUp();
         return { default: await afterFirstScreen(fetchPart) };
       } catch (error) {
         renewals.push(() => (Lazy = newLazy()));

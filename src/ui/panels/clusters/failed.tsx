@@ -12,7 +12,7 @@ import { homeSession } from '../../actions/lesson/scene-threads.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { Button } from '../../components/button.tsx';
 import { tryAgain } from '../../components/loading.tsx';
-import { navigate, useRoute } from '../../navigation/navigate.ts';
+import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
 import { useUpdates } from '../../platform/updates.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
@@ -25,8 +25,9 @@ function drawAgain(): void {
   tryAgain();
 }
 
+/** If the workbench itself has failed, the first screen still shows the cluster. */
 function backToCluster(): void {
-  navigate(clusterScreen());
+  navigate(kindOf(routeNow()) === 'cluster' ? { screen: 'first' } : clusterScreen());
   drawAgain();
 }
 
@@ -53,7 +54,7 @@ interface WaysProps {
 function Ways({ canRetry, reloadHelps }: WaysProps): ReactNode {
   const home = homeSession();
   const state = useHomeState();
-  const isAway = useRoute(kindOf) !== 'cluster';
+  const isAway = useRoute(({ screen }) => screen !== 'first');
   const isRunning = home !== undefined && state?.phase.name === 'running';
   const isAtRisk = isRunning && !isAllStored(state);
   return (
