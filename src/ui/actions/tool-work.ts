@@ -8,7 +8,7 @@ import { txnOf } from '../../projections/transactions/transaction.ts';
 import { newLink } from '../../projections/state/world.ts';
 import { linkKey, type StableWorld, type World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
-import { costWords, type Cost, type Loss } from '../../projections/status/cost-words.ts';
+import type { Loss } from '../../projections/status/cost-words.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { IconName } from '../components/icon.tsx';
 import { isCut, isIsolated, statusOf } from '../state/cluster/readings.ts';
@@ -193,13 +193,6 @@ export function lossOf(world: StableWorld, tool: Tool, store: NodeId): Loss | nu
   if (tool === 'kill') return isAlive(world, store) ? tool : null;
   if (tool === 'pause') return node.status === 'up' ? tool : null;
   return tool === 'cut' && !isIsolated(world, store) ? tool : null;
-}
-
-/** What using the tool on the target would cost. It is null if nothing would be taken away. */
-export function costOf(world: StableWorld, tool: Tool, target: Target): Cost | null {
-  if (target.type !== 'node') return null;
-  const loss = lossOf(world, tool, target.node);
-  return loss === null ? null : costWords(world, loss, target.node);
 }
 
 const DISK_FAULTS = {

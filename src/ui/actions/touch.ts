@@ -15,7 +15,7 @@ import {
   type Tool,
 } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { commandsOf, costOf, toolTargets } from './tool-work.ts';
+import { commandsOf, lossOf, toolTargets } from './tool-work.ts';
 import { actAll } from './tools.ts';
 
 export const EMPTY_HAND = { tool: null, toolKept: false, toolEnd: null } as const;
@@ -39,10 +39,10 @@ export function touch(live: Live, target: Target, keep = false): boolean {
   }
   const commands = commandsOf(live.source.world, tool, target);
   if (commands === null) return false;
-  const cost = () => costOf(live.source.world, tool, target);
+  const hasCost = target.type === 'node' && lossOf(live.source.world, tool, target.node) !== null;
   const { aim, asksFirst } = useAim.getState();
-  if (asksFirst && !isSameThing(aim?.thing, target) && cost() !== null) {
-    aimAt({ thing: target, tool, cost });
+  if (asksFirst && !isSameThing(aim?.thing, target) && hasCost) {
+    aimAt({ thing: target, tool });
     return true;
   }
   give(live, commands);

@@ -5,7 +5,8 @@ import type { World } from '../../../projections/state/world.ts';
 import { thingId } from '../../state/selection/things.ts';
 import type { Target, Tool } from '../../state/selection/viewer-store.ts';
 import { askWhy } from '../open-why.ts';
-import { commandsOf, costOf, toolKind } from '../tool-work.ts';
+import { costOf } from '../tool-cost.ts';
+import { commandsOf, toolKind } from '../tool-work.ts';
 import { give, selectThing, showDetails } from '../touch.ts';
 import type { Action } from './action.ts';
 

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
 import { elementOf, targetOf } from '../../actions/thing-element.ts';
-import { commandsOf, costOf } from '../../actions/tool-work.ts';
+import { commandsOf } from '../../actions/tool-work.ts';
 import { wantsEnd } from '../../actions/touch.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { typeScale, useScreenKind } from '../../components/use-size.ts';
@@ -36,7 +36,7 @@ function useToolAim(): void {
       const [thing] = targetOf(target) ?? [];
       if (asksFirst || isSameThing(thing, aim?.thing)) return;
       if (thing?.type === 'node' && commandsOf(source.world, tool, thing) !== null)
-        aimAt({ thing, tool, cost: () => costOf(source.world, tool, thing) });
+        aimAt({ thing, tool });
       else if (aim !== null) aimAt(null);
     };
     const stop = new AbortController();

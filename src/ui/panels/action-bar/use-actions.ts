@@ -5,6 +5,7 @@ import { equalPlain } from '../../../base/plain.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { watchActions } from '../../actions/table/table.ts';
 import type { Cost } from '../../../projections/status/cost-words.ts';
+import { costOf } from '../../actions/tool-cost.ts';
 import type { Aim } from '../../state/selection/aim-store.ts';
 import { useLive, useModel, type Live } from '../../state/cluster/live.ts';
 
@@ -28,4 +29,11 @@ export function useActions(list: (live: Live) => readonly Action[]): readonly Ac
 
 /** What an action would cost now. It follows the cluster while the action is pointed at. */
 export const useCost = (aim: Aim | null | undefined): Cost | null =>
-  useModel(() => aim?.cost?.() ?? null, [aim]);
+  useModel(
+    (world) => {
+      const { cost, tool, thing } = aim ?? {};
+      if (cost !== undefined) return cost();
+      return tool && thing ? costOf(world, tool, thing) : null;
+    },
+    [aim],
+  );

@@ -8,6 +8,7 @@ import type { Target, Tool } from './viewer-store.ts';
 export interface Aim {
   readonly thing?: Target | undefined;
   readonly tool?: Tool | undefined;
+  /** Without it, the cost is the tool's. */
   readonly cost?: (() => Cost | null) | undefined;
 }
 
