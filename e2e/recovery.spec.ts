@@ -38,6 +38,7 @@ test('the page asks before it loses writes', async ({ page }) => {
 
   // A paused survivor holds the recovery up, however fast time runs.
   await run(page, 'pause s1');
+  await expect(view).toContainText('S1 cannot answer PD');
   await button('Recover and lose two writes').click();
   await button('Abort the recovery').press('Enter');
   await expect(view).toContainText('because you aborted it');

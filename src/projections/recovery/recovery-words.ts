@@ -70,7 +70,7 @@ export function riskSentences({ regions }: RecoveryForecast): string[] {
   );
   if (regions.some(({ isCatchingUp }) => isCatchingUp))
     sentences.push(t('A survivor is still catching up, so less may be lost.'));
-  return sentences.length === 0 ? [] : [...new Set(sentences), t('As things stand:')];
+  return sentences.length === 0 ? [] : [...new Set(sentences), t('If nothing changes:')];
 }
 
 /** Writes that the text lists for one Region. The rest are counted. */

@@ -44,7 +44,8 @@ test('store:N6 nobody makes a snapshot for a store that has no room for it', asy
 });
 
 test('store:N7 a peer that is told that it is gone while it installs a snapshot goes afterwards', async () => {
-  const w = await led({ stores: 4 });
+  // With the lease, such a peer stays until it is told again.
+  const w = await led({ stores: 4, broken: ['raftstore/removal-lease'] });
   await w.do(put('a'));
   const members = w.eventsOf('s1', 'raftstore/peer-started')[0]?.region.peers ?? [];
   const fromPeer = members.find(({ storeId }) => storeId === 1) as Peer;

@@ -10,7 +10,8 @@ import {
   type RegionForecast,
 } from '../../../projections/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../../../projections/recovery/recovery-transactions.ts';
-import { mapped } from '../../../projections/cluster/region-map.ts';
+import { pdNode } from '../../../projections/cluster/pd-group.ts';
+import { mapped, reaches } from '../../../projections/cluster/region-map.ts';
 import { capital, listed, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
@@ -64,6 +65,13 @@ export const CELLS = 2;
 /** The lanes have a margin at each end: this share of what happened, and at least a millisecond. */
 const MARGIN_SHARE = 0.25;
 const MARGIN_MIN: Micros = 1000;
+
+/** The stores that PD will ask, but that are stopped or cut off from it. */
+export const silentSurvivors = (world: World, failed: readonly StoreId[]): NodeId[] =>
+  Object.values(world.pd.stores)
+    .filter(({ id, state }) => state !== 'Tombstone' && !failed.includes(id))
+    .map(({ node }) => node)
+    .filter((node) => world.nodes[node]?.status !== 'up' || !reaches(world, node, pdNode(world)));
 
 export function recoveryModel(
   world: World,
