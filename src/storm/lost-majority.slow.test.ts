@@ -99,6 +99,7 @@ test.each([
   ['raftstore/removal-lease', 1],
   ['pd/outrank-missed-split', 730_522],
   ['pd/bury-with-whole-map', 740_132],
+  ['pd/bury-with-whole-map', 770_085],
 ])('a storm finds the harm without %s', async (rule, seed) => {
   expect((await stormWithout(rule, seed, 60)).breaches).not.toEqual([]);
 });

@@ -239,7 +239,9 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
   },
   'pd/bury-with-whole-map': {
     rule: () =>
-      t('PD makes a deleted store a tombstone only while it knows a Region for every key.'),
+      t(
+        'PD makes a deleted store a tombstone only while it knows a Region for every key, and no unsafe recovery is running.',
+      ),
     found: (_, holds) =>
       holds ? t('PD waits for the missing Regions') : t('PD takes the store for empty'),
   },

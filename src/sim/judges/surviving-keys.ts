@@ -71,7 +71,7 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
   }
 }
 
-/** A committed removal and a leader's snapshot take keys from a survivor with or without a recovery. */
+/** A committed removal and a leader's snapshot take keys from a survivor with or without a recovery. So does news that it may still trust. */
 function noteLastOrders(keys: SurvivingKeys, store: NodeId, event: JournalRecord['event']): void {
   const isRemoval =
     event.type === 'raftstore/peer-destroyed' &&

@@ -205,17 +205,16 @@ export class RaftCluster {
   /** Stores that went and hold nothing any more are buried. (PD: checkStores, BuryStore) */
   #bury(): void {
     for (const store of this.stores.all())
-      if (store.membership === 'Removing' && this.#isEmpty(store.id))
+      if (store.membership === 'Removing' && this.#mayBury(store.id))
         this.#putStore({ ...store, membership: 'Removed' });
   }
 
-  /** A Region that is missing from the map, as it is during a recovery, may have a replica on the store. */
-  #isEmpty(store: StoreId): boolean {
+  /** A Region that is missing from the map may have a replica on the store, and a recovery needs the store's reports. */
+  #mayBury(store: StoreId): boolean {
     if (this.regions.on(store).length > 0) return false;
+    if (!buriesWithWholeMap(this.#parts.broken.rules)) return true;
     const known = this.regions.all().map(({ region }) => region);
-    return (
-      partsOutside(ALL_KEYS, known).length === 0 || !buriesWithWholeMap(this.#parts.broken.rules)
-    );
+    return !this.recovery.isRunning && partsOutside(ALL_KEYS, known).length === 0;
   }
 
   // ---- Regions ---------------------------------------------------------------------------------------------

@@ -55,7 +55,7 @@ export const outranksForgotten = (broken: Broken): boolean =>
 export const outranksMissedSplit = (broken: Broken): boolean =>
   inForce('pd/outrank-missed-split', broken);
 
-/** Whether PD buries a deleted store only while it knows a Region for every key. */
+/** Whether PD buries a deleted store only while it knows a Region for every key, and no unsafe recovery is running. */
 export const buriesWithWholeMap = (broken: Broken): boolean =>
   inForce('pd/bury-with-whole-map', broken);
 
