@@ -160,10 +160,16 @@ test('a tab works on when the next service worker activates under it', async ({ 
   // If the page fetches anything just as the next worker is installed, Chromium lets that worker wait until the old one has
   // stopped. A worker that a debugger is attached to does not stop by itself, so the test stops it.
   const devtools = await page.context().newCDPSession(page);
+  // Only the old worker may be stopped, because the next one may be activating by then.
+  const ids: number[] = [];
+  devtools.on('ServiceWorker.workerVersionUpdated', ({ versions }) =>
+    ids.push(...versions.map(({ versionId }) => Number(versionId))),
+  );
   await devtools.send('ServiceWorker.enable');
+  await expect.poll(() => new Set(ids).size).toBe(2);
   const hasChanged = async (): Promise<boolean> => {
     if (await update.evaluate(({ registration }) => registration.waiting !== null))
-      await devtools.send('ServiceWorker.stopAllWorkers');
+      await devtools.send('ServiceWorker.stopWorker', { versionId: `${Math.min(...ids)}` });
     return update.evaluate(({ controller }) => navigator.serviceWorker.controller !== controller);
   };
   await expect.poll(hasChanged, { timeout: 60_000 }).toBe(true);
