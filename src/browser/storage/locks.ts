@@ -27,8 +27,8 @@ function webLocks(manager: LockManager): Locks {
     exclusive: true,
     hold: (name, signal) =>
       new Promise<Release>((granted, refused) => {
-        // Not the manager's own way of giving up: an abort while the request is on its way to it would be overheard.
         signal?.throwIfAborted();
+        // Not the manager's own way of giving up: an abort while the request is on its way to it would be overheard.
         signal?.addEventListener('abort', () => refused(new DOMException('', 'AbortError')));
         const held = () =>
           new Promise<void>((release) => {

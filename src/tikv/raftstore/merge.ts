@@ -7,7 +7,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Entry, EntryType } from '../raft/entry.ts';
 import { sized, varint, type ByteReader } from './byte-codec.ts';
 import { decodeRegion, encodeRegion } from './region-codec.ts';
-import { peerOn, type Region } from './region.ts';
+import { type Bounds, peerOn, type Region } from './region.ts';
 
 export type MergeCommand =
   /** Every peer of the source has the log below `minIndex`. The merge holds only for this epoch of `target`. */
@@ -41,7 +41,7 @@ export const areOnSameStores = (a: Region, b: Region): boolean =>
   a.peers.every(({ storeId, role }) => peerOn(b, storeId)?.role === role);
 
 /** True if every key of `inner` lies in `outer`. */
-export const covers = (outer: Region, inner: Region): boolean =>
+export const covers = (outer: Bounds, inner: Bounds): boolean =>
   outer.startKey <= inner.startKey &&
   (outer.endKey === '' || (inner.endKey !== '' && inner.endKey <= outer.endKey));
 

@@ -16,6 +16,7 @@ import {
   unapplied,
   type ForceParts,
 } from './forced-leader.ts';
+import { covers } from './merge.ts';
 import type { PeerFsm } from './peer.ts';
 import {
   distrustsNews,
@@ -34,7 +35,7 @@ import {
   type StoreReport,
   type Stranded,
 } from './recovery.ts';
-import { partsOutside, regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
+import { regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
 import { writeSalvage } from './salvage.ts';
 import { stageClear } from './stale-data.ts';
 
@@ -119,7 +120,7 @@ export class StoreRecovery {
     if (this.sparesReplicas) return true;
     if (range === null) return false;
     return this.#state.stranded.some((keys) =>
-      keys.isUnknown ? partsOutside(range, [keys]).length === 0 : regionsOverlap(keys, range),
+      keys.isUnknown ? covers(keys, range) : regionsOverlap(keys, range),
     );
   }
 
