@@ -12,6 +12,7 @@ import { CallLog } from '../../../projections/programs/program-calls.ts';
 import type { Exchange } from '../../../projections/state/program.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import { isTimeRunning } from '../../actions/playground.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import type { WorldSource } from '../../state/cluster/world-source.ts';
 
@@ -131,12 +132,15 @@ function momentOf({ sentAt, endedAt, answer }: Exchange, { live }: WorldSource):
 }
 
 /** Shows the moment of a row, if the page still has it. */
-export function choose({ source }: Live, chosen: Chosen, at?: Micros): void {
+export function choose({ session, source }: Live, chosen: Chosen, at?: Micros): void {
   useChosen.setState({ chosen });
   const exchange = (chosen.request ?? tellingRequest(chosen.call))?.exchange;
   const moment = at ?? (exchange === undefined ? null : momentOf(exchange, source));
-  if (moment !== null && moment >= source.lookBack.begins()) source.lookBack.to(moment);
-  else source.lookBack.backToNow();
+  const { lookBack } = source;
+  if (moment === null || moment < lookBack.begins()) lookBack.backToNow();
+  else if (moment < source.liveAt() || !isTimeRunning(session.state())) lookBack.to(moment);
+  // This tab has not passed the moment yet. Staying in the present would let it run by.
+  else lookBack.toRecord(source.live.records - 1);
 }
 
 /** The first request that had to be repeated, or else the first that does the call's work. */
