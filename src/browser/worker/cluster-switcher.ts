@@ -188,7 +188,8 @@ export class ClusterSwitcher {
         const reconnect = (): Promise<SessionDb> => this.#reconnect(entry);
         const keep = (next: ClusterEntry): Promise<void> => this.#keep(next);
         await running.lab.serve(() => storeAgain(cluster, running, { entry, reconnect, keep }));
-        await this.#claimAgain(entry);
+        // The lock may have gone with the databases.
+        if (this.#held !== null) await this.#claim(entry);
       }
     } catch (error) {
       this.#inMemory(reasonOf(error));
@@ -208,15 +209,6 @@ export class ClusterSwitcher {
     const list = await this.#connectList(entry);
     await list.setRecent(entry.id);
     return this.#connectSession(must(this.#held, 'a stored cluster'), entry.id);
-  }
-
-  /** The lock may have gone with the databases. */
-  async #claimAgain({ id }: ClusterEntry): Promise<void> {
-    if (this.#held === null) return;
-    this.#held.release();
-    const release = await claim(this.#locks, lockName(id), () => this.#yield());
-    if (release === null) this.#yield();
-    else this.#held.release = release;
   }
 
   /** Call it after anything that may have changed the list or the shelf. */
@@ -293,9 +285,13 @@ export class ClusterSwitcher {
 
   /** Null if another tab has the cluster's lock. */
   async #claim({ id }: ClusterEntry): Promise<Held | null> {
+    this.#held?.release();
     const release = await claim(this.#locks, lockName(id), () => this.#yield());
-    if (release === null) this.#yield();
-    this.#held = release && { release, session: null };
+    if (release === null) {
+      this.#yield();
+      return null;
+    }
+    this.#held = { release, session: this.#held?.session ?? null };
     return this.#held;
   }
 
@@ -437,12 +433,7 @@ export class ClusterSwitcher {
       await begin();
       return DONE;
     } catch (error) {
-      if ((await this.isInterrupted()) && this.#interruptions.has('lost')) {
-        await this.#leave();
-        await discard().catch(() => undefined);
-        if (before !== null && recording !== undefined) await this.#resume(before, recording);
-        return refuse(t('The browser closed or cleared Loom’s storage.'), 'cannot-start');
-      }
+      if (await this.#isLost()) return this.#backAfterLoss(before, recording, discard);
       await this.#back();
       return (
         refusalOf(error, this.#cluster) ??
@@ -452,6 +443,37 @@ export class ClusterSwitcher {
         )
       );
     }
+  }
+
+  /** Opens a stored cluster. If it is damaged, it stays in place, so that the page can say what is wrong with it. */
+  async #openInstead(entry: ClusterEntry, prepare?: () => Promise<void>): Promise<Done> {
+    const before = this.#entry;
+    const recording = this.#cluster.running?.lab.conductor.recording();
+    try {
+      await prepare?.();
+      await this.#leave();
+      await this.#open(entry);
+    } catch (error) {
+      if (!(await this.#isLost())) throw error;
+    }
+    // Even an opening that succeeds may have read databases that were already empty.
+    const goesBack = recording !== undefined || this.#cluster.running === null;
+    return goesBack && (await this.#isLost()) ? this.#backAfterLoss(before, recording) : DONE;
+  }
+
+  async #isLost(): Promise<boolean> {
+    return (await this.isInterrupted()) && this.#interruptions.has('lost');
+  }
+
+  async #backAfterLoss(
+    before: ClusterEntry | null,
+    recording: Recording | undefined,
+    discard?: () => Promise<void>,
+  ): Promise<Done> {
+    await this.#leave();
+    await discard?.().catch(() => undefined);
+    if (before !== null && recording !== undefined) await this.#resume(before, recording);
+    return refuse(t('The browser closed or cleared Loom’s storage.'), 'cannot-start');
   }
 
   /** Runs a cluster in memory when its recording is all that is left. After a loss, `recover` then stores it. */
@@ -481,10 +503,7 @@ export class ClusterSwitcher {
     const entry = await this.#list?.get(id);
     if (entry === null || entry === undefined)
       return refuse(t('This cluster is gone.'), 'no-cluster');
-    if (this.#isHere(id)) return DONE;
-    await this.#leave();
-    await this.#open(entry);
-    return DONE;
+    return this.#isHere(id) ? DONE : this.#openInstead(entry);
   }
 
   async rename(id: string, name: string): Promise<Done> {
@@ -569,10 +588,7 @@ export class ClusterSwitcher {
     if (this.#cluster.state.phase.name === 'elsewhere') return openElsewhere(entry);
     const back = { ...entry, generation: entry.aside, aside: entry.generation };
     await this.#storeHistory();
-    await this.#keep(back);
-    await this.#leave();
-    await this.#open(back);
-    return DONE;
+    return this.#openInstead(back, () => this.#keep(back));
   }
 
   /** Opens a new cluster with this recording: at its end, or at its beginning, to be watched. */

@@ -185,6 +185,31 @@ test.each([true, false])(
   },
 );
 
+test.each(['another cluster', 'the history before a start over'])(
+  'a clearing while %s opens leaves one of the two whole',
+  async (what) => {
+    const outcomes = new Set<boolean>();
+    for (const turns of [0, 5, 10, 15, 20, 30, 45, 60, 90, 140, 300, Infinity]) {
+      startBrowser(true);
+      const page = await load('one');
+      const { call } = page;
+      const isUndo = what !== 'another cluster';
+      const { id } = page.session.state().cluster!;
+      await put(page, 'a');
+      await (isUndo ? call.startOver() : call.create(PLAN));
+      await put(page, 'b');
+      const opening = (isUndo ? call.undoStartOver() : call.open(id)).catch(() => ({ ok: false }));
+      if (turns === Infinity) await opening;
+      else for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate);
+      const [{ ok }] = await Promise.all([opening, clear()]);
+      outcomes.add(ok);
+      await expectKeys(page, ok ? 'a' : 'b');
+      await expectKeys(await reload(page), ok ? 'a' : 'b');
+    }
+    expect(outcomes.size).toBe(2);
+  },
+);
+
 test('every tab stores its own cluster again, and a recording plays on', async () => {
   const one = await load();
   const other = await load();
