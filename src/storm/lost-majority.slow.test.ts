@@ -70,6 +70,10 @@ test('the forecast is exact, every key is served, and no replica is left over', 
   expect([breaches, trials.length]).toEqual([[], SEEDS.length]);
 });
 
+test('a Region outlives an older survivor that is forced to finish a merge over its keys', async () => {
+  expect((await runLostMajority({ seed: 730_718 })).breaches).toEqual([]);
+});
+
 // A PD that has just restarted takes the command at once.
 test.each([
   ['a replica that was told of its removal waits for its disk', 710_342],

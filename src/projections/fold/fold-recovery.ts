@@ -7,7 +7,12 @@ import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import type { RecoveryEvent } from '../../tikv/raftstore/recovery.ts';
-import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import {
+  partsOutside,
+  regionHolds,
+  regionsOverlap,
+  type Region,
+} from '../../tikv/raftstore/region.ts';
 import { own, ownReplica } from '../state/copy-on-write.ts';
 import {
   isRecovering,
@@ -71,22 +76,48 @@ export function foldOutdated(world: World, store: NodeId, region: RegionId): voi
   own(world, world, 'recovery').salvageable = { ...salvageable, [`${store} ${region}`]: contents };
 }
 
-export function foldLoss(
-  world: World,
-  store: NodeId,
-  event: Extract<RecoveryEvent, { described: Region }>,
-): void {
+type LossEvent = Extract<RecoveryEvent, { described: Region }>;
+
+export function foldLoss(world: World, store: NodeId, event: LossEvent): void {
   const { described: region } = event;
   const known = world.regions[region.id];
   if (event.type === 'raftstore/members-edited') {
     if (known !== undefined) own(world, world, 'regions')[region.id] = { ...known, region };
     return;
   }
-  const survivor = survivorIn(event);
-  // A CommitMerge in the survivor's log brings the source's entries with it, whatever their version.
   const sources = Object.values(world.replicas[store] ?? {})
     .flatMap(({ described }) => described ?? [])
     .filter((other) => other.id !== region.id && other.peers.length > 0 && covers(region, other));
+  const isMerging = event.type === 'raftstore/leader-forced' && sources.length > 0;
+  for (const part of isMerging ? unclaimedParts(world, region, sources) : [region])
+    takeBack(world, part, { store, event, sources });
+}
+
+/**
+ * PD forces a replica to finish its merge even if a later Region over some of the keys has survived. That Region keeps its
+ * keys, and the others are salvaged afterward.
+ */
+function unclaimedParts(world: World, target: Region, sources: readonly Region[]): Region[] {
+  const version = Math.max(...[target, ...sources].map(({ epoch }) => epoch.version)) + 1;
+  const failed = world.recovery.run?.failed.map(storeNode) ?? [];
+  const later = Object.entries(world.replicas)
+    .flatMap(([store, replicas]) => (failed.includes(store) ? [] : Object.values(replicas)))
+    .flatMap(({ described }) => described ?? [])
+    .filter((other) => other.epoch.version > version && regionsOverlap(other, target));
+  if (later.length === 0) return [target];
+  // The parts get the merge's version now, so that the merge does not widen them again.
+  return partsOutside({ ...target, epoch: { ...target.epoch, version } }, later);
+}
+
+/** Sets the keys of `region` to what the event's survivor has, and notes which entries that loses. */
+function takeBack(
+  world: World,
+  region: Region,
+  { store, event, sources }: { store: NodeId; event: LossEvent; sources: readonly Region[] },
+): void {
+  const known = world.regions[region.id];
+  const survivor = survivorIn(event);
+  // A CommitMerge in the survivor's log brings the source's entries with it, whatever their version.
   const isCarried = ({ region: of }: AppliedEntry): boolean =>
     event.type === 'raftstore/leader-forced' &&
     of.id !== region.id &&
@@ -152,7 +183,7 @@ export function foldLoss(
   if (run !== null) recovery.run = { ...run, lost: [...run.lost, ...except(lost, run.lost)] };
 }
 
-function survivorIn(event: Extract<RecoveryEvent, { described: Region }>): SurvivingLog {
+function survivorIn(event: LossEvent): SurvivingLog {
   if (event.type === 'raftstore/leader-forced')
     return { region: event.described, applied: event.applied, tail: event.tail };
   return event.type === 'raftstore/region-salvaged'
