@@ -245,7 +245,7 @@ function campaign(
 
 /** Whom it asks, by the membership that it has applied itself. */
 function votersOf(world: World, replica: Replica): Peer[] {
-  const known = world.regions[replica.region]?.region.peers ?? [];
+  const known = (replica.described ?? world.regions[replica.region]?.region)?.peers ?? [];
   const voters = votersIn(replica.members);
   return inOrder(
     known.filter(({ id }) => voters.includes(id)),
