@@ -89,8 +89,10 @@ function PowerCut(): null {
     const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
     const text =
       arrival?.type === 'reload'
-        ? t('The reload was a power cut. The stores started from their disks.')
-        : t('Closing this cluster was a power cut. The stores started from their disks.');
+        ? t('The reload was a power cut. Stores that were running restarted from their disks.')
+        : t(
+            'Closing this cluster was a power cut. Stores that were running restarted from their disks.',
+          );
     showNotice({ text, icon: 'restart', about: 'history', givesWay: true });
   }, [isDue]);
   return null;

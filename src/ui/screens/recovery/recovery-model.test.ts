@@ -5,7 +5,7 @@ import { leaderOf } from '../../../projections/cluster/questions.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import { labOf, runAll } from '../../../testing/harness/lab-of.ts';
 import { QUIET_PD } from '../../../storm/quiet-pd.ts';
-import { recoveryModel } from './recovery-model.ts';
+import { holdupWords, recoveryModel } from './recovery-model.ts';
 
 test('the lanes fit a short loss, and the finished recovery has a leader and the blame', async () => {
   const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
@@ -20,6 +20,13 @@ test('the lanes fit a short loss, and the finished recovery has a leader and the
   expect([from - cutAt, to - cutAt]).toEqual([-100_000, 500_000]);
   expect(lanes[0]?.bands.map(({ state }) => state)).toEqual(['running', 'cut', 'running']);
   expect(lanes.map(({ bands }) => bands.at(-1)?.to)).toEqual([to, to, to]);
+
+  expect(holdupWords(lab.world, [1, 2])).toBeNull();
+  await run('pause s3');
+  expect(holdupWords(lab.world, [1, 2])).toMatch(/^S3 cannot answer PD/);
+  await run('resume s3; pause pd1');
+  expect(holdupWords(lab.world, [1, 2])).toMatch(/^PD is not available/);
+  await run('resume pd1');
 
   expect(hasLostEntries(lab.world.recovery)).toBe(false);
   await run('unsafe remove-failed-stores s1,s2');

@@ -10,9 +10,9 @@ import {
   type RegionForecast,
 } from '../../../projections/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../../../projections/recovery/recovery-transactions.ts';
-import { pdNode } from '../../../projections/cluster/pd-group.ts';
+import { pdLeader } from '../../../projections/cluster/pd-group.ts';
 import { mapped, reaches } from '../../../projections/cluster/region-map.ts';
-import { capital, listed, nodeName, shown } from '../../../projections/state/format.ts';
+import { capital, listed, nodeName, nodeNames, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { transactionNames } from '../../../projections/recovery/recovery-txn-words.ts';
 import { writeWords } from '../../../projections/recovery/recovery-words.ts';
@@ -66,12 +66,19 @@ export const CELLS = 2;
 const MARGIN_SHARE = 0.25;
 const MARGIN_MIN: Micros = 1000;
 
-/** The stores that PD will ask, but that are stopped or cut off from it. */
-export const silentSurvivors = (world: World, failed: readonly StoreId[]): NodeId[] =>
-  Object.values(world.pd.stores)
+/** Says who keeps a recovery from going on: PD itself, or survivors that are stopped or cut off from it. */
+export function holdupWords(world: World, failed: readonly StoreId[]): string | null {
+  const pd = pdLeader(world);
+  if (pd === null) return t('PD is not available, and a recovery cannot run without it.');
+  const silent = Object.values(world.pd.stores)
     .filter(({ id, state }) => state !== 'Tombstone' && !failed.includes(id))
     .map(({ node }) => node)
-    .filter((node) => world.nodes[node]?.status !== 'up' || !reaches(world, node, pdNode(world)));
+    .filter((node) => world.nodes[node]?.status !== 'up' || !reaches(world, node, pd));
+  if (silent.length === 0) return null;
+  return t('{stores} cannot answer PD, and a recovery waits for every survivor.', {
+    stores: nodeNames(silent),
+  });
+}
 
 export function recoveryModel(
   world: World,

@@ -32,7 +32,7 @@ import { Window } from '../../components/window.tsx';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { actAll, giveLogged } from '../../actions/tools.ts';
 import { select, setViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
-import { recoveryModel, silentSurvivors, type RecoveryModel } from './recovery-model.ts';
+import { holdupWords, recoveryModel, type RecoveryModel } from './recovery-model.ts';
 import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
 
 type Request = NonNullable<ViewerState['recovery']>;
@@ -66,7 +66,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     return () => void (resumes.current && session.play());
   }, [session]);
   const progress = useLiveModel((world) => progressOf(world, startedAt), [startedAt]);
-  const silent = useLiveModel((world) => silentSurvivors(world, request.stores), [request]);
+  const holdup = useLiveModel((world) => holdupWords(world, request.stores), [request]);
   const command: Command = { type: 'pd', request };
   const recover = async (): Promise<void> => {
     const { pd, settings } = source.world;
@@ -146,12 +146,8 @@ export function RecoveryView({ request }: { readonly request: Request }) {
             ))}
           </ol>
         )}
-        {silent.length > 0 && progress?.isFinished !== true && (
-          <p className="recovery-problem">
-            {t('{stores} cannot answer PD, and a recovery waits for every survivor.', {
-              stores: nodeNames(silent),
-            })}
-          </p>
+        {holdup !== null && progress?.isFinished !== true && (
+          <p className="recovery-problem">{holdup}</p>
         )}
         {problem !== null && (
           <p className="recovery-problem" role="alert">
