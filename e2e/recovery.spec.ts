@@ -27,6 +27,12 @@ test('the page asks before it loses writes', async ({ page }) => {
 
   for (const line of ['destroy s2', 'destroy s3']) await run(page, line);
   await page.getByRole('button', { name: 'Recover…' }).click();
+  await run(page, 'kill pd1');
+  await expect(view).toContainText('PD is not available');
+  await shoot(page, 'recovery-without-pd');
+  await button('Restart PD').click();
+  await run(page, 'wait 5s');
+  await page.getByRole('list', { name: 'Try next' }).getByText('Recover the Regions').click();
   await expect(view).toHaveAccessibleName('Recovery will lose two confirmed writes.');
   await expect(view.getByRole('heading', { level: 4 })).toHaveText([
     'ann goes back to 100',

@@ -73,6 +73,14 @@ describe('what is worth trying', () => {
     expect(words(lab.world)).toEqual(['Restart PD']);
   });
 
+  test('a recovery is suggested only when no restart can bring the majority back', async () => {
+    const lab = await labOf(7, { clients: 1 });
+    await runAll(lab, ['wait 3s', 'destroy s2', 'kill s3', 'wait 3s']);
+    expect(words(lab.world).join()).not.toContain('Recover');
+    await runAll(lab, ['destroy s3']);
+    expect(words(lab.world)[0]).toMatch(/^Recover/);
+  });
+
   test('a paused store can go on, a cut can be healed', () => {
     const fixture = new HandJournal();
     fixture.go(1).tell('world', { type: 'node/paused', node: 's3' });

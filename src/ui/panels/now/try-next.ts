@@ -19,9 +19,12 @@ import { regionStatus } from '../../../projections/status/region-status.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { recoveryWithout } from '../../actions/lost-majority.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { clusterChanges } from '../../actions/table/cluster-changes.ts';
 import { nodeActions } from '../../actions/table/node-actions.ts';
+import { recoveryEntries } from '../../actions/table/replica-actions.ts';
+import { section } from '../../actions/table/thing-action.ts';
 import { give } from '../../actions/touch.ts';
 import type { Tool } from '../../state/selection/viewer-store.ts';
 import { hasCuts, statusOf } from '../../state/cluster/readings.ts';
@@ -85,6 +88,10 @@ function* repairs(world: World, region: RegionId): Candidates {
     if (status === 'paused') yield onNode(world, region, id, 'pause');
   }
   if (hasCuts(world)) yield ofCluster(world, 'heal-network');
+  if (recoveryWithout(world, ['destroyed']) !== null) {
+    const { recover = null } = recoveryEntries(world);
+    yield* section({ type: 'region', region }, { place: 'own', section: 'now' }, { recover });
+  }
   if (withoutRoom(world.pd).length > 0 || lacksSpareStore(world, shortfallsOf(world).noSpare))
     yield ofCluster(world, 'add-store');
 }

@@ -10,7 +10,7 @@ import {
   type RegionForecast,
 } from '../../../projections/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../../../projections/recovery/recovery-transactions.ts';
-import { pdLeader } from '../../../projections/cluster/pd-group.ts';
+import { pdLeader, pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { mapped, reaches } from '../../../projections/cluster/region-map.ts';
 import { capital, listed, nodeName, nodeNames, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -79,6 +79,12 @@ export function holdupWords(world: World, failed: readonly StoreId[]): string | 
     stores: nodeNames(silent),
   });
 }
+
+/** There are none while PD serves. */
+export const pdRestartsOf = (world: World): Command[] =>
+  (pdLeader(world) === null ? pdMembers(world) : [])
+    .filter((node) => world.nodes[node]?.status === 'down')
+    .map((node) => ({ type: 'restart', node }));
 
 export function recoveryModel(
   world: World,

@@ -32,7 +32,7 @@ import { Window } from '../../components/window.tsx';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { actAll, giveLogged } from '../../actions/tools.ts';
 import { select, setViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
-import { holdupWords, recoveryModel, type RecoveryModel } from './recovery-model.ts';
+import { holdupWords, pdRestartsOf, recoveryModel, type RecoveryModel } from './recovery-model.ts';
 import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
 
 type Request = NonNullable<ViewerState['recovery']>;
@@ -67,6 +67,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   }, [session]);
   const progress = useLiveModel((world) => progressOf(world, startedAt), [startedAt]);
   const holdup = useLiveModel((world) => holdupWords(world, request.stores), [request]);
+  const pdRestarts = useLiveModel(pdRestartsOf);
   const command: Command = { type: 'pd', request };
   const recover = async (): Promise<void> => {
     const { pd, settings } = source.world;
@@ -165,7 +166,12 @@ export function RecoveryView({ request }: { readonly request: Request }) {
             {t('Restart {stores}', { stores: nodeNames(model.restartable) })}
           </Big>
         )}
-        {isAsking && (
+        {isAsking && pdRestarts.length > 0 && (
+          <Big isPrimary={restartable === undefined} onClick={() => give(pdRestarts)}>
+            {t('Restart {node}', { node: 'PD' })}
+          </Big>
+        )}
+        {isAsking && pdRestarts.length === 0 && (
           <Big isPrimary={restartable === undefined} onClick={() => void recover()}>
             {offerOf(model)}
           </Big>
