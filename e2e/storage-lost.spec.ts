@@ -1,5 +1,6 @@
 // The browser clears, deletes or upgrades Loom's databases under an open tab.
 
+import { fromClusterMenu } from './support/bench.ts';
 import {
   BLANK,
   complete,
@@ -93,6 +94,16 @@ test('after all site data is cleared, the nodes run on and no other tab takes th
   expect(await page.evaluate(() => window.lab.export())).not.toContain('crash');
   await reload(page);
   await expectKeys(page, 'ab');
+});
+
+test('the open list of clusters shows what a clearing has left', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openStopped(page, '?host=one&seed=21');
+  await page.evaluate(async () => window.lab.import(await window.lab.export()));
+  await fromClusterMenu(page, /^All clusters/);
+  await expect(page.locator('.cluster-rows > li')).toHaveCount(2);
+  await clear(page);
+  await expect(page.locator('.cluster-rows > li')).toHaveCount(1);
 });
 
 test('during a lesson, the cluster and the progress are stored again, or else offered as a file', async ({

@@ -3,7 +3,8 @@ import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { beforeEach, expect, test } from 'vitest';
 import { setLanguage } from '../../language/translate.ts';
-import { ClusterList, LIST_NAME, type ClusterEntry } from './cluster-list.ts';
+import { ClusterList, LIST_NAME, openWholeList, type ClusterEntry } from './cluster-list.ts';
+import { diskName, fillDisk } from './idb-disk.ts';
 
 beforeEach(() => {
   globalThis.indexedDB = new IDBFactory();
@@ -51,6 +52,13 @@ test('a row that cannot be read does not count', async () => {
   await database.put('clusters', { id: 'b' }, 'b');
   database.close();
   expect((await list.all()).map(({ id }) => id)).toEqual(['a']);
+});
+
+test('databases without a row count as a cluster only if they hold something', async () => {
+  await fillDisk(diskName('empty', 1, 's1'), {});
+  await fillDisk(diskName('used', 1, 's1'), { meta: [['a', 1]] });
+  const { list, found } = await openWholeList();
+  expect([found, await list.all()]).toMatchObject([1, [{ id: 'used' }]]);
 });
 
 test('a new cluster is named in the reader’s language, and stored names stay', async () => {

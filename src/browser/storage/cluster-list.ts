@@ -9,7 +9,7 @@ import type { Plan } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { SessionDb, type Head } from './session-db.ts';
 import type { ClusterInfo } from '../protocol/session-types.ts';
-import { databasesUnder } from './stored-rows.ts';
+import { databasesUnder, isEmptyUnder } from './stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { isClosed, openWithFormat, unlessDamaged } from '../protocol/stored.ts';
 
@@ -230,7 +230,7 @@ async function findClusters(list: ClusterList): Promise<number> {
   return found;
 }
 
-/** Rebuilds a cluster's row from its databases. Null if none are left. */
+/** Rebuilds a cluster's row from its databases. Null if nothing is left in them. */
 async function entryFrom(id: string, name: string): Promise<ClusterEntry | null> {
   const disks = (await databasesUnder(`loom/${id}/`)).flatMap((database) => {
     const [, generation, node] = /\/(\d+)\/([^/]+)$/.exec(database) ?? [];
@@ -242,6 +242,8 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   const generation =
     generations.find((number) => heads.has(number)) ?? generations[0] ?? [...heads.keys()].at(-1);
   if (generation === undefined) return null;
+  // A cluster that was being opened when the browser cleared its storage leaves empty databases behind.
+  if (heads.size === 0 && (await isEmptyUnder(`loom/${id}/`))) return null;
   const recording = heads.get(generation)?.recording;
   const count = (kind: RegExp) =>
     disks.filter((disk) => disk.generation === generation && kind.test(disk.node)).length;

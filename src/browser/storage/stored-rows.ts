@@ -38,6 +38,15 @@ async function rowsOf(name: string): Promise<[store: string, rows: Row[]][]> {
   }
 }
 
+/** Whether these databases hold nothing but their own bookkeeping. One that cannot be read may hold anything. */
+export async function isEmptyUnder(prefix: string): Promise<boolean> {
+  for (const name of await databasesUnder(prefix)) {
+    const stores = await rowsOf(name).catch(() => null);
+    if (!stores?.every(([store, rows]) => store === 'loom' || rows.length === 0)) return false;
+  }
+  return true;
+}
+
 /** About how many bytes these databases hold, keys and values by their text; null if one cannot be read. */
 export async function sizeUnder(prefix: string): Promise<number | null> {
   try {

@@ -119,7 +119,7 @@ function storeAgain(): void {
   if (written.length === 0) return;
   showNotice({
     topic: 'cleared',
-    head: t('The browser cleared your lessons, progress and homework.'),
+    head: t('The browser cleared your settings, and any lessons, progress and homework.'),
     text: written.includes(false)
       ? t('Loom could not store them again. Save or hand in whatever is still open.')
       : t('Loom stored again what this tab had loaded. The rest may be gone.'),

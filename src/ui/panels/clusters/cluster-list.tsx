@@ -58,7 +58,8 @@ export function ClusterRows({ onOpened }: { onOpened: () => void }) {
   const refresh = useCallback(() => {
     void session.clusters.list().then(setListed, () => setListed(NOTHING));
   }, [session]);
-  useEffect(refresh, [refresh]);
+  const loss = useSessionState().notices.findLast(({ kind }) => kind === 'storage-lost')?.id;
+  useEffect(refresh, [refresh, loss]);
   if (listed === null) return <p className="dialog-text">{t('Loading the list.')}</p>;
   return (
     <>

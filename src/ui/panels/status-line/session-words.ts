@@ -62,7 +62,9 @@ export function sessionWords(notice: Exclude<Notice, StorageNotice>): Words {
           'Loom found {count, plural, one {# cluster} other {# clusters}} missing from the list.',
           { count: notice.count },
         ),
-        text: t('The data was still in this browser. The names were lost, so there are new ones.'),
+        text: t(
+          'Some or all of the data was still in this browser. The names were lost, so there are new ones.',
+        ),
       };
     case 'tab-was-hidden':
       return { head: t('Time was stopped while this tab was hidden.'), text: '' };
