@@ -110,6 +110,8 @@ script:
   await page.goto(`/${fast}&scene=lessons/mine.yaml`);
   await expect(page.getByText('There is a leader.')).toBeVisible();
   await page.goto(`/${fast}&scene=lessons/none.yaml`);
+  // The notice that the cluster is only in memory comes later, and must not cover the error.
+  await expect(page.getByRole('button', { name: '2 notices' })).toBeVisible();
   await expect(page.getByText('There is no lesson at /lessons/none.yaml')).toBeVisible();
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { closeNotice, showNotice, updateNotice, useNotices } from './notices.ts';
+import { closeNotice, showCondition, showNotice, updateNotice, useNotices } from './notices.ts';
 
 const texts = (): string[] => useNotices.getState().notices.map(({ text }) => text);
 
@@ -27,4 +27,28 @@ test('a notice that gives way hides no other', () => {
   showNotice({ text: 'no such write' });
   showNotice({ text: 'reload', givesWay: true });
   expect(texts()).toEqual(['disk lost', 'no such write']);
+});
+
+test.each([
+  ['a lasting error', { topic: 'file', tone: 'fault' }, {}],
+  ['a passing error', { tone: 'fault' }, {}],
+  ['any notice, if it gives way', {}, { givesWay: true }],
+] as const)('a condition waits behind %s, whichever comes first', (_, answer, condition) => {
+  const steps = [
+    () => showNotice({ text: 'answer', ...answer }),
+    () => showCondition({ text: 'condition', topic: 'memory', ...condition }),
+  ];
+  for (const order of [steps, steps.toReversed()]) {
+    useNotices.setState({ notices: [] });
+    for (const step of order) step();
+    expect(texts()).toEqual(['condition', 'answer']);
+  }
+});
+
+test('an urgent condition takes the line even from an error', () => {
+  for (const urgent of [{ tone: 'fault' }, { cannotClose: true }] as const) {
+    showNotice({ text: 'no such lesson', tone: 'fault' });
+    showCondition({ text: 'not stored', topic: 'storage', ...urgent });
+    expect(texts().at(-1)).toBe('not stored');
+  }
 });

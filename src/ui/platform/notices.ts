@@ -32,7 +32,7 @@ export interface Notice {
   readonly progress?: { readonly done: Micros; readonly of: Micros; readonly label: string };
   /** Only the workbench shows a notice about a command. Both kinds go when another cluster opens. */
   readonly about?: 'command' | 'history';
-  /** It matters less than any other notice, so it replaces none, and waits behind the lasting ones. */
+  /** It matters less than any other notice, so it replaces none, and waits behind the others. */
   readonly givesWay?: boolean;
   /** The client's operation that it is about. The line tells how that goes on, in place of the text. */
   readonly op?: number;
@@ -48,7 +48,7 @@ export interface Notice {
   readonly onClose?: () => void;
 }
 
-/** They are in the order in which they came, and at most one has no topic. */
+/** The line shows the last of them, and at most one has no topic. */
 export const useNotices = create<{ readonly notices: readonly Notice[] }>()(() => ({
   notices: [],
 }));
@@ -59,9 +59,18 @@ const without = (topic: string | undefined): Notice[] =>
   useNotices.getState().notices.filter((notice) => notice.topic !== topic);
 
 export function showNotice(notice: Notice): void {
-  if (notice.givesWay && passingNotice() !== undefined) return;
+  if (notice.givesWay && notice.topic === undefined && passingNotice() !== undefined) return;
   const others = without(notice.topic);
   useNotices.setState({ notices: notice.givesWay ? [notice, ...others] : [...others, notice] });
+}
+
+/**
+ * A condition is announced whenever its screen is drawn, which may be long after it began. So unless it is urgent, it leaves
+ * an error in the line: that error may be why the visitor was sent to this screen.
+ */
+export function showCondition(notice: Notice): void {
+  const isUrgent = notice.tone === 'fault' || notice.cannotClose === true;
+  showNotice({ givesWay: !isUrgent && noticesNow().at(-1)?.tone === 'fault', ...notice });
 }
 
 /** Changes the notice on this topic, if there is one. It keeps its place, and does not count as new. */

@@ -44,6 +44,7 @@ export function ClusterNotices() {
           head={t('This cluster is only in memory.')}
           text={t('Everything works, but a reload starts over.')}
           title={storage.reason}
+          givesWay
         />
       )}
       {lacks !== null && (

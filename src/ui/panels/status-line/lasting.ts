@@ -1,7 +1,7 @@
 // Keeps a notice in the status line for as long as a component renders it.
 
-import { useEffect } from 'react';
-import { closeNotice, showNotice, updateNotice, type Notice } from '../../platform/notices.ts';
+import { useEffect, useEffectEvent } from 'react';
+import { closeNotice, showCondition, updateNotice, type Notice } from '../../platform/notices.ts';
 
 /** What the visitor has closed stays closed when they come back from another screen. */
 const closed = new Set<string>();
@@ -12,8 +12,9 @@ type Props = Notice & { readonly topic: string };
 export function Lasting(notice: Props): null {
   const { topic } = notice;
   const shown = { onClose: () => void closed.add(topic), ...notice };
+  const show = useEffectEvent(() => showCondition(shown));
   useEffect(() => {
-    if (!closed.has(topic)) showNotice({ topic, text: '' });
+    if (!closed.has(topic)) show();
     return () => closeNotice(topic);
   }, [topic]);
   useEffect(() => updateNotice(shown));
