@@ -8,9 +8,8 @@ import { dataAt } from '../state/region-data.ts';
 export interface Written {
   /** It is null after a delete. */
   readonly value: Bytes | null;
-  /** The last entry that changed the key, and the index of the first. */
+  /** The last entry that changed the key. */
   readonly entry: LogEntry;
-  readonly firstIndex: number;
 }
 
 /** For each key that an applied entry names, the index of the last such entry. */
@@ -38,7 +37,7 @@ export function writesIn(
 ): Map<Bytes, Written> {
   const written = new Map<Bytes, Written>();
   const write = (entry: LogEntry, key: Bytes, value: Bytes | null) =>
-    written.set(key, { value, entry, firstIndex: written.get(key)?.firstIndex ?? entry.index });
+    written.set(key, { value, entry });
   for (const entry of entries) {
     const { content, index } = entry;
     if (content.type === 'put') write(entry, content.key, content.value);

@@ -1,14 +1,15 @@
-// The newest keys of a Region, and what each store itself holds of them. A store's value comes from its own log, so nothing
-// leaves or reaches it because of a write elsewhere.
+// The newest keys of a Region, and what each store itself holds of them. A store's value comes from its own log, or else
+// from the Region's data as it was at that store's applied index.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
-import { regionHolds } from '../../tikv/raftstore/region.ts';
+import { regionHolds, regionsOverlap } from '../../tikv/raftstore/region.ts';
 import { replicasOf } from '../cluster/questions.ts';
 import type { RegionState } from '../state/cluster.ts';
 import { newestValue } from '../state/mvcc.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
+import { lacks } from '../state/recovery.ts';
 import { dataAt } from '../state/region-data.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { World } from '../state/world.ts';
@@ -130,6 +131,23 @@ function holds({ region }: RegionState, space: KeySpace, key: Bytes): boolean {
   return isWhole || regionHolds(region, boundOf(space, key));
 }
 
+/**
+ * The Region's data is ahead of a replica that lags. These are the values that the entries in between replaced. The logs
+ * cannot tell them, because a log may have been compacted or destroyed.
+ */
+function olderValues(
+  world: World,
+  state: RegionState,
+  { applied, described }: Replica,
+): Map<Bytes, Bytes | null> {
+  if (described === null || applied >= state.applied) return new Map();
+  const log = { region: described, applied, tail: [] };
+  const missed = world.recovery.applied.filter(
+    (entry) => regionsOverlap(entry.region, state.region) && lacks(log, entry),
+  );
+  return new Map(missed.flatMap(({ before }) => before).toReversed());
+}
+
 function rawKeys(world: World, state: RegionState, replicas: readonly Replica[]): Source {
   const entriesOf = (replica: Replica, upTo: number): LogEntry[] =>
     replica.log.entries.filter(({ index }) => index <= upTo);
@@ -141,22 +159,11 @@ function rawKeys(world: World, state: RegionState, replicas: readonly Replica[])
     ]),
   );
   const indexes = new Map<Bytes, number>();
-  const overwritten = new Map<Bytes, number>();
-  for (const [{ commit }, log] of logs)
-    for (const [key, { entry, firstIndex }] of log) {
+  const older = new Map(replicas.map((replica) => [replica, olderValues(world, state, replica)]));
+  for (const values of older.values()) for (const key of values.keys()) indexes.set(key, 0);
+  for (const log of logs.values())
+    for (const [key, { entry }] of log)
       indexes.set(key, Math.max(entry.index, indexes.get(key) ?? 0));
-      if (firstIndex <= Math.min(commit, state.applied))
-        overwritten.set(key, appliedAt.get(key) ?? 0);
-    }
-  /** The Region's data no longer has this value, so only a log that reaches further back can tell it. */
-  const valueBefore = (key: Bytes, index: number): Bytes | null =>
-    replicas
-      .flatMap((each) => {
-        const older = entriesOf(each, Math.min(each.commit, index - 1));
-        return writesIn(older, state, appliedAt).get(key) ?? [];
-      })
-      .toSorted((a, b) => a.entry.index - b.entry.index)
-      .at(-1)?.value ?? null;
   return {
     space: 'raw',
     recent: new Map([...indexes].filter(([key]) => holds(state, 'raw', key))),
@@ -172,9 +179,8 @@ function rawKeys(world: World, state: RegionState, replicas: readonly Replica[])
         const has = isExact ? hasEntry(world, replica, own.entry) : 'yes';
         return { value: own.value, has, isDeleted: own.value === null };
       }
-      const { firstKept } = replica.log;
-      if ((overwritten.get(key) ?? 0) < firstKept) return { ...LACKING, value: dataAt(state, key) };
-      return { ...LACKING, value: isExact ? valueBefore(key, firstKept) : null };
+      const old = older.get(replica)?.get(key);
+      return { ...LACKING, value: old === undefined ? dataAt(state, key) : old };
     },
   };
 }
