@@ -16,7 +16,7 @@ import {
 import { own, ownReplica } from '../state/copy-on-write.ts';
 import {
   isRecovering,
-  lacks,
+  lacksWithin,
   writesIn,
   LOSSES_KEPT,
   type AppliedEntry,
@@ -122,11 +122,10 @@ function takeBack(
     event.type === 'raftstore/leader-forced' &&
     of.id !== region.id &&
     sources.some((each) => regionsOverlap(each, of) && of.epoch.version <= each.epoch.version);
-  const isLost = (entry: AppliedEntry) =>
-    regionsOverlap(entry.region, region) && lacks(survivor, entry) && !isCarried(entry);
+  const isLost = (entry: AppliedEntry) => lacksWithin(region, survivor, entry) && !isCarried(entry);
   const lost = world.recovery.applied.filter(isLost);
-  const isWhole = !Object.values(world.recovery.dropped).some(
-    (place) => regionsOverlap(place.region, region) && lacks(survivor, place),
+  const isWhole = !Object.values(world.recovery.dropped).some((place) =>
+    lacksWithin(region, survivor, place),
   );
   // After a lost merge and split, the Region with this id may hold none of the survivor's keys.
   const parts = Object.values(world.regions).filter(

@@ -4,12 +4,12 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
-import { regionHolds, regionsOverlap } from '../../tikv/raftstore/region.ts';
+import { regionHolds } from '../../tikv/raftstore/region.ts';
 import { replicasOf } from '../cluster/questions.ts';
 import type { RegionState } from '../state/cluster.ts';
 import { newestValue } from '../state/mvcc.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
-import { lacks } from '../state/recovery.ts';
+import { lacksWithin } from '../state/recovery.ts';
 import { dataAt } from '../state/region-data.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { World } from '../state/world.ts';
@@ -142,9 +142,7 @@ function olderValues(
 ): Map<Bytes, Bytes | null> {
   if (described === null || applied >= state.applied) return new Map();
   const log = { region: described, applied, tail: [] };
-  const missed = world.recovery.applied.filter(
-    (entry) => regionsOverlap(entry.region, state.region) && lacks(log, entry),
-  );
+  const missed = world.recovery.applied.filter((entry) => lacksWithin(state.region, log, entry));
   return new Map(missed.flatMap(({ before }) => before).toReversed());
 }
 

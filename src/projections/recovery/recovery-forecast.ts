@@ -5,9 +5,9 @@ import { isInRange, type Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId, StoreId } from '../../tikv/ids.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
-import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { Operation } from '../state/clients.ts';
-import { lacks, writesIn, type AppliedEntry } from '../state/recovery.ts';
+import { lacksWithin, writesIn, type AppliedEntry } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 import { isCatchingUp, storeAtRisk } from './recovery-risks.ts';
 import { rescuesOf, type Rescue } from './recovery-survivors.ts';
@@ -121,9 +121,7 @@ function forecastRegion(
   const { region, store, log, pending, mergesInto, isSalvaged } = rescue;
   const operations = Object.values(world.clients).flatMap(({ ended, open }) => [...ended, ...open]);
   const isInside = ([key]: Write): boolean => holds(rescue, 'raw', key);
-  const entries = world.recovery.applied.filter(
-    (entry) => regionsOverlap(entry.region, region) && lacks(log, entry),
-  );
+  const entries = world.recovery.applied.filter((entry) => lacksWithin(region, log, entry));
   const writes = entries.flatMap((entry) =>
     rawWritesOf(entry)
       .filter(isInside)
@@ -162,9 +160,7 @@ function forecastRegion(
     hasMore:
       writes.some(({ by }) => by === undefined) ||
       entries.some(isUnnamed) ||
-      Object.values(world.recovery.dropped).some(
-        (place) => regionsOverlap(place.region, region) && lacks(log, place),
-      ),
+      Object.values(world.recovery.dropped).some((place) => lacksWithin(region, log, place)),
   };
 }
 

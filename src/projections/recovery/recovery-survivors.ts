@@ -13,10 +13,10 @@ import { unknownRegion } from '../../tikv/raftstore/bootstrap.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { afterPrepare } from '../../tikv/raftstore/merge.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
-import { partsOutside, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { partsOutside, type Region } from '../../tikv/raftstore/region.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { Replica } from '../state/raft.ts';
-import { isRecovering, lacks, type SurvivingLog } from '../state/recovery.ts';
+import { isRecovering, lacksWithin, type SurvivingLog } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 
 export interface Rescue {
@@ -168,8 +168,6 @@ function isOutrun(world: World, { region, log }: Rescue, failed: readonly StoreI
   const current = world.regions[region.id]?.region;
   return (
     (current !== undefined && !canElect(current, failed)) ||
-    world.recovery.applied.some(
-      (entry) => regionsOverlap(entry.region, region) && lacks(log, entry),
-    )
+    world.recovery.applied.some((entry) => lacksWithin(region, log, entry))
   );
 }

@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId, StoreId } from '../../tikv/ids.ts';
 import type { RecoveryStage, StorePlan } from '../../tikv/pd/recovery-plan.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
-import type { Region } from '../../tikv/raftstore/region.ts';
+import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 
 /** Where an entry stands in the history of its keys. */
 export interface EntryPlace {
@@ -102,6 +102,11 @@ export function lacks(survivor: SurvivingLog, { region, index, term }: EntryPlac
     return index > survivor.applied && survivor.tail[index - survivor.applied - 1] !== term;
   // Another Region held these keys either before the survivor did, or after a split or merge that it missed.
   return region.epoch.version > survivor.region.epoch.version;
+}
+
+/** Whether the entry's Region overlaps `range`, and the log lacks the entry. */
+export function lacksWithin(range: Region, log: SurvivingLog, entry: EntryPlace): boolean {
+  return regionsOverlap(entry.region, range) && lacks(log, entry);
 }
 
 /** The raw keys that an entry names, with their new values. Null stands for a delete. */
