@@ -1,6 +1,6 @@
 // Things carry their identity in the document, so one listener serves every view, and a bar can find its thing.
 
-import { isSameThing } from '../state/selection/things.ts';
+import { isSameThing, keyThing } from '../state/selection/things.ts';
 import type { Target } from '../state/selection/viewer-store.ts';
 
 export const THINGS =
@@ -12,7 +12,7 @@ export function targetOf(element: EventTarget | null): [Target, Element] | null 
   const found = element.closest(THINGS);
   if (!(found instanceof HTMLElement || found instanceof SVGElement)) return null;
   const { key, message, txn, way, link, cell, region, menuOf, node = menuOf } = found.dataset;
-  if (key !== undefined) return [{ type: 'key', key }, found];
+  if (key !== undefined) return [keyThing(key, found.dataset['space']), found];
   if (message !== undefined) return [{ type: 'message', id: message }, found];
   if (txn !== undefined) return [{ type: 'transaction', startTs: Number(txn) }, found];
   const [from, to] = way?.split('>') ?? link?.split('-') ?? [];
@@ -40,8 +40,9 @@ function selectorsOf(thing: Target): string[] {
     }
     case 'message':
       return [having('message', thing.id)];
+    // A selector cannot spell a zero byte, so `elementOf` compares the keys.
     case 'key':
-      return [having('key', thing.key)];
+      return ['[data-key]'];
     case 'transaction':
       return [having('txn', thing.startTs)];
     case 'region':
@@ -61,7 +62,9 @@ export function elementOf(
   if (element && within.contains(element) && isSameThing(target, thing) && isDrawn(element))
     return element;
   for (const selector of selectorsOf(thing)) {
-    const found = [...within.querySelectorAll(selector)].find(isDrawn);
+    const found = [...within.querySelectorAll(selector)].find(
+      (each) => (thing.type !== 'key' || isSameThing(targetOf(each)?.[0], thing)) && isDrawn(each),
+    );
     if (found !== undefined) return found;
   }
   return null;

@@ -2,10 +2,11 @@
 
 import { create } from 'zustand';
 import type { Cost } from '../../../projections/status/cost-words.ts';
-import type { Target, Tool } from './viewer-store.ts';
+import type { KeyThing, Target, Tool } from './viewer-store.ts';
 
 /** Every action of the table has this shape. */
 export interface Aim {
+  readonly id?: string;
   readonly thing?: Target | undefined;
   readonly tool?: Tool | undefined;
   /** Without it, the cost is the tool's. */
@@ -21,6 +22,12 @@ interface AimState {
 }
 
 export const useAim = create<AimState>()(() => ({ aim: null, isMarked: false, asksFirst: false }));
+
+/** The key whose Split here is aimed at, so that the picture can draw the cut before it. */
+export const useSplitAim = (): KeyThing | null =>
+  useAim(({ aim }) =>
+    aim?.thing?.type === 'key' && aim.id?.startsWith('split-here:') && aim.cost ? aim.thing : null,
+  );
 
 /** Outlines an action's thing in the picture, and shows its cost there. Null takes the mark away. */
 export const aimAt = (aim: Aim | null): void => useAim.setState({ aim, isMarked: true });

@@ -1,7 +1,11 @@
 // The things that have actions: which one a selection is, and which one has its bar on the screen.
 
 import { create } from 'zustand';
-import type { Selection, Target } from './viewer-store.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { KeyThing, Selection, Target } from './viewer-store.ts';
+
+export const keyThing = (key: Bytes, space?: string): KeyThing =>
+  space === 'raw' ? { type: 'key', key, space } : { type: 'key', key };
 
 /** Null for a selection that has no actions, such as an event or a log entry. */
 export function thingOf(selection: Selection | null): Target | null {
@@ -18,7 +22,7 @@ export function thingOf(selection: Selection | null): Target | null {
     case 'message':
       return { type: 'message', id: selection.id };
     case 'key':
-      return { type: 'key', key: selection.key };
+      return keyThing(selection.key, selection.space);
     case 'transaction':
       return { type: 'transaction', startTs: selection.startTs };
     case 'region':
@@ -38,7 +42,7 @@ export function thingId(thing: Target): string {
     case 'message':
       return thing.id;
     case 'key':
-      return `key/${thing.key}`;
+      return `${thing.space ?? 'key'}/${thing.key}`;
     case 'transaction':
       return `txn/${thing.startTs}`;
     case 'region':

@@ -13,12 +13,19 @@ export type Selection = Selectable & {
   readonly via?: { readonly n: number; readonly text: string };
 };
 
+/** A raw key and a transactional key of the same name are two things. */
+export interface KeyThing {
+  readonly type: 'key';
+  readonly key: Bytes;
+  /** Without it, the key is transactional. */
+  readonly space?: 'raw' | undefined;
+}
+
 type Selectable =
   | { readonly type: 'node'; readonly node: NodeId }
   | { readonly type: 'message'; readonly id: string }
   | { readonly type: 'entry'; readonly index: number }
-  /** A transactional key: its versions. */
-  | { readonly type: 'key'; readonly key: Bytes }
+  | KeyThing
   /** By its start timestamp. */
   | { readonly type: 'transaction'; readonly startTs: number }
   /** A client that may die at any step of a transfer. */
@@ -54,8 +61,7 @@ export type Target =
   | { readonly type: 'node'; readonly node: NodeId; readonly region?: RegionId }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId; readonly both: boolean }
   | { readonly type: 'message'; readonly id: string }
-  /** A transactional key. */
-  | { readonly type: 'key'; readonly key: Bytes };
+  | KeyThing;
 
 /** A menu or the settings of a link, opened at a point of the window. */
 export interface Opened {

@@ -1,0 +1,91 @@
+// What it means to drop one thing of the picture on another: money moves between keys, and replicas move between stores.
+
+import { t } from '../../language/translate.ts';
+import { isAlive, leaderOf } from '../../projections/cluster/questions.ts';
+import { nodeName, shown } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { parseNodeId, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { isSameThing } from '../state/selection/things.ts';
+import { setViewer, type KeyThing, type Target } from '../state/selection/viewer-store.ts';
+import { give } from './touch.ts';
+
+interface DraggedReplica {
+  readonly type: 'replica';
+  readonly store: NodeId;
+  readonly region: RegionId;
+}
+
+export type Dragged = DraggedReplica | KeyThing;
+
+export interface Drop {
+  /** What the drop would do, or why it is refused. */
+  readonly words: string;
+  /** It is null if the drop is refused. */
+  readonly run: ((live: Live) => void) | null;
+}
+
+/** Returns null where there is nothing to say, such as over the dragged thing itself. */
+export function dropOf(world: World, dragged: Dragged, onto: Target): Drop | null {
+  if (dragged.type === 'key')
+    return onto.type === 'key' && !isSameThing(dragged, onto)
+      ? keyDrop(world, dragged, onto)
+      : null;
+  if (onto.type !== 'node' || onto.node === dragged.store) return null;
+  if (world.nodes[onto.node]?.kind !== 'store') return null;
+  const { words, request } = replicaMove(world, dragged, onto.node);
+  return { words, run: request && ((live) => give(live, [{ type: 'pd', request }])) };
+}
+
+function keyDrop(_world: World, from: KeyThing, to: KeyThing): Drop {
+  return {
+    words: t('Move money from {from} to {to}', { from: shown(from.key), to: shown(to.key) }),
+    run: () => setViewer({ draft: { from: from.key, to: to.key, asks: true } }),
+  };
+}
+
+interface ReplicaMove {
+  readonly words: string;
+  /** It is null if the move is refused, and then the words say why. */
+  readonly request: PdCommand | null;
+}
+
+const storeId = (node: NodeId): number => parseNodeId(node)?.number ?? 0;
+const refused = (words: string): ReplicaMove => ({ words, request: null });
+
+/** A replica moves to a store that has none. A leader hands its leadership to a store that has one. */
+export function replicaMove(
+  world: World,
+  { store: from, region }: DraggedReplica,
+  to: NodeId,
+): ReplicaMove {
+  const peers = world.regions[region]?.region.peers ?? [];
+  const [source, target] = [from, to].map((node) =>
+    peers.find((peer) => peer.storeId === storeId(node)),
+  );
+  const store = nodeName(to);
+  const leader = leaderOf(world, region)?.store;
+  if (source === undefined)
+    return refused(
+      t('{store} is no longer a member of Region {region}.', { store: nodeName(from), region }),
+    );
+  if (target !== undefined && leader !== from)
+    return refused(t('{store} already has a replica of Region {region}.', { store, region }));
+  if (!isAlive(world, to)) return refused(t('{name} is down.', { name: store }));
+  if (leader === undefined) return refused(t('Region {region} has no leader.', { region }));
+  if (target === undefined)
+    return {
+      words: t('Move the replica of Region {region} from {from} to {to}', {
+        region,
+        from: nodeName(from),
+        to: store,
+      }),
+      request: { type: 'transfer-peer', region, from: storeId(from), to: storeId(to) },
+    };
+  if (target.role === 'Learner') return refused(t('{store} is not a voter.', { store }));
+  return {
+    words: t('Transfer the leadership of Region {region} to {store}', { region, store }),
+    request: { type: 'transfer-leader', region, store: storeId(to) },
+  };
+}
