@@ -1,5 +1,5 @@
 // The links as squares: a row for each store that sends, and a column for each that receives. A click selects one direction
-// of a link, and dragging across several squares cuts them all.
+// of a link, or both with Shift. Dragging across several squares cuts them all.
 
 import { memo, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -12,10 +12,10 @@ import { squareName, squareWords } from '../../../projections/network/link-words
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { select, useViewer } from '../../state/selection/viewer-store.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { openAt } from '../action-bar/open-menu.ts';
-import { give, touch } from '../../actions/touch.ts';
+import { choose, give } from '../../actions/touch.ts';
 
 const squaresOf = (world: World, now: Micros) => {
   const stores = [...storesOf(world), ...(isPdGroup(world) ? pdMembers(world) : [])];
@@ -33,11 +33,12 @@ export const LinkSquares = memo(function LinkSquares() {
   if (stores.length < 2) return <p className="links">{t('A single store has no links.')}</p>;
   const stop = rows[place[0]]?.[place[1]] ?? rows[0]?.[1];
   const isSelected = ({ from, to }: LinkSquare): boolean =>
-    selection?.type === 'link' && selection.from === from && selection.to === to;
+    selection?.type === 'link' &&
+    ((selection.from === from && selection.to === to) ||
+      (selection.both === true && selection.from === to && selection.to === from));
   const chosen = rows.flat().find(isSelected) ?? stop;
-  const choose = ({ from, to }: LinkSquare, both: boolean): void => {
-    if (!touch(live, { type: 'link', from, to, both }, both)) select({ type: 'link', from, to });
-  };
+  const press = ({ from, to }: LinkSquare, both: boolean): void =>
+    choose(live, { type: 'link', from, to, both }, both);
   const move = (event: KeyboardEvent) => {
     const next = neighbour(place, event.key, stores.length);
     if (next === null) return;
@@ -81,7 +82,7 @@ export const LinkSquares = memo(function LinkSquares() {
                 isSelected={isSelected(square)}
                 drag={drag}
                 onPlace={() => setPlace([i, j])}
-                onAct={(event) => choose(square, event.shiftKey)}
+                onAct={(event) => press(square, event.shiftKey)}
               />
             ))}
           </div>
@@ -214,7 +215,8 @@ function Square(props: SquareProps) {
       data-slow={slow}
       data-lossy={lossy}
       data-marked={drag.marked.has(way)}
-      data-chosen={isChosen}
+      data-chosen={isChosen || isSelected}
+      title={squareWords(square)}
       aria-selected={isSelected}
       aria-label={name}
       tabIndex={isStop ? 0 : -1}
