@@ -497,3 +497,33 @@ test('a cluster that is made after the bank has the usual form', async ({ page }
   await press(page, 'w');
   await expect(operation).toHaveText('put');
 });
+
+test('a key’s bar writes it as the kind that it is, even if it is long and binary', async ({
+  page,
+}) => {
+  await openStand(page);
+  const key = `'\\x00\\xff${'k'.repeat(70)} '`;
+  for (const line of [`put ${key} 1`, 'begin', `put ${key} 50`, 'put zoe 5', 'commit', 'wait 2s'])
+    await run(page, line);
+  await showView(page, 'Keys');
+  const row = (space: string) => page.locator(`.keys-row[data-key*="kkk"][data-space="${space}"]`);
+  for (const [space, action, field, lines] of [
+    ['raw', 'Write', 'value', [`put ${key} 7`]],
+    ['txn', 'Write', 'value', ['begin', `txn-put ${key} 7`, 'commit']],
+    ['txn', 'Move money', 'amount', [`move 7 ${key} zoe`]],
+  ] as const) {
+    const before = (await commands(page)).length;
+    await fromBar(row(space), action);
+    await expect(page.getByRole('textbox', { name: field })).toBeFocused();
+    await page.keyboard.type('7\n');
+    await expect
+      .poll(() => linesSince(page, before))
+      .toEqual(lines.map((line) => expect.stringContaining(line)));
+    await page.keyboard.press('Escape');
+    await run(page, 'wait 2s');
+  }
+  await fromMore(row('raw'), 'Details');
+  await expect(sidePanel(page).getByRole('row', { name: 'S1 7' })).toBeVisible();
+  await onBar(page, 'Why?').click();
+  await expect(sidePanel(page)).toContainText('have this value?');
+});

@@ -214,9 +214,11 @@ function lostWords({ region, index }: LostEntry, effect: Effect | null): string 
 }
 
 /** Empty unless a recovery lost the last write of this key, or the last lock on it. */
-export function whyKeyLost(asked: Asked, key: Bytes): Cause[] {
+export function whyKeyLost(asked: Asked, key: Bytes, space?: 'raw'): Cause[] {
   const { world } = asked;
-  const write = lostWrite(world, 'raw', key) ?? lostWrite(world, 'txn', key);
+  const raw = lostWrite(world, 'raw', key);
+  if (space === 'raw' && raw === null) return [];
+  const write = raw ?? lostWrite(world, 'txn', key);
   if (write !== null) return whyLost(asked, write, { does: 'write', key });
   const lock = lostLockOn(world, key);
   return lock === null ? [] : whyLost(asked, lock, { does: 'lock', key });

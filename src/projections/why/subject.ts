@@ -16,7 +16,8 @@ export type WhySubject =
   | { readonly type: 'member'; readonly member: NodeId }
   | { readonly type: 'client'; readonly client: NodeId }
   | { readonly type: 'operation'; readonly op: number }
-  | { readonly type: 'key'; readonly key: Bytes }
+  /** Without `space`, the transactional key is meant if there is one. */
+  | { readonly type: 'key'; readonly key: Bytes; readonly space?: 'raw' | undefined }
   | { readonly type: 'transaction'; readonly name: string }
   | { readonly type: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly type: 'message'; readonly sent: RecordId }

@@ -10,6 +10,7 @@ import { versionsOn, type LockRow, type Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import type { AnyVerdict } from '../rules/rule-words.ts';
 import { keysWord, tsWord } from '../transactions/txn-words.ts';
+import { valueIn } from '../clients/unseen.ts';
 import { lifeLeft, noVersionsWords } from '../clients/versions-text.ts';
 import { answer, decided, decisive, type Cause, type Root } from './cause.ts';
 import { operation } from './operations.ts';
@@ -42,6 +43,18 @@ export function whyKey(asked: Asked, key: Bytes): Root[] {
   return [root, ...blockedRead(asked, key)];
 }
 
+export function whyRawKey(asked: Asked, key: Bytes): Root {
+  const value = valueIn(asked.world, 'raw', key);
+  const words =
+    value === null
+      ? t('The raw key {key} has no value.', { key: shown(key) })
+      : t('The raw key {key} holds {value}.', { key: shown(key), value: shown(value) });
+  return answer(null, words, () => {
+    const lost = whyKeyLost(asked, key, 'raw');
+    return lost.length > 0 ? lost : whyRawWritten(asked, key);
+  });
+}
+
 function whyWritten(asked: Asked, key: Bytes): Cause[] {
   const version = newest(
     asked,
@@ -50,6 +63,10 @@ function whyWritten(asked: Asked, key: Bytes): Cause[] {
   );
   if (version !== null)
     return whyLocked(asked, version.event.startTs, { from: version.at, to: version.at });
+  return whyRawWritten(asked, key);
+}
+
+function whyRawWritten(asked: Asked, key: Bytes): Cause[] {
   const written = newest(
     asked,
     'client/op-ended',

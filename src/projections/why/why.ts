@@ -21,7 +21,7 @@ import { whyRegion, whyStore, whyVote } from './store-answers.ts';
 import type { WhySubject } from './subject.ts';
 import { topicBrief } from './topic-brief.ts';
 import { topicOf } from './topics.ts';
-import { lastOperationOf, whyKey, whyTransaction } from './txn-answers.ts';
+import { lastOperationOf, whyKey, whyRawKey, whyTransaction } from './txn-answers.ts';
 import { writtenAnswers } from './written-rules.ts';
 
 export interface WhyAnswer {
@@ -45,7 +45,7 @@ const ROOTS: ByType<WhySubject, Root[], [asked: Asked]> = {
   member: ({ member }, asked) => whyMember(asked, member),
   client: ({ client }, asked) => whyClient(asked, client),
   operation: ({ op }, asked) => whyOperation(asked, op),
-  key: ({ key }, asked) => whyKey(asked, key),
+  key: ({ key, space }, asked) => (space === 'raw' ? [whyRawKey(asked, key)] : whyKey(asked, key)),
   transaction: ({ name }, asked) => whyTransaction(asked, name),
   link: (way, asked) => [whyLink(asked, way)],
   message: ({ sent }, asked) => [whyMessage(asked, sent)],

@@ -9,6 +9,7 @@ import type { PdCommand } from '../../tikv/pd/command.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { isSameThing } from '../state/selection/things.ts';
 import { setViewer, type KeyThing, type Target } from '../state/selection/viewer-store.ts';
+import { ifNoAccount, ifNoFreeClient } from './key-requests.ts';
 import { give } from './touch.ts';
 
 interface DraggedReplica {
@@ -38,7 +39,9 @@ export function dropOf(world: World, dragged: Dragged, onto: Target): Drop | nul
   return { words, run: request && ((live) => give(live, [{ type: 'pd', request }])) };
 }
 
-function keyDrop(_world: World, from: KeyThing, to: KeyThing): Drop {
+function keyDrop(world: World, from: KeyThing, to: KeyThing): Drop {
+  const obstacle = ifNoAccount(world, from) ?? ifNoAccount(world, to) ?? ifNoFreeClient(world);
+  if (obstacle !== undefined) return { words: obstacle, run: null };
   return {
     words: t('Move money from {from} to {to}', { from: shown(from.key), to: shown(to.key) }),
     run: () => setViewer({ draft: { from: from.key, to: to.key, asks: true } }),

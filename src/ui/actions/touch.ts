@@ -6,7 +6,7 @@ import { isOnBench } from '../navigation/route.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { aimAt, useAim } from '../state/selection/aim-store.ts';
 import { closeSheet, closeSide, showSide, usePanels } from '../state/selection/panels.ts';
-import { isSameThing } from '../state/selection/things.ts';
+import { isSameThing, useFormWanted, type FormWanted } from '../state/selection/things.ts';
 import {
   select,
   setViewer,
@@ -82,6 +82,16 @@ export const chooseMessage = (live: Live, id: string): void =>
 export function showDetails(live: Live, thing: Target): void {
   selectThing(live, thing);
   if (isOnBench(routeNow())) showSide('details');
+}
+
+export function openForm(
+  client: NodeId,
+  verb?: FormWanted['verb'],
+  pair?: FormWanted['pair'],
+): void {
+  setViewer(EMPTY_HAND);
+  select({ type: 'node', node: client });
+  useFormWanted.setState({ isWanted: true, verb, pair });
 }
 
 /** What Esc does: it puts the tool down, or else clears the selection, or else returns the side panel to Now. */

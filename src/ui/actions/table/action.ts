@@ -28,6 +28,8 @@ export interface Action {
   readonly choiceOf?: string;
   /** What it does, for someone who points at it. */
   readonly hint?: string | undefined;
+  /** The picture shows what it would do while it is pointed at, so a finger's first tap only points. */
+  readonly hasPreview?: boolean;
   /** The tool that does the same. */
   readonly tool?: Tool;
   /** As it is shown: “Shift H”. */

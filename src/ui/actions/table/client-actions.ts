@@ -1,18 +1,14 @@
-// What only a client can do, and the actions on the keys and transactions that clients make.
+// What only a client can do, and the actions on the transactions that clients make.
 
-import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { isAlive, nextTransaction } from '../../../projections/cluster/questions.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import { txnOf } from '../../../projections/transactions/transaction.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { showSnapshot } from '../../state/selection/versions-store.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
-import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { AMOUNT, bankModel } from '../../state/cluster/bank-model.ts';
-import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 import { byTool, inMore, ON_BAR, section, whyAndDetails, type Entries } from './thing-action.ts';
@@ -59,70 +55,6 @@ export function clientEntries(world: World, client: NodeId): Entries {
     },
   };
 }
-
-export function keyActions(world: World, key: Bytes): Action[] {
-  const thing = { type: 'key', key } as const;
-  const name = shown(key);
-  const { pinned } = useViewer.getState();
-  const client = Object.keys(world.clients).find((each) => isAlive(world, each));
-  // Transactions and raw requests each have their own key space.
-  const isRaw = versionsOfKey(world, key) === null;
-  const ifRaw = isRaw ? t('No transaction has written {name}.', { name }) : undefined;
-  const request = isRaw
-    ? ({ type: 'get', key } as const)
-    : ({ type: 'read', keys: [key], at: null } as const);
-  const space = isRaw ? 'raw' : 'txn';
-  const ifFull =
-    pinned.length >= PINS_MAX ? t('{count} keys are pinned already.', { count: PINS_MAX }) : ifRaw;
-  return [
-    ...section(thing, ON_BAR, {
-      read: {
-        label: t('Read'),
-        title: t('Read {name}', { name }),
-        icon: 'send',
-        commands: client === undefined ? [] : [{ type: 'request', client, request }],
-        unavailable: client === undefined ? noClient() : undefined,
-      },
-      split: {
-        label: t('Split here'),
-        title: t('Split the Region at {name}', { name }),
-        icon: 'cut',
-        commands: [
-          {
-            type: 'pd',
-            request: { type: 'split-region', region: null, policy: 'usekey', keys: [key], space },
-          },
-        ],
-      },
-    }),
-    ...whyAndDetails(thing, t('key {name}', { name })),
-    ...section(thing, inMore('show'), {
-      versions: {
-        label: t('Read it at any time'),
-        title: t('Read {name} at any time', { name }),
-        icon: 'clock',
-        unavailable: ifRaw,
-        run: () => setViewer({ view: 'chronicle' }),
-      },
-      pin: pinned.includes(key)
-        ? {
-            label: t('Unpin'),
-            title: t('Unpin {name}', { name }),
-            icon: 'close',
-            run: () => setViewer(withoutPin(key)),
-          }
-        : {
-            label: t('Pin it as an account'),
-            title: t('Pin {name} as an account', { name }),
-            icon: 'target',
-            unavailable: ifFull,
-            run: () => setViewer(withPins(key)),
-          },
-    }),
-  ];
-}
-
-export const noClient = (): string => t('This needs a client, and none is running.');
 
 export function transactionActions(world: World, startTs: number): Action[] {
   const txn = txnOf(world, startTs);

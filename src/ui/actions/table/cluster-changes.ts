@@ -17,7 +17,7 @@ import { freshSeed } from '../fresh-seed.ts';
 import { goToBank } from '../open-bank.ts';
 import { give } from '../touch.ts';
 import type { Action } from './action.ts';
-import { noClient } from './client-actions.ts';
+import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;

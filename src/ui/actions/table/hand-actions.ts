@@ -9,7 +9,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { showSide } from '../../state/selection/panels.ts';
-import { thingWithBar, useFormWanted, type FormWanted } from '../../state/selection/things.ts';
+import { thingWithBar, type FormWanted } from '../../state/selection/things.ts';
 import { select, setViewer, showStatus, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { pinsNow, regionNow } from '../../state/view/use-view.ts';
@@ -18,7 +18,7 @@ import { moveMoney, moveTogether } from '../move-money.ts';
 import { stopOrStart } from '../stop-start.ts';
 import { toolKind, TOOLS } from '../tool-work.ts';
 import { act } from '../tools.ts';
-import { cancel, choose, EMPTY_HAND, give, takeTool } from '../touch.ts';
+import { cancel, choose, give, takeTool, openForm } from '../touch.ts';
 import type { Action } from './action.ts';
 
 const OWN = { place: 'own', section: 'hand' } as const;
@@ -149,12 +149,6 @@ function turnRegion({ source }: Live, by: 1 | -1): void {
   const region = ids[(at + by + ids.length) % ids.length] ?? null;
   setViewer({ region });
   if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
-}
-
-function openForm(node: NodeId, verb?: FormWanted['verb']): void {
-  setViewer(EMPTY_HAND);
-  select({ type: 'node', node });
-  useFormWanted.setState({ isWanted: true, verb });
 }
 
 /** Each opens the form at a step of a transaction. The palette also finds them by their heading. */

@@ -16,7 +16,7 @@ import { lossOf, SKEW, toolKind } from '../tool-work.ts';
 import { takeTool } from '../touch.ts';
 import type { Action } from './action.ts';
 import { clientEntries } from './client-actions.ts';
-import { recoveryEntries, replicaEntries } from './replica-actions.ts';
+import { moveEntries, recoveryEntries, replicaEntries } from './replica-actions.ts';
 import {
   byTool,
   inMore,
@@ -78,11 +78,10 @@ export function nodeActions(world: World, focus: RegionId, target: NodeThing): A
       cut: isUp ? null : cutEntry(subject),
       ...linkEntries(subject),
     }),
-    ...section(
-      thing,
-      inMore('replica', t('Its part in Region {region}', { region })),
-      isUp ? replicaEntries(world, region, node) : {},
-    ),
+    ...section(thing, inMore('replica', t('Its part in Region {region}', { region })), {
+      ...(isUp && replicaEntries(world, region, node)),
+      ...moveEntries(world, region, node),
+    }),
     ...section(thing, inMore('rare', t('Rarer faults')), rareEntries(subject)),
   ];
 }

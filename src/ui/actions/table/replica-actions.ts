@@ -1,7 +1,7 @@
 // What a store can do in one Region's group: leadership, membership and the log. Unsafe recovery is here too.
 
 import { t } from '../../../language/translate.ts';
-import { leaderOf, membersIn } from '../../../projections/cluster/questions.ts';
+import { leaderOf, membersIn, storesOf } from '../../../projections/cluster/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { isJoint, votersIn } from '../../../projections/state/membership.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
@@ -10,6 +10,7 @@ import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
+import { replicaMove } from '../drops.ts';
 import { recoveryWithout } from '../lost-majority.ts';
 import type { Entries, Entry } from './thing-action.ts';
 
@@ -86,6 +87,23 @@ export function replicaEntries(world: World, region: RegionId, node: NodeId): En
     unavailable: ifLeaderless,
   };
   return { ...role, ...membership, 'leave-joint': isJoint(members) ? leave : null };
+}
+
+/** There is one for each store that could take the replica. PD can also move the replica of a store that is down. */
+export function moveEntries(world: World, region: RegionId, store: NodeId): Entries {
+  const entries: Record<string, Entry> = {};
+  if (world.nodes[store]?.kind !== 'store') return entries;
+  for (const to of storesOf(world)) {
+    const { words, request } = replicaMove(world, { type: 'replica', store, region }, to);
+    if (request?.type !== 'transfer-peer') continue;
+    entries[`move-to-${to}`] = {
+      label: t('Move its replica to {store}', { store: nodeName(to) }),
+      title: words,
+      icon: 'right',
+      commands: [{ type: 'pd', request }],
+    };
+  }
+  return entries;
 }
 
 const leaderEntries = (region: RegionId, node: NodeId): Entries => ({

@@ -98,6 +98,7 @@ function thingsIn(world: World): Target[] {
     ...world.flights.map(({ id }) => ({ type: 'message', id }) as const),
     ...world.transactions.list.map(({ startTs }) => ({ type: 'transaction', startTs }) as const),
     { type: 'key', key: 'ann' },
+    { type: 'key', key: 'ann', space: 'raw' },
   ];
 }
 
@@ -147,7 +148,9 @@ describe.each(Object.keys(CLUSTERS) as Name[])('%s', (name) => {
       const inMore = actions.filter(({ place }) => place === 'more');
       expect([...onBar, ...inMore]).toEqual(actions);
       expect(inMore.filter(({ choiceOf }) => choiceOf !== undefined)).toEqual([]);
-      expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(4);
+      expect(new Set(onBar.map(({ choiceOf, id }) => choiceOf ?? id)).size).toBeLessThanOrEqual(
+        thing.type === 'key' ? 6 : 4,
+      );
       expect([onBar.at(-1)?.label, inMore[0]?.label]).toEqual(['Why?', 'Details']);
       expect(repeated(actions.map(({ label }) => label))).toEqual([]);
     }

@@ -19,10 +19,11 @@ import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { pinsNow, regionNow, viewNow } from '../../state/view/use-view.ts';
 import { useRunOn } from '../run-on.ts';
 import type { Action, MenuName } from './action.ts';
-import { keyActions, transactionActions } from './client-actions.ts';
+import { transactionActions } from './client-actions.ts';
 import { clusterActions } from './cluster-actions.ts';
 import { handActions } from './hand-actions.ts';
 import { historyActions } from './history-actions.ts';
+import { keyActions } from './key-actions.ts';
 import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
 import { oneRegionActions } from './one-region-actions.ts';
@@ -90,7 +91,10 @@ export function actionsOn(live: Live, thing: Target): Action[] {
     case 'region':
       return regionActions(world, thing.region);
     case 'key':
-      return [...keyActions(world, thing.key), ...rowActions(live, thing.key)];
+      return [
+        ...keyActions(world, thing),
+        ...(thing.space === 'raw' ? [] : rowActions(live, thing.key)),
+      ];
     case 'transaction':
       return transactionActions(world, thing.startTs);
   }

@@ -30,7 +30,9 @@ export function thingName(world: World, thing: Target): string {
       });
     }
     case 'key':
-      return t('key {name}', { name: shown(thing.key) });
+      return thing.space === 'raw'
+        ? t('raw key {name}', { name: shown(thing.key) })
+        : t('key {name}', { name: shown(thing.key) });
     case 'transaction':
       return t('transaction {name}', { name: txnLabel(world, thing.startTs) });
     case 'region':

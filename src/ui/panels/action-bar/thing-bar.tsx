@@ -3,11 +3,13 @@
 import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
 import { elementOf } from '../../actions/thing-element.ts';
+import { clientToAsk } from '../../actions/key-requests.ts';
+import { openForm } from '../../actions/touch.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { typeScale, useScreenKind, type Size } from '../../components/use-size.ts';
 import { usePalette } from '../../state/selection/palette-store.ts';
-import { thingId, thingOf, useFormWanted } from '../../state/selection/things.ts';
-import { select, useViewer, type Target } from '../../state/selection/viewer-store.ts';
+import { thingId, thingOf } from '../../state/selection/things.ts';
+import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { AimMark } from './aim-mark.tsx';
 import { isFree, placeBar, placeInHead, type BarPlace, type Surroundings } from './bar-place.ts';
@@ -55,11 +57,9 @@ function useDraftOpensForm(): void {
   useEffect(
     () =>
       useViewer.subscribe(({ draft }, before) => {
-        const [node] =
-          draft !== before.draft && draft?.asks ? Object.keys(source.world.clients) : [];
-        if (node === undefined) return;
-        select({ type: 'node', node });
-        useFormWanted.setState({ isWanted: true });
+        const client =
+          draft !== before.draft && draft?.asks ? clientToAsk(source.world) : undefined;
+        if (client !== undefined) openForm(client);
       }),
     [source],
   );

@@ -25,7 +25,7 @@ export function useAsking(actions: readonly Action[]): Asking {
   const [state, setState] = useState<{ id: string; isAsked: boolean } | null>(null);
   const pointed = actions.find(({ id }) => id === state?.id);
   useEffect(() => {
-    if (pointed?.cost === undefined) return undefined;
+    if (pointed?.cost === undefined && !pointed?.hasPreview) return undefined;
     aimQuietly(pointed);
     return () => void (useAim.getState().aim === pointed && aimQuietly(null));
   }, [pointed]);
@@ -41,9 +41,9 @@ export function useAsking(actions: readonly Action[]): Asking {
       onBlur: () => leave(id),
     }),
     press: (action) => {
-      const { id, unavailable, cost } = action;
+      const { id, unavailable, cost, hasPreview } = action;
       const isConfirmed = state?.id === id && state.isAsked;
-      const asks = useAim.getState().asksFirst && !isConfirmed && Boolean(cost?.());
+      const asks = useAim.getState().asksFirst && !isConfirmed && Boolean(hasPreview ?? cost?.());
       if (unavailable !== undefined || asks) {
         setState({ id, isAsked: unavailable === undefined });
         return false;

@@ -6,6 +6,7 @@ import { by } from '../../../lab/commands/clients.ts';
 import { t } from '../../../language/translate.ts';
 import { listed, shown } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import { isInTransaction } from '../../actions/key-requests.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
@@ -16,7 +17,7 @@ import { useLive, useSessionState, type Live } from '../../state/cluster/live.ts
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { operations } from './operations.ts';
 import { PathSelect, USUAL } from './path-select.tsx';
-import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
+import { accountsToOpen, fieldText, openingLines, requestLine, type Verb } from './request-line.ts';
 
 interface Filled {
   readonly verb: Verb;
@@ -36,7 +37,9 @@ const AT_FIRST = { key: 'a', value: '1', amount: '30', payer: 'ann', payee: 'bob
 const blank = (draft: Draft): Filled => ({
   verb: draft === null ? 'put' : 'move',
   words:
-    draft === null ? AT_FIRST : { ...AT_FIRST, payer: shown(draft.from), payee: shown(draft.to) },
+    draft === null
+      ? AT_FIRST
+      : { ...AT_FIRST, payer: fieldText(draft.from), payee: fieldText(draft.to) },
   path: USUAL,
 });
 
@@ -53,11 +56,12 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   const fill = (change: Partial<Filled>): void =>
     useFilled.setState({ cluster, draft, filled: { ...filled, ...change } });
   const { verb, words, path } = filled;
-  const { isWanted, verb: wantedVerb } = useFormWanted();
+  const { isWanted, verb: wantedVerb, pair } = useFormWanted();
   useEffect(() => {
     if (wantedVerb === undefined) return;
     useFormWanted.setState({ verb: undefined });
-    fill({ verb: wantedVerb });
+    const given = pair && { key: fieldText(pair.key), value: fieldText(pair.value) };
+    fill({ verb: wantedVerb, words: { ...words, ...given } });
   });
   useEffect(() => {
     if (!isWanted) return undefined;
@@ -65,20 +69,20 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     const timer = setTimeout(() => {
       // Untranslated: this is a selector.
       const first = form.current?.querySelector<HTMLElement>(
-        '.client-field input, [type="submit"]',
+        pair ? '[name="value"]' : '.client-field input, [type="submit"]',
       );
       first?.focus();
       if (first instanceof HTMLInputElement) first.select();
       useFormWanted.setState({ isWanted: false });
     });
     return () => clearTimeout(timer);
-  }, [isWanted]);
+  }, [isWanted, pair]);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const line = requestLine(verb, words, path);
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
-    if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
+    if (verb.endsWith('put')) fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
     return void send(live, client, filled, line);
   };
   const all = operations();
@@ -107,7 +111,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
               autoComplete="off"
               autoCapitalize="off"
               spellCheck={false}
-              maxLength={64}
+              maxLength={Math.max(64, words[name]?.length ?? 0)}
               value={words[name] ?? ''}
               onChange={({ target }) => fill({ words: { ...words, [name]: target.value } })}
             />
@@ -123,7 +127,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   );
 }
 
-/** A transfer first opens the accounts that it needs. */
+/** A transfer first opens the accounts that it needs. A transactional write gets its own transaction unless one is open. */
 async function send(
   { session, source }: Live,
   client: NodeId,
@@ -131,7 +135,8 @@ async function send(
   line: string,
 ): Promise<void> {
   const opened = verb === 'move' ? accountsToOpen(source.world, client, words) : [];
-  for (const each of [...openingLines(opened), line])
+  const isAlone = verb === 'txn-put' && !isInTransaction(source.world, client);
+  for (const each of isAlone ? ['begin', line, 'commit'] : [...openingLines(opened), line])
     if (!(await runLine(session, `${by(client)}${each}`)).answer.ok) return;
   if (opened.length === 0) return;
   const balances = listed(opened.map(([key, value]) => `${shown(key)} = ${value}`));

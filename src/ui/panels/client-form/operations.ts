@@ -18,6 +18,7 @@ interface Operation {
 
 export const operations = perLanguage((): readonly Operation[] => {
   const key = { name: 'key', label: t('key') };
+  const pair = [key, { name: 'value', label: t('value') }];
   const range = [
     { name: 'key', label: t('from key') },
     { name: 'to', label: t('before key') },
@@ -34,7 +35,7 @@ export const operations = perLanguage((): readonly Operation[] => {
   ];
   const pairs = { name: 'pairs', label: t('keys and values'), example: 'a 1 b 2' };
   return [
-    { verb: 'put', means: t('write a value'), fields: [key, { name: 'value', label: t('value') }] },
+    { verb: 'put', means: t('write a value'), fields: pair },
     { verb: 'get', means: t('read a value'), fields: [key] },
     { verb: 'delete', means: t('remove a key'), fields: [key] },
     { verb: 'scan', means: t('read a range'), fields: range },
@@ -44,6 +45,7 @@ export const operations = perLanguage((): readonly Operation[] => {
       means: t('move money in a transaction'),
       fields: [{ name: 'amount', label: t('amount') }, ...transfer],
     },
+    { verb: 'txn-put', means: t('write a value in a transaction'), fields: pair },
     { verb: 'begin', means: t('start a transaction for the next requests'), fields: [] },
     // Untranslated: a verb is a word of the console.
     { verb: 'begin pessimistic', means: t('start one that locks keys at once'), fields: [] },

@@ -1,7 +1,8 @@
 // The console line that the words of the client's form make.
 // Untranslated file: it writes only console lines.
 
-import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import { bytesOf, hexOf, type Bytes } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { versionsOfKey } from '../../../projections/transactions/key-home.ts';
 import { dataAt } from '../../../projections/state/region-data.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -11,6 +12,7 @@ import { wordOf } from '../../../projections/wording/line-word.ts';
 /** What the form offers: commands on keys, a transfer between two accounts, and the steps of a transaction. */
 export type Verb =
   | 'put'
+  | 'txn-put'
   | 'get'
   | 'delete'
   | 'scan'
@@ -31,6 +33,7 @@ export type Verb =
 /** The inputs that cannot stay empty. */
 const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
   put: ['key'],
+  'txn-put': ['key'],
   get: ['key'],
   delete: ['key'],
   scan: [],
@@ -51,6 +54,10 @@ const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
 
 const SCAN_FLAGS = { scan: '', 'scan back': ' --reverse', 'scan keys': ' --keys-only' } as const;
 
+/** Bytes as the text of a field. Fields are trimmed, so a space at either end is escaped too. */
+export const fieldText = (bytes: Bytes): string =>
+  printable(bytes).replace(/^\s|\s$/g, (space) => hexOf(bytesOf(space)).replace(/../g, '\\x$&'));
+
 /** `path`: how a read is answered, as an option of the line. Null: something is missing. */
 export function requestLine(
   verb: Verb,
@@ -58,8 +65,9 @@ export function requestLine(
   path: string,
 ): string | null {
   const given = (name: string) => (words[name] ?? '').trim();
-  const word = (name: string) => wordOf(bytesOf(given(name)));
-  const list = (name: string) => given(name).split(/\s+/).map(bytesOf).map(wordOf).join(' ');
+  const word = (name: string) => wordOf(bytesOfPrintable(given(name)));
+  const list = (name: string) =>
+    given(name).split(/\s+/).map(bytesOfPrintable).map(wordOf).join(' ');
   if (NEEDED[verb].some((name) => given(name) === '')) return null;
   switch (verb) {
     case 'begin':
@@ -68,7 +76,8 @@ export function requestLine(
     case 'rollback':
       return verb;
     case 'put':
-      return `put ${word('key')} ${word('value')}`;
+    case 'txn-put':
+      return `${verb} ${word('key')} ${word('value')}`;
     case 'get':
       return `get ${word('key')}${path}`;
     case 'delete':
@@ -108,7 +117,7 @@ export function accountsToOpen(
     (txn) => txn.client === client && txn.endedAt === null,
   );
   if (isBusy || (world.clients[client]?.open.length ?? 0) > 0) return [];
-  const keys = ['payer', 'payee'].map((name) => bytesOf((words[name] ?? '').trim()));
+  const keys = ['payer', 'payee'].map((name) => bytesOfPrintable((words[name] ?? '').trim()));
   const missing = keys.filter((key) => versionsOfKey(world, key) === null);
   return missing.flatMap((key): Balance[] => {
     const raw = Object.values(world.regions).flatMap((region) => dataAt(region, key) ?? []);

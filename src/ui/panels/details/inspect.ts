@@ -25,10 +25,11 @@ import type { World } from '../../../projections/state/world.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { progressCells } from '../../drawing/progress-words.ts';
-import { entryWord } from '../../drawing/words.ts';
+import { entryWord } from '../../../projections/raft/entry-abbreviation.ts';
 import { isCut } from '../../state/cluster/readings.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 import { inspectMessage } from './inspect-message.ts';
+import { inspectRawKey } from './inspect-raw-key.ts';
 import { inspectTxn } from './inspect-txn.ts';
 import {
   inspectClient,
@@ -75,8 +76,9 @@ export function inspect(
       return inspectLink(world, selection.from, selection.to);
     case 'transaction':
       return inspectTxn(world, selection.startTs);
-    // Keys and dying clients have inspectors of their own (mvcc, bank), events have none.
+    // Transactional keys and dying clients have inspectors of their own, and events have none.
     case 'key':
+      return selection.space === 'raw' ? inspectRawKey(world, selection.key, now) : null;
     case 'dying':
     case 'event':
       return null;

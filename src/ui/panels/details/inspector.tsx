@@ -63,7 +63,7 @@ export function Inspector({ selection, buttons }: InspectorProps) {
         {row}
       </>
     );
-  if (selection.type === 'key')
+  if (selection.type === 'key' && selection.space !== 'raw')
     return (
       <MvccInspector key={selection.key} name={selection.key}>
         {row}

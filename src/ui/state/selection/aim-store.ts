@@ -7,6 +7,7 @@ import type { KeyThing, Target, Tool } from './viewer-store.ts';
 /** Every action of the table has this shape. */
 export interface Aim {
   readonly id?: string;
+  readonly hasPreview?: boolean;
   readonly thing?: Target | undefined;
   readonly tool?: Tool | undefined;
   /** Without it, the cost is the tool's. */
@@ -26,7 +27,9 @@ export const useAim = create<AimState>()(() => ({ aim: null, isMarked: false, as
 /** The key whose Split here is aimed at, so that the picture can draw the cut before it. */
 export const useSplitAim = (): KeyThing | null =>
   useAim(({ aim }) =>
-    aim?.thing?.type === 'key' && aim.id?.startsWith('split-here:') && aim.cost ? aim.thing : null,
+    aim?.thing?.type === 'key' && aim.id?.startsWith('split-here:') && aim.hasPreview
+      ? aim.thing
+      : null,
   );
 
 /** Outlines an action's thing in the picture, and shows its cost there. Null takes the mark away. */

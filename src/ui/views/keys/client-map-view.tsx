@@ -368,6 +368,7 @@ function Real({ region, row, model: { sought, cache }, at, onPick }: RealProps) 
             key={`${key.space} ${key.key}`}
             className="ellipsis"
             data-key={key.key}
+            data-space={key.space}
             data-sought={isSought(key) || undefined}
             onClick={() => onPick?.(key)}
           >

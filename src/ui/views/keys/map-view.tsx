@@ -42,6 +42,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { Leads, RegionTitle, Replicas } from './region-parts.tsx';
 import { button } from '../../drawing/press.ts';
 import { useSaying } from '../../state/selection/view-words.ts';
+import { isSameThing, keyThing, thingOf } from '../../state/selection/things.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { mapVerdict, regionsAsked } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -295,13 +296,16 @@ interface RowProps {
 }
 
 function KeyRow({ row: { key, space, entry, y }, tagged, state, isThing, onPick }: RowProps) {
-  const isChosen = useViewer(({ selection }) => selection?.type === 'key' && selection.key === key);
-  const choose = (): void => select({ type: 'key', key });
+  const isChosen = useViewer(({ selection }) =>
+    isSameThing(thingOf(selection), keyThing(key, space)),
+  );
+  const choose = (): void => select(keyThing(key, space));
   const tags = [tagged && space, entry?.locked === true && t('locked')].filter(Boolean).join(', ');
   return (
     <li
       className="keys-row"
       data-key={key}
+      data-space={space}
       data-chosen={isThing && isChosen}
       data-state={state}
       style={{ top: y }}

@@ -11,7 +11,8 @@ import { foundIn } from './versions-model.ts';
 export function KeyName({ name, read }: { readonly name: Bytes; readonly read: number }) {
   const found = useModel((world) => foundIn(world, name, read), [name, read]);
   const isSelected = useViewer(
-    ({ selection }) => selection?.type === 'key' && selection.key === name,
+    ({ selection }) =>
+      selection?.type === 'key' && selection.key === name && selection.space !== 'raw',
   );
   return (
     <button

@@ -1,0 +1,202 @@
+// The actions on a key. Each treats it as the kind that it is, so none makes a raw twin of a transactional key, or the reverse.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { valueIn } from '../../../projections/clients/unseen.ts';
+import { mapRegions, regionAt } from '../../../projections/cluster/region-map.ts';
+import { isListComplete, keysIn } from '../../../projections/picture/replica-keys.ts';
+import { listed, shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { versionsNow, versionsOfKey } from '../../../projections/transactions/key-home.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { setVersions } from '../../state/selection/versions-store.ts';
+import { setViewer, useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
+import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
+import {
+  clientToAsk,
+  holdsMoney,
+  ifNoAccount,
+  ifNoFreeClient,
+  isInTransaction,
+  noClient,
+} from '../key-requests.ts';
+import { openForm } from '../touch.ts';
+import type { Action } from './action.ts';
+import {
+  inMore,
+  ON_BAR,
+  section,
+  whyAndDetails,
+  type Entries,
+  type Entry,
+} from './thing-action.ts';
+import { thingName } from './thing-name.ts';
+
+export function keyActions(world: World, thing: KeyThing): Action[] {
+  const { key, space } = thing;
+  const name = shown(key);
+  const { pinned } = useViewer.getState();
+  const ifUnwritten =
+    versionsOfKey(world, key) === null
+      ? t('No transaction has written {name}.', { name })
+      : undefined;
+  const ifFull =
+    pinned.length >= PINS_MAX
+      ? t('{count} keys are pinned already.', { count: PINS_MAX })
+      : ifUnwritten;
+  const actions = [
+    ...section(thing, ON_BAR, {
+      ...writeAndRead(world, thing),
+      move: moveEntry(world, thing),
+      'split-here': splitEntry(world, thing),
+      versions: {
+        label: t('Versions'),
+        title: t('Versions of {key}', { key: name }),
+        icon: 'versions',
+        hint: t('Shows what {name} held at each timestamp.', { name }),
+        unavailable:
+          space === 'raw'
+            ? t('{name} is a raw key, so it has no versions.', { name })
+            : ifUnwritten,
+        run: ({ source }) => {
+          const at = source.world.transactions.given.at(-1)?.n ?? 0;
+          setVersions(({ hidden }) => ({
+            hidden: hidden.filter((each) => each !== key),
+            sought: { at, key },
+          }));
+          setViewer({ view: 'chronicle' });
+        },
+      },
+    }),
+    ...whyAndDetails(thing, thingName(world, thing)),
+  ];
+  if (space === 'raw') return actions;
+  return [
+    ...actions,
+    ...section(thing, inMore('show'), {
+      pin: pinned.includes(key)
+        ? {
+            label: t('Unpin'),
+            title: t('Unpin {name}', { name }),
+            icon: 'close',
+            run: () => setViewer(withoutPin(key)),
+          }
+        : {
+            label: t('Pin it as an account'),
+            title: t('Pin {name} as an account', { name }),
+            icon: 'target',
+            unavailable: ifFull,
+            run: () => setViewer(withPins(key)),
+          },
+    }),
+  ];
+}
+
+function writeAndRead(world: World, { key, space }: KeyThing): Entries {
+  const name = shown(key);
+  const client = clientToAsk(world);
+  const write = { label: t('Write'), title: t('Write {name}…', { name }), icon: 'send' } as const;
+  const read = { label: t('Read'), title: t('Read {name}', { name }), icon: 'search' } as const;
+  if (client === undefined)
+    return {
+      write: { ...write, unavailable: noClient() },
+      read: { ...read, unavailable: noClient() },
+    };
+  const isRaw = space === 'raw';
+  const unavailable = isRaw ? ifNoFreeClient(world) : undefined;
+  const request = isRaw
+    ? ({ type: 'get', key } as const)
+    : ({ type: 'read', keys: [key], at: null } as const);
+  return {
+    write: {
+      ...write,
+      unavailable,
+      hint: isRaw
+        ? t('Choose a value, and {client} writes it as one log entry.', { client })
+        : t('Choose a value, and {client} writes it in a transaction.', { client }),
+      run: ({ source }) =>
+        openForm(client, isRaw ? 'put' : 'txn-put', {
+          key,
+          value: valueIn(source.world, space ?? 'txn', key) ?? '',
+        }),
+    },
+    read: {
+      ...read,
+      unavailable,
+      hint: isInTransaction(world, client)
+        ? t('{client} reads {name} in its open transaction.', { client, name })
+        : t('{client} asks for the newest value of {name}.', { client, name }),
+      commands: [{ type: 'request', client, request }],
+    },
+  };
+}
+
+/** The form suggests the next account in key order. */
+function moveEntry(world: World, thing: KeyThing): Entry {
+  const from = thing.key;
+  const name = shown(from);
+  const others = versionsNow(world).filter((each) => each.key !== from && holdsMoney(each));
+  const to = (others.find(({ key }) => key > from) ?? others[0])?.key;
+  const entry = {
+    label: t('Move money'),
+    title: t('Move money from {name}…', { name }),
+    icon: 'twin',
+    unavailable: ifNoAccount(world, thing) ?? ifNoFreeClient(world),
+  } as const;
+  if (to === undefined)
+    return {
+      ...entry,
+      unavailable: entry.unavailable ?? t('No other transactional key holds a whole number.'),
+    };
+  return {
+    ...entry,
+    hint: t('One transaction moves an amount from {name} to {to}, or to a key that you choose.', {
+      name,
+      to: shown(to),
+    }),
+    run: () => setViewer({ draft: { from, to, asks: true } }),
+  };
+}
+
+const KEYS_NAMED = 3;
+
+function splitEntry(world: World, thing: KeyThing): Entry {
+  const { key } = thing;
+  const space = thing.space ?? 'txn';
+  const name = shown(key);
+  const bound = boundOf(space, key);
+  const id = regionAt(mapRegions(world), bound);
+  const region = id === null ? undefined : world.regions[id]?.region;
+  const entry = {
+    label: t('Split here'),
+    title: t('Split the Region at {name}', { name }),
+    icon: 'cut',
+  } as const;
+  if (region === undefined)
+    return { ...entry, unavailable: t('No Region holds {name} right now.', { name }) };
+  const before = keysIn(world, region).filter((each) => each.bound < bound);
+  const isKnown = isListComplete(world, region);
+  if (region.startKey === bound || (isKnown && before.length === 0))
+    return { ...entry, unavailable: t('{name} is already the first key of its Region.', { name }) };
+  // Keys of the other kind may have the same names, so a list of them would mislead.
+  const areNamed =
+    isKnown && before.length <= KEYS_NAMED && before.every((each) => each.space === space);
+  const keys = areNamed ? before.map((each) => shown(each.key)) : [];
+  return {
+    ...entry,
+    hint: paragraph([partedWords(keys, name), t('No data moves.')]),
+    hasPreview: true,
+    commands: [
+      {
+        type: 'pd',
+        request: { type: 'split-region', region: null, policy: 'usekey', keys: [key], space },
+      },
+    ],
+  };
+}
+
+function partedWords(keys: readonly string[], name: string): string {
+  if (keys.length === 0) return t('The keys before {name} get a Region of their own.', { name });
+  return keys.length === 1
+    ? t('{key} gets a Region of its own.', { key: listed(keys) })
+    : t('{keys} get a Region of their own.', { keys: listed(keys) });
+}
