@@ -12,6 +12,19 @@ const clockOf = async (page: Page): Promise<number> =>
   Number((await page.getByTestId('clock').textContent())?.replace(/[^\d.]/g, ''));
 const PAST = 'You are looking at the past';
 
+const framesInHalfASecond = (page: Page): Promise<number> =>
+  page.evaluate(async () => {
+    const request = window.requestAnimationFrame;
+    let count = 0;
+    window.requestAnimationFrame = (callback) => {
+      count += 1;
+      return request(callback);
+    };
+    await new Promise((done) => setTimeout(done, 500));
+    window.requestAnimationFrame = request;
+    return count;
+  });
+
 /** A leader, a write, the leader's death, the next leader; time stands. */
 async function playScript(page: Page): Promise<number> {
   await openStopped(page, '?seed=7&storage=memory');
@@ -29,6 +42,8 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   const now = await playScript(page);
   const hash = await page.evaluate(() => window.lab.hash());
   await expect(page.getByRole('button', { name: /^S3, down/ })).toBeVisible();
+  // A paused page requests no frames, so the drag below also has to wake it.
+  await expect.poll(() => framesInHalfASecond(page)).toBe(0);
   const timeline = await page.getByTestId('timeline').boundingBox();
   const handle = await page.getByRole('slider', { name: 'Playhead' }).boundingBox();
   if (timeline === null || handle === null) throw new Error('a timeline');

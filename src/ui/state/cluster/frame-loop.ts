@@ -1,9 +1,9 @@
 // One loop of animation frames for the whole page: it moves the session on, tells the stage of changes, lets what moves draw
-// itself, and tells the panels of changes about twelve times a second. A picture in which nothing changes is not drawn again.
+// itself, and tells the panels of changes about twelve times a second. While time is stopped and nothing changes, it requests no frames.
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { reportFailure } from '../selection/viewer-store.ts';
+import { reportFailure, useViewer } from '../selection/viewer-store.ts';
 import type { WorldSource } from './world-source.ts';
 
 /** Draws one frame at the instant shown. */
@@ -19,16 +19,20 @@ const RUSH_EVERY_MS = 500;
 const REST_AFTER_MS = 1000;
 
 const listeners = new Set<FrameListener>();
+/** Each running loop's way to request its next frame. */
+const wakers = new Set<() => void>();
 let stirred = false;
 
 /** Draws again, although the world is the same: a component, the window or a font has changed. */
 export function stir(): void {
   stirred = true;
+  for (const wake of wakers) wake();
 }
 
 /** Calls `listener` once an animation frame; the answer ends it. */
 export function onFrame(listener: FrameListener): () => void {
   listeners.add(listener);
+  stir();
   return () => listeners.delete(listener);
 }
 
@@ -49,13 +53,21 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   let framedAt = 0;
   let drawn = '';
   let changedAt = 0;
-  const frame = (wallMs: number) => {
+  let isRequested = false;
+  const wake = (): void => {
+    if (isRequested) return;
+    isRequested = true;
+    requestAnimationFrame(frame);
+  };
+  const frame = (wallMs: number): void => {
+    // This comes first, so that a change during this frame requests another one.
+    isRequested = false;
     if (signal.aborted) return;
     try {
       session.frame(wallMs);
       world.lookBack.frame(wallMs);
       if (session.rushes() && world.looking === null) {
-        if (wallMs - framedAt < RUSH_EVERY_MS) return void requestAnimationFrame(frame);
+        if (wallMs - framedAt < RUSH_EVERY_MS) return wake();
         world.announce();
         // After React has drawn.
         queueMicrotask(finishAnimations);
@@ -79,10 +91,13 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     } catch (error) {
       reportFailure(error);
     }
-    requestAnimationFrame(frame);
-    return undefined;
+    const isMoving = session.state().playing || world.looking?.replaying === true;
+    if (isMoving || wallMs - changedAt <= REST_AFTER_MS) wake();
   };
-  const seen = () => session.setVisible(document.visibilityState === 'visible');
+  const seen = () => {
+    session.setVisible(document.visibilityState === 'visible');
+    stir();
+  };
   const left = () => session.setVisible(false);
   const stop = new AbortController();
   const { signal } = stop;
@@ -91,6 +106,19 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   addEventListener('pageshow', seen, { signal });
   addEventListener('resize', stir, { signal });
   document.fonts.addEventListener('loadingdone', stir, { signal });
-  requestAnimationFrame(frame);
-  return () => stop.abort();
+  // A frame reads only the session's state, its records and the look back, and each of them reports every change.
+  const stops = [
+    session.subscribe(wake),
+    session.onRecords({ reset: wake, rewind: wake, records: wake }),
+    world.lookBack.subscribe(wake),
+    // After Try again, a frame has to find out whether the failure is still there.
+    useViewer.subscribe(({ failure }, before) => failure !== before.failure && wake()),
+  ];
+  wakers.add(wake);
+  wake();
+  return () => {
+    stop.abort();
+    wakers.delete(wake);
+    for (const each of stops) each();
+  };
 }

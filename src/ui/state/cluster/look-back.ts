@@ -50,6 +50,7 @@ export class LookBack {
   looking: Looking | null = null;
   readonly #session: Session;
   readonly #changed: () => void;
+  readonly #listeners = new Set<() => void>();
   readonly #past = new Past();
   #wanted: Place | null = null;
   #wallMs: number | null = null;
@@ -59,7 +60,20 @@ export class LookBack {
 
   constructor(session: Session, changed: () => void) {
     this.#session = session;
-    this.#changed = changed;
+    this.#changed = () => {
+      changed();
+      this.#askForFrame();
+    };
+  }
+
+  /** Calls `listener` whenever there is work for a frame, until the returned function is called. */
+  subscribe(listener: () => void): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  #askForFrame(): void {
+    for (const listener of this.#listeners) listener();
   }
 
   /** Another history begins: with its first record, or with this world. */
@@ -171,6 +185,7 @@ export class LookBack {
     this.#excerpt = null;
     this.#wanted = place;
     this.#wallMs = null;
+    this.#askForFrame();
   }
 
   #firstCount(): number {

@@ -197,7 +197,8 @@ export class WorldSource {
     if (this.#foldError !== null) reportFailure(this.#foldError);
     this.announceStage();
     const now = this.version + this.liveVersion;
-    if (this.#announced === now) return;
+    // Time may have stopped in the middle of a round, and no later frame would finish it.
+    if (this.#announced === now && this.#due.length === 0) return;
     this.#announced = now;
     this.#due = [];
     for (const listener of this.#listeners) listener();
