@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
-import { entryWord, unbroken } from './words.ts';
+import { unbroken } from './words.ts';
+import { entryWord } from '../../projections/raft/entry-abbreviation.ts';
 
 test('only an entry that removes old versions is called gc', () => {
   expect(entryWord({ type: 'txn', does: 'collect' } as EntryContent)).toBe('gc');

@@ -27,7 +27,7 @@ import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { EntryContent } from '../../../tikv/raftstore/event.ts';
-import { entryWord } from '../../drawing/words.ts';
+import { entryWord } from '../../../projections/raft/entry-abbreviation.ts';
 import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import { outWords } from '../../../projections/status/alarm-words.ts';
 

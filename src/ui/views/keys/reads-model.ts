@@ -15,7 +15,7 @@ import { answerWords } from '../../../projections/clients/outcome-words.ts';
 import { regionErrorWords } from '../../../projections/clients/region-error-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { entryWord } from '../../drawing/words.ts';
+import { entryWord } from '../../../projections/raft/entry-abbreviation.ts';
 import type { ProgressStep } from './picture-parts.tsx';
 
 export interface LogCell {

@@ -18,7 +18,7 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { neededWords } from '../../../projections/raft/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
-import { entryWord } from '../../drawing/words.ts';
+import { entryWord } from '../../../projections/raft/entry-abbreviation.ts';
 import { standingOf } from '../../../projections/raft/replica-status.ts';
 import { shortStandingWord, standingWord } from '../../../projections/raft/replica-words.ts';
 import { progressWords } from '../../drawing/progress-words.ts';

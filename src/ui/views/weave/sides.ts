@@ -10,7 +10,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { clientCard, type ClientCardModel } from '../ring/ring-model.ts';
 import { nodesOf } from '../../state/cluster/readings.ts';
 import { nodeStatusWord } from '../../drawing/node-status.ts';
-import { evictedStores } from './weave-shape.ts';
+import { evictedStores } from '../../../projections/pd/evicted-stores.ts';
 
 interface Side {
   readonly node: NodeId;

@@ -1,6 +1,7 @@
 // What changes seldom in All Regions: which rows and columns there are, which Regions ask for attention, and what stands in
 // heads, flags and links. Plain data, made from a world.
 
+import { evictedStores } from '../../../projections/pd/evicted-stores.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t, perLanguage } from '../../../language/translate.ts';
 import { alarmsOf } from '../../../projections/status/alarms.ts';
@@ -264,10 +265,6 @@ function writerWord(
   if (groups.length > 2) return nodeName(groups[group]?.[0] ?? '');
   return group === 0 ? 'above' : 'below';
 }
-
-/** The stores that a scheduler keeps free of leaders. */
-export const evictedStores = ({ pd }: StableWorld): ReadonlySet<number> =>
-  new Set(pd.schedulers.flatMap(({ name, stores }) => (name.startsWith('evict-') ? stores : [])));
 
 function storeHead(world: StableWorld, node: NodeId): StoreHead {
   const { leads, replicas } = countsOf(world, node);

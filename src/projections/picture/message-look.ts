@@ -1,0 +1,194 @@
+// What a message says in plain words, and in which color.
+
+import { t } from '../../language/translate.ts';
+import type { Message } from '../../tikv/node/message.ts';
+import { isReplication, type Message as RaftCoreMessage } from '../../tikv/raft/message.ts';
+import type { KvResponse } from '../../tikv/raftstore/message.ts';
+import type { TxnKvResponse } from '../../tikv/txn/message.ts';
+import { keysOf, type TxnRequest } from '../../tikv/txn/request.ts';
+import { isReadCheck, refusalOf } from '../network/message-kind.ts';
+import { messageLabel } from '../network/message-label.ts';
+import { REPORTS } from '../spacetime/routine.ts';
+import { capital } from '../state/format.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { Flight } from '../state/messages.ts';
+import type { World } from '../state/world.ts';
+import { requestAction, type ActionTone } from '../transactions/txn-request-words.ts';
+import { brief, briefKeys, entryLabel } from './entry-label.ts';
+import type { MessageLook, Tone } from './parts.ts';
+
+/** Heartbeats, appends without entries, regular reports to PD and the answers to all of these get no words. */
+export function isRoutine({ message }: Flight): boolean {
+  if (message.type === 'pd-request') return REPORTS.test(message.call.type);
+  if (message.type === 'pd-response') return REPORTS.test(message.answer.type);
+  if (message.type === 'pd-raft') return isReplication(message.message.msgType);
+  if (message.type !== 'raft' || message.extra !== undefined || message.isTombstone) return false;
+  const { msgType, entries, reject, index, commit } = message.message;
+  if (msgType === 'MsgAppend') return entries.length === 0;
+  // No write waits for an answer about entries that are committed already.
+  if (msgType === 'MsgAppendResponse') return reject !== true && index <= commit;
+  const isHeartbeat = msgType === 'MsgHeartbeat' || msgType === 'MsgHeartbeatResponse';
+  return isHeartbeat && !isReadCheck(message.message);
+}
+
+const TICK: MessageLook = { words: null, tone: 'plain' };
+
+const look = (words: string, tone: Tone = 'plain'): MessageLook => ({
+  words: capital(words),
+  tone,
+});
+
+/** A key keeps its case, although it comes first. */
+const pairLook = ({ key, value }: { key: string; value: string }): MessageLook => ({
+  words: `${brief(key)} = ${brief(value)}`,
+  tone: 'data',
+});
+
+export function messageLook(world: World, flight: Flight): MessageLook {
+  if (isRoutine(flight)) return TICK;
+  const tone = flight.sign === '−' ? 'fault' : 'plain';
+  return plainLook(world, flight) ?? look(messageLabel(flight.message), tone);
+}
+
+/** It returns null if the message's usual label is short and plain enough. */
+function plainLook(world: World, flight: Flight): MessageLook | null {
+  const { message } = flight;
+  switch (message.type) {
+    case 'raft':
+      if (message.isTombstone || message.extra !== undefined) return null;
+      return message.message.msgType === 'MsgAppend'
+        ? appendLook(world, flight, message.message)
+        : raftLook(message.message);
+    case 'pd-raft':
+      return raftLook(message.message);
+    case 'snapshot-chunk':
+      return look(
+        message.of === 1 ? t('snapshot') : messageLabel({ ...message, head: null }),
+        'data',
+      );
+    case 'kv-request':
+      if (message.request.type === 'raw-put') return pairLook(message.request);
+      if (message.request.type !== 'raw-get') return null;
+      return look(t('read {keys}', { keys: brief(message.request.key) }));
+    case 'txn-request':
+      return txnLook(message.request);
+    case 'kv-response':
+    case 'txn-response':
+      return answerLook(message);
+    default:
+      return pdLook(message);
+  }
+}
+
+function raftLook({ msgType, reject }: RaftCoreMessage): MessageLook | null {
+  switch (msgType) {
+    case 'MsgRequestPreVote':
+      return look(t('Would you vote?'), 'vote');
+    case 'MsgRequestVote':
+      return look(t('Vote for me?'), 'vote');
+    case 'MsgRequestPreVoteResponse':
+      return reject ? look(t('no (context: a vote)'), 'fault') : look(t('I would'), 'vote');
+    case 'MsgRequestVoteResponse':
+      return reject
+        ? look(t('no (context: a vote)'), 'fault')
+        : look(t('yes (context: a vote)'), 'vote');
+    case 'MsgAppendResponse':
+      return reject ? look(t('Logs don’t match'), 'fault') : look(t('Saved'), 'data');
+    case 'MsgHeartbeat':
+      return look(t('Do I still lead?'));
+    case 'MsgHeartbeatResponse':
+      return look(t('You still lead'));
+    case 'MsgTimeoutNow':
+      return look(t('Take over now'), 'vote');
+    default:
+      return null;
+  }
+}
+
+function appendLook(world: World, flight: Flight, { entries }: RaftCoreMessage): MessageLook {
+  const log = world.replicas[flight.from]?.[flight.region ?? 0]?.log;
+  const sent = entries.length === 1 ? entries[0] : undefined;
+  const entry = log && sent && entryAt(log, sent.index);
+  // The sender may have replaced the entry since it sent it.
+  if (!entry || entry.term !== sent?.term)
+    return look(
+      t('{count, plural, one {# entry} other {# entries}}', { count: entries.length }),
+      'data',
+    );
+  const { content } = entry;
+  if (content.type === 'put') return pairLook(content);
+  if (content.type === 'empty') return look(t('Empty entry'), 'data');
+  if (content.type === 'admin' && content.command === 'change-peer')
+    return look(t('Change members'), 'data');
+  const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
+  return look(entryLabel(content), locks ? 'wait' : 'data');
+}
+
+/** A commit on its way is not green, because readers do not get its value yet. */
+const TONES: Readonly<Record<ActionTone, Tone>> = {
+  muted: 'plain',
+  lock: 'wait',
+  commit: 'data',
+  fault: 'fault',
+};
+
+function txnLook(request: TxnRequest): MessageLook {
+  const keys =
+    'key' in request
+      ? [request.key]
+      : request.type === 'batch-get'
+        ? request.keys
+        : keysOf(request);
+  const named = keys.length === 0 ? '' : briefKeys(keys);
+  if (request.type === 'prewrite' && request.tryOnePc)
+    return look(t('commit {keys}', { keys: named }), 'data');
+  if (request.type === 'check-secondary-locks') return look(t('ask {keys}', { keys: named }));
+  const { label, tone } = requestAction(request);
+  return look(label(named).trim(), TONES[tone]);
+}
+
+const REFUSALS: Readonly<Record<string, () => string>> = {
+  NotLeader: () => t('not leader'),
+  EpochNotMatch: () => t('Region has changed'),
+  RegionNotFound: () => t('Region isn’t here'),
+  DiskFull: () => t('disk full'),
+  KeyIsLocked: () => t('it is locked'),
+  WriteConflict: () => t('write conflict'),
+  Deadlock: () => t('deadlock'),
+};
+
+function answerLook(message: KvResponse | TxnKvResponse): MessageLook | null {
+  const error = refusalOf(message);
+  if (error !== null || !message.result.ok)
+    return look(REFUSALS[error ?? '']?.() ?? t('refused'), 'fault');
+  const { response } = message.result;
+  switch (response.type) {
+    case 'get':
+    case 'raw-get':
+      return look(
+        response.value === null ? t('not found') : t('= {value}', { value: brief(response.value) }),
+      );
+    case 'raw-put':
+    case 'raw-batch-put':
+      return look(t('written'), 'good');
+    case 'prewrite':
+      return response.onePcCommitTs === 0
+        ? look(t('locked'), 'wait')
+        : look(t('committed'), 'good');
+    case 'commit':
+      return look(t('committed'), 'good');
+    default:
+      return null;
+  }
+}
+
+function pdLook(message: Message): MessageLook | null {
+  if (message.type === 'pd-order' && message.order.type === 'ChangePeerV2')
+    return message.order.changes.length > 1 ? look(t('Change members')) : null;
+  if (message.type === 'pd-request' && message.call.type === 'tso') return look(t('Timestamp?'));
+  if (message.type === 'pd-request' && message.call.type === 'get-region')
+    return look(t('Which Region?'));
+  return message.type === 'pd-response' && message.answer.type === 'tso'
+    ? look(t('timestamp'))
+    : null;
+}
