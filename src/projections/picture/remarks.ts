@@ -14,6 +14,8 @@ import { shortfallsOf, type Availability } from '../status/availability.ts';
 import { regionStatus, type RegionStatus } from '../status/region-status.ts';
 import type { RegionRemark, Remark, StoreRemark, Tone } from './parts.ts';
 
+export { zoneOf } from '../cluster/zone.ts';
+
 /** A Region counts as new for this long after its split. */
 const NEW_FOR: Micros = 3_000_000;
 /** A meter appears once it is this full. */
@@ -189,9 +191,6 @@ export function leavingStore(world: World, region: RegionId): NodeId | null {
     operator && (movesOf({ steps: operator.plan.steps.slice(operator.step) }).removed[0] ?? null)
   );
 }
-
-export const zoneOf = ({ pd, nodes }: World, store: NodeId): string | null =>
-  pd.stores[nodes[store]?.number ?? 0]?.labels.find(({ key }) => key === 'zone')?.value ?? null;
 
 export function storeRemark(world: World, store: NodeId): StoreRemark | null {
   const node = world.nodes[store];

@@ -3,6 +3,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../tikv/ids.ts';
 import type { StoreState } from '../../../tikv/pd/message.ts';
+import { zoneOf } from '../../cluster/zone.ts';
 import { isAlive, leaderOf, storesOf } from '../../cluster/questions.ts';
 import { canTalk } from '../../cluster/reach.ts';
 import { mapped } from '../../cluster/region-map.ts';
@@ -38,9 +39,6 @@ export interface StoreCard {
 
 const infoOf = ({ pd }: StableWorld, store: NodeId) =>
   Object.values(pd.stores).find(({ node }) => node === store);
-
-export const zoneOf = (world: StableWorld, store: NodeId): string | null =>
-  infoOf(world, store)?.labels.find(({ key }) => key === 'zone')?.value ?? null;
 
 /** A snapshot or a compaction leaves a value without its entry, so the journal tells which write was applied last. */
 function appliedValue(

@@ -9,7 +9,7 @@ import { majoritiesOf } from '../../state/membership.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
 import { availabilityOf } from '../../status/availability.ts';
-import { zoneOf } from './majority-cards.ts';
+import { zoneOf } from '../../cluster/zone.ts';
 
 export interface Count {
   readonly voters: readonly NodeId[];
