@@ -63,6 +63,10 @@ export function routeLanes(places: RoutePlaces): Lanes {
   return lanes;
 }
 
+/** The way from one box to another that goes around the others. */
+export const laneBetween = (a: Box, b: Box, others: readonly Box[]): Lane =>
+  laneBeside(axisBetween(a, b, others, null), a, b, 0);
+
 /** The axis moved to its right, and ended before both cards. */
 function laneBeside(axis: Lane, a: Box, b: Box, half: number): Lane {
   const moved = movedRight(axis, half);

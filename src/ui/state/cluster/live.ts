@@ -52,6 +52,12 @@ export const useModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =
 export const useStageModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
   useMade(useLive().source.subscribeStage, make, of);
 
+/** One of the two above, for a picture that becomes too large to follow every frame. */
+export function usePacedModel<T>(isCalm: boolean, make: Make<T>, of: readonly unknown[]): T {
+  const { source } = useLive();
+  return useMade(isCalm ? source.subscribe : source.subscribeStage, make, of);
+}
+
 /** A value made from the newest world, even while you view the past. For the timeline and the event log. */
 export const useLiveModel = <T>(make: Make<T>, of: readonly unknown[] = [make]): T =>
   useMade(useLive().source.subscribe, make, of, true);

@@ -1,0 +1,271 @@
+// What the open rows show: the keys that fit, and a card for each replica with its own values, locks and log.
+
+import { t } from '../../language/translate.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { regionHolds, type Bounds } from '../../tikv/raftstore/region.ts';
+import { heartbeatDue, isAlive, leaderOf, leaseOf, replicasOf } from '../cluster/questions.ts';
+import { entryState, lastIndexOf, type EntryState } from '../raft/entry.ts';
+import {
+  asksForVotes,
+  lagOf,
+  replicaStatus,
+  roleOf,
+  type ReplicaStatus,
+} from '../raft/replica-status.ts';
+import { standingWord } from '../raft/replica-words.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { Campaign, Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
+import { LAG_THAT_ALARMS } from '../status/alarms.ts';
+import { lastLeadership } from '../status/region-status.ts';
+import { txnLabel } from '../transactions/txn-words.ts';
+import { entryLabel } from './entry-label.ts';
+import type { HeldKey, KeyName, ListedKey } from './parts.ts';
+import { leavingStore } from './remarks.ts';
+import { heldKey, isListComplete, keysIn } from './replica-keys.ts';
+import { replicasOn, tableOf, type Row } from './rows.ts';
+
+export interface Tile extends KeyName, HeldKey {
+  readonly bound: Bytes;
+  /** The name of the transaction that holds the lock. */
+  readonly owner: string | null;
+  /** The Region is about to split just before this key. */
+  readonly isAfterSplit: boolean;
+}
+
+export interface LogCell {
+  readonly index: number;
+  readonly state: EntryState;
+  readonly label: string;
+}
+
+/** Its bounds are those of the neighboring open rows that it covers. */
+export interface Card extends Bounds {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly status: ReplicaStatus;
+  readonly role: string;
+  /** What else matters about it now, the most important first. */
+  readonly notes: readonly string[];
+  readonly isFrozen: boolean;
+  /** These words take the place of tiles if it has none. */
+  readonly instead: string;
+  /** How much of a snapshot has arrived, from 0 to 1. */
+  readonly received: number | null;
+  readonly log: readonly LogCell[];
+  readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly Tile[] }[];
+}
+
+export interface OpenRow extends Row {
+  /** The number of keys that have no tile. */
+  readonly more: number;
+  /** If this is false, `more` is only a lower bound. */
+  readonly isComplete: boolean;
+  /** The store that leads, or else the one that led last. */
+  readonly lastLeader: NodeId | null;
+}
+
+export interface OpenRows {
+  readonly rows: readonly OpenRow[];
+  readonly cards: readonly Card[];
+}
+
+export interface CardOptions {
+  /** The start keys of the open rows. */
+  readonly open: readonly Bytes[];
+  /** How many tiles and log cells a card has room for. */
+  readonly tiles: number;
+  readonly cells: number;
+  /** These encoded keys get a tile before all others. */
+  readonly chosen: readonly Bytes[];
+  /** Clients are working with these encoded keys. */
+  readonly inUse: readonly Bytes[];
+  readonly hasNumbers: boolean;
+}
+
+export function openRowsOf(world: World, now: Micros, options: CardOptions): OpenRows {
+  const table = tableOf(world);
+  const rows: OpenRow[] = [];
+  const cards: Card[] = [];
+  for (const [i, row] of table.rows.entries()) {
+    if (!options.open.includes(row.startKey)) continue;
+    const all = keysIn(world, row);
+    const cuts = splitKeys(world, row.region);
+    const keys = keysThatFit(all, cuts, options);
+    const leader = leaderOf(world, row.region) ?? lastLeadership(world, row.region);
+    rows.push({
+      ...row,
+      more: all.length - keys.length,
+      isComplete: isListComplete(world, row),
+      lastLeader: leader?.store ?? null,
+    });
+    for (const [store, column] of table.replicas) {
+      const replica = column[i];
+      if (replica === undefined) continue;
+      const tiles = (replica.initialized ? keys : []).map((key, k): Tile => {
+        const before = keys[k - 1]?.bound ?? key.bound;
+        const isAfterSplit = cuts.some((cut) => before < cut && cut <= key.bound);
+        return { ...tileOf(world, now, replica, key), isAfterSplit };
+      });
+      const part = { row: row.startKey, tiles };
+      const at = cards.findLastIndex((card) => card.store === store);
+      const above = cards[at];
+      const { startKey, endKey } = row;
+      if (above?.region === replica.region && above.endKey === startKey)
+        cards[at] = { ...above, endKey, parts: [...above.parts, part] };
+      else cards.push({ ...faceOf(world, replica, options), startKey, endKey, parts: [part] });
+    }
+  }
+  return { rows, cards };
+}
+
+function splitKeys(world: World, region: RegionId): readonly Bytes[] {
+  const state = world.regions[region];
+  return state?.splitAsked?.version === state?.region.epoch.version
+    ? (state?.splitAsked?.keys ?? [])
+    : [];
+}
+
+function keysThatFit(
+  all: readonly ListedKey[],
+  cuts: readonly Bytes[],
+  { tiles, chosen, inUse }: CardOptions,
+): readonly ListedKey[] {
+  if (all.length <= tiles) return all;
+  const afterCuts = cuts.map((cut) => all.findIndex(({ bound }) => bound >= cut));
+  const ranked = all.map((key, place) => {
+    const reasons = [
+      chosen.includes(key.bound),
+      key.isLocked,
+      afterCuts.includes(place) || afterCuts.includes(place + 1),
+      inUse.includes(key.bound),
+      key.isChanging,
+      true,
+    ];
+    return { key, place, rank: reasons.indexOf(true) };
+  });
+  return ranked
+    .toSorted((a, b) => a.rank - b.rank || b.key.changedAt - a.key.changedAt)
+    .slice(0, tiles)
+    .toSorted((a, b) => a.place - b.place)
+    .map(({ key }) => key);
+}
+
+function tileOf(
+  world: World,
+  now: Micros,
+  replica: Replica,
+  { space, key, bound }: ListedKey,
+): Omit<Tile, 'isAfterSplit'> {
+  const holds = ({ initialized, described }: Replica): boolean =>
+    initialized && described !== null && regionHolds(described, bound);
+  // A store that was down during a merge has the row's keys in several replicas, or lacks some.
+  const holder = holds(replica) ? replica : replicasOn(world, replica.store).find(holds);
+  const held: HeldKey = holder
+    ? heldKey(world, holder, { space, key }, now)
+    : { state: 'absent', value: null };
+  const owner = held.lock ? txnLabel(world, held.lock.startTs) : null;
+  return { space, key, bound, ...held, owner };
+}
+
+function faceOf(
+  world: World,
+  replica: Replica,
+  { cells, hasNumbers }: CardOptions,
+): Omit<Card, keyof Bounds | 'parts'> {
+  const { store, region, arriving, installing, initialized } = replica;
+  const isUp = isAlive(world, store);
+  const status = replicaStatus(replica, isUp);
+  const group = replicasOf(world, region);
+  const isKnown = replica.described !== null && isListComplete(world, replica.described);
+  const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
+  return {
+    store,
+    region,
+    status,
+    role: isUp ? roleWord(world, replica) : t('on disk'),
+    notes: isUp && initialized ? notesOf(world, replica, group, hasNumbers) : [],
+    isFrozen: isUp && replica.mergingInto !== undefined,
+    instead: initialized ? (isKnown ? t('no keys') : t('not kept')) : t('no data yet'),
+    received: isUp ? arrived : null,
+    log: initialized ? logOf(world, replica, group, cells) : [],
+  };
+}
+
+/** An empty replica does not know its role yet, but its Region's members do. */
+function roleWord(world: World, replica: Replica): string {
+  const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
+  const isNewLearner = !replica.initialized && peer?.role === 'Learner';
+  return standingWord(isNewLearner ? 'learner' : roleOf(replica));
+}
+
+function notesOf(
+  world: World,
+  replica: Replica,
+  group: readonly Replica[],
+  hasNumbers: boolean,
+): string[] {
+  const { store, region, campaign, term, commit } = replica;
+  const terms = group
+    .filter((each) => each.initialized && isAlive(world, each.store))
+    .map((each) => each.term);
+  const isOld = terms.some((other) => other > term);
+  const count = lagOf(replica, leaderOf(world, region));
+  return [
+    campaign !== null && t('needs {count} more', { count: votesMissing(campaign) }),
+    replica.mergingInto !== undefined && t('frozen'),
+    leavingStore(world, region) === store && roleOf(replica) !== 'leaving' && t('will leave'),
+    (hasNumbers || terms.some((other) => other !== term)) &&
+      (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
+    count >= LAG_THAT_ALARMS && t('{count} behind', { count }),
+    hasNumbers && t('commit {index}', { index: commit }),
+  ].filter((note) => note !== false);
+}
+
+/** In a joint configuration, this is what the set lacks that is further from its majority. */
+function votesMissing({ votes, majorities }: Campaign): number {
+  const won = votes.filter(({ answer }) => answer === 'own' || answer === 'granted');
+  const missing = majorities.map(
+    ({ voters, needed }) => needed - won.filter(({ peer }) => voters.includes(peer)).length,
+  );
+  return Math.max(0, ...missing);
+}
+
+/** All replicas of a Region show the same indexes, so that an entry has the same place on each. */
+function logOf(
+  world: World,
+  replica: Replica,
+  group: readonly Replica[],
+  cells: number,
+): LogCell[] {
+  const last = Math.max(...group.map((each) => lastIndexOf(world, each)));
+  const oldest = Math.min(
+    ...group.flatMap((each) => (each.initialized ? each.log.firstIndex : [])),
+  );
+  const first = Math.max(oldest, last - cells + 1);
+  return Array.from({ length: last - first + 1 }, (_, i) => {
+    const index = first + i;
+    const state = entryState(world, replica, index);
+    const entry = state === 'missing' ? null : entryAt(replica.log, index);
+    return { index, state, label: entry === null ? '' : entryLabel(entry.content) };
+  });
+}
+
+/**
+ * The share of a replica's election timer that is left, or of a leader's lease. Unless `isAlways` is set, it is 0 for as long
+ * as heartbeats arrive.
+ */
+export function timeLeft(world: World, replica: Replica, now: Micros, isAlways: boolean): number {
+  const { store, timer, sleep } = replica;
+  const status = replicaStatus(replica, world.nodes[store]?.status === 'up');
+  const share = (from: Micros, to: Micros): number =>
+    Math.max(0, Math.min(1, (to - now) / (to - from)));
+  if (status === 'leader') {
+    const lease = isAlways ? leaseOf(world, replica) : null;
+    return lease?.state === 'valid' ? share(lease.from, lease.until) : 0;
+  }
+  if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status))) return 0;
+  const isOverdue = replica.leader === null || now > (heartbeatDue(world, replica) ?? now);
+  return isAlways || isOverdue ? share(timer.setAt, timer.endsAt) : 0;
+}

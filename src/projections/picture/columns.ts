@@ -1,0 +1,113 @@
+// The columns of the picture: the stores, the sides or zones that they stand in, and the links that differ from the rest.
+
+import { t } from '../../language/translate.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { storesOf } from '../cluster/questions.ts';
+import { groupsOf, holdsMajority, mapRegions } from '../cluster/region-map.ts';
+import { mishapWords } from '../network/link-words.ts';
+import type { LinkState, NodeStatus } from '../state/cluster.ts';
+import { duration, nameIn, series } from '../state/format.ts';
+import { linkKey, newLink, type World } from '../state/world.ts';
+import type { StoreRemark } from './parts.ts';
+import { storeRemark, zoneOf } from './remarks.ts';
+import { replicasOn } from './rows.ts';
+
+export interface StoreHead {
+  readonly node: NodeId;
+  readonly status: NodeStatus;
+  readonly remark: StoreRemark | null;
+  readonly replicas: number;
+}
+
+export interface StoreGroup {
+  readonly stores: readonly NodeId[];
+  /** Its captions, from the longest to the shortest. */
+  readonly captions: readonly string[];
+  /** The latency to the previous zone, if all links between the two have the same. */
+  readonly delay: Micros | null;
+}
+
+export interface LinkFault {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly isCut: boolean;
+  readonly words: string;
+}
+
+export interface Columns {
+  readonly heads: readonly StoreHead[];
+  readonly groupedBy: 'nothing' | 'side' | 'zone';
+  readonly groups: readonly StoreGroup[];
+  /** What the groups show already is left out. */
+  readonly faults: readonly LinkFault[];
+}
+
+/** With `only`, the captions of a partition's sides are about that Region. */
+export function columnsOf(world: World, only: RegionId | null): Columns {
+  const heads = storesOf(world).map((node) => ({
+    node,
+    status: world.nodes[node]?.status ?? 'down',
+    remark: storeRemark(world, node),
+    replicas: replicasOn(world, node).length,
+  }));
+  const sides = groupsOf(world);
+  const isTorn = sides.length > 1;
+  const groups = isTorn ? sides.map((side) => sideOf(world, side, only)) : zonesOf(world);
+  const groupedBy = isTorn ? 'side' : groups.length > 1 ? 'zone' : 'nothing';
+  return { heads, groupedBy, groups, faults: faultsOf(world, groups, isTorn) };
+}
+
+function sideOf(world: World, stores: readonly NodeId[], only: RegionId | null): StoreGroup {
+  const regions = only === null ? mapRegions(world).map(({ id }) => id) : [only];
+  const count = regions.filter((region) => holdsMajority(world, region, stores)).length;
+  const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
+  const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
+  const can = count === 0 ? t('no majority') : count === regions.length ? t('a majority') : some;
+  return { stores, captions: [`${size} · ${can}`, can, size], delay: null };
+}
+
+function zonesOf(world: World): StoreGroup[] {
+  const all = storesOf(world);
+  const inZone = (zone: string | null | undefined): NodeId[] =>
+    all.filter((store) => zoneOf(world, store) === zone);
+  const zones = [...new Set(all.map((store) => zoneOf(world, store)))];
+  return zones.map((zone, i) => {
+    const stores = inZone(zone);
+    const links = inZone(zones[i - 1]).flatMap((a) => stores.flatMap((b) => ways(world, a, b)));
+    const [delay = null, ...others] = new Set(links.map(({ latency }) => latency));
+    return { stores, captions: [zone ?? t('no zone')], delay: others.length === 0 ? delay : null };
+  });
+}
+
+const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
+  [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
+
+function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean): LinkFault[] {
+  const groupOf = (node: NodeId): number => groups.findIndex(({ stores }) => stores.includes(node));
+  const nodes = Object.keys(world.nodes);
+  return nodes.flatMap((from, i) =>
+    nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
+      const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
+      if (links.length === 0) return [];
+      const [a, b] = [groupOf(from), groupOf(to)];
+      const apart = a < 0 || b < 0 ? 0 : Math.abs(a - b);
+      if (isTorn && apart > 0) return [];
+      const drawn = apart === 1 ? groups[Math.max(a, b)]?.delay : null;
+      const words = faultWords(world, links, drawn ?? newLink(world, from, to).latency);
+      return words === '' ? [] : { from, to, isCut: links.some(({ cut }) => cut), words };
+    }),
+  );
+}
+
+function faultWords(world: World, links: readonly LinkState[], usual: Micros): string {
+  const said = links.map((link) => {
+    const delay = link.latency === usual ? [] : [duration(link.latency)];
+    return link.cut ? t('cut') : series([...delay, ...mishapWords(link)]);
+  });
+  if (said[0] === said[1]) return said[0] ?? '';
+  return series(
+    links.flatMap(({ from, to }, i) =>
+      said[i] === '' ? [] : `${nameIn(world, from)} → ${nameIn(world, to)} ${said[i]}`,
+    ),
+  );
+}

@@ -1,0 +1,62 @@
+// The part of the picture that does not depend on which rows are open: columns, clients, PD, and every row as a stripe.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { isAlive } from '../cluster/questions.ts';
+import { replicaStatus, type ReplicaStatus } from '../raft/replica-status.ts';
+import type { World } from '../state/world.ts';
+import { alarmsOf } from '../status/alarms.ts';
+import { clientCard } from './client-card.ts';
+import { columnsOf, type Columns } from './columns.ts';
+import type { ClientCard, PdCard, RegionRemark } from './parts.ts';
+import { pdCard } from './pd-card.ts';
+import { regionRemarks } from './remarks.ts';
+import { lockedRegions } from './replica-keys.ts';
+import { rowAt, tableOf, type Row } from './rows.ts';
+
+export interface Overview extends Columns {
+  readonly clients: readonly ClientCard[];
+  readonly pd: PdCard;
+  readonly rows: readonly Row[];
+  readonly remarks: Readonly<Record<RegionId, RegionRemark>>;
+  /** For each store, the status of its replica in each row. */
+  readonly stripes: Readonly<Record<NodeId, readonly (ReplicaStatus | null)[]>>;
+  readonly locked: Readonly<Record<NodeId, readonly RegionId[]>>;
+  /** The encoded keys that clients are working with. */
+  readonly inUse: readonly Bytes[];
+  /** The Regions in which something is happening, the most urgent first. */
+  readonly eventful: readonly RegionId[];
+}
+
+const EVENTFUL: readonly RegionRemark['kind'][] = ['frozen', 'splitting', 'moving', 'hot', 'new'];
+
+/** With `only`, it has the rows of that Region alone. */
+export function overviewOf(world: World, now: Micros, only: RegionId | null): Overview {
+  const table = tableOf(world);
+  const shown = <T>(list: readonly T[]): readonly T[] =>
+    only === null ? list : list.filter((_, i) => table.rows[i]?.region === only);
+  const stripes = [...table.replicas].map(([store, column]) => {
+    const isUp = isAlive(world, store);
+    return [store, shown(column).map((replica) => (replica ? replicaStatus(replica, isUp) : null))];
+  });
+  const clients = Object.keys(world.clients).map((node) => clientCard(world, node, now));
+  const inUse = clients.flatMap(({ keys }) => keys.map(({ space, key }) => boundOf(space, key)));
+  const remarks = [...regionRemarks(world, now)];
+  const eventful = [
+    ...alarmsOf(world, now).map(({ region }) => region),
+    ...EVENTFUL.flatMap((kind) => remarks.filter(([, it]) => it.kind === kind).map(([id]) => id)),
+    ...inUse.flatMap((bound) => table.rows[rowAt(table.rows, bound)]?.region ?? []),
+  ];
+  return {
+    ...columnsOf(world, only),
+    clients,
+    pd: pdCard(world, now),
+    rows: shown(table.rows),
+    remarks: Object.fromEntries(remarks),
+    stripes: Object.fromEntries(stripes),
+    locked: Object.fromEntries([...lockedRegions(world)].map(([store, ids]) => [store, [...ids]])),
+    inUse,
+    eventful: [...new Set(eventful)],
+  };
+}

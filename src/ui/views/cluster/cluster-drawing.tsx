@@ -1,0 +1,137 @@
+// One frame of the picture, from the back to the front, and what a click in it means.
+
+import { memo, useMemo, type MouseEvent, type ReactNode } from 'react';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { targetOf } from '../../actions/thing-element.ts';
+import { choose, touch } from '../../actions/touch.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import { useSplitAim } from '../../state/selection/aim-store.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import { useShownStep } from '../../state/selection/why-marks.ts';
+import { cardRoom } from './layout/cards-layout.ts';
+import { boxIn, clamp, idOf } from './layout/layout.ts';
+import { linesOf, type Drawn } from './layout/lines.ts';
+import { pathOf, routesOf } from './layout/routes.ts';
+import { Actors } from './parts/actors.tsx';
+import { LineLayer } from './parts/line-layer.tsx';
+import { MessageLayer } from './parts/message-layer.tsx';
+import { styleOf } from './parts/place.ts';
+import { ReplicaTable, RowBands } from './parts/replica-table.tsx';
+import { StoreFrames, StoreGroups } from './parts/stores.tsx';
+import { closedRows, Stripes } from './parts/stripes.tsx';
+import { boundOfKey } from './use-attention.ts';
+import { useCosts } from './use-costs.ts';
+import { pointIn, useDrag, type Drag } from './use-drag.ts';
+import { useGlide, type Frame } from './use-glide.ts';
+
+interface Props extends Omit<Drawn, 'routes'> {
+  readonly setting: string;
+  readonly pointedAt: readonly RegionId[];
+  readonly hasNumbers: boolean;
+  readonly isWhole: boolean;
+}
+
+export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactNode {
+  const { overview, rows, hasNumbers, isWhole } = props;
+  const live = useLive();
+  const frame = useGlide(props.layout, props.setting);
+  const { layout } = frame;
+  const { plan, cards } = layout;
+  const hasCaptions = overview.groupedBy !== 'nothing';
+  const routes = useMemo(() => routesOf(layout, rows, hasCaptions), [layout, rows, hasCaptions]);
+  const drawn = { overview, rows, layout, routes };
+  const step = useShownStep((shown) => shown.step);
+  const lines = linesOf(drawn, step);
+  const costs = useCosts();
+  const remarks = { ...overview.remarks, ...costs.regions };
+  const [drag, beginDrag] = useDrag();
+  const selection = useViewer((viewer) => viewer.selection);
+  const aimed = useSplitAim();
+  const tiles = cards.flatMap(({ parts }) => parts.flatMap((part) => part.tiles));
+  const transactions = [...tiles.map(({ lock }) => lock), ...overview.clients];
+  const look = {
+    room: cardRoom(plan),
+    hasNumbers,
+    namesOwners: new Set(transactions.flatMap((it) => it?.startTs ?? [])).size > 1,
+    selectedKey: selection?.type === 'key' ? boundOfKey(selection) : null,
+    aimedKey: aimed && boundOfKey(aimed),
+  };
+  return (
+    <div
+      className="cluster-picture"
+      style={{ width: plan.width, height: plan.height }}
+      data-shape={plan.shape}
+      data-gliding={frame.glide !== null || undefined}
+      onPointerDown={beginDrag}
+      onClick={(event) => click(live, drawn, event)}
+    >
+      <div className="cluster-ground" />
+      <StoreGroups {...drawn} />
+      <StoreFrames {...drawn} />
+      <RowBands {...drawn} remarks={remarks} pointedAt={props.pointedAt} />
+      {rows.length < overview.rows.length && <Stripes {...drawn} remarks={remarks} />}
+      <Actors {...drawn} />
+      <Passing {...frame} />
+      <ReplicaTable
+        {...drawn}
+        look={look}
+        remarks={remarks}
+        costs={costs.stores}
+        outlined={frame.outlined}
+        isWhole={isWhole}
+      />
+      <LineLayer lines={lines} pdMembers={overview.pd.members.map(({ node }) => node)} />
+      <MessageLayer {...drawn} lines={lines} />
+      {drag !== null && <DragLine drag={drag} width={plan.width} />}
+    </div>
+  );
+});
+
+/** A tool acts on the store around a key. Without a tool, a click on a stripe opens its row. */
+function click(live: Live, drawn: Drawn, event: MouseEvent): void {
+  const { target, currentTarget, shiftKey } = event;
+  const [thing, element] = targetOf(target) ?? [];
+  const [aimed] = targetOf(element?.closest('.replica') ?? target) ?? [];
+  if (aimed !== undefined && touch(live, aimed, shiftKey)) return;
+  const { y } = pointIn(currentTarget, event);
+  // Untranslated: this is a selector.
+  const isGround = target instanceof Element && target.matches('.store-frame, .cluster-ground');
+  const stripe = closedRows(drawn).find(({ box }) => y >= box.y && y < box.y + box.height);
+  if (isGround && stripe !== undefined) setViewer({ region: stripe.row.region, selection: null });
+  else if (thing !== undefined) choose(live, thing, shiftKey);
+}
+
+/** What exists only during a glide: cards on their way out, and the leader's dark on its way to another store. */
+function Passing({ layout: { boxes }, glide, part }: Frame): ReactNode {
+  if (glide === null) return null;
+  const ghost = (id: string, status: string, opacity: number): ReactNode => (
+    <div
+      key={id}
+      className="replica-passing"
+      style={{ ...styleOf(boxIn(boxes, id)), opacity }}
+      data-mark={status}
+    />
+  );
+  return [
+    ...glide.leaving.map((card) => ghost(idOf.card(card), card.status, 1 - part ** 2)),
+    ...glide.elected.map((region) => ghost(idOf.leader(region), 'handover', 0.7 * (1 - part))),
+  ];
+}
+
+const DROP_WIDTH = 280;
+
+function DragLine({ drag, width }: { readonly drag: Drag; readonly width: number }): ReactNode {
+  const { from, to, tone, words } = drag;
+  const left = clamp(0, to.x - DROP_WIDTH / 2, width - DROP_WIDTH);
+  return (
+    <div className="cluster-drag" data-tone={tone}>
+      <svg className="cluster-layer" aria-hidden="true">
+        <path d={pathOf([from, to])} />
+        <circle cx={to.x} cy={to.y} r={6} />
+      </svg>
+      <p role="status" style={{ left, top: to.y - 32, width: DROP_WIDTH }}>
+        {words}
+      </p>
+    </div>
+  );
+}

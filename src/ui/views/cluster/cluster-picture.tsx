@@ -1,0 +1,110 @@
+// The picture of the cluster, or of one of its Regions. It reads the model, decides what fits, and lays it out.
+
+import { memo, useMemo, useRef, useState, type ReactNode, type SyntheticEvent } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { openRowsOf } from '../../../projections/picture/cards.ts';
+import { overviewOf } from '../../../projections/picture/overview.ts';
+import { rowAt } from '../../../projections/picture/rows.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import type { Size } from '../../components/use-size.ts';
+import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
+import { usePanels } from '../../state/selection/panels.ts';
+import { ClusterDrawing } from './cluster-drawing.tsx';
+import { useKeyZoom } from './key-zoom.tsx';
+import { cardRoom, layoutCards } from './layout/cards-layout.ts';
+import { planColumns, rowsThatFit } from './layout/columns-layout.ts';
+import { planRing } from './layout/ring-layout.ts';
+import { useAttention, useOpenRows } from './use-attention.ts';
+import { useTableKeys } from './use-table-keys.ts';
+
+interface Props extends Size {
+  readonly phone?: boolean;
+  /** It is null for the whole cluster. */
+  readonly region: RegionId | null;
+}
+
+/** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */
+const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
+
+// Untranslated: this is a selector.
+const IN_ROWS = '.replica, .row-name';
+
+export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactNode {
+  const { width, height, region } = props;
+  const element = useRef<HTMLDivElement>(null);
+  const { source } = useLive();
+  const isCalm = useModel(isLarge);
+  const overview = usePacedModel(isCalm, (world, now) => overviewOf(world, now, region), [region]);
+  const { rows, inUse } = overview;
+  const attention = useAttention();
+  const keys = useTableKeys(element, rows);
+  const zoom = useKeyZoom(element, rows.length);
+  const [from, to] = zoom.range;
+  const [isPointedAt, setPointedAt] = useState(false);
+  const room = rowsThatFit(overview, props);
+  const inSight = rows.slice(from, to);
+  const rowsOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
+    regions.flatMap((id) => among.filter((row) => row.region === id).map((row) => row.startKey));
+  const chosen = [
+    ...[keys.row ?? [], attention.keys]
+      .flat()
+      .flatMap((it) => rows[rowAt(rows, it)]?.startKey ?? []),
+    ...rowsOf(attention.regions),
+  ];
+  const open = useOpenRows({
+    rows: inSight.map(({ startKey }) => startKey),
+    room,
+    chosen,
+    eventful: rowsOf(overview.eventful.slice(0, room), inSight),
+    isHeld: isPointedAt || keys.row !== null,
+  });
+  const plan = useMemo(() => {
+    const size = { width, height };
+    const shown = overview.rows.filter(
+      (row, i) => (i >= from && i < to) || open.includes(row.startKey),
+    );
+    return (
+      (region !== null && planRing(overview, size)) || planColumns(overview, size, shown, open)
+    );
+  }, [overview, width, height, region, open, from, to]);
+  const { tiles, cells } = cardRoom(plan);
+  const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
+  const options = { open, tiles, cells, hasNumbers, inUse, chosen: attention.keys };
+  const opened = usePacedModel(
+    isCalm,
+    (world, now) => openRowsOf(world, now, options),
+    Object.values(options),
+  );
+  const layout = useMemo(() => layoutCards(plan, opened), [plan, opened]);
+  const point = ({ target }: SyntheticEvent): void =>
+    setPointedAt(target instanceof Element && target.closest(IN_ROWS) !== null);
+  return (
+    <>
+      {zoom.controls}
+      <div
+        ref={element}
+        className="cluster-scroll"
+        data-x={plan.width > width || undefined}
+        data-y={plan.height > height || undefined}
+        onKeyDown={keys.onKeyDown}
+        onBlur={({ currentTarget, relatedTarget }) =>
+          currentTarget.contains(relatedTarget) || keys.leave()
+        }
+        onPointerDown={keys.leave}
+        onPointerOver={point}
+        onPointerLeave={() => setPointedAt(false)}
+      >
+        <ClusterDrawing
+          overview={overview}
+          rows={opened.rows}
+          layout={layout}
+          setting={`${width} ${height} ${source.history} ${to - from < rows.length && from}`}
+          pointedAt={attention.regions}
+          hasNumbers={hasNumbers}
+          isWhole={region === null}
+        />
+      </div>
+    </>
+  );
+});

@@ -1,0 +1,60 @@
+// Zooms the key axis where there are too many stripes to tell apart: with the wheel, with two fingers, or with buttons.
+
+import { select, zoom, zoomIdentity, type D3ZoomEvent } from 'd3';
+import { useEffect, useMemo, useState, type ReactNode, type RefObject } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { PictureHead } from '../../drawing/picture-head.tsx';
+
+/** This many rows are always easy to tell apart. */
+const FEWEST = 24;
+
+interface KeyZoom {
+  /** The rows in sight are those from the first index up to the second. */
+  readonly range: readonly [from: number, to: number];
+  readonly controls: ReactNode;
+}
+
+export function useKeyZoom(picture: RefObject<HTMLElement | null>, count: number): KeyZoom {
+  const [{ top, share }, setWindow] = useState({ top: 0, share: 1 });
+  const behavior = useMemo(() => zoom<HTMLElement, unknown>(), []);
+  const canZoom = count > 2 * FEWEST;
+  useEffect(() => void behavior.scaleExtent([1, Math.max(1, count / FEWEST)]), [behavior, count]);
+  useEffect(() => {
+    const element = picture.current;
+    if (!canZoom || element === null) return undefined;
+    const constrain = zoom().constrain();
+    behavior
+      .constrain((transform, extent) => constrain(transform, extent, extent))
+      .filter((event: WheelEvent | TouchEvent) =>
+        'touches' in event ? event.touches.length > 1 : event.type === 'wheel',
+      )
+      .on('zoom', ({ transform: { k, y } }: D3ZoomEvent<HTMLElement, unknown>) =>
+        setWindow({ top: -y / k / element.clientHeight || 0, share: 1 / k }),
+      );
+    const selection = select(element).call(behavior);
+    return () => void selection.call(behavior.transform, zoomIdentity).on('.zoom', null);
+  }, [behavior, canZoom, picture]);
+  if (!canZoom) return { range: [0, count], controls: null };
+  const change = (factor: number, pages: number) => (): void => {
+    if (picture.current === null) return;
+    const distance = -pages * share * picture.current.clientHeight;
+    select(picture.current).call(behavior.scaleBy, factor).call(behavior.translateBy, 0, distance);
+  };
+  const from = Math.round(top * count);
+  const to = Math.min(count, Math.round((top + share) * count));
+  const controls = (
+    <PictureHead>
+      {share < 1 && (
+        <>
+          <span className="picture-about">{t('Rows {from} to {to}', { from: from + 1, to })}</span>
+          <Button look="plain small" icon="up" hint={t('Earlier keys')} onClick={change(1, -0.5)} />
+          <Button look="plain small" icon="down" hint={t('Later keys')} onClick={change(1, 0.5)} />
+        </>
+      )}
+      <Button look="plain small" icon="zoom-out" hint={t('Zoom out')} onClick={change(0.5, 0)} />
+      <Button look="plain small" icon="zoom-in" hint={t('Zoom in')} onClick={change(2, 0)} />
+    </PictureHead>
+  );
+  return { range: [from, to], controls };
+}

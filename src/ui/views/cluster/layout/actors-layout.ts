@@ -1,0 +1,81 @@
+// Places the clients and PD above the stores, and a client's steps inside its card.
+
+import { sum } from 'd3';
+import { textWidth } from '../../../../language/text-width.ts';
+import type { Step } from '../../../../projections/picture/parts.ts';
+import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { clamp, idOf, isNarrow } from './layout.ts';
+
+const GAP = 8;
+const NARROWEST_CLIENT = 136;
+export const ACTOR_PADDING = 10;
+const STEP_GAP = 4;
+
+export interface ActorsPlan {
+  readonly boxes: readonly (readonly [string, Box])[];
+  readonly bottom: number;
+}
+
+/** The cards fill lines across `area`, whose height is that of the whole picture. */
+export function planActors({ clients, pd }: Overview, area: Box): ActorsPlan {
+  const height = area.height < 560 || isNarrow(area.width) ? 60 : 76;
+  const member = isNarrow(area.width) ? 62 : 72;
+  const usual = clamp(110, area.width * (clients.length > 2 ? 0.2 : 0.31), 300);
+  const pdWidth = Math.min(area.width, Math.max(usual, pd.members.length * member + 12));
+  const fitting = (width: number): number => Math.floor(width / (NARROWEST_CLIENT + GAP));
+  const perLine = Math.max(1, fitting(area.width + GAP));
+  const boxes: [string, Box][] = [];
+  let y = area.y;
+  const place = (line: typeof clients, room: number): void =>
+    line.forEach(({ node }, i) => {
+      const pitch = room / line.length;
+      boxes.push([node, { x: area.x + i * pitch, y, width: pitch - GAP, height }]);
+    });
+  let left = clients;
+  for (; left.length > fitting(area.width - pdWidth); y += height + GAP) {
+    place(left.slice(0, perLine), area.width + GAP);
+    left = left.slice(perLine);
+  }
+  place(left, area.width - pdWidth);
+  const width = left.length === 0 && isNarrow(area.width) ? area.width : pdWidth;
+  const x = area.x + area.width - width;
+  boxes.push([idOf.pd, { x, y, width, height }]);
+  if (pd.members.length === 0) boxes.push([pd.node, { x, y, width, height }]);
+  pd.members.forEach(({ node }, i) => {
+    const pitch = (width - 8) / pd.members.length;
+    boxes.push([node, { x: x + 6 + i * pitch, y: y + 26, width: pitch - 4, height: height - 30 }]);
+  });
+  return { boxes, bottom: y + height };
+}
+
+export interface PlacedStep {
+  readonly index: number;
+  readonly words: string;
+  readonly state: Step['state'];
+  /** It counts from the card's left edge. */
+  readonly x: number;
+  readonly width: number;
+}
+
+/** As a card gets narrower, its steps get shorter words, until only the current step is left. */
+export function placeSteps(steps: readonly Step[], cardWidth: number): PlacedStep[] {
+  const room = cardWidth - 2 * ACTOR_PADDING;
+  const current = Math.max(
+    0,
+    steps.findLastIndex(({ state }) => state !== 'to-do'),
+  );
+  const worded = (isLong: (index: number) => boolean): Omit<PlacedStep, 'x'>[] =>
+    steps.map((step, index) => {
+      const words = isLong(index) ? step.words : step.shortWords;
+      return { index, words, state: step.state, width: textWidth(words, 14, true) + 18 };
+    });
+  const [long, short] = [worded(() => true), worded(() => false)];
+  const choices = [long, worded((i) => i === current), short, long.slice(current, current + 1)];
+  const fitting = choices.find((row) => sum(row, ({ width }) => width + STEP_GAP) <= room);
+  return (fitting ?? short.slice(current, current + 1)).map((step, i, row) => ({
+    ...step,
+    x: ACTOR_PADDING + sum(row.slice(0, i), ({ width }) => width + STEP_GAP),
+    width: Math.min(room, step.width),
+  }));
+}

@@ -1,0 +1,85 @@
+// Fills either plan with cards and their tiles.
+
+import type { Card, OpenRows } from '../../../../projections/picture/cards.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { boxIn, clamp, idOf, type Boxes, type Plan } from './layout.ts';
+
+const TILE_GAP = 4;
+const NAMED_LOG = 32;
+const NAMED_CELL = 76;
+
+/** How a card of the plan's size is divided. */
+export interface CardRoom {
+  readonly head: number;
+  readonly padding: number;
+  /** The height of the log at the card's foot. It is 0 where the log is only marks in the head. */
+  readonly log: number;
+  readonly perLine: number;
+  readonly tiles: number;
+  readonly cells: number;
+}
+
+export function cardRoom({ card: { width, height } }: Plan): CardRoom {
+  const isLow = height < 74;
+  const head = isLow ? 22 : height < 96 ? 26 : 31;
+  const padding = isLow || width < 140 ? 4 : 8;
+  const log = height >= 128 && width >= 160 ? NAMED_LOG : 0;
+  // A low tile has its name and its value side by side.
+  const tile = isLow ? 96 : width < 140 ? 52 : 80;
+  const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
+  const lines = height - head - padding - log >= 96 ? 2 : 1;
+  const cells = log > 0 ? Math.floor((width - 2 * padding) / NAMED_CELL) : width < 220 ? 3 : 5;
+  return { head, padding, log, perLine, tiles: perLine * lines, cells };
+}
+
+export interface Layout {
+  readonly plan: Plan;
+  readonly cards: readonly Card[];
+  readonly boxes: Boxes;
+  /** The store that leads each open Region, or that led it last. */
+  readonly leaders: ReadonlyMap<RegionId, NodeId>;
+}
+
+export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
+  const boxes = new Map(plan.boxes);
+  const { head, padding, log, perLine } = cardRoom(plan);
+  const { width, height, inset } = plan.card;
+  const leaders = new Map<RegionId, NodeId>();
+  for (const card of cards) {
+    const { store, parts, region } = card;
+    const x = boxIn(boxes, store).x + inset;
+    const tops = parts.map(({ row }) => plan.cardTop(store, row));
+    const y = Math.min(...tops);
+    const box = { x, y, width, height: Math.max(...tops) + height - y };
+    boxes.set(idOf.card(card), box);
+    if (rows.some((row) => row.region === region && row.lastLeader === store)) {
+      boxes.set(idOf.leader(region), box);
+      leaders.set(region, store);
+    }
+    for (const { row, tiles } of parts) {
+      const area = {
+        x: x + padding,
+        y: plan.cardTop(store, row) + head,
+        width: width - 2 * padding,
+        height: height - head - padding - log,
+      };
+      const place = grid(area, tiles.length, perLine);
+      tiles.forEach(({ bound }, i) => boxes.set(idOf.tile(store, bound), place(i)));
+    }
+  }
+  return { plan, cards, boxes, leaders };
+}
+
+function grid(area: Box, count: number, perLine: number): (index: number) => Box {
+  const lines = Math.ceil(count / perLine);
+  const columns = clamp(1, Math.ceil(count / lines), perLine);
+  const dx = (area.width + TILE_GAP) / columns;
+  const dy = (area.height + TILE_GAP) / lines;
+  return (index) => ({
+    x: area.x + (index % columns) * dx,
+    y: area.y + Math.floor(index / columns) * dy,
+    width: dx - TILE_GAP,
+    height: dy - TILE_GAP,
+  });
+}

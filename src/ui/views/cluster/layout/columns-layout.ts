@@ -1,0 +1,121 @@
+// The layout of the whole cluster: stores are columns, and rows are either open or thin stripes.
+
+import { scaleSqrt, sum } from 'd3';
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { Row } from '../../../../projections/picture/rows.ts';
+import type { Size } from '../../../components/use-size.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { planActors } from './actors-layout.ts';
+import { boxIn, clamp, idOf, isNarrow, LABEL_HEIGHT, marginOf, type Plan } from './layout.ts';
+
+const NARROWEST_COLUMN = 66;
+const CARD = { lowest: 54, usual: 84, highest: 176 };
+/** The thread under a row needs this height for its messages. */
+export const THREAD = 28;
+export const STRIPE = { usual: 12, thickest: 26 };
+export const CAPTION = 22;
+const FOOT = 10;
+
+/** Zones stand further apart as the delay between them grows. */
+const distanceOf = scaleSqrt([0, 200_000], [28, 120]).clamp(true);
+
+/** Everything that does not depend on which rows are open. */
+function frameOf(overview: Overview, size: Size) {
+  const { groups, groupedBy, heads, faults, rows } = overview;
+  const narrow = isNarrow(size.width);
+  const margin = marginOf(size.width);
+  const gutter = narrow ? 0 : heads.length > 6 || size.width < 800 ? 116 : 136;
+  const near = narrow || heads.length > 6 ? 5 : 12;
+  const gaps = groups.flatMap(({ stores, delay }, g) => {
+    const apart = narrow ? 18 : groupedBy === 'zone' ? distanceOf(delay ?? 0) : 44;
+    return stores.map((_, i) => (i > 0 ? near : g > 0 ? apart : 0));
+  });
+  const left = margin + gutter;
+  const taken = left + margin + sum(gaps);
+  const column = clamp(NARROWEST_COLUMN, (size.width - taken) / Math.max(1, heads.length), 440);
+  const from = overview.clients.length > 2 ? margin : left;
+  const actors = planActors(overview, {
+    ...size,
+    x: from,
+    y: 4,
+    width: size.width - from - margin,
+  });
+  const lane = size.height < 560 ? 32 : 46;
+  const top =
+    actors.bottom + lane + (faults.length > 0 ? 26 : 0) + (groupedBy === 'nothing' ? 0 : CAPTION);
+  const storeHead = column < 150 ? 48 : 40;
+  const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
+  return {
+    actors,
+    gutter,
+    column,
+    top,
+    storeHead,
+    margin,
+    laneY: actors.bottom + lane / 2,
+    width: Math.max(size.width, Math.floor(taken + column * heads.length)),
+    xs: gaps.map((_, i) => left + i * column + sum(gaps.slice(0, i + 1))),
+    name: narrow ? LABEL_HEIGHT + 2 : 0,
+    room: size.height - top - storeHead - FOOT - spaces * CAPTION,
+  };
+}
+
+/** Stripes get their usual thickness, but never more than half of the room. */
+const stripesHeight = (count: number, room: number): number =>
+  Math.min(count * STRIPE.usual, Math.max(room / 2, 60));
+
+/** How many rows can be open at once. */
+export function rowsThatFit(overview: Overview, size: Size): number {
+  const { room, name } = frameOf(overview, size);
+  const count = overview.rows.length;
+  // Two rows always stay open, because a split or a transfer needs both.
+  if (count <= 2 || count * (CARD.lowest + THREAD + name) <= room) return count;
+  const row = (count > 12 ? CARD.usual : CARD.lowest) + THREAD + name;
+  let open = 1;
+  while ((open + 1) * row + stripesHeight(count - open - 1, room) <= room) open++;
+  return open;
+}
+
+/** `rows` are those in sight, which are fewer than all while the key axis is zoomed. */
+export function planColumns(
+  overview: Overview,
+  size: Size,
+  rows: readonly Row[],
+  open: readonly Bytes[],
+): Plan {
+  const frame = frameOf(overview, size);
+  const { column, top, storeHead, room, name, margin, width } = frame;
+  const closed = rows.length - open.length;
+  const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
+  const highest = closed > 0 || column < 150 ? 100 : CARD.highest;
+  const card = Math.floor(clamp(CARD.lowest, Math.min(share - THREAD, share * 0.76), highest));
+  const pitch = name + card + (closed > 0 ? THREAD : clamp(THREAD, share - card, 56));
+  const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
+  const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
+  const boxes = new Map<string, Box>(frame.actors.boxes);
+  let y = top + storeHead;
+  rows.forEach(({ startKey, space }, i) => {
+    if (space !== null && space !== rows[i - 1]?.space) y += CAPTION;
+    const height = open.includes(startKey) ? pitch : stripe;
+    boxes.set(idOf.row(startKey), { x: margin, y, width: width - 2 * margin, height });
+    y += height;
+  });
+  const stores = overview.groups.flatMap((group) => group.stores);
+  stores.forEach((store, i) =>
+    boxes.set(store, { x: frame.xs[i] ?? 0, y: top, width: column, height: y + 4 - top }),
+  );
+  const inset = column < 150 ? 3 : 8;
+  return {
+    shape: 'columns',
+    width,
+    height: Math.max(size.height, Math.floor(y + FOOT)),
+    boxes,
+    stores,
+    laneY: frame.laneY,
+    storeHead,
+    gutter: frame.gutter,
+    card: { width: column - 2 * inset, height: card, inset },
+    cardTop: (_store, row) => boxIn(boxes, idOf.row(row)).y + name,
+  };
+}

@@ -1,0 +1,112 @@
+// The way from one layout to the next. Each thing comes from somewhere and goes somewhere, and the same rules hold in both
+// directions, so a merge is a split played backward. A frame depends only on the two layouts and on how far the glide is.
+
+import { easeSinOut, interpolateObject } from 'd3';
+import { equalPlain } from '../../../../base/plain.ts';
+import type { Card } from '../../../../projections/picture/cards.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
+import { regionsOverlap } from '../../../../tikv/raftstore/region.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import type { Layout } from './cards-layout.ts';
+import { boxIn, idOf, type Boxes } from './layout.ts';
+
+export const GLIDE_MS = 600;
+
+export interface Glide {
+  readonly starts: Boxes;
+  readonly ends: Boxes;
+  /** The cards that the new layout lacks. They are drawn empty until they have gone. */
+  readonly leaving: readonly Card[];
+  /** These Regions have a leader on another store. */
+  readonly elected: readonly RegionId[];
+}
+
+export const haveSameBoxes = (a: Boxes, b: Boxes): boolean =>
+  a === b || (a.size === b.size && [...a].every(([id, box]) => equalPlain(box, b.get(id))));
+
+/** `from` has the boxes that are on the screen, which may be in the middle of another glide. */
+export function glideBetween(from: Layout, to: Layout): Glide {
+  const starts = new Map(from.boxes);
+  const ends = new Map(to.boxes);
+  for (const card of to.cards) {
+    const id = idOf.card(card);
+    const end = boxIn(ends, id);
+    const start = starts.get(id) ?? counterpart(card, to, from);
+    starts.set(id, start);
+    for (const tile of tileIds(card))
+      if (!starts.has(tile)) starts.set(tile, carried(boxIn(ends, tile), end, start));
+  }
+  // A card that has split lives on in its halves.
+  const leaving = from.cards.filter(
+    (card) => !ends.has(idOf.card(card)) && relativesOf(card, to).length < 2,
+  );
+  for (const card of leaving) ends.set(idOf.card(card), counterpart(card, from, to));
+  const elected = [...to.leaders].flatMap(([region, store]) =>
+    (from.leaders.get(region) ?? store) === store ? [] : region,
+  );
+  return { starts, ends, leaving, elected };
+}
+
+/** The boxes when `part` of the glide's time has passed. */
+export function boxesAt({ starts, ends }: Glide, part: number): Boxes {
+  // A glide starts at full speed, so that it does not stall when the next layout interrupts it.
+  const eased = easeSinOut(part);
+  return new Map(
+    [...ends].map(([id, end]) => [id, interpolateObject(starts.get(id) ?? end, end)(eased)]),
+  );
+}
+
+export const tileIds = ({ store, parts }: Card): string[] =>
+  parts.flatMap(({ tiles }) => tiles.map(({ bound }) => idOf.tile(store, bound)));
+
+const relativesOf = (card: Card, { cards }: Layout): Card[] =>
+  cards.filter((other) => other.store === card.store && regionsOverlap(card, other));
+
+/** Where the keys of a card in its `own` layout are in the `other`: in a part of a card, in several, in a stripe, or nowhere. */
+function counterpart(card: Card, own: Layout, other: Layout): Box {
+  const relatives = relativesOf(card, other);
+  const [whole] = relatives;
+  if (whole !== undefined && relatives.length === 1) return shareOf(card, whole, own, other);
+  if (whole !== undefined) return around(relatives.map((it) => boxIn(other.boxes, idOf.card(it))));
+  const box = boxIn(own.boxes, idOf.card(card));
+  const row = other.boxes.get(idOf.row(card.startKey));
+  const isStripe = row !== undefined && row.height < other.plan.card.height;
+  return isStripe
+    ? { ...box, y: row.y, height: row.height }
+    : { ...box, y: box.y + box.height / 2, height: 0 };
+}
+
+/** A card in one row parts between two tiles, and a card that spans rows parts between the rows. */
+function shareOf(card: Card, whole: Card, own: Layout, other: Layout): Box {
+  const box = boxIn(other.boxes, idOf.card(whole));
+  const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
+  const isUpright = whole.parts.length > 1;
+  const halves = relativesOf(whole, own).map(({ startKey }) => startKey);
+  const marks = isUpright ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
+  const before = (bound: string): number => marks.filter((it) => it < bound).length / marks.length;
+  const from = before(card.startKey);
+  const share = (card.endKey === '' ? 1 : before(card.endKey)) - from;
+  return isUpright
+    ? { ...box, y: box.y + from * box.height, height: share * box.height }
+    : { ...box, x: box.x + from * box.width, width: share * box.width };
+}
+
+export function around(boxes: readonly Box[]): Box {
+  const x = Math.min(...boxes.map((box) => box.x));
+  const y = Math.min(...boxes.map((box) => box.y));
+  const right = Math.max(...boxes.map((box) => box.x + box.width));
+  const bottom = Math.max(...boxes.map((box) => box.y + box.height));
+  return { x, y, width: right - x, height: bottom - y };
+}
+
+/** A new tile grows from a line at its place in its card. */
+function carried(tile: Box, card: Box, start: Box): Box {
+  const dx = start.width / card.width;
+  const dy = start.height / card.height;
+  return {
+    x: start.x + (tile.x - card.x) * dx,
+    y: start.y + (tile.y + tile.height / 2 - card.y) * dy,
+    width: tile.width * dx,
+    height: 0,
+  };
+}

@@ -1,0 +1,50 @@
+// What both layouts produce: a box for each thing, by an id that stays the same from one layout to the next.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Card } from '../../../../projections/picture/cards.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+
+export type Boxes = ReadonlyMap<string, Box>;
+
+/** A node's box has the node's own id. For a store, that is its whole container. */
+export const idOf = {
+  pd: 'planner',
+  row: (startKey: Bytes): string => `row/${startKey}`,
+  /** A card gets a new id when it splits or merges, because it is then a different shape. */
+  card: ({ store, startKey, endKey }: Card): string => `card/${store}/${startKey}/${endKey}`,
+  tile: (store: NodeId, bound: Bytes): string => `tile/${store}/${bound}`,
+  leader: (region: RegionId): string => `leader/${region}`,
+} as const;
+
+/** The arrangement, before the cards are filled. */
+export interface Plan {
+  readonly shape: 'columns' | 'ring';
+  /** The picture scrolls if it needs more room than it has. */
+  readonly width: number;
+  readonly height: number;
+  /** The boxes of the nodes and the rows. */
+  readonly boxes: Boxes;
+  readonly stores: readonly NodeId[];
+  /** Messages between clients and stores travel at this height. */
+  readonly laneY: number;
+  readonly storeHead: number;
+  /** The width for the rows' names. It is 0 where each name stands above its row. */
+  readonly gutter: number;
+  /** The size of a card in one row, and its distance from the sides of its store. */
+  readonly card: { readonly width: number; readonly height: number; readonly inset: number };
+  /** Where a store's card begins in an open row. */
+  readonly cardTop: (store: NodeId, row: Bytes) => number;
+}
+
+export const NOWHERE: Box = { x: 0, y: 0, width: 0, height: 0 };
+export const boxIn = (boxes: Boxes, id: string): Box => boxes.get(id) ?? NOWHERE;
+
+export const clamp = (least: number, value: number, most: number): number =>
+  Math.max(least, Math.min(most, value));
+
+/** The height of a message's pill, of a line's label, and of a row's name on a phone. */
+export const LABEL_HEIGHT = 24;
+
+export const isNarrow = (width: number): boolean => width < 600;
+export const marginOf = (width: number): number => (isNarrow(width) ? 8 : 24);

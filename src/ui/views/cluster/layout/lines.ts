@@ -1,0 +1,140 @@
+// The lines that stand still: each Raft group's thread, links, and what clients wait for.
+
+import { cross, least, pairs } from 'd3';
+import type { OpenRow } from '../../../../projections/picture/cards.ts';
+import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { Tone, Wait } from '../../../../projections/picture/parts.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
+import { overlaps, type Box } from '../../../drawing/geometry.ts';
+import type { Lane } from '../../../drawing/lane-route.ts';
+import { spotOn } from '../../../drawing/message-path.ts';
+import type { ShownStep } from '../../../state/selection/why-marks.ts';
+import { placeSteps } from './actors-layout.ts';
+import type { Layout } from './cards-layout.ts';
+import { boxIn, idOf } from './layout.ts';
+import { across, curveThrough, labelWidth, topOf, type Routes } from './routes.ts';
+
+export interface Line {
+  readonly id: string;
+  readonly lane: Lane;
+  readonly tone: Tone;
+  /** Its name in the legend. */
+  readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'why';
+  readonly isDashed: boolean;
+  readonly words?: string;
+  /** The words are left out where they would cover something. */
+  readonly label?: Box;
+  readonly link?: { readonly from: NodeId; readonly to: NodeId };
+}
+
+export interface Drawn {
+  readonly overview: Overview;
+  readonly rows: readonly OpenRow[];
+  readonly layout: Layout;
+  readonly routes: Routes;
+}
+
+export function linesOf(drawn: Drawn, step: ShownStep | null): Line[] {
+  const { routes } = drawn;
+  const taken: Box[] = [];
+  const lines = [...stepLines(drawn, step), ...waitLines(drawn), ...linkLines(drawn)];
+  const labeled = lines.map((line): Line => {
+    if (line.words === undefined) return line;
+    const width = labelWidth(line.words);
+    const at = (part: number): Box => routes.labelAt(spotOn(line.lane, part), width);
+    const free = routes
+      .clearParts(line.lane, width)
+      .filter((part) => !taken.some((box) => overlaps(box, at(part))));
+    const best = least(free, (part) => Math.abs(part - 0.5));
+    if (best === undefined) return line;
+    taken.push(at(best));
+    return { ...line, label: at(best) };
+  });
+  return [...threads(drawn), ...labeled.toReversed()];
+}
+
+/** A thread is solid between running replicas on one side of the network, and dashed elsewhere. */
+function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Line[] {
+  if (plan.shape === 'ring') return [];
+  const sides =
+    overview.groupedBy === 'side' ? overview.groups.map(({ stores }) => stores) : [plan.stores];
+  return [...new Set(rows.map(({ region }) => region))].flatMap((region) => {
+    const members = (stores: readonly NodeId[], mustRun: boolean): NodeId[] =>
+      stores.filter((store) =>
+        cards.some(
+          (it) => it.region === region && it.store === store && !(mustRun && it.status === 'down'),
+        ),
+      );
+    const join = (stores: readonly NodeId[], isDashed: boolean): Line[] =>
+      pairs(stores).flatMap(([from, to]): Line | [] => {
+        const lane = routes.between(from, to, region);
+        const id = `${region} ${from} ${to} ${isDashed}`;
+        return lane === null ? [] : { id, lane, tone: 'plain', mark: 'thread', isDashed };
+      });
+    const all = members(plan.stores, false);
+    const running = sides.map((side) => members(side, true));
+    const isWhole = running.some((side) => side.length === all.length);
+    return [...(isWhole ? [] : join(all, true)), ...running.flatMap((side) => join(side, false))];
+  });
+}
+
+/** A ring draws every link between its stores. Columns draw only those with a fault. */
+function linkLines({ overview: { faults, heads }, layout: { plan }, routes }: Drawn): Line[] {
+  const line = (from: NodeId, to: NodeId, look: Omit<Line, 'id' | 'lane'>): Line | [] => {
+    const lane = routes.link(from, to);
+    return lane === null ? [] : { id: `${from}-${to}`, lane, link: { from, to }, ...look };
+  };
+  const faulty = faults.flatMap(({ from, to, isCut, words }) =>
+    isCut
+      ? line(from, to, { tone: 'fault', mark: 'cut', isDashed: true, words })
+      : line(from, to, { tone: 'wait', mark: 'link', isDashed: false, words }),
+  );
+  const inRing = heads.filter(({ node }) => plan.shape === 'ring' && plan.stores.includes(node));
+  const healthy = cross(inRing, inRing).flatMap(([a, b]) => {
+    const isDrawn = faults.some(({ from, to }) => from === a.node && to === b.node);
+    if (inRing.indexOf(a) >= inRing.indexOf(b) || isDrawn) return [];
+    const isDashed = a.status === 'down' || b.status === 'down';
+    return line(a.node, b.node, { tone: 'plain', mark: isDashed ? 'link-down' : 'link', isDashed });
+  });
+  return [...faulty, ...healthy];
+}
+
+const WAIT_TONES: Readonly<Record<Wait['kind'], Tone>> = {
+  'no-answer': 'wait',
+  holds: 'wait',
+  waits: 'fault',
+};
+
+function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
+  return overview.clients.flatMap(({ node: client, steps, waits }) => {
+    const card = boxIn(boxes, client);
+    const placed = placeSteps(steps, card.width);
+    return waits.flatMap(({ kind, words, step, node, lock }, i): Line | [] => {
+      const chip = placed.find(({ index }) => index === step) ?? { x: 0, width: card.width };
+      const from = { x: card.x + chip.x + chip.width / 2, y: card.y + card.height };
+      const tile = lock && boxes.get(idOf.tile(node, boundOf('txn', lock.key)));
+      const link = routes.link(client, node);
+      const door = link?.at(-1);
+      if (link === null || door === undefined) return [];
+      const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
+      if (tile === undefined) {
+        const lane = plan.shape === 'ring' ? link : across(from, plan.laneY, door);
+        return { ...look, lane, isDashed: true };
+      }
+      // The owner's line and the waiter's end side by side.
+      const end = { x: topOf(tile).x + (kind === 'waits' ? 10 : -10), y: tile.y };
+      const [, ...bends] = across(from, plan.laneY, { ...end, y: plan.laneY + 40 });
+      return { ...look, lane: [...curveThrough([from, ...bends]), end], isDashed: false };
+    });
+  });
+}
+
+function stepLines({ routes }: Drawn, step: ShownStep | null): Line[] {
+  if (!step?.exchange) return [];
+  const { from, to, words, isRefused, isAnswered } = step.exchange;
+  const lane = routes.link(from, to);
+  if (lane === null) return [];
+  const look = { tone: isRefused ? 'fault' : 'data', mark: 'why', isDashed: !isAnswered } as const;
+  return [{ id: 'why', lane, words: `${step.number} · ${words}`, ...look }];
+}

@@ -1,0 +1,60 @@
+// The layout of one Region: the stores that hold it stand in a ring, with room for their messages between them.
+
+import { range } from 'd3';
+import type { Overview } from '../../../../projections/picture/overview.ts';
+import type { Size } from '../../../components/use-size.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { planActors } from './actors-layout.ts';
+import { boxIn, clamp, isNarrow, marginOf, type Plan } from './layout.ts';
+
+const STORE_HEAD = 36;
+const INSET = 6;
+const LOWEST_CARD = 72;
+
+/**
+ * It is null where columns say it better: they show the sides of a partition, zones and the two kinds of keys, and they need
+ * less height.
+ */
+export function planRing(overview: Overview, size: Size): Plan | null {
+  const { heads, stripes, rows, groupedBy } = overview;
+  if (groupedBy !== 'nothing' || rows.length !== 1) return null;
+  const stores = heads.map(({ node }) => node).filter((store) => stripes[store]?.[0]);
+  const narrow = isNarrow(size.width);
+  const margin = marginOf(size.width);
+  const across = size.width - 2 * margin;
+  const actors = planActors(overview, { ...size, x: margin, y: 4, width: across });
+  const top = actors.bottom + 40;
+  const levels = Math.max(1, Math.ceil(stores.length / 2));
+  const room = size.height - top - 10;
+  const gap = clamp(36, (room * 0.36) / levels, 110);
+  const fitting = (room - (levels - 1) * gap) / levels - STORE_HEAD - INSET;
+  if (fitting < LOWEST_CARD && !narrow) return null;
+  const card = Math.floor(clamp(LOWEST_CARD, fitting, 190));
+  const height = STORE_HEAD + card + INSET;
+  const width = Math.min(440, (across - (narrow ? 28 : 190)) / 2);
+  const at = (side: number, level: number): Box => {
+    const y = top + level * (height + gap);
+    return { x: margin + side * (across - width), y, width, height };
+  };
+  // The places run clockwise from the top.
+  const isOdd = stores.length % 2;
+  const places = [
+    at(isOdd / 2, 0),
+    ...range(isOdd, levels).map((level) => at(1, level)),
+    ...range(levels - 1, 0, -1).map((level) => at(0, level)),
+  ];
+  const boxes = new Map(actors.boxes);
+  stores.forEach((store, i) => boxes.set(store, places[i] ?? at(0, 0)));
+  return {
+    shape: 'ring',
+    width: size.width,
+    height: Math.max(size.height, Math.floor(top + levels * (height + gap) - gap + 10)),
+    boxes,
+    stores,
+    laneY: actors.bottom + 20,
+    storeHead: STORE_HEAD,
+    gutter: 0,
+    card: { width: width - 2 * INSET, height: card, inset: INSET },
+    cardTop: (store) => boxIn(boxes, store).y + STORE_HEAD,
+  };
+}

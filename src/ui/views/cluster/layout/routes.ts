@@ -1,0 +1,119 @@
+// The ways that messages and lines take through a layout, and the places along them where words cover nothing.
+
+import { interpolateBasis, range } from 'd3';
+import { textWidth } from '../../../../language/text-width.ts';
+import type { OpenRow } from '../../../../projections/picture/cards.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import { centreOf, overlaps, type Box, type Point } from '../../../drawing/geometry.ts';
+import { laneBetween, type Lane } from '../../../drawing/lane-route.ts';
+import { spotOn } from '../../../drawing/message-path.ts';
+import type { Layout } from './cards-layout.ts';
+import { CAPTION } from './columns-layout.ts';
+import { boxIn, clamp, idOf, LABEL_HEIGHT, marginOf } from './layout.ts';
+
+export interface Routes {
+  /** It is null if an end is not drawn, or if the message belongs to a row that is not open. */
+  readonly between: (from: NodeId, to: NodeId, region: RegionId | null) => Lane | null;
+  /** The way of a link itself. Between columns, it is an arc over their heads. */
+  readonly link: (from: NodeId, to: NodeId) => Lane | null;
+  /** The parts of a lane, from 0 to 1, at which a label of this width is clear of everything that stands still. */
+  readonly clearParts: (lane: Lane, width: number) => readonly number[];
+  readonly labelAt: (spot: Point, width: number) => Box;
+  readonly isClear: (box: Box) => boolean;
+}
+
+export const labelWidth = (words: string): number => Math.ceil(textWidth(words, 14, true)) + 22;
+
+export const pathOf = (lane: Lane): string =>
+  `M${lane.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;
+
+export function curveThrough(points: Lane): Lane {
+  const x = interpolateBasis(points.map((point) => point.x));
+  const y = interpolateBasis(points.map((point) => point.y));
+  return range(25).map((i) => ({ x: x(i / 24), y: y(i / 24) }));
+}
+
+/** The way from one point up or down to the height `y`, across, and on to the other point. */
+export const across = (from: Point, y: number, to: Point): Lane => [
+  from,
+  { x: from.x, y },
+  { x: to.x, y },
+  to,
+];
+
+export const topOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y });
+const footOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y + box.height });
+
+/** A row's name stands beside the row or above it. A ring has it in its upper corner. */
+export function nameBox({ plan, boxes }: Layout, { startKey }: OpenRow): Box {
+  if (plan.shape === 'ring')
+    return { x: marginOf(plan.width), y: plan.laneY - 12, width: 210, height: LABEL_HEIGHT };
+  const box = boxIn(boxes, idOf.row(startKey));
+  return plan.gutter > 0 ? { ...box, width: plan.gutter - 4 } : { ...box, height: LABEL_HEIGHT };
+}
+
+export function routesOf(layout: Layout, rows: readonly OpenRow[], hasCaptions: boolean): Routes {
+  const { plan, boxes, cards } = layout;
+  const nodes = [...plan.boxes.keys()].filter((id) => !id.startsWith(idOf.row('')));
+  const isStore = (node: NodeId): boolean => plan.stores.includes(node);
+  const isRing = plan.shape === 'ring';
+  const caption = hasCaptions ? CAPTION : 0;
+  const solids = [
+    ...cards.map((card) => boxIn(boxes, idOf.card(card))),
+    ...nodes.map((node) => {
+      const box = boxIn(boxes, node);
+      if (isRing || !isStore(node)) return box;
+      return { ...box, y: box.y - caption, height: plan.storeHead + caption };
+    }),
+    ...rows.map((row) => nameBox(layout, row)),
+  ];
+  const door = (node: NodeId): Point => (isStore(node) ? topOf : footOf)(boxIn(boxes, node));
+
+  function link(from: NodeId, to: NodeId): Lane | null {
+    const [a, b] = [boxes.get(from), boxes.get(to)];
+    if (a === undefined || b === undefined) return null;
+    if (isRing && (isStore(from) || isStore(to))) {
+      const others = plan.stores.filter((store) => store !== from && store !== to);
+      const obstacles = others.map((store) => boxIn(boxes, store));
+      return laneBetween(a, b, obstacles);
+    }
+    if (!isStore(from) || !isStore(to)) return across(door(from), plan.laneY, door(to));
+    const rise = clamp(24, Math.abs(a.x - b.x) / 10, a.y - caption - plan.laneY);
+    return curveThrough(across(door(from), a.y - caption - rise, door(to)));
+  }
+
+  function between(from: NodeId, to: NodeId, region: RegionId | null): Lane | null {
+    if (!isStore(from) || !isStore(to) || region === null) return link(from, to);
+    const row = rows.findLast((each) => each.region === region);
+    if (row === undefined) return null;
+    if (isRing) return link(from, to);
+    const mine = cards.filter((card) => card.endKey === row.endKey);
+    const bottom = Math.max(0, ...mine.map((card) => footOf(boxIn(boxes, idOf.card(card))).y));
+    const y = bottom || plan.cardTop(from, row.startKey) + plan.card.height;
+    const { y: top, height } = boxIn(plan.boxes, idOf.row(row.startKey));
+    const below = top + height - plan.cardTop(from, row.startKey) - plan.card.height;
+    return across({ ...door(from), y }, y + Math.min(20, below / 2), { ...door(to), y });
+  }
+
+  const labelAt = ({ x, y }: Point, width: number): Box => ({
+    x: clamp(0, x - width / 2, plan.width - width),
+    y: clamp(0, y - LABEL_HEIGHT / 2, plan.height - LABEL_HEIGHT),
+    width,
+    height: LABEL_HEIGHT,
+  });
+  const isClear = (box: Box): boolean => !solids.some((solid) => overlaps(solid, box));
+  // Messages ask for their way in every frame.
+  const lanes = new Map<string, Lane | null>();
+  return {
+    between(from, to, region) {
+      const key = `${from} ${to} ${region}`;
+      if (!lanes.has(key)) lanes.set(key, between(from, to, region));
+      return lanes.get(key) ?? null;
+    },
+    link,
+    clearParts: (lane, width) =>
+      range(0, 1.01, 1 / 32).filter((part) => isClear(labelAt(spotOn(lane, part), width))),
+    labelAt,
+    isClear,
+  };
+}

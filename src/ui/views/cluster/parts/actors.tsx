@@ -1,0 +1,125 @@
+// The cards above the stores: each client with the steps of its request, and PD with its members.
+
+import type { ReactNode } from 'react';
+import { wrapped } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { ClientCard, PdCard } from '../../../../projections/picture/parts.ts';
+import { nodeName, series } from '../../../../projections/state/format.ts';
+import { PD_NODE } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { useInScene } from '../../../state/lesson/scene-store.ts';
+import { ACTOR_PADDING, placeSteps } from '../layout/actors-layout.ts';
+import { boxIn, idOf, type Boxes } from '../layout/layout.ts';
+import type { Drawn } from '../layout/lines.ts';
+import { namesOf, styleOf } from './place.ts';
+import { useSelectedNode } from './stores.tsx';
+
+export const Actors = ({ overview: { clients, pd }, layout: { boxes } }: Drawn): ReactNode => (
+  <div role="group" aria-label={t('Clients and the placement driver')}>
+    {clients.map((client) => (
+      <Client key={client.node} client={client} box={boxIn(boxes, client.node)} />
+    ))}
+    <Pd pd={pd} boxes={boxes} />
+  </div>
+);
+
+function Client({ client, box }: { readonly client: ClientCard; readonly box: Box }): ReactNode {
+  const { node, status, doing, startTs, steps } = client;
+  const isSelected = useSelectedNode() === node;
+  const invites = !useInScene() && steps.length === 0 && status === 'up';
+  const chips = placeSteps(steps, box.width).map(({ index, words, state, width }) => (
+    <span key={index} className="step-chip ellipsis" style={{ width }} data-state={state}>
+      {words}
+    </span>
+  ));
+  return (
+    <div className="actor" style={styleOf(box)} data-mark={status} data-names={`client:${node}`}>
+      <button
+        type="button"
+        className="actor-main"
+        aria-label={t('Client {name}: {does}', { name: node, does: doing })}
+        aria-pressed={isSelected}
+        title={doing}
+        data-node={node}
+      >
+        <span className="actor-head ellipsis">
+          <strong>{node}</strong> {doing}
+        </span>
+        {startTs === null && (
+          <span className="actor-steps">
+            {invites ? <span className="step-chip">{t('Write or read')}</span> : chips}
+          </span>
+        )}
+      </button>
+      {startTs !== null && (
+        <button
+          type="button"
+          className="actor-steps"
+          aria-label={t('Its transaction: {steps}', { steps: series(steps.map((it) => it.words)) })}
+          data-txn={startTs}
+        >
+          {chips}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): ReactNode {
+  const { node, status, doing, tone, members } = pd;
+  const selected = useSelectedNode();
+  const box = boxIn(boxes, idOf.pd);
+  const name = <strong>{nodeName(PD_NODE)}</strong>;
+  const card = { className: 'actor', style: styleOf(box), title: doing, 'data-tone': tone };
+  if (members.length === 0)
+    return (
+      <div {...card} data-mark={status} data-names={namesOf('pd', node)}>
+        <button
+          type="button"
+          className="actor-main"
+          aria-label={t('Placement driver: {does}', { does: doing })}
+          aria-pressed={selected === node}
+          data-node={node}
+        >
+          <span className="actor-head ellipsis">
+            {name} {t('planner')}
+          </span>
+          <span className="actor-doing">{clippedToLines(doing, box)}</span>
+        </button>
+      </div>
+    );
+  return (
+    <div {...card} role="group" aria-label={t('PD’s members')} data-names="pd">
+      <p className="actor-group ellipsis">
+        {name} {doing}
+      </p>
+      {members.map((member) => (
+        <button
+          key={member.node}
+          type="button"
+          className="actor-member"
+          style={styleOf(boxIn(boxes, member.node), box)}
+          aria-label={series([member.name, member.words])}
+          aria-pressed={selected === member.node}
+          data-node={member.node}
+          data-names={member.node}
+          data-mark={member.status === 'up' ? member.role : member.status}
+        >
+          <strong>{member.name}</strong>
+          <span className="ellipsis">{member.words}</span>
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** The words get two lines, and the second ends in an ellipsis if they need more. */
+function clippedToLines(words: string, { width }: Box): ReactNode {
+  const [first = ''] = wrapped(words, 14, width - 2 * ACTOR_PADDING - 2);
+  return (
+    <>
+      <span className="ellipsis">{first}</span>
+      <span className="ellipsis">{words.slice(first.length)}</span>
+    </>
+  );
+}

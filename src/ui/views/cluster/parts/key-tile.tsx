@@ -1,0 +1,117 @@
+// A key as one replica has it: its name, its value, and the write or the lock that waits on it.
+
+import type { ReactNode } from 'react';
+import type { Bytes } from '../../../../base/bytes.ts';
+import { printable } from '../../../../base/printable.ts';
+import { codeWidth, fittingLength, textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Tile } from '../../../../projections/picture/cards.ts';
+import type { KeyState } from '../../../../projections/picture/parts.ts';
+import { series, shown } from '../../../../projections/state/format.ts';
+import { Icon } from '../../../components/icon.tsx';
+import type { Box } from '../../../drawing/geometry.ts';
+import { clamp } from '../layout/layout.ts';
+import { namesOf, styleOf } from './place.ts';
+
+interface Props {
+  readonly tile: Tile;
+  /** It counts from the card's corner. */
+  readonly box: Box;
+  readonly namesOwner: boolean;
+  readonly isSelected: boolean;
+  readonly isAfterSplit: boolean;
+}
+
+/** These are the legend's names. */
+const MARKS: Readonly<Record<KeyState, string>> = {
+  absent: 'missed',
+  applied: 'key',
+  memory: 'memory',
+  disk: 'on-disk',
+  locked: 'lock',
+  committed: 'fresh',
+  undone: 'undone',
+  'not-kept': 'not-kept',
+};
+
+const nextWords = (next: Bytes | null): string => (next === null ? t('deleted') : shown(next));
+
+/** `zoe, 100, locked by A`. */
+function spoken({ key, state, value, next = null, lock, owner }: Tile): string {
+  if (state === 'not-kept') return series([shown(key), t('not kept')]);
+  const change = nextWords(next);
+  const parts = [
+    shown(key),
+    value === null ? t('no value') : shown(value),
+    owner !== null && t('locked by {owner}', { owner }),
+    lock?.isPrimary === true && t('primary'),
+    state === 'memory' && t('in the log, in memory: {change}', { change }),
+    state === 'disk' && t('in the log, on disk: {change}', { change }),
+    state === 'committed' && t('just committed'),
+    state === 'undone' && t('a write was just undone'),
+  ];
+  return series(parts.filter((part) => part !== false));
+}
+
+/** Long keys usually differ at their ends, so the middle is left out. */
+function shortened(name: string, size: number, room: number): string {
+  if (codeWidth(name, size) <= room) return name;
+  const letters = Math.max(2, Math.floor(room / codeWidth('a', size)) - 1);
+  const start = fittingLength(name, Math.floor(letters / 3), 'start');
+  return `${name.slice(0, start)}…${name.slice(-fittingLength(name, letters - start, 'end'))}`;
+}
+
+export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Props): ReactNode {
+  const { key, space, state, value, next, lock, owner } = tile;
+  const isLow = box.height < 40;
+  const room = box.width - 8;
+  const nameSize = box.height >= 72 ? 16 : box.width < 60 ? 12 : 14;
+  const name = shortened(printable(key) || shown(key), nameSize, isLow ? room * 0.6 : room);
+  const beside = room - codeWidth(name, nameSize) - 6;
+  const tags = [namesOwner && owner, lock?.isPrimary === true && t('primary')].filter(Boolean);
+  const tag = [tags.join(' · '), namesOwner ? owner : null].find(
+    (words) => words && !isLow && textWidth(words, 12) <= beside,
+  );
+  const empty = state === 'not-kept' ? t('not kept') : next === undefined ? '–' : '';
+  const now = value === null ? empty : shown(value);
+  const then = next === undefined ? '' : `→${nextWords(next)}`;
+  const sizeFor = (after: string): number =>
+    (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
+  const hasNext = then !== '' && (sizeFor(then) >= 14 || now === '');
+  const largest = isLow ? 16 : clamp(17, box.height * 0.4, 32);
+  return (
+    <button
+      type="button"
+      className="tile"
+      tabIndex={-1}
+      style={styleOf(box)}
+      aria-label={spoken(tile)}
+      aria-description={lock && then !== '' ? then : undefined}
+      aria-pressed={isSelected}
+      title={`${spoken(tile)}${lock ? ` ${then}` : ''}`}
+      data-key={key}
+      data-space={space}
+      data-state={state}
+      data-mark={MARKS[state]}
+      data-names={namesOf(`key:${key}`, ...(lock ? [`lock:${key}`, `txn:${owner}`] : []))}
+      data-low={isLow || undefined}
+    >
+      {isAfterSplit && <i className="tile-split" />}
+      <span className="tile-face">
+        <span className="tile-name" style={{ fontSize: nameSize }}>
+          <code>{name}</code>
+          {tag && <small>{tag}</small>}
+        </span>
+        <b style={{ fontSize: Math.floor(clamp(13, sizeFor(hasNext ? then : ''), largest)) }}>
+          {now}
+          {hasNext && <small>{then}</small>}
+        </b>
+      </span>
+      {lock && (
+        <span className="padlock" data-primary={lock.isPrimary || undefined}>
+          <Icon name="lock" />
+        </span>
+      )}
+    </button>
+  );
+}

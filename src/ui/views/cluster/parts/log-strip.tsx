@@ -1,0 +1,36 @@
+// The end of a replica's log as a joined strip of square cells, which are either bare marks or have names.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import type { LogCell } from '../../../../projections/picture/cards.ts';
+import { STATE_WORDS } from '../../../../projections/raft/entry-words.ts';
+import { series } from '../../../../projections/state/format.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { namesOf } from './place.ts';
+
+interface Props {
+  readonly store: NodeId;
+  readonly cells: readonly LogCell[];
+  readonly isNamed: boolean;
+}
+
+export function LogStrip({ store, cells, isNamed }: Props): ReactNode {
+  return (
+    <span className="log-strip" data-named={isNamed || undefined} data-names={`log:${store}`}>
+      <span>{t('log')}</span>
+      {cells.map(({ index, state, label }) => (
+        <i
+          key={index}
+          title={series(
+            [t('entry {index}', { index }), label, STATE_WORDS[state]()].filter(Boolean),
+          )}
+          data-state={state}
+          data-mark={state === 'disk' ? 'on-disk' : state}
+          data-names={namesOf(`entry:${index}`, `entry:${store}/${index}`)}
+        >
+          {isNamed && label}
+        </i>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,199 @@
+// The messages in flight, for both layouts. A message's place depends only on the moment shown.
+
+import { interpolateNumber, range } from 'd3';
+import { useMemo, useRef, type ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import { messageLabel } from '../../../../projections/network/message-label.ts';
+import { isRoutine, messageLook } from '../../../../projections/picture/message-look.ts';
+import type { Tone } from '../../../../projections/picture/parts.ts';
+import type { Flight } from '../../../../projections/state/messages.ts';
+import type { World } from '../../../../projections/state/world.ts';
+import type { Micros } from '../../../../tikv/ids.ts';
+import { focusByArrows } from '../../../components/arrow-focus.ts';
+import { centreOf, overlaps, type Box } from '../../../drawing/geometry.ts';
+import type { Lane } from '../../../drawing/lane-route.ts';
+import { progressOf, spotOn } from '../../../drawing/message-path.ts';
+import { useMessageAnimator, useMotion, useVisible } from '../../../state/cluster/animation.ts';
+import { useLive } from '../../../state/cluster/live.ts';
+import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { useTempo } from '../../ring/tempo.ts';
+import type { Drawn, Line } from '../layout/lines.ts';
+import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
+import { Pill } from './pill.tsx';
+
+const MOST_DRAWN = 40;
+const MOST_WORDED = 6;
+const MOST_TICKS = 24;
+const NOTHING = { key: '', flights: [] as readonly Flight[] };
+
+/** A routine message matters once somebody has interfered with it. */
+const isTick = (flight: Flight): boolean =>
+  isRoutine(flight) && flight.heldAt === null && flight.moved === null;
+
+/** The messages that explain the most come first, and keep their words the longest. */
+function rankOf(flight: Flight): number {
+  if (isTick(flight)) return 3;
+  if (flight.kind === 'snapshot' || flight.heldAt !== null) return 0;
+  return flight.kind.includes('vote') ? 1 : 2;
+}
+
+interface Props extends Drawn {
+  readonly lines: readonly Line[];
+}
+
+export function MessageLayer({ rows, routes, lines }: Props): ReactNode {
+  const { source } = useLive();
+  const tempo = useTempo();
+  const selected = useViewer(({ selection }) =>
+    selection?.type === 'message' ? selection.id : '',
+  );
+  const open = rows.map(({ region }) => region);
+  const routine = useRef<readonly Flight[]>([]);
+  const { flights } = useVisible(NOTHING, (now) => {
+    const all = (tempo.messages ? source.world.flights : []).filter(
+      (flight) =>
+        (flight.region === null || open.includes(flight.region)) &&
+        progressOf(flight, now) !== null,
+    );
+    // While time runs, ticks bypass React. Once it stops, they can be selected like any message.
+    routine.current = tempo.playing ? all.filter(isTick) : [];
+    const drawn = (tempo.playing ? all.filter((flight) => !isTick(flight)) : all)
+      .toSorted((a, b) => rankOf(a) - rankOf(b))
+      .slice(0, MOST_DRAWN);
+    const key = drawn.map((it) => `${it.id} ${it.arrivesAt} ${it.doomed?.since}`).join();
+    return { key, flights: drawn };
+  });
+  const messages = useMemo(
+    () => flights.flatMap((flight) => messageOf(source.world, flight, routes) ?? []),
+    [flights, routes, source],
+  );
+  const labels = lines.flatMap(({ label }) => label ?? []);
+  const { marks, trails } = useMessageAnimator(
+    (now) => spotsAt(messages, now, routes, labels),
+    (spots, parts) => {
+      for (const [id, { hasWords, part }] of spots) {
+        parts.marks.get(id)?.toggleAttribute('data-worded', hasWords);
+        parts.trails.get(id)?.setAttribute('stroke-dasharray', `${hasWords ? part : 0} 2`);
+      }
+    },
+  );
+  return (
+    <div onKeyDown={focusByArrows('[data-message]')}>
+      <Ticks flights={() => routine.current} routes={routes} />
+      <svg className="cluster-layer" aria-hidden={tempo.playing}>
+        {messages.map(
+          ({ flight: { id }, lane, tone, words }) =>
+            words !== null && (
+              <g key={id} className="wire" data-tone={tone}>
+                <path ref={trails.ref(id)} d={pathOf(lane)} pathLength={1} />
+              </g>
+            ),
+        )}
+        {messages.toReversed().map(({ flight, tone, words }, i) => (
+          <g
+            key={flight.id}
+            ref={marks.ref(flight.id)}
+            className="flight"
+            data-message={flight.id}
+            data-tone={tone}
+            data-mark={flight.doomed ? 'doomed' : words === null ? 'tick' : 'message'}
+            data-names={`message:${flight.kind}`}
+            {...(!tempo.playing && {
+              role: 'button',
+              tabIndex: i === 0 ? 0 : -1,
+              'aria-label': spoken(flight),
+              'aria-pressed': flight.id === selected,
+            })}
+          >
+            <circle className="flight-hit" r={12} />
+            {words === null ? <path d="M0-5V5" /> : <circle r={5} />}
+            {words !== null && <Pill words={words} />}
+          </g>
+        ))}
+      </svg>
+    </div>
+  );
+}
+
+function spoken({ message, from, to, heldAt }: Flight): string {
+  const parts = { message: messageLabel(message), from, to };
+  return heldAt === null
+    ? t('{message}, {from} to {to}', parts)
+    : t('{message}, {from} to {to}, held', parts);
+}
+
+interface Message {
+  readonly flight: Flight;
+  readonly lane: Lane;
+  readonly tone: Tone;
+  readonly words: string | null;
+  /** Its pill travels over these parts of the lane, where it covers no card. */
+  readonly clear: readonly number[];
+}
+
+function messageOf(world: World, flight: Flight, routes: Routes): Message | null {
+  const lane = routes.between(flight.from, flight.to, flight.region);
+  if (lane === null) return null;
+  const look = messageLook(world, flight);
+  const tone = flight.doomed === null ? look.tone : 'fault';
+  if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
+  const message = look.words ?? messageLabel(flight.message);
+  const said = flight.heldAt === null ? message : t('{message} (held)', { message });
+  const words = spotOn(lane, 1).x < spotOn(lane, 0).x ? `‹ ${said}` : `${said} ›`;
+  return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words)) };
+}
+
+function spotsAt(
+  messages: readonly Message[],
+  now: Micros,
+  routes: Routes,
+  labels: readonly Box[],
+) {
+  const taken = [...labels];
+  const spots = messages.flatMap(({ flight, lane, words, clear }) => {
+    const done = progressOf(flight, now);
+    if (done === null) return [];
+    const part = interpolateNumber(clear[0] ?? 0, clear.at(-1) ?? 1)(done);
+    const spot = spotOn(lane, part);
+    const box = routes.labelAt(spot, labelWidth(words ?? ''));
+    const hasWords =
+      words !== null &&
+      taken.length < labels.length + MOST_WORDED &&
+      routes.isClear(box) &&
+      !taken.some((other) => overlaps(other, box));
+    if (hasWords) taken.push(box);
+    return [[flight.id, { ...(hasWords ? centreOf(box) : spot), part, hasWords }] as const];
+  });
+  return new Map(spots);
+}
+
+interface TicksProps {
+  readonly flights: () => readonly Flight[];
+  readonly routes: Routes;
+}
+
+/** A fixed set of elements takes turns, because adding one for each heartbeat would make the browser lay the page out. */
+function Ticks({ flights, routes }: TicksProps): ReactNode {
+  const pool = useRef<HTMLDivElement>(null);
+  useMotion((now) => {
+    const spots = flights().flatMap((flight) => {
+      const lane = routes.between(flight.from, flight.to, flight.region);
+      const done = progressOf(flight, now);
+      return lane === null || done === null ? [] : spotOn(lane, done);
+    });
+    pool.current?.querySelectorAll('i').forEach(({ style }, i) => {
+      const spot = spots[i];
+      // Untranslated: this is CSS.
+      style.transform = spot
+        ? `translate(${spot.x}px, ${spot.y}px) rotate(${spot.heading}deg)`
+        : '';
+    });
+  });
+  return (
+    <div ref={pool} className="cluster-ticks">
+      {range(MOST_TICKS).map((i) => (
+        <i key={i} />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,39 @@
+// A state in a word or two, and the meter that some states have.
+
+import type { ReactNode } from 'react';
+import type { Remark, Tone } from '../../../../projections/picture/parts.ts';
+import { Icon, type IconName } from '../../../components/icon.tsx';
+
+const SIGNS: Readonly<Record<string, IconName>> = {
+  paused: 'pause',
+  disk: 'disk',
+  clock: 'clock',
+  'cut-off': 'cut',
+  retiring: 'retire',
+  evicted: 'retire',
+  destroyed: 'trash',
+};
+
+export function RemarkWords({ remark: { kind, words, tone } }: { remark: Remark }): ReactNode {
+  const sign = SIGNS[kind];
+  return (
+    <span className="remark" data-tone={tone} data-kind={kind} title={words}>
+      {sign && <Icon name={sign} />}
+      <span className="ellipsis">{words}</span>
+    </span>
+  );
+}
+
+interface MeterProps {
+  readonly share: number;
+  readonly tone: Tone;
+  /** A tick marks this share. */
+  readonly usual?: number;
+}
+
+export const Meter = ({ share, tone, usual }: MeterProps): ReactNode => (
+  <span className="remark-meter" data-tone={tone}>
+    <i style={{ width: `${100 * share}%` }} />
+    {usual !== undefined && <b style={{ left: `${100 * usual}%` }} />}
+  </span>
+);

@@ -1,0 +1,106 @@
+// A replica as a card: its role, its log, its keys, and its election timer along its edge.
+
+import { memo, useRef, type ReactNode } from 'react';
+import type { Bytes } from '../../../../base/bytes.ts';
+import { equalPlain } from '../../../../base/plain.ts';
+import { textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import { timeLeft, type Card } from '../../../../projections/picture/cards.ts';
+import { longName, series } from '../../../../projections/state/format.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { useMotion } from '../../../state/cluster/animation.ts';
+import { useLive } from '../../../state/cluster/live.ts';
+import type { CardRoom } from '../layout/cards-layout.ts';
+import { NOWHERE } from '../layout/layout.ts';
+import { KeyTile } from './key-tile.tsx';
+import { LogStrip } from './log-strip.tsx';
+import { fitting, styleOf } from './place.ts';
+
+/** These are the same for all cards. */
+export interface CardStyle {
+  readonly room: CardRoom;
+  readonly namesOwners: boolean;
+  readonly hasNumbers: boolean;
+  /** The encoded keys that are selected, and that Split here is aimed at. */
+  readonly selectedKey: Bytes | null;
+  readonly aimedKey: Bytes | null;
+}
+
+interface Props extends CardStyle {
+  readonly card: Card;
+  readonly box: Box;
+  /** The boxes of its tiles, from its own corner. */
+  readonly places: readonly Box[];
+  readonly column: number;
+  readonly isSelected: boolean;
+  /** With reduced motion, an outline takes the place of a glide. */
+  readonly isOutlined: boolean;
+}
+
+export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
+  const { card, box, places, room } = props;
+  const { store, region, status, role, notes, log, parts, received } = card;
+  const tiles = parts.flatMap((part) => part.tiles);
+  const size = box.width < 140 ? 12 : 14;
+  const inner = box.width - 2 * room.padding - 6;
+  const wordings = [3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
+  // A plain card is a follower's, so its news can take the place of that word.
+  const alone = status === 'follower' ? notes.slice(0, 1) : [];
+  const head = fitting([...wordings, ...alone, role], size, inner);
+  const hasMarks = textWidth(head, size, true) + 44 + 11 * log.length <= inner;
+  const name = t('{store}, Region {region}', { store: longName(store), region });
+  return (
+    <div
+      className="replica"
+      role="gridcell"
+      tabIndex={-1}
+      style={{ ...styleOf(box), padding: `0 ${room.padding}px`, fontSize: size }}
+      aria-label={series([name, role, ...notes])}
+      aria-colindex={props.column}
+      aria-rowspan={parts.length}
+      aria-selected={props.isSelected}
+      data-cell={`${store} ${region}`}
+      data-mark={status}
+      data-frozen={card.isFrozen || undefined}
+      data-outlined={props.isOutlined || undefined}
+      data-thin={box.height < 40 || box.width < 40 || undefined}
+    >
+      <div className="replica-head" style={{ height: room.head }}>
+        <span className="ellipsis">{head}</span>
+        {room.log === 0 && hasMarks && log.length > 0 && (
+          <LogStrip store={store} cells={log} isNamed={false} />
+        )}
+      </div>
+      {tiles.map((tile, i) => (
+        <KeyTile
+          key={tile.bound}
+          tile={tile}
+          box={places[i] ?? NOWHERE}
+          namesOwner={props.namesOwners}
+          isSelected={tile.bound === props.selectedKey}
+          isAfterSplit={tile.isAfterSplit || tile.bound === props.aimedKey}
+        />
+      ))}
+      {tiles.length === 0 && <p className="replica-empty ellipsis">{card.instead}</p>}
+      {room.log > 0 && log.length > 0 && <LogStrip store={store} cells={log} isNamed />}
+      {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
+      <Timer card={card} isAlways={props.hasNumbers} />
+    </div>
+  );
+}, equalPlain);
+
+/** Each heartbeat resets the timer, so it is drawn outside React, with a transform that needs no layout. */
+function Timer({ card: { store, region, status }, isAlways }: { card: Card; isAlways: boolean }) {
+  const { source } = useLive();
+  const bar = useRef<HTMLElement>(null);
+  const drawn = useRef(0);
+  useMotion((now) => {
+    const replica = source.world.replicas[store]?.[region];
+    const left = replica === undefined ? 0 : timeLeft(source.world, replica, now, isAlways);
+    if (bar.current === null || left === drawn.current) return;
+    drawn.current = left;
+    bar.current.style.scale = `${left} 1`;
+    bar.current.dataset['mark'] = left === 0 ? '' : status === 'leader' ? 'lease' : 'timer';
+  });
+  return <i ref={bar} className="replica-timer" data-names={`timer:${store}`} />;
+}

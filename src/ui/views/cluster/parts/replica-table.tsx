@@ -1,0 +1,118 @@
+// The stores' heads and the open rows. A screen reader walks them as a table, in either layout.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import type { Card, OpenRow } from '../../../../projections/picture/cards.ts';
+import type { Remark } from '../../../../projections/picture/parts.ts';
+import { rowAt } from '../../../../projections/picture/rows.ts';
+import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { CAPTION } from '../layout/columns-layout.ts';
+import { tileIds } from '../layout/glide.ts';
+import { boxIn, idOf } from '../layout/layout.ts';
+import type { Drawn } from '../layout/lines.ts';
+import { nameBox } from '../layout/routes.ts';
+import { styleOf } from './place.ts';
+import { ReplicaCard, type CardStyle } from './replica-card.tsx';
+import { RowName } from './row-name.tsx';
+import { StoreHeads, useSelectedNode } from './stores.tsx';
+
+interface Props extends Drawn {
+  readonly look: CardStyle;
+  readonly remarks: Readonly<Record<RegionId, Remark>>;
+  readonly costs: Readonly<Record<NodeId, Remark>>;
+  readonly outlined: readonly string[];
+  readonly isWhole: boolean;
+}
+
+export function ReplicaTable(props: Props): ReactNode {
+  const { overview, rows, layout, look, remarks, outlined, isWhole } = props;
+  const { plan, boxes, cards } = layout;
+  const store = useSelectedNode();
+  const region = useViewer((viewer) => viewer.region);
+  const cardsOf = ({ startKey }: OpenRow): Card[] =>
+    plan.stores.flatMap((it) =>
+      cards.filter((card) => card.store === it && card.startKey === startKey),
+    );
+  const cell = (card: Card): ReactNode => {
+    const box = boxIn(boxes, idOf.card(card));
+    const inside = (tile: Box): Box => ({ ...tile, x: tile.x - box.x - 1, y: tile.y - box.y - 1 });
+    return (
+      <ReplicaCard
+        key={card.store}
+        {...look}
+        card={card}
+        box={box}
+        places={tileIds(card).map((id) => inside(boxIn(boxes, id)))}
+        column={plan.stores.indexOf(card.store) + 2}
+        isSelected={isWhole && card.store === store && card.region === region}
+        isOutlined={outlined.includes(idOf.card(card))}
+      />
+    );
+  };
+  return (
+    <div
+      className="cluster-table"
+      role="grid"
+      aria-label={t('Replicas, by Region and store')}
+      aria-rowcount={overview.rows.length + 1}
+      aria-colcount={plan.stores.length + 1}
+    >
+      <div role="row" aria-rowindex={1}>
+        <span className="unseen" role="columnheader" aria-colindex={1}>
+          {t('Keys')}
+        </span>
+        <StoreHeads {...props} />
+      </div>
+      {rows.map((row) => (
+        <div key={row.startKey} role="row" aria-rowindex={rowAt(overview.rows, row.startKey) + 2}>
+          <RowName
+            row={row}
+            remark={remarks[row.region]}
+            box={nameBox(layout, row)}
+            isNamed={isWhole}
+          />
+          {cardsOf(row).map(cell)}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+interface BandsProps extends Drawn {
+  readonly remarks: Props['remarks'];
+  readonly pointedAt: readonly RegionId[];
+}
+
+/** What lies behind whole rows: their heat, a lesson's mark, and the border between the two kinds of keys. */
+export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): ReactNode {
+  const rows = overview.rows.filter(({ startKey }) => layout.boxes.has(idOf.row(startKey)));
+  return rows.flatMap(({ region, startKey, space }, i) => {
+    const box = boxIn(layout.boxes, idOf.row(startKey));
+    const kind = remarks[region]?.kind;
+    const isTinted = kind === 'hot' || kind === 'cost';
+    const lift = box.height > layout.plan.card.height ? 4 : 0;
+    return [
+      (isTinted || pointedAt.includes(region)) && (
+        <div
+          key={idOf.row(startKey)}
+          className="row-band"
+          style={styleOf({ ...box, x: box.x - 4, y: box.y - lift, width: box.width + 8 })}
+          data-tinted={isTinted || undefined}
+          data-mark={kind === 'hot' ? 'heat' : undefined}
+          data-names={`region:r${region}`}
+        />
+      ),
+      space !== null && space !== rows[i - 1]?.space && (
+        <p
+          key={space}
+          className="row-space"
+          style={styleOf({ ...box, y: box.y - CAPTION, height: CAPTION })}
+        >
+          {space === 'raw' ? t('Raw keys') : t('Transactional keys')}
+        </p>
+      ),
+    ].filter(Boolean);
+  });
+}

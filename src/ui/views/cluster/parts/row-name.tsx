@@ -1,0 +1,74 @@
+// The name of an open row: its keys, which open the Region, then its id, its state, and the count of the keys without a tile.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import type { OpenRow } from '../../../../projections/picture/cards.ts';
+import type { Remark } from '../../../../projections/picture/parts.ts';
+import { rowNames } from '../../../../projections/picture/rows.ts';
+import { showRegion } from '../../../actions/table/one-region-actions.ts';
+import { Icon } from '../../../components/icon.tsx';
+import type { Box } from '../../../drawing/geometry.ts';
+import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { fitting, styleOf } from './place.ts';
+import { Meter, RemarkWords } from './remark.tsx';
+
+interface Props {
+  readonly row: OpenRow;
+  readonly remark: Remark | undefined;
+  readonly box: Box;
+  /** At a Region's depth, the title above the picture has the name. */
+  readonly isNamed: boolean;
+}
+
+function moreWords({ more: count, isComplete }: OpenRow): string | null {
+  if (!isComplete) return t('some keys not kept');
+  return count === 0 ? null : t('{count, plural, one {# more key} other {# more keys}}', { count });
+}
+
+export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
+  const { region } = row;
+  const isSelected = useViewer(
+    ({ selection }) => selection?.type === 'region' && selection.region === region,
+  );
+  const isInline = box.width > 200;
+  const names = rowNames(row);
+  const more = moreWords(row);
+  return (
+    <div
+      className="row-name"
+      role="rowheader"
+      style={styleOf(box)}
+      aria-colindex={1}
+      data-inline={isInline || undefined}
+      data-thin={(!isInline && box.height < 60) || undefined}
+    >
+      {isNamed ? (
+        <>
+          <button
+            type="button"
+            className="row-keys"
+            tabIndex={-1}
+            aria-label={t('{keys}: open this Region', { keys: names[0] ?? '' })}
+            title={t('{keys}: open this Region', { keys: names[0] ?? '' })}
+            onClick={() => showRegion(region)}
+          >
+            <span className="ellipsis">{fitting(names, 15, isInline ? 130 : box.width - 14)}</span>
+            <Icon name="right" />
+          </button>
+          <button type="button" tabIndex={-1} aria-pressed={isSelected} data-region={region}>
+            {t('Region {region}', { region })}
+          </button>
+        </>
+      ) : (
+        <span className="unseen">{names[0]}</span>
+      )}
+      {remark && <RemarkWords remark={remark} />}
+      {remark?.share !== undefined && !isInline && (
+        <Meter share={remark.share} tone={remark.tone} />
+      )}
+      {more !== null && (isInline || box.height >= 92 || !remark) && (
+        <span className="row-more ellipsis">{more}</span>
+      )}
+    </div>
+  );
+}

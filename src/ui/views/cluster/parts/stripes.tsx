@@ -1,0 +1,156 @@
+// The rows that are not open: a stripe for each replica on one canvas, and their first keys as an axis.
+
+import { useLayoutEffect, useRef, type ReactNode } from 'react';
+import { equalPlain } from '../../../../base/plain.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Remark, Tone } from '../../../../projections/picture/parts.ts';
+import { borderText, type Row } from '../../../../projections/picture/rows.ts';
+import type { ReplicaStatus } from '../../../../projections/raft/replica-status.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
+import { typeScale } from '../../../components/use-size.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { boxIn, clamp, idOf } from '../layout/layout.ts';
+import type { Drawn } from '../layout/lines.ts';
+import { styleOf } from './place.ts';
+
+export interface ClosedRow {
+  readonly row: Row;
+  readonly index: number;
+  readonly box: Box;
+}
+
+export const closedRows = ({ overview, rows, layout }: Drawn): ClosedRow[] =>
+  overview.rows.flatMap((row, index) => {
+    const box = layout.boxes.get(idOf.row(row.startKey));
+    const isOpen = rows.some(({ startKey }) => startKey === row.startKey);
+    return box === undefined || isOpen ? [] : { row, index, box };
+  });
+
+const FILLS: Readonly<Record<ReplicaStatus, string>> = {
+  leader: '--inv',
+  follower: '--line2',
+  candidate: '--election',
+  'pre-candidate': '--election',
+  learner: '--replication',
+  empty: '--replication',
+  down: '--line',
+};
+
+const FLAGS: Readonly<Partial<Record<Tone, string>>> = {
+  data: '--replication',
+  vote: '--election',
+  fault: '--fault',
+};
+
+interface Props extends Drawn {
+  readonly remarks: Readonly<Record<RegionId, Remark>>;
+}
+
+export function Stripes(props: Props): ReactNode {
+  const { overview, layout, remarks } = props;
+  const { width, height, gutter } = layout.plan;
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const theme = useViewer((viewer) => viewer.theme);
+  const closed = closedRows(props);
+  const painted = useRef<unknown>(null);
+  const density = devicePixelRatio * typeScale();
+  useLayoutEffect(() => {
+    const places = [
+      ...closed.map(({ box }) => box),
+      ...layout.plan.stores.map((it) => layout.boxes.get(it)),
+    ];
+    const inputs = [
+      theme,
+      width,
+      height,
+      density,
+      places,
+      overview.stripes,
+      overview.locked,
+      remarks,
+    ];
+    const context = canvas.current?.getContext('2d');
+    if (!context || equalPlain(painted.current, inputs)) return;
+    painted.current = inputs;
+    context.setTransform(density, 0, 0, density, 0, 0);
+    context.clearRect(0, 0, width, height);
+    paint(context, props, closed);
+  });
+  return (
+    <>
+      <canvas
+        ref={canvas}
+        className="cluster-layer"
+        width={Math.round(width * density)}
+        height={Math.round(height * density)}
+        aria-hidden="true"
+        data-theme={theme}
+        data-mark="stripe"
+      />
+      {gutter > 0 &&
+        axisOf(closed).map(({ row, box }) => (
+          <span
+            key={row.startKey}
+            className="cluster-axis ellipsis"
+            style={styleOf({ ...box, width: gutter - 14 })}
+            aria-hidden="true"
+          >
+            {borderText(row.startKey) ?? t('first key')}
+          </span>
+        ))}
+    </>
+  );
+}
+
+const AXIS_LINE = 16;
+
+/** A key is named only where a line of text fits beside stripes alone. */
+function axisOf(closed: readonly ClosedRow[]): ClosedRow[] {
+  let free = 0;
+  return closed.flatMap((each, i) => {
+    const { box, index } = each;
+    const rows = Math.ceil(12 / box.height) - 1;
+    if (box.y < free || closed[i + rows]?.index !== index + rows) return [];
+    free = box.y + (box.height >= 14 ? 0 : box.height >= 8 ? 20 : 44);
+    const y = box.y + Math.max(-2, (box.height - AXIS_LINE) / 2);
+    return { ...each, box: { ...box, y, height: AXIS_LINE } };
+  });
+}
+
+function paint(
+  context: CanvasRenderingContext2D,
+  props: Props,
+  closed: readonly ClosedRow[],
+): void {
+  const { overview, layout, remarks } = props;
+  const { stores, card } = layout.plan;
+  // What is rare is painted last, so that it shows even where many rows share a pixel.
+  const order = ['--line', '--line2', '--inv', '--replication', '--lock', '--election', '--fault'];
+  const paths = new Map(order.map((color) => [color, new Path2D()]));
+  const add = (color: string, x: number, width: number, { y, height }: Box): void => {
+    const thickness = clamp(order.indexOf(color) > 2 ? 2 : 0.5, height * 0.72, 18);
+    const top = y + (height - thickness) / 2;
+    if (thickness < 4) paths.get(color)?.rect(x, top, width, thickness);
+    else paths.get(color)?.roundRect(x, top, width, thickness, 3);
+  };
+  for (const store of stores) {
+    const x = boxIn(layout.boxes, store).x + card.inset;
+    const locked = new Set(overview.locked[store]);
+    for (const { row, index, box } of closed) {
+      const status = overview.stripes[store]?.[index];
+      const remark = remarks[row.region];
+      const flag = FLAGS[remark?.tone ?? 'plain'];
+      if (flag && store === stores[0]) add(flag, x - card.inset - 7, 5, box);
+      if (!status) continue;
+      add(FILLS[status], x, card.width, box);
+      if (locked.has(row.region)) add('--lock', x + card.width - 16, 16, box);
+      if (remark?.kind === 'hot' && status === 'leader') add('--fault', x, card.width / 3, box);
+    }
+  }
+  const style = getComputedStyle(context.canvas);
+  for (const [color, path] of paths) {
+    context.fillStyle = style.getPropertyValue(color);
+    context.fill(path);
+  }
+}

@@ -1,0 +1,59 @@
+// What the viewer or a lesson is looking at, and the rows that are open because of it.
+
+import { useEffect, useMemo, useState } from 'react';
+import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import { keySpacesOf } from '../../../projections/picture/replica-keys.ts';
+import { flightById } from '../../../projections/state/flights.ts';
+import { txnOf } from '../../../projections/transactions/transaction.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
+import { highlightShown } from '../highlights/scene-marks.tsx';
+import { nextOpened, OPEN_FOR_MS, type Opened, type RowWishes } from './layout/open-rows.ts';
+
+export interface Attention {
+  readonly regions: readonly RegionId[];
+  /** These keys are encoded. */
+  readonly keys: readonly Bytes[];
+}
+
+export const boundOfKey = ({ space, key }: KeyThing): Bytes => boundOf(space ?? 'txn', key);
+
+export function useAttention(): Attention {
+  const selection = useViewer((viewer) => viewer.selection);
+  const region = useViewer((viewer) => viewer.region);
+  const highlight = useScene(highlightShown);
+  return useModel(
+    (world) => {
+      const named = (form: RegExp): string[] => highlight.flatMap((it) => form.exec(it)?.[1] ?? []);
+      const txn = selection?.type === 'transaction' ? txnOf(world, selection.startTs) : null;
+      const message = selection?.type === 'message' ? flightById(world, selection.id) : null;
+      const spaces = (['txn', 'raw'] as const).filter((space) => keySpacesOf(world)[space]);
+      const keys = [
+        ...(selection?.type === 'key' ? [boundOfKey(selection)] : []),
+        ...(txn?.keys ?? []).map(({ key }) => boundOf('txn', key)),
+        ...named(/^(?:key|lock):(.+)$/).flatMap((key) =>
+          spaces.map((it) => boundOf(it, bytesOf(key))),
+        ),
+      ];
+      const regions = [message?.region ?? null, region, ...named(/^region:r(\d+)$/).map(Number)];
+      return { keys, regions: regions.filter((id) => id !== null) };
+    },
+    [selection, region, highlight],
+  );
+}
+
+export function useOpenRows(wishes: RowWishes): readonly Bytes[] {
+  const [before, setOpened] = useState<Opened>(new Map());
+  const opened = nextOpened(before, wishes);
+  if (opened !== before) setOpened(opened);
+  useEffect(() => {
+    if (![...opened.values()].includes(true)) return undefined;
+    const aged = new Map([...opened.keys()].map((row) => [row, false]));
+    const timer = setTimeout(() => setOpened(aged), OPEN_FOR_MS);
+    return () => clearTimeout(timer);
+  }, [opened]);
+  return useMemo(() => [...opened.keys()], [opened]);
+}

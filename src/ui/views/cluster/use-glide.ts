@@ -1,0 +1,77 @@
+// Plays the glide from one layout to the next, on the clock of the page's frames.
+
+import { useMemo, useState } from 'react';
+import { NONE } from '../../../base/lists.ts';
+import type { Card } from '../../../projections/picture/cards.ts';
+import { useReducedMotion } from '../../components/use-size.ts';
+import { useFrame, useSession } from '../../state/cluster/live.ts';
+import { useTempo } from '../ring/tempo.ts';
+import type { Layout } from './layout/cards-layout.ts';
+import { boxesAt, GLIDE_MS, glideBetween, haveSameBoxes, type Glide } from './layout/glide.ts';
+import { idOf } from './layout/layout.ts';
+
+interface Motion {
+  readonly to: Layout;
+  readonly setting: string;
+  readonly glide: Glide | null;
+  readonly startedAt: number | null;
+  readonly part: number;
+  readonly arrived: readonly string[];
+}
+
+export interface Frame {
+  readonly layout: Layout;
+  readonly glide: Glide | null;
+  /** How far the glide is, from 0 to 1. */
+  readonly part: number;
+  /** With reduced motion, these cards have just appeared in place. */
+  readonly outlined: readonly string[];
+}
+
+const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
+
+/** Nothing glides when `setting` changes, as it does with the window's size, because nothing has happened in the cluster. */
+export function useGlide(to: Layout, setting: string): Frame {
+  const isCalm = useReducedMotion();
+  const isTooFast = !useTempo().messages;
+  const session = useSession();
+  const [kept, setMotion] = useState<Motion>({ to, setting, ...AT_REST });
+  let motion = kept;
+  if (to !== kept.to) {
+    const jumps = setting !== kept.setting || isTooFast || session.rushes();
+    motion = jumps ? { to, setting, ...AT_REST } : toward(kept, to);
+    setMotion(motion);
+  }
+  useFrame((_now, wallMs) => {
+    if (motion.glide !== null) setMotion((before) => advanced(before, wallMs));
+  });
+  const { part, arrived } = motion;
+  const glide = isCalm ? null : motion.glide;
+  const layout = useMemo(
+    () => (glide === null ? to : { ...to, boxes: boxesAt(glide, part) }),
+    [to, glide, part],
+  );
+  return { layout, glide, part, outlined: isCalm ? arrived : NONE };
+}
+
+function toward(motion: Motion, to: Layout): Motion {
+  const { to: from, glide, part } = motion;
+  if (haveSameBoxes(from.boxes, to.boxes)) return { ...motion, to };
+  const boxes = glide === null ? from.boxes : boxesAt(glide, part);
+  const isNew = (card: Card): boolean => !from.boxes.has(idOf.card(card));
+  return {
+    ...motion,
+    to,
+    glide: glideBetween({ ...from, boxes }, to),
+    startedAt: null,
+    part: 0,
+    arrived: to.cards.filter(isNew).map(idOf.card),
+  };
+}
+
+function advanced(motion: Motion, wallMs: number): Motion {
+  // The first frame moves too. Otherwise a layout that changes in every frame would never be approached.
+  const startedAt = motion.startedAt ?? wallMs - 16;
+  const part = (wallMs - startedAt) / GLIDE_MS;
+  return part >= 1 ? { ...motion, ...AT_REST } : { ...motion, startedAt, part };
+}

@@ -1,0 +1,63 @@
+// Moves the focus through the table with the arrow keys. A closed row opens when the focus comes to it.
+// Untranslated file: its strings are selectors and the names of keys.
+
+import { least } from 'd3';
+import { useLayoutEffect, useState, type KeyboardEvent, type RefObject } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Row } from '../../../projections/picture/rows.ts';
+import { hasModifier } from '../../navigation/keys.ts';
+import { clamp } from './layout/layout.ts';
+
+const STOPS = '.store-head, .row-name button, .replica, .tile';
+const ROW_STEPS: Readonly<Record<string, number>> = {
+  ArrowUp: -1,
+  ArrowDown: 1,
+  PageUp: -10,
+  PageDown: 10,
+};
+
+interface TableKeys {
+  /** The start key of the row that the arrows have led to. */
+  readonly row: Bytes | null;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+  readonly leave: () => void;
+}
+
+const stopsIn = (row: Element | null | undefined): HTMLElement[] => [
+  ...(row?.querySelectorAll<HTMLElement>(STOPS) ?? []),
+];
+
+const leftOf = (element: Element): number => element.getBoundingClientRect().left;
+
+export function useTableKeys(
+  picture: RefObject<HTMLElement | null>,
+  rows: readonly Row[],
+): TableKeys {
+  const [cursor, setCursor] = useState<{ row: Bytes | null; index: number; x: number } | null>(
+    null,
+  );
+  useLayoutEffect(() => {
+    if (cursor === null) return;
+    const row = picture.current?.querySelector(`[aria-rowindex='${cursor.index}']`);
+    least(stopsIn(row), (stop) => Math.abs(leftOf(stop) - cursor.x))?.focus();
+  }, [cursor, picture]);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { target, key, shiftKey } = event;
+    if (!(target instanceof Element) || hasModifier(event.nativeEvent)) return;
+    const row = target.closest('[role=row]');
+    const stops = stopsIn(row);
+    const at = stops.findIndex((stop) => stop === target);
+    const sideways = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: stops.length - 1 }[key];
+    const step = ROW_STEPS[key];
+    if ((key === 'Enter' || key === ' ') && target.matches('.replica, g'))
+      target.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey }));
+    else if (at >= 0 && sideways !== undefined) stops[sideways]?.focus();
+    else if (at >= 0 && step !== undefined) {
+      const index = clamp(1, Number(row?.getAttribute('aria-rowindex')) + step, rows.length + 1);
+      setCursor({ row: rows[index - 2]?.startKey ?? null, index, x: leftOf(target) });
+    } else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  return { row: cursor?.row ?? null, onKeyDown, leave: () => setCursor(null) };
+}
