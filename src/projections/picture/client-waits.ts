@@ -25,7 +25,12 @@ export interface LockWait {
 /** Every wait for a lock that is still there. A read outside a transaction is known only to the holder that it met. */
 export function lockWaits(world: World): LockWait[] {
   const { list, versions } = world.transactions;
-  const waiters = list.flatMap(({ client, waits }) => (waits === null ? [] : { client, ...waits }));
+  // An optimistic prewrite does not wait for a transaction that began later. It fails.
+  const waiters = list.flatMap(({ client, waits, conflict, pessimistic }) =>
+    waits === null || (!pessimistic && conflict?.startTs === waits.lockTs)
+      ? []
+      : { client, ...waits },
+  );
   return list.flatMap((holder) => {
     const readers = holder.met.filter(
       ({ client, op, status }) =>

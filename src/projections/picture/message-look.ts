@@ -6,7 +6,7 @@ import { isReplication, type Message as RaftCoreMessage } from '../../tikv/raft/
 import type { KvResponse } from '../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { keysOf, type TxnRequest } from '../../tikv/txn/request.ts';
-import { isReadCheck, refusalOf } from '../network/message-kind.ts';
+import { refusalOf } from '../network/message-kind.ts';
 import { messageLabel } from '../network/message-label.ts';
 import { REPORTS } from '../spacetime/routine.ts';
 import { capital } from '../state/format.ts';
@@ -27,8 +27,8 @@ export function isRoutine({ message }: Flight): boolean {
   if (msgType === 'MsgAppend') return entries.length === 0;
   // No write waits for an answer about entries that are committed already.
   if (msgType === 'MsgAppendResponse') return reject !== true && index <= commit;
-  const isHeartbeat = msgType === 'MsgHeartbeat' || msgType === 'MsgHeartbeatResponse';
-  return isHeartbeat && !isReadCheck(message.message);
+  // A heartbeat that confirms a read looks the same as one with which an idle leader renews its lease.
+  return msgType === 'MsgHeartbeat' || msgType === 'MsgHeartbeatResponse';
 }
 
 const TICK: MessageLook = { words: null, tone: 'plain' };
@@ -62,10 +62,7 @@ function plainLook(world: World, flight: Flight): MessageLook | null {
     case 'pd-raft':
       return raftLook(message.message);
     case 'snapshot-chunk':
-      return look(
-        message.of === 1 ? t('snapshot') : messageLabel({ ...message, head: null }),
-        'data',
-      );
+      return look(t('snapshot'), 'data');
     case 'kv-request':
       if (message.request.type === 'raw-put') return pairLook(message.request);
       if (message.request.type !== 'raw-get') return null;
@@ -93,11 +90,9 @@ function raftLook({ msgType, reject }: RaftCoreMessage): MessageLook | null {
         ? look(t('no (context: a vote)'), 'fault')
         : look(t('yes (context: a vote)'), 'vote');
     case 'MsgAppendResponse':
-      return reject ? look(t('Logs don’t match'), 'fault') : look(t('Saved'), 'data');
-    case 'MsgHeartbeat':
-      return look(t('Do I still lead?'));
-    case 'MsgHeartbeatResponse':
-      return look(t('You still lead'));
+      return reject
+        ? look(t('Logs don’t match'), 'fault')
+        : look(t('Saved (context: on a follower’s disk)'), 'data');
     case 'MsgTimeoutNow':
       return look(t('Take over now'), 'vote');
     default:
@@ -120,6 +115,10 @@ function appendLook(world: World, flight: Flight, { entries }: RaftCoreMessage):
   if (content.type === 'empty') return look(t('Empty entry'), 'data');
   if (content.type === 'admin' && content.command === 'change-peer')
     return look(t('Change members'), 'data');
+  if (content.type === 'admin' && content.command === 'compact-log')
+    return look(t('Trim the log'), 'data');
+  if (content.type === 'txn' && content.does === 'collect')
+    return look(t('collect garbage'), 'data');
   const locks = content.type === 'txn' && (content.does === 'prewrite' || content.does === 'lock');
   return look(entryLabel(content), locks ? 'wait' : 'data');
 }
@@ -143,6 +142,7 @@ function txnLook(request: TxnRequest): MessageLook {
   if (request.type === 'prewrite' && request.tryOnePc)
     return look(t('commit {keys}', { keys: named }), 'data');
   if (request.type === 'check-secondary-locks') return look(t('ask {keys}', { keys: named }));
+  if (request.type === 'gc') return look(t('collect garbage'));
   const { label, tone } = requestAction(request);
   return look(label(named).trim(), TONES[tone]);
 }
