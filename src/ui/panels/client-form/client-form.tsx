@@ -7,6 +7,7 @@ import { t } from '../../../language/translate.ts';
 import { listed, shown } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { isInTransaction } from '../../actions/key-requests.ts';
+import { asOneAction } from '../../actions/one-action.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
@@ -83,7 +84,9 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (verb.endsWith('put')) fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
-    return void send(live, client, filled, line);
+    const sendAll = (): Promise<void> => send(live, client, filled, line);
+    // An Undo of the commit alone would leave the write's transaction open.
+    return void (verb === 'txn-put' ? asOneAction(sendAll) : sendAll());
   };
   const all = operations();
   return (
