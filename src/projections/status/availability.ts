@@ -6,7 +6,7 @@ import { decides, votersIn } from '../state/membership.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld } from '../state/world.ts';
 import { canTalk } from '../cluster/reach.ts';
-import { leaderOf, membersIn } from '../cluster/questions.ts';
+import { leaderOf, membersIn, storesOf } from '../cluster/questions.ts';
 import { mapRegions, type MappedRegion } from '../cluster/region-map.ts';
 import { canServe } from '../cluster/store-status.ts';
 
@@ -50,20 +50,31 @@ export interface Shortfalls {
   readonly reduced: readonly Availability[];
 }
 
+/** A Region's shortfall stays the same for as long as its voters and the faults do, which is thousands of records. */
+const rated = new WeakMap<MappedRegion, readonly [given: string, Availability, keyof Shortfalls]>();
+
 export const shortfallsOf = untilChange((world): Shortfalls => {
-  const isWhole =
-    Object.values(world.nodes).every(({ id, kind }) => kind !== 'store' || canServe(world, id)) &&
-    Object.values(world.links).every(({ cut }) => !cut);
-  const short = (isWhole ? [] : mapRegions(world))
-    .map((region) => availabilityOf(world, region))
-    .filter(({ voters, working }) => working.length < voters.length);
-  const hasSpare = ({ region, working }: Availability) =>
-    working.every((store) => availabilityOf(world, region, store).hasMajority);
-  return {
-    stopped: short.filter((each) => !each.hasMajority),
-    noSpare: short.filter((each) => each.hasMajority && !hasSpare(each)),
-    reduced: short.filter((each) => each.hasMajority && hasSpare(each)),
-  };
+  const faults = [
+    ...storesOf(world).filter((store) => !canServe(world, store)),
+    ...Object.keys(world.links).filter((key) => world.links[key]?.cut),
+  ].join();
+  const found: Record<keyof Shortfalls, Availability[]> = { stopped: [], noSpare: [], reduced: [] };
+  for (const region of faults === '' ? [] : mapRegions(world)) {
+    const { incoming, outgoing } = membersIn(world, region.id);
+    const given = `${faults}/${incoming.join()}/${outgoing.join()}`;
+    let known = rated.get(region);
+    if (known?.[0] !== given) {
+      const now = availabilityOf(world, region);
+      const hasSpare = now.working.every(
+        (store) => availabilityOf(world, region, store).hasMajority,
+      );
+      known = [given, now, now.hasMajority ? (hasSpare ? 'reduced' : 'noSpare') : 'stopped'];
+      rated.set(region, known);
+    }
+    const [, each, grade] = known;
+    if (each.working.length < each.voters.length) found[grade].push(each);
+  }
+  return found;
 });
 
 /** What becomes of a Region if a store is lost. `stopped`: it has no majority even now. */
