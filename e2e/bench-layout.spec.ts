@@ -50,7 +50,10 @@ const STATES: readonly State[] = [
   },
 ];
 
-const OTHER_VIEWS = ['Keys', 'Versions', 'Messages', 'All Regions', 'One Region'].map(view);
+const OTHER_VIEWS: readonly State[] = [
+  ...['Keys', 'Versions', 'Messages', 'Cluster'].map(view),
+  { name: 'one Region', open: (page) => page.keyboard.press('Alt+1') },
+];
 
 async function sweep(page: Page, states: readonly State[]): Promise<string[]> {
   const inspector = await page.evaluateHandle(layoutInspector);

@@ -101,7 +101,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
         Element.prototype.setAttribute.call(this, name, value);
       };
     });
-    await showView(page, 'One Region');
+    await showView(page, 'Cluster');
     await page.evaluate(() => window.lab.play());
     await expect(page.locator('.stage')).toContainText('could not be shown');
     const failedAt = await page.evaluate(() => window.lab.now());

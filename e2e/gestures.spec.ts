@@ -470,7 +470,6 @@ test('the bar covers nothing, shows the cost, and holds the shortcuts only while
   const region = page.locator('main [data-region="1"]').first();
   await fromBar(region, 'Split');
   await run(page, 'wait 3s');
-  await showView(page, 'All Regions');
   await fromBar(region, 'Merge into…');
   expect(await covered(page)).toEqual([]);
   await menuEntry(page, 'Merge into Region').click();

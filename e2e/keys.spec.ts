@@ -3,7 +3,7 @@
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
-import { sidePanel, thingBar } from './support/bench.ts';
+import { sidePanel, thingBar, fromBar } from './support/bench.ts';
 
 test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
@@ -124,7 +124,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   expect(await scrolls(page)).toBe(false);
 });
 
-test('no view shows a control byte, and the scissors split at the whole key', async ({ page }) => {
+test('no view shows a control byte, and Split here takes the whole key', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const stem = String.raw`k\x01`.repeat(6);
   const run = (...lines: string[]): Promise<void> =>
@@ -137,11 +137,7 @@ test('no view shows a control byte, and the scissors split at the whole key', as
   const pair = (end: string): string => `'${stem}${end}' '${stem}'`;
   await run('wait 2s', `batch-put a 1 ${pair('a')}`, 'split z');
   await page.keyboard.press('Alt+2');
-  const strip = page.locator('.weave-strip');
-  const position = { x: 20, y: 8 };
-  await strip.hover({ position });
-  await expect(strip).toHaveAttribute('data-cutting', 'true');
-  await strip.click({ position });
+  await fromBar(page.locator('.tile[data-key^=k]').first(), 'Split here');
   await run('wait 1s');
   expect(await page.evaluate((line) => window.lab.run(line), `split '${stem}a'`)).toMatchObject({
     reason: expect.stringContaining('already begins'),

@@ -1,4 +1,4 @@
-// Merges on the page: by mouse, store by store in All Regions, and hundreds of them by PD's own decision.
+// Merges on the page: by mouse, store by store in the cluster's picture, and hundreds of them by PD's own decision.
 
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
@@ -16,7 +16,7 @@ async function until(page: Page, condition: string, within = '20s'): Promise<voi
   expect(answer, condition).toMatchObject({ met: true });
 }
 
-test('a click merges a Region, and the seam closes store by store', async ({ page }) => {
+test('a click merges a Region, and its cards join store by store', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await until(page, 'leader() != null');
   await complete(page, 'put ann 1');
@@ -27,16 +27,14 @@ test('a click merges a Region, and the seam closes store by store', async ({ pag
   expect((await linesSince(page, before))[0]).toContain('r1005 r1009');
   await until(page, "count('raftstore/merge-prepared') == 3");
   await until(page, "count('raftstore/region-merged') == 1");
-  await expect(page.locator('[data-mark="seam-closed"]')).toHaveCount(1);
-  await expect(
-    page.getByRole('gridcell', { name: /frozen to merge into Region 1009/ }),
-  ).toHaveCount(2);
+  await expect(page.locator('.replica[aria-rowspan="2"]')).toHaveCount(1);
+  await expect(page.getByRole('gridcell', { name: /Region 1005, .*frozen/ })).toHaveCount(2);
   await expect(page.getByRole('list', { name: 'Phases of the merge' })).toContainText(
     '1 of 3 stores',
   );
   await shoot(page, 'merge-panel');
   await until(page, "count('raftstore/region-merged') == 3");
-  await expect(page.locator('.weave-region')).toHaveCount(2);
+  await expect(page.getByRole('rowheader')).toHaveCount(2);
   await expect(page.getByText('Region 1005 merged into Region 1009.').first()).toBeAttached();
 });
 
@@ -123,7 +121,7 @@ test(`${MANY} Regions are emptied and merge down to a few under load, across a r
     expect(Object.keys(world.replicas[store] ?? {})).toEqual(ids);
   expect(Object.keys(world.pd.regions)).toEqual(ids);
   await expect(page.getByRole('grid', { name: /^Replicas/ })).toHaveAttribute(
-    'aria-colcount',
+    'aria-rowcount',
     `${ids.length + 1}`,
   );
   for (const key of kept)

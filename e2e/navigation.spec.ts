@@ -1,6 +1,6 @@
 // Addresses, Back, Forward and reloads between the screens.
 
-import { statusLine } from './support/bench.ts';
+import { clusterCrumb, showView, statusLine } from './support/bench.ts';
 import { BLANK, complete, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { itemRow, openCourse, openItem } from './support/road.ts';
@@ -109,9 +109,16 @@ test('the bench has addresses for its views, Why, What if and the bank', async (
   const entries = () => page.evaluate(() => history.length);
   const before = await entries();
   await expect(button(page, 'Keys')).toHaveAttribute('aria-current', /./);
-  await button(page, 'One Region').click();
+  await showView(page, 'Cluster');
+  await expectAddress(page, `?bench${rest}`);
+  await page.keyboard.press('Alt+1');
   await expectAddress(page, `?bench=region${rest}`);
   expect(await entries()).toBe(before);
+  await clusterCrumb(page).click();
+  await expectAddress(page, `?bench=regions${rest}`);
+  await expect(page.getByRole('heading', { name: '1 Region', exact: true })).toBeVisible();
+  await page.goBack();
+  await expect(clusterCrumb(page)).toBeVisible();
 
   await complete(page, 'put a 1');
   await page.locator('body').press('i');

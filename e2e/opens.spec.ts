@@ -1,6 +1,6 @@
 import { expect, freshTest as test } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';
-import { fromClusterMenu, showView } from './support/bench.ts';
+import { fromClusterMenu, clusterCrumb } from './support/bench.ts';
 import { answers, type } from './support/gestures.ts';
 
 test.use({ serviceWorkers: 'allow' });
@@ -25,7 +25,7 @@ test('no view needs anything but the page’s own files, and nothing else can be
   });
   page.on('pageerror', (error) => complaints.push(String(error)));
   await openLoom(page, '?seed=7');
-  await showView(page, 'All Regions');
+  await clusterCrumb(page).click();
   await type(page, 'help');
   await expect(answers(page)).toContainText('kill');
   await page.keyboard.press('Escape');

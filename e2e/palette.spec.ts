@@ -44,10 +44,10 @@ test('a word lists actions, lessons and the manual; Tab completes; Enter runs an
   await expect(rowsOf(page, 'Cluster').first()).toBeVisible();
   await expect(highlighted(page)).toHaveCount(0);
   await page.keyboard.type('weave');
-  await expect(highlighted(page)).toContainText('All Regions');
+  await expect(highlighted(page)).toContainText('Cluster: all Regions');
   await pressWhileComposing(promptOf(page));
   await expect(promptOf(page)).toHaveValue('weave');
-  await expect(highlighted(page)).toContainText('All Regions');
+  await expect(highlighted(page)).toContainText('Cluster: all Regions');
   await page.keyboard.press('Escape');
   await expect(field).toBeFocused();
 

@@ -141,7 +141,7 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   await showView(page, 'Keys');
   await expect(part(page, 'Now')).toBeVisible();
   await expect(edge).toBeHidden();
-  await showView(page, 'One Region');
+  await showView(page, 'Cluster');
   await reload(page);
   await expect(part(page, 'Events')).toBeVisible();
   await expect(part(page, 'Links')).toBeVisible();
@@ -151,10 +151,10 @@ test('the drawer shows logs and links, and is remembered for each view', async (
 
   // The first split changes the view although nobody chose another, so the open panels stay.
   await openStopped(page, '?bench&seed=7&host=one&storage=memory');
-  const current = page.getByRole('navigation', { name: 'Views' }).locator('[aria-current]');
-  await expect(current).toHaveText('One Region');
+  const title = page.locator('.picture-title');
+  await expect(title).toContainText('Region 1');
   for (const line of ['wait 3s', 'split m', 'wait 1s']) await run(page, line);
-  await expect(current).toHaveText('All Regions');
+  await expect(title).toHaveText('2 Regions');
   await expect(part(page, 'Events')).toBeVisible();
   await expect(part(page, 'Links')).toBeVisible();
 

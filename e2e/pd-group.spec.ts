@@ -2,7 +2,7 @@
 // journal is the one that Node computes, also after a reload.
 
 import type { Recording } from '../src/sim/recording.ts';
-import { showView, sidePanel, thingBar } from './support/bench.ts';
+import { sidePanel, thingBar } from './support/bench.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { inNode } from './support/recordings.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -10,7 +10,7 @@ import { shootThemes, takesShots } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
 
 const member = (page: Page, node: string) =>
-  page.locator(`:is(.member-card, .pd-member)[data-node="${node}"]`);
+  page.locator(`:is(.member-card, .pd-member, .actor-member)[data-node="${node}"]`);
 
 test('members are drawn, and can be killed, paused and cut off like stores', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
@@ -27,20 +27,20 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
   for (const line of ['wait until {pdLeader()}', 'restart pd1', 'wait 1s', 'split m', 'wait 2s'])
     await run(page, line);
 
-  await showView(page, 'All Regions');
-  await expect(page.locator('.pd-row')).toContainText(/PD[23] leads PD/);
-  await shootThemes(page, 'pd-weave');
+  const group = page.getByRole('group', { name: 'PD’s members' });
+  await expect(group.getByRole('button', { name: /PD[23], leader/ })).toBeVisible();
+  await shootThemes(page, 'pd-cluster');
   await member(page, 'pd1').focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('f');
-  await expect(member(page, 'pd1')).toHaveAccessibleName('Placement driver PD1, paused');
+  await expect(member(page, 'pd1')).toHaveAccessibleName(/PD1, paused$/);
   await member(page, 'pd2').click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Cut off/ }).click();
   await run(page, 'wait 3s');
-  await expect(page.locator('.pd-row')).toContainText('It needs 2 of its 3 members');
-  expect(await axeFindings(page, page.locator('.pd-row'))).toEqual([]);
+  await expect(group).toContainText('It needs 2 of its 3 members');
+  expect(await axeFindings(page, group)).toEqual([]);
   if (takesShots) await page.setViewportSize({ width: 1280, height: 720 });
-  await shootThemes(page, 'pd-weave-low');
+  await shootThemes(page, 'pd-cluster-low');
 
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(member(page, 'pd3')).toBeInViewport({ ratio: 1 });

@@ -128,7 +128,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
   await standing(page, 1);
   await page.getByRole('button', { name: 'Workbench' }).click();
   await expect(page.locator('.bench')).toBeVisible();
-  await showView(page, 'One Region');
+  await showView(page, 'Cluster');
   // A hovered link must not be red like a link that is cut.
   const lane = page.locator('[data-link=s2-s3] .lane-hit');
   const red = await page.evaluate(() => {

@@ -249,26 +249,26 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   for (const error of await playheadErrors(page)) expect(error).toBeLessThan(1);
   await run('stop');
 
-  // Right-click a replica in All Regions, and a store.
+  // Right-click a replica in the whole cluster, and a store.
   await run('split joe');
   await run('wait 4s');
-  const replica = page.getByRole('gridcell', { name: /^Store 2, \w+ of Region 1,/ });
-  await replica.click({ button: 'right' });
+  const replica = page.getByRole('gridcell', { name: /^Store 2, Region 1,/ });
+  await replica.locator('.replica-head').click({ button: 'right' });
   await expect(page.getByRole('menu', { name: /S2|Store 2/ })).toContainText('Start an election');
   await page.keyboard.press('Escape');
-  await page.locator('.weave-row-head').first().click({ button: 'right' });
+  await page.locator('.store-head').first().click({ button: 'right' });
   await expect(page.getByRole('menu', { name: /S1|Store 1/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
   // The view is the same after a reload.
-  const ring = page.getByRole('group', { name: /^Region \d+:/ });
+  const ring = page.locator('.cluster-picture[data-shape=ring]');
   await page.keyboard.press('Alt+1');
   await expect(ring).toBeVisible();
   await page.getByRole('button', { name: 'Go to another Region' }).click();
   await page.getByRole('menuitem', { name: /keys before joe/ }).click();
-  await expect(leader(page)).toHaveAccessibleName(/: bob 1$/);
+  const leadersKey = ring.getByRole('gridcell', { name: /leader/ }).getByRole('button');
+  await expect(leadersKey).toHaveAccessibleName('bob, 1');
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
-  await expect(ring).toBeVisible();
-  await expect(page.getByRole('grid', { name: /^Replicas/ })).toHaveCount(0);
+  await expect(leadersKey).toHaveAccessibleName('bob, 1');
 });

@@ -40,8 +40,7 @@ test('data outlasts the leader’s death, a split and a reload', async ({ page }
     await run(page, 'put zoe 30');
     expect(await complete(page, 'commit t1')).toMatchObject({ status: 'ok' });
     await page.getByRole('button', { name: 'Workbench' }).click();
-    await page.getByRole('button', { name: 'All Regions', exact: true }).click();
-    await expect(page.getByRole('grid', { name: /^Replicas/ })).toBeVisible();
+    await expect(page.locator('.cluster-picture .replica')).toHaveCount(6);
   });
 
   await test.step('a reload finds all of it on the disks', async () => {

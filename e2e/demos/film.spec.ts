@@ -47,7 +47,8 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
 const DRAWN: Partial<Record<Picture, string>> = {
   cards: '.present .learn-card',
   sides: '.sides',
-  regions: '.weave',
+  cluster: '.cluster-picture',
+  regions: '.cluster-picture',
   bank: '.bank',
   program: '.program',
 };

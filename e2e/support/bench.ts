@@ -63,6 +63,10 @@ export async function showView(page: Page, name: string): Promise<void> {
   await tabs.getByRole('button', { name, exact: true }).click();
 }
 
+/** The breadcrumb's way from a Region to the whole cluster. */
+export const clusterCrumb = (page: Page): Locator =>
+  page.getByRole('main').getByRole('button', { name: 'Cluster', exact: true });
+
 /** Selects a thing, and presses a button of its bar. */
 export async function fromBar(thing: Locator, name: string): Promise<void> {
   await thing.click();

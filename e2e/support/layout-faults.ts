@@ -12,12 +12,12 @@ export interface Fault {
 export function layoutInspector(): () => Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const CARDS = `.side-ground, .learn-ground, .account, .teller, .bank-cell, .bank-chip, .keys-region,
-    .keys-column, .weave-phone-store`;
+    .keys-column, .replica, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** A learner must see how to go on without scrolling for it. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';
   const PICTURES =
-    '.ring, .bank, .keys, .weave, .weave-phone, .chronicle, .program-phone, .st, .figure';
+    '.ring, .bank, .keys, .cluster-picture, .chronicle, .program-phone, .st, .figure';
   const SMALLEST_STAGE = { width: 280, height: 200 };
 
   const all = (selector: string) => [...document.querySelectorAll(selector)].filter(isDrawn);

@@ -29,9 +29,16 @@ export async function sendStaticPage(page: Page, still: StillPicture): Promise<v
 /** Draws a still picture. */
 export async function showStaticPage(page: Page, still: StillPicture): Promise<void> {
   await sendStaticPage(page, still);
-  await page.locator('.ring .card, [data-cell]').first().waitFor({ state: 'attached' });
+  await page
+    .locator('.ring .card, [data-cell], .cluster-picture')
+    .first()
+    .waitFor({ state: 'attached' });
   await page.evaluate(() => document.fonts.ready);
 }
+
+/** While the cluster's cards glide, they overlap and fade. */
+const glided = (page: Page): Promise<void> =>
+  page.locator('.cluster-picture[data-gliding]').waitFor({ state: 'detached' });
 
 const SIZES = {
   desk: { width: 1440, height: 900 },
@@ -45,6 +52,7 @@ export async function fitsEverySize(page: Page, name: string): Promise<void> {
   for (const [size, viewport] of Object.entries(SIZES)) {
     await page.setViewportSize(viewport);
     await frames(page, 3);
+    await glided(page);
     const wrong = async () => [
       ...((await scrolls(page)) ? ['The page scrolls.'] : []),
       ...(await smallTexts(page)),
@@ -117,6 +125,7 @@ export async function axeFindings(page: Page, part = page.locator('html')): Prom
   if (!(await page.evaluate(() => 'axe' in window)))
     await page.evaluate(`${readFileSync(AXE, 'utf8')};undefined`);
   await part.first().waitFor();
+  await glided(page);
   return scan(part);
 }
 

@@ -59,7 +59,7 @@ export function settle(inPage: JSHandle<unknown>, panel: Omit<Panel, 'name'>): P
       await document.fonts.ready;
       const isThere =
         document.querySelector(shows)?.checkVisibility() &&
-        !document.querySelector('[data-loading]');
+        !document.querySelector('[data-loading], .cluster-picture[data-gliding]');
       quiet = changed || !isThere ? 0 : quiet + 1;
     }
     observer.disconnect();

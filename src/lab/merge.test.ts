@@ -1,7 +1,7 @@
 // A merge as the console, the world and `why` tell it.
 
 import { expect, test } from 'vitest';
-import { mergedOn, mergesInSight, regionsInSight } from '../projections/pd/merge.ts';
+import { mergedOn, mergesInSight } from '../projections/pd/merge.ts';
 import { mapRegions } from '../projections/cluster/region-map.ts';
 import { activityLines } from '../projections/events/activity-words.ts';
 import { mergePhases, mergeSentence } from '../projections/pd/merge-words.ts';
@@ -24,7 +24,7 @@ test('a merged Region leaves the world at once, and does not come back with a st
   await runAll(lab, [`pause ${follower}`, 'operator add merge-region 1001 1', 'wait 500ms']);
   const { world } = lab;
   const [mark] = mergesInSight(world);
-  expect([ids(mapRegions(world)), ids(regionsInSight(world))]).toEqual([[1], [1001, 1]]);
+  expect([ids(mapRegions(world)), mark?.source.id]).toEqual([[1], 1001]);
   expect(world.regions[1]?.data.map(([key]) => key)).toEqual(['ann', 'zoe']);
   expect(mark && mergedOn(world, mark)).not.toContain(follower);
   expect(mark && mergePhases(world, mark).map(({ progress }) => progress)).toEqual([
@@ -34,7 +34,7 @@ test('a merged Region leaves the world at once, and does not come back with a st
   ]);
   expect(activityLines(world, [])[0]?.text).toBe('Region 1001 merged into Region 1.');
   await runAll(lab, [`kill ${follower}`]);
-  expect(ids(regionsInSight(lab.world))).toEqual([1]);
+  expect(mergesInSight(lab.world)).toEqual([]);
   await runAll(lab, [`restart ${follower}`, 'wait 3s']);
   expect(Object.keys(lab.world.regions)).toEqual(['1']);
   expect(Object.keys(lab.world.replicas[follower] ?? {})).toEqual(['1']);

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { narrate } from '../projections/events/narrate.ts';
 import { alarmsOf } from '../projections/status/alarms.ts';
-import { weaveSentence } from '../projections/status/alarm-words.ts';
+import { clusterSentence } from '../projections/status/alarm-words.ts';
 import { momentOf } from '../projections/status/moment.ts';
 import { plainMoment } from '../projections/status/plain-moment.ts';
 import { labAfter, type ScriptStep } from '../testing/harness/lab-after.ts';
@@ -15,7 +15,7 @@ async function saidAfter(steps: readonly ScriptStep[], stores = 3) {
   return {
     cards: Object.values(plainMoment(world, 1)).flat().join(' | '),
     ring: [title, ...lines].join(' | '),
-    weave: weaveSentence(world, alarmsOf(world, world.at)),
+    cluster: clusterSentence(world, alarmsOf(world, world.at)),
     guide: narrate(world, world.at).then,
   };
 }
@@ -24,7 +24,7 @@ test('a paused leader is not said to take every write', async () => {
   expect(await saidAfter(['pause s1', 0.2])).toEqual({
     cards: 'S1 is paused | It is still the leader, but it answers no requests.',
     ring: 'Term 6 | S1 is the leader, but paused.',
-    weave: 'Region 1 has a leader in trouble: S1 is paused.',
+    cluster: 'Region 1 has a leader in trouble: S1 is paused.',
     guide: 'S1 is paused, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
   });
 });
@@ -33,7 +33,7 @@ test('an isolated leader is not said to take every write', async () => {
   expect(await saidAfter(['isolate s1', 0.2])).toEqual({
     cards: 'S1 is cut off | It is still the leader, but it cannot finish a write.',
     ring: 'Term 6 | S1 is the leader, but cut off.',
-    weave: 'S1 is cut off from every other store.',
+    cluster: 'S1 is cut off from every other store.',
     guide: 'S1 is cut off, so Region 1 has 2 of its 3 replicas. One more failure stops it.',
   });
 });
@@ -42,7 +42,7 @@ test('paused followers leave no majority, in every view', async () => {
   expect(await saidAfter(['pause s2', 'pause s3'])).toMatchObject({
     cards: 'No majority | S2 and S3 are paused.',
     ring: 'No majority | S1 leads, but cannot commit. | S2 and S3 are paused.',
-    weave: 'Region 1 is unavailable: S2 and S3 are paused.',
+    cluster: 'Region 1 is unavailable: S2 and S3 are paused.',
   });
 });
 

@@ -13,7 +13,7 @@ import { labOf } from '../testing/harness/lab-of.ts';
 import { alarmsOf } from './status/alarms.ts';
 import { foldRecord } from './fold/fold.ts';
 import { hasManyRegions } from './cluster/questions.ts';
-import { weaveSentence } from './status/alarm-words.ts';
+import { clusterSentence } from './status/alarm-words.ts';
 import { listRecord, newEventList } from './events/event-list.ts';
 import { clock } from './state/format.ts';
 import { lineText } from './wording/line.ts';
@@ -98,7 +98,7 @@ class Conversation {
       ...guide.map((words, i) => `${i === 0 ? 'guide:' : '      '} ${words}`),
       `ring:  ${title}. ${lines.join(' ')}`,
       `chip:  ${chip}`,
-      `weave: ${weaveSentence(world, alarmsOf(world, at))}`,
+      `cluster: ${clusterSentence(world, alarmsOf(world, at))}`,
     ];
   }
 }

@@ -33,15 +33,18 @@ const scene: Says<SceneSource> = {
     ),
   steer: () => t('what chance would decide: election timeouts, latencies, held and lost messages'),
   picture: () =>
-    t('a figure: {figures}. Or {others}. With none, you get One Region or All Regions', {
-      figures: series(FIGURE_NAMES.map((name) => `\`${name}\``)),
-      others: series(
-        PICTURES.flatMap((name) => {
-          const about = named(name).about?.();
-          return about === undefined ? [] : t('`{name}` ({about})', { name, about });
-        }),
-      ),
-    }),
+    t(
+      'a figure: {figures}. Or {others}. With none, you get the only Region, or the whole cluster once it has several',
+      {
+        figures: series(FIGURE_NAMES.map((name) => `\`${name}\``)),
+        others: series(
+          PICTURES.flatMap((name) => {
+            const about = named(name).about?.();
+            return about === undefined ? [] : t('`{name}` ({about})', { name, about });
+          }),
+        ),
+      },
+    ),
   show: () => t('the optional parts of the figure to draw'),
   script: () => t('the steps, one idea each'),
   challenge: () => t('what the visitor has to reach, from the end of the script on'),

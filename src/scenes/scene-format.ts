@@ -91,7 +91,7 @@ export interface SceneSource {
   /** The first step begins at the very first instant; else once the first Region has its replicas. */
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
-  /** Without one, the page chooses between One Region and All Regions. */
+  /** Without one, the page shows the only Region, or the whole cluster once it has several. */
   readonly picture?: Picture;
   /** The optional parts of the figure to draw. */
   readonly show?: readonly string[];

@@ -3,8 +3,8 @@ import {
   bigFixture,
   partitionFixture,
   splitFixture,
-  weaveFixture,
-} from '../../testing/fixtures/weave-fixtures.ts';
+  deadStoreFixture,
+} from '../../testing/fixtures/cluster-fixtures.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
@@ -15,15 +15,15 @@ import {
   holdsUnsplit,
   mapRegions,
   reachesMajority,
-  writingGroup,
+  holdsMajority,
 } from './region-map.ts';
-import { alarmWords, weaveSentence } from '../status/alarm-words.ts';
+import { alarmWords, clusterSentence } from '../status/alarm-words.ts';
 import { isJoint } from '../state/membership.ts';
 import { membersIn } from './questions.ts';
 import { own, ownEntry } from '../state/copy-on-write.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 
-const weave = await weaveFixture();
+const deadStore = await deadStoreFixture();
 const torn = await partitionFixture();
 const split = await splitFixture();
 
@@ -41,7 +41,7 @@ const numbersIn = (words: string) =>
   [...words.matchAll(/\bS\d+|(?<![\w/])\d+(?:\.\d+)?/g)].map(([found]) => found).join(' ');
 
 describe('the map of Regions', () => {
-  const world = worldOf(weave);
+  const world = worldOf(deadStore);
 
   test('follows their keys, with bounds as people write them', () => {
     expect(mapRegions(world).map(({ id, from, to }) => [id, from, to])).toEqual([
@@ -64,10 +64,10 @@ describe('the map of Regions', () => {
 
   test('a link that is cut one way tears nothing, but can cost a Region its majority', () => {
     expect(groupsOf(world)).toEqual([['s1', 's2', 's3', 's4', 's5']]);
-    expect(weaveSentence(world, alarmsOf(world, weave.at))).toBe(
+    expect(clusterSentence(world, alarmsOf(world, deadStore.at))).toBe(
       'Store 4 is down. Region 1001 is unavailable: S4 is down and S5 is cut off.',
     );
-    expect(alarmsIn(weave)).toEqual([
+    expect(alarmsIn(deadStore)).toEqual([
       [1001, 'no-majority', 'S4 S5'],
       [1025, 'no-majority', 'S4 S5'],
       [1013, 'electing', 'S1 9'],
@@ -86,7 +86,7 @@ describe('a torn network', () => {
     ]);
     const sides = mapRegions(world).map((region) => [
       region.id,
-      writingGroup(world, region.id, groups),
+      groups.findIndex((group) => holdsMajority(world, region.id, group)),
     ]);
     expect(sides).toEqual([
       [1001, 1],
@@ -128,7 +128,7 @@ test('a store that has not applied a split still holds both parts', () => {
 
 test('a split under way is said, and which stores have still to apply it', () => {
   const world = worldOf(split);
-  expect(weaveSentence(world, alarmsOf(world, split.at))).toMatch(
+  expect(clusterSentence(world, alarmsOf(world, split.at))).toMatch(
     /Regions 1013 and 1001 .* b\. S1 and S2 have .*, S3 has not/,
   );
 });
@@ -143,7 +143,7 @@ test('nothing is called quiet while a client works, PD moves something or a Regi
   const says = (...events: LoomEvent[]) => {
     for (const event of events) fixture.tell(event.type.startsWith('pd') ? 'pd1' : 'c1', event);
     const world = worldOf(fixture);
-    return weaveSentence(world, alarmsOf(world, fixture.at));
+    return clusterSentence(world, alarmsOf(world, fixture.at));
   };
   expect(says()).toMatch(/quiet/);
   const load = { kind: 'hot', rate: 20, duration: null } as const;
@@ -171,17 +171,19 @@ test('of 300 Regions three ask for attention, the most urgent first', () => {
 });
 
 test('too few stores for a majority is said first', () => {
-  const world = worldOf(weave);
+  const world = worldOf(deadStore);
   for (const store of ['s1', 's3']) {
     const node = ownEntry(world, own(world, world, 'nodes'), store);
     if (node !== undefined) node.status = 'down';
   }
-  const [first] = alarmsOf(world, weave.at);
+  const [first] = alarmsOf(world, deadStore.at);
   expect(first?.kind).toBe('no-majority');
-  expect(weaveSentence(world, alarmsOf(world, weave.at))).toMatch(/^S1, S3 and S4 are down\./);
+  expect(clusterSentence(world, alarmsOf(world, deadStore.at))).toMatch(
+    /^S1, S3 and S4 are down\./,
+  );
 });
 
-test('in a joint configuration All Regions asks both sets of voters, as the ring does', async () => {
+test('in a joint configuration the alarm asks both sets of voters, as the ring does', async () => {
   const lab = await labOf(7, { stores: 5, settings: { 'replication.max-replicas': 5 } });
   await runAll(lab, ["wait until {region('r1').stores.length == 5 && quiet()}", 'wait 1s']);
   await runAll(lab, ['joint r1 -s3,-s4']);
@@ -190,11 +192,11 @@ test('in a joint configuration All Regions asks both sets of voters, as the ring
   await runAll(lab, ['kill s1', 'kill s2']);
   const alarms = alarmsOf(lab.world, lab.world.at);
   expect(alarms.map(({ kind }) => kind)).toEqual(['no-majority']);
-  expect(weaveSentence(lab.world, alarms)).toContain('3 of 5 old and 2 of 3 new');
+  expect(clusterSentence(lab.world, alarms)).toContain('3 of 5 old and 2 of 3 new');
 });
 
 test('two worlds keep their own maps', () => {
-  const one = worldOf(weave);
+  const one = worldOf(deadStore);
   const other = worldOf(split);
   const map = mapRegions(one);
   expect(mapRegions(other)).not.toEqual(map);

@@ -136,16 +136,6 @@ export const holdsMajority = (
   stores: readonly NodeId[],
 ): boolean => canDecide(world, region, (voter) => stores.includes(voter) && canServe(world, voter));
 
-/** Which of the groups can still write to a Region; null where none can. */
-export function writingGroup(
-  world: StableWorld,
-  region: RegionId,
-  groups: readonly (readonly NodeId[])[],
-): number | null {
-  const found = groups.findIndex((group) => holdsMajority(world, region, group));
-  return found < 0 ? null : found;
-}
-
 /** True where a replica still holds keys that a newer Region has taken over: it has not applied the split. */
 export function holdsUnsplit(replica: Replica | undefined, region: MappedRegion): boolean {
   const range = replica?.described;

@@ -1,14 +1,13 @@
-// Merges that are under way, and how far each store is. Each store merges its own two replicas, so for a while the
-// picture needs both Regions, although the cluster has only one.
+// Merges that are under way, and how far each store is. Each store merges its own two replicas, so for a while
+// some stores have both Regions, although the cluster has only one.
 
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import { afterCommit } from '../../tikv/raftstore/merge.ts';
-import type { Region } from '../../tikv/raftstore/region.ts';
 import type { MergeMark } from '../state/timeline.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { StableWorld } from '../state/world.ts';
 import { isAlive } from '../cluster/questions.ts';
-import { mapped, mapRegions, type MappedRegion } from '../cluster/region-map.ts';
+import { mapped, mapRegions } from '../cluster/region-map.ts';
 
 /** With more Regions than this, columns are too narrow to show a merge store by store. */
 const FEW = 12;
@@ -39,20 +38,3 @@ export const mergesInSight = untilChange((world): readonly MergeMark[] =>
     ? []
     : world.timeline.merges.filter((mark) => isInSight(world, mark)),
 );
-
-/** The map, with a merged Region as its two parts while a running store still has them apart. */
-export function regionsInSight(world: StableWorld): readonly MappedRegion[] {
-  const map = mapRegions(world);
-  const late = mergesInSight(world).filter(({ mergedAt }) => mergedAt !== null);
-  if (late.length === 0) return map;
-  return map.flatMap((each) => {
-    const mark = late.find(({ target }) => target.id === each.id);
-    return mark === undefined ? [each] : inKeyOrder(mark).map(mapped);
-  });
-}
-
-export const regionInSight = (world: StableWorld, id: RegionId): Region | undefined =>
-  world.regions[id]?.region ?? mergesInSight(world).find(({ source }) => source.id === id)?.source;
-
-export const inKeyOrder = ({ source, target }: MergeMark): [left: Region, right: Region] =>
-  source.startKey < target.startKey ? [source, target] : [target, source];

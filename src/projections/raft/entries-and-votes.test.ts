@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
-import { weaveFixture } from '../../testing/fixtures/weave-fixtures.ts';
+import { deadStoreFixture } from '../../testing/fixtures/cluster-fixtures.ts';
 import { foldRecord } from '../fold/fold.ts';
 import type { Replica } from '../state/raft.ts';
 import { entryStateWords } from './entry-words.ts';
@@ -33,7 +33,7 @@ test('a vote for one Region is not on its way to the candidate of another', asyn
     const candidate = { ...(world.replicas['s1']?.[1013] as Replica), region };
     return votesOf(world, candidate)?.some(({ state }) => state === 'coming') === true;
   };
-  for (const record of (await weaveFixture()).records) {
+  for (const record of (await deadStoreFixture()).records) {
     foldRecord(world, record);
     if (world.replicas['s1']?.[1013] !== undefined && isComing(1013)) break;
   }

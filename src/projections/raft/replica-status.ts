@@ -7,7 +7,7 @@ import { storeStatus } from '../cluster/store-status.ts';
 /** How a replica is drawn. An `empty` one was created by a message and still waits for its first snapshot. */
 export type ReplicaStatus = Role | 'learner' | 'empty' | 'down';
 
-/** Takes `alive` instead of a world, because All Regions asks this for thousands of replicas in every frame. */
+/** Takes `alive` instead of a world, because the cluster's picture asks this for thousands of replicas in every frame. */
 export function replicaStatus(replica: Replica, alive: boolean): ReplicaStatus {
   if (!alive) return 'down';
   if (!replica.initialized) return 'empty';

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
-import { weaveFixture } from '../../testing/fixtures/weave-fixtures.ts';
+import { deadStoreFixture } from '../../testing/fixtures/cluster-fixtures.ts';
 import { alarmsOf } from '../status/alarms.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { keepWorld } from './copy-on-write.ts';
-import { changeMark } from './until-change.ts';
+import { untilChange } from './until-change.ts';
 import { newWorld, type World } from './world.ts';
 
-const { records } = await weaveFixture();
+const changeMark = untilChange(() => Symbol('change'));
+const { records } = await deadStoreFixture();
 
 const blank = <T extends object>(parts: Readonly<Record<string, T>>, fields: object) =>
   Object.values(parts).map((part) => ({ ...part, ...fields }));

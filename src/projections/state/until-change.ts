@@ -17,6 +17,3 @@ export function untilChange<T>(work: (world: StableWorld) => T): (world: StableW
     return answer;
   };
 }
-
-/** The same value for the same world until it changes. For canvases, which keep pixels instead of an answer. */
-export const changeMark = untilChange(() => Symbol('change'));

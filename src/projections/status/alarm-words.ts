@@ -145,7 +145,7 @@ const MANY = 24;
  * The headline of the picture: what is broken, or else what needs attention, or else what is going on. With `countsReplicas`,
  * a cluster at rest says how its replicas are spread.
  */
-export function weaveSentence(
+export function clusterSentence(
   world: World,
   alarms: readonly Alarm[],
   { countsReplicas = false } = {},

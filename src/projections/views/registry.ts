@@ -51,10 +51,10 @@ export const VIEWS = {
     family: 'cluster',
     namedIn: 'demos',
     address: 'region',
-    manual: 'views.md#one-region',
+    manual: 'views.md#cluster',
     entry: () => ({
       label: t('One Region'),
-      title: t('One Region: its replicas and their leader'),
+      title: t('Cluster: one Region, with its replicas and their leader'),
     }),
     // Untranslated: only the English page had the former name.
     tab: { icon: 'stage', digit: 1, formerName: 'Ring' },
@@ -82,19 +82,26 @@ export const VIEWS = {
     family: 'cluster',
     namedIn: 'demos',
     address: 'regions',
-    manual: 'views.md#all-regions',
-    entry: () => ({ label: t('All Regions'), title: t('All Regions: which store holds which') }),
+    manual: 'views.md#cluster',
+    entry: () => ({
+      label: t('All Regions'),
+      title: t('Cluster: all Regions, and which store holds which'),
+    }),
     // Untranslated: only the English page had the former name.
     tab: { icon: 'panels', digit: 2, formerName: 'Weave' },
     aliases: {
+      cluster: {
+        namedIn: 'lessons',
+        about: () => t('the whole cluster, even with one Region'),
+        isWhole: true,
+      },
       regions: {
         namedIn: 'lessons',
-        about: () => t('All Regions, which a lesson shows from its first split on'),
+        about: () => t('the whole cluster, which a lesson shows from its first split on'),
       },
       transactions: {
         namedIn: 'demos',
-        about: () => t('All Regions by transaction'),
-        isByTransaction: true,
+        about: () => t('the same as `cluster`'),
       },
       bank: {
         namedIn: 'lessons',

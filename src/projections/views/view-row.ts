@@ -24,13 +24,14 @@ export interface Alias extends Name {
   readonly isPlain?: true;
   /** The two sides of a partition are drawn even before the network splits. */
   readonly hasSides?: true;
-  readonly isByTransaction?: true;
+  /** The stores are columns even before the first split. */
+  readonly isWhole?: true;
   /** These keys are drawn as accounts: those that the lesson or the demo gives, or those that transactions use. */
   readonly pins?: 'given' | 'in-use';
 }
 
 export interface ViewRow extends Name {
-  /** The views of a family share a frame. In a lesson, the number of Regions decides between those of the cluster. */
+  /** The views of a family share a frame. Those of the cluster are the depths of one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
   /** The value of `?bench=`. Views that share one also share the first one's tab and stored panels. */
   readonly address?: string;

@@ -1,12 +1,12 @@
 // What the page costs in Chromium: the cluster live, a worker and an IndexedDB database for each node, as fast as it goes,
-// beside what IndexedDB itself can do in the same page at the same time of day; and a frame of the Weave.
+// beside what IndexedDB itself can do in the same page at the same time of day; and a frame of the cluster's picture.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import type { Browser, chromium as Chromium } from 'playwright';
 import { findChromium } from '../../package/find-chromium.mjs';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { medians, percentile, type Figure } from './figures.ts';
-import { busyFixture } from '../fixtures/weave-fixtures.ts';
+import { busyFixture } from '../fixtures/cluster-fixtures.ts';
 
 const PORT = 4197;
 export const PAGE_ADDRESS = `http://127.0.0.1:${PORT}/`;
@@ -143,12 +143,12 @@ const SPEED = 20_000;
 const WATCHED_MS = 10_000;
 
 /**
- * What a frame of the Weave costs: 300 Regions on five stores, 2,000 messages always under way, 1440 × 900, folded and
- * drawn as they come; once with nothing chosen, once with a Region under the fisheye, each without and with 50 transactions under way. The script of a frame is what its
+ * What a frame of the cluster's picture costs: 300 Regions on five stores, 2,000 messages always under way, 1440 × 900, folded and
+ * drawn as they come; once with nothing chosen, once with a replica selected, each without and with 50 transactions under way. The script of a frame is what its
  * animation callbacks take, to the end of the microtasks that they leave: there React draws again what has changed.
  * Chromium's trace tells it, on the clock of the wall and as processor time; tracing has a small price of its own.
  */
-export const measureWeave = (): Promise<Figure[]> =>
+export const measureFrames = (): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const state = { playing: true, speed: SPEED, autoPace: false };
     const stills = [0, TRANSACTIONS].map((paying) => {
@@ -161,7 +161,7 @@ export const measureWeave = (): Promise<Figure[]> =>
     );
     for (const [chosen, still, pays] of cases) {
       const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-      // A first visit has no Weave.
+      // A first visit has no workbench.
       await page.addInitScript(() => localStorage.setItem('loom.tools', '{"all":true}'));
       await page.goto(`http://127.0.0.1:${PORT}/?still`);
       await page.waitForFunction(() => 'loomStill' in window);
@@ -170,20 +170,18 @@ export const measureWeave = (): Promise<Figure[]> =>
       }, JSON.stringify(still));
       const cells = page.locator('[role=gridcell]');
       await cells.first().waitFor({ state: 'attached' });
-      if (chosen === 'a Region') await cells.nth(40).dispatchEvent('click');
+      if (chosen === 'a Region') await cells.first().dispatchEvent('click');
       await browser.startTracing(page, { categories: ['devtools.timeline'] });
       await page.waitForTimeout(WATCHED_MS);
       const trace = await browser.stopTracing();
       const nodes = await page.evaluate(() => document.querySelectorAll('*').length);
-      const caption = await page.locator('.weave-caption').textContent();
-      const messages = /([\d,]+) messages in flight/.exec(caption ?? '')?.[1]?.replace(',', '');
       const payments = pays ? `, ${TRANSACTIONS} transactions` : '';
       const name = `300 Regions, ${chosen} chosen${payments}`;
-      figures.push(
-        ...frameFigures(trace, name),
-        { name: `${name}: DOM nodes`, value: nodes, unit: 'nodes' },
-        { name: `${name}: under way`, value: Number(messages ?? 0), unit: 'messages' },
-      );
+      figures.push(...frameFigures(trace, name), {
+        name: `${name}: DOM nodes`,
+        value: nodes,
+        unit: 'nodes',
+      });
       await page.close();
     }
     return figures;

@@ -11,7 +11,7 @@ import { measureFirstScreen } from './bench-first-screen.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
 import { measureTxn } from './bench-txn.ts';
-import { measurePage, measureReload, measureWeave } from './bench-page.ts';
+import { measurePage, measureReload, measureFrames } from './bench-page.ts';
 import { measureOverload } from './bench-overload.ts';
 import { measurePlayground } from './bench-playground.ts';
 import { soakPlayground } from './bench-soak.ts';
@@ -30,7 +30,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   txn: measureTxn,
   'first-screen': measureFirstScreen,
   reload: measureReload,
-  weave: measureWeave,
+  weave: measureFrames,
   figures: measureFigures,
   regions: measureRegions,
   past: measurePast,

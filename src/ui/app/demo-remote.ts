@@ -33,7 +33,7 @@ export const remoteOf = (live: Live): Remote => ({
 });
 
 function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null {
-  const { view, pins, isPlain, isByTransaction } = named(name);
+  const { view, pins, isPlain } = named(name);
   const needsKeys = pins === 'given';
   if (!needsKeys && keys.length > 0) return `The view ${name} takes no keys.`;
   if (needsKeys && isInScene()) return 'A scene chooses its own keys, with `accounts`.';
@@ -49,13 +49,9 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (pins !== 'in-use') pin(keys);
-  // Under accounts and plain cards, the page chooses between One Region and All Regions.
+  // Under accounts and plain cards, the page chooses the depth.
   const chosen = pins !== undefined || isPlain ? null : view;
-  setViewer({
-    view: chosen,
-    demoView: name,
-    ...(chosen === 'weave' && { weaveShows: isByTransaction ? 'transactions' : 'stores' }),
-  });
+  setViewer({ view: chosen, demoView: name });
   stopFollowing = pins === 'in-use' ? followTransactions(live) : null;
   return null;
 }

@@ -118,6 +118,13 @@ export function revisit({ route, visit }: Navigation): void {
   show({ route, visit, by: 'return' }, 'pushState');
 }
 
+/** Changes the route within the current visit. Back undoes the change. */
+export function pushRoute(route: Route): void {
+  if (print(route) === print(routeNow())) return;
+  layers = [];
+  show({ ...useNavigation.getState(), route }, 'pushState');
+}
+
 /** Changes the route within the current visit, without a new entry. */
 export function replaceRoute(route: Route): void {
   if (print(route) !== print(routeNow()))

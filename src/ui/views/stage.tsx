@@ -9,7 +9,7 @@ import { usePinned } from '../state/view/pins.ts';
 import { SceneMarks } from './highlights/scene-marks.tsx';
 import { useToolTargets } from './controls/use-touch.ts';
 import { useModel } from '../state/cluster/live.ts';
-import { useView } from '../state/view/use-view.ts';
+import { useManyRegions, useView } from '../state/view/use-view.ts';
 import { useSides } from './sides/use-sides.ts';
 import { memberCount, storeCount, type ArrangedProps } from './cluster/one-region.tsx';
 import { PictureHeadSlot } from '../drawing/picture-head.tsx';
@@ -46,12 +46,15 @@ function WithPd({ width, height, phone }: ArrangedProps) {
   const view = useView();
   const hasSides = useSides();
   const pinned = usePinned();
+  const hasMany = useManyRegions();
   const scale = typeScale();
   const props = { name: view, width: width / scale, height: height / scale, scale, phone };
   const isOfStores = familyOf(view) === 'cluster' || familyOf(view) === 'keys';
   const isRing = view === 'ring' && !hasSides && pinned.length === 0;
-  if (members === 1 || !isOfStores || (isRing && hasRoomForPd(props.width, stores, members)))
-    return <View {...props} />;
+  const isClusterPicture =
+    pinned.length === 0 && (view === 'weave' || (view === 'ring' && hasMany));
+  const drawsMembers = isClusterPicture || (isRing && hasRoomForPd(props.width, stores, members));
+  if (members === 1 || !isOfStores || drawsMembers) return <View {...props} />;
   return (
     <>
       <div className="above-pd-row">

@@ -3,36 +3,31 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { leaderOf } from '../../projections/cluster/questions.ts';
-import { mapRegions } from '../../projections/cluster/region-map.ts';
 import { mergePhases } from '../../projections/pd/merge-words.ts';
+import { overviewOf } from '../../projections/picture/overview.ts';
 import { leadWords } from '../../projections/status/lead-words.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { bankRegions } from './bank/bank-cells.ts';
-import { cellModel, sightOf } from './weave/cell-model.ts';
-import { weaveShape } from './weave/weave-shape.ts';
 
 test.each([
-  ['pause', 'is paused', 'is paused', 'paused'],
-  ['kill', 'no leader', 'is down', 'down'],
-])('after %s, no view says that the leader leads', async (verb, inKeys, inCell, inBank) => {
+  ['pause', 'is paused', 'leader paused', 'paused'],
+  ['kill', 'no leader', 'no leader', 'down'],
+])('after %s, no view says that the leader leads', async (verb, inKeys, inRow, inHead) => {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ['wait 3s']);
   const leader = leaderOf(lab.world, 1)?.store ?? '';
   const name = leader.toUpperCase();
-  const follower = leader === 's1' ? 's2' : 's1';
   expect(leadWords(lab.world, 1)).toBe(`${name} leads`);
-  const heads = weaveShape(lab.world, lab.world.at).stores.map(({ leads }) => leads);
-  expect(heads.toSorted()).toEqual(['1 leader', 'no leaders', 'no leaders']);
+  expect(overviewOf(lab.world, lab.world.at, null).stripes[leader]).toEqual(['leader']);
 
   await runAll(lab, [`${verb} ${leader}`]);
   const { world } = lab;
   expect(leadWords(world, 1)).toContain(inKeys);
-  const notes = mapRegions(world).map(
-    (region) => cellModel(world, sightOf(world, region), follower, 0)?.note,
-  );
-  expect(notes).toEqual([`${name} ${inCell}`]);
+  const { heads, remarks } = overviewOf(world, world.at, null);
+  expect(heads.find(({ node }) => node === leader)?.remark?.words).toBe(inHead);
+  expect(remarks[1]?.words).toBe(inRow);
   expect(bankRegions(world, ['ann']).stores.find(({ store }) => store === leader)?.does).toBe(
-    inBank,
+    inHead,
   );
 });
 

@@ -6,6 +6,7 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { CHALLENGES, SCENES } from '../../../lessons/catalogue.ts';
 import { comesBefore } from '../../../lessons/road.ts';
 import { hasManyRegions } from '../../../projections/cluster/questions.ts';
+import { overviewOf } from '../../../projections/picture/overview.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import { readScene } from '../../../scenes/scene-reader.ts';
@@ -15,10 +16,14 @@ import { hasCuts, nodesOf } from '../../state/cluster/readings.ts';
 import { sceneCardsModel } from '../../views/cards/card-model.ts';
 import { regionModel } from '../../views/cards/region-model.ts';
 import { ringModel } from '../../views/ring/ring-model.ts';
-import { sidesOf } from '../../views/weave/sides.ts';
 import { mainText } from '../../../language/authored.ts';
 
-/** The nodes in the picture that a scene gets. The bank and All Regions have a row for every store. */
+function actorsOf(world: World): string[] {
+  const { clients, pd } = overviewOf(world, world.at, null);
+  return [...clients, pd].map(({ node }) => node);
+}
+
+/** The nodes in the picture that a scene gets. The bank and the whole cluster show every store. */
 function drawnIn(world: World, { id, picture, cluster }: Scene): string[] {
   const nodes = (cards: readonly { node: string }[]) => cards.map(({ node }) => node);
   const stores = nodesOf(world, 'store').map((store) => store.id);
@@ -30,7 +35,7 @@ function drawnIn(world: World, { id, picture, cluster }: Scene): string[] {
     const { tellers } = bankModel(world, world.at, cluster.accounts.map(bytesOf), false);
     return [...stores, ...tellers.map(({ client }) => client)];
   }
-  if (hasManyRegions(world)) return [...stores, ...nodes(sidesOf(world).sides)];
+  if (hasManyRegions(world)) return [...stores, ...actorsOf(world)];
   const cast = comesBefore(id, 'pd') ? 'no-pd' : 'all';
   const ring = regionModel(world, world.at, 1, { isDense: true, isScene: true, cast });
   return nodes([...ring.cards, ...(ring.clients ?? []), ...(ring.pd ? [ring.pd] : [])]);
@@ -69,7 +74,7 @@ test.each(
     );
 });
 
-test('One Region and All Regions have room for the clients of every scene', async () => {
+test('both depths of the cluster have room for the clients of every scene', async () => {
   const clients = Math.max(
     ...scenes.filter(({ picture }) => picture === null).map(({ cluster }) => cluster.clients),
   );
@@ -82,7 +87,7 @@ test('One Region and All Regions have room for the clients of every scene', asyn
     const isPointedAt = scene.script.some(({ highlight }) => highlight.includes('pd'));
     expect(drawn.includes('pd1'), scene.id).toBe(isPointedAt || !comesBefore(scene.id, 'pd'));
   }
-  expect(sidesOf(lab.world).sides.map(({ node }) => node)).toEqual(all);
+  expect(actorsOf(lab.world)).toEqual(all);
 });
 
 test('every picture marks a client that is cut off', async () => {
@@ -101,10 +106,9 @@ test('every picture marks a client that is cut off', async () => {
   expect(ringModel(world, 1).clients.map(({ cut }) => cut)).toEqual(expected);
   const bank = bankModel(world, world.at, ['ann', 'bob'], false);
   expect(bank.tellers.map(({ fault }) => fault)).toEqual(expected);
-  expect(sidesOf(world).sides[0]).toMatchObject({
-    tone: 'failed',
-    does: expect.stringContaining('cut off'),
-  });
+  const { faults } = overviewOf(world, world.at, null);
+  const cutNodes = faults.filter(({ isCut }) => isCut).flatMap(({ from, to }) => [from, to]);
+  expect(cutNodes).toEqual(expect.arrayContaining(['c1', 'c2']));
   const { links } = sceneCardsModel(world, world.at, 1);
   expect(links.filter(({ a, cutThere }) => a === 'c1' && cutThere)).toHaveLength(1);
 });

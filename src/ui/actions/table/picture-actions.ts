@@ -8,16 +8,12 @@ import type { IconName } from '../../components/icon.tsx';
 import { setVersions, useVersions, type Zoom } from '../../state/selection/versions-store.ts';
 import { closeComparison, playAgain, useCompare } from '../../state/selection/compare-store.ts';
 import { useMessagesView, type MessagesRequest } from '../../state/selection/messages-store.ts';
-import {
-  select,
-  setViewer,
-  useViewer,
-  type WeaveShows,
-} from '../../state/selection/viewer-store.ts';
+import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { viewNow } from '../../state/view/use-view.ts';
 import { runLine } from '../tools.ts';
 import type { Action } from './action.ts';
+import { raceSwitch } from './view-actions.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { timestampAt } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -32,26 +28,6 @@ const own = (action: Omit<Action, 'place' | 'section'>): Action => ({
   place: 'own',
   section: 'picture',
 });
-
-/** `shows` is null while another view is open. */
-export function regionsSwitch(shows: WeaveShows | null): Action[] {
-  const choice = (picture: WeaveShows, label: string, title: string): Action =>
-    own({
-      id: `regions-${picture}`,
-      label,
-      title,
-      icon: picture === 'stores' ? 'panels' : 'lock',
-      isOn: picture === shows,
-      run: () => setViewer({ view: 'weave', weaveShows: picture }),
-    });
-  const choices = [
-    choice('stores', t('Stores'), t('Show the replicas of all Regions, by store')),
-    choice('transactions', t('Transactions'), t('Show transactions step by step')),
-  ];
-  // The key goes to the picture that was not shown last.
-  const next = useViewer.getState().weaveShows === 'stores' ? 1 : 0;
-  return choices.map((each, i) => (i === next ? { ...each, shortcut: 'Shift T' } : each));
-}
 
 export const unfocusAction = (region: RegionId): Action =>
   own({
@@ -240,10 +216,10 @@ function actionsOfView(view: ViewName): Action[] {
 
 export function pictureActions(live: Live): Action[] {
   const view = viewNow(live);
-  const { weaveShows, pinned } = useViewer.getState();
+  const { pinned } = useViewer.getState();
   return [
     ...actionsOfView(view),
-    ...regionsSwitch(view === 'weave' ? weaveShows : null),
+    raceSwitch(view),
     ...keysSwitch(view),
     ...(pinned.length > 0 ? [leaveBankAction()] : []),
   ];

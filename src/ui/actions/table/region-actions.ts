@@ -9,9 +9,9 @@ import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
-import { setViewer } from '../../state/selection/viewer-store.ts';
 import { runLine } from '../tools.ts';
 import type { Action } from './action.ts';
+import { showRegion } from './one-region-actions.ts';
 import {
   inMore,
   ON_BAR,
@@ -38,9 +38,9 @@ export function regionActions(world: World, region: RegionId): Action[] {
     ...section(thing, inMore('region'), {
       open: {
         label: t('Show its replicas'),
-        title: t('Show Region {region} in One Region', { region }),
+        title: t('Show the replicas of Region {region}', { region }),
         icon: 'stage',
-        run: () => setViewer({ region, view: 'ring' }),
+        run: () => showRegion(region),
       },
       'split-at': {
         label: t('Split at a key…'),

@@ -10,7 +10,8 @@ import {
 } from '../../../projections/views/names.ts';
 import { VIEWS } from '../../../projections/views/registry.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
-import { openedByTab } from '../../state/view/use-view.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { isApart, openedByClusterTab, openedByTab } from '../../state/view/use-view.ts';
 import type { Action } from './action.ts';
 
 function figureAction(name: FigureName, shown: ViewName): Action {
@@ -31,7 +32,39 @@ function figureAction(name: FigureName, shown: ViewName): Action {
 export const figureActions = (shown: ViewName): Action[] =>
   FIGURE_NAMES.map((name) => figureAction(name, shown));
 
-export const viewActions = (shown: ViewName, hasCalls: boolean): Action[] =>
+const openCluster = (live: Live): void => setViewer({ view: openedByClusterTab(live) });
+
+/** One key goes back and forth between the cluster and its transactions. */
+export const raceSwitch = (shown: ViewName): Action => ({
+  id: 'race-switch',
+  label: t('Switch between the cluster and Race'),
+  icon: 'lock',
+  place: 'own',
+  section: 'picture',
+  shortcut: 'Shift T',
+  run: shown === 'race' ? openCluster : () => setViewer({ view: 'race' }),
+});
+
+const clusterTab = (shown: ViewName): Action => ({
+  id: 'view-cluster',
+  label: t('Cluster'),
+  title: t('Cluster: stores, Regions, keys and locks'),
+  icon: 'panels',
+  place: 'views',
+  section: 'views',
+  isOn: !isApart(shown),
+  run: openCluster,
+});
+
+export const viewActions = (shown: ViewName, hasCalls: boolean): Action[] => [
+  clusterTab(shown),
+  ...registeredViews(shown, hasCalls),
+];
+
+export const tabActions = (shown: ViewName, hasCalls: boolean): Action[] =>
+  viewActions(shown, hasCalls).filter(({ place }) => place === 'views');
+
+const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
   VIEW_NAMES.flatMap((view): Action | [] => {
     const row = VIEWS[view];
     if (!('tab' in row) || ('needsProgram' in row && !hasCalls)) return [];
@@ -40,7 +73,8 @@ export const viewActions = (shown: ViewName, hasCalls: boolean): Action[] =>
       ...entry(),
       id: `view-${view}`,
       icon: tab.icon,
-      place: 'views',
+      // The cluster's depths have the breadcrumb in place of tabs.
+      place: isApart(view) ? 'views' : 'own',
       section: 'views',
       shortcut: `Alt ${tab.digit}`,
       ...('formerName' in tab && { keywords: [tab.formerName] }),

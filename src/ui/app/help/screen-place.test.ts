@@ -24,7 +24,7 @@ test('each screen has a place of its own, and the manual has that place', () => 
     on(BENCH),
     on(BENCH, { isWhyOpen: true }),
     on({ ...BENCH, whatIf: 1 }),
-    ...(['ring', 'weave', 'map', 'chronicle', 'spacetime', 'compare'] as const).map((view) =>
+    ...(['weave', 'map', 'chronicle', 'spacetime', 'compare'] as const).map((view) =>
       on(BENCH, { view }),
     ),
     ...(['lesson', 'challenge', 'story', 'drill'] as const).map((scene) => on(SCENE, { scene })),

@@ -15,6 +15,10 @@ export interface FoundAction {
 /** The actions of these menus only change what is shown. */
 const LOOKS: ReadonlySet<Action['place']> = new Set(['views', 'panels', 'page']);
 
+/** The cluster's depths have no tabs, but count as views here. */
+const menuOf = ({ place, section }: Action): Action['place'] =>
+  section === 'views' ? 'views' : place;
+
 /** Those that can be done come first, then those whose title fits best. Equals keep the order of the table. */
 export function searchActions(actions: readonly Action[], query: string): FoundAction[] {
   const words = soughtWords(query);
@@ -34,7 +38,7 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
       const own = formsIn(title ?? label);
       const verbs = formsIn([firstWordOf(title ?? label), firstWordOf(label), ...keywords].join());
       // “leader” asks about the leader, and must not kill it.
-      const hasVerb = LOOKS.has(action.place) || words.some((word) => answers(verbs, word));
+      const hasVerb = LOOKS.has(menuOf(action)) || words.some((word) => answers(verbs, word));
       const isNamed = hasVerb && spells(formsIn(names));
       const misses = [
         action.unavailable !== undefined,
@@ -47,7 +51,8 @@ export function searchActions(actions: readonly Action[], query: string): FoundA
     .toSorted((a, b) => a.rank - b.rank);
 }
 
-function groupOf({ thing, place }: Action): string {
+function groupOf(action: Action): string {
+  const { thing } = action;
   switch (thing?.type) {
     case 'node':
       return nodeName(thing.node);
@@ -64,7 +69,7 @@ function groupOf({ thing, place }: Action): string {
     case undefined:
       break;
   }
-  switch (place) {
+  switch (menuOf(action)) {
     case 'cluster':
       return t('Cluster');
     case 'views':

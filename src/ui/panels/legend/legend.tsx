@@ -145,8 +145,6 @@ function PresentMarks({ marks }: { readonly marks: readonly Mark[] }) {
 
 function fadeAllBut({ names }: Mark): string {
   const own = `:is(${names.map((name) => `[data-mark='${name}']`).join(', ')})`;
-  // The cells of All Regions are painted on a canvas, which cannot fade in parts, so they are outlined.
   // Untranslated: this is CSS.
-  return `${PICTURE} [data-mark]:not(${own}, :has(${own}), ${own} *) { opacity: 0.22; }
-    .weave-cell${own} { outline: 2px solid var(--replication); }`;
+  return `${PICTURE} [data-mark]:not(${own}, :has(${own}), ${own} *) { opacity: 0.22; }`;
 }

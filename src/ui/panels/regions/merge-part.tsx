@@ -3,10 +3,14 @@
 import { t } from '../../../language/translate.ts';
 import { mergesInSight } from '../../../projections/pd/merge.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { mergePhases, mergeSentence } from '../../../projections/pd/merge-words.ts';
+import {
+  mergePhases,
+  mergeSentence,
+  type MergePhase,
+} from '../../../projections/pd/merge-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { useModel } from '../../state/cluster/live.ts';
-import { MergePhases } from '../../views/merge/merge-phases.tsx';
+import { leadTo } from '../../actions/lead-to.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
 
 /** A merge that has ended is news for so long, in virtual time. */
 const NEWS: Micros = 1_000_000;
@@ -35,5 +39,26 @@ export function MergePart({ focus }: { readonly focus: RegionId | null }) {
       </header>
       <MergePhases phases={card.phases} />
     </section>
+  );
+}
+
+/** A click on a phase goes back to where it began. */
+function MergePhases({ phases }: { readonly phases: readonly MergePhase[] }) {
+  const live = useLive();
+  return (
+    <ol className="merge-phases" aria-label={t('Phases of the merge')}>
+      {phases.map(({ name, command, says, state, progress, from }, i) => (
+        <li key={name} data-state={state} aria-current={state === 'now' ? 'step' : undefined}>
+          <button type="button" disabled={from === null} onClick={() => leadTo(live, from ?? 0)}>
+            <i aria-hidden="true">{i + 1}</i>
+            <strong>
+              {name} {command !== null && <code>{command}</code>}
+            </strong>
+            <b>{progress}</b>
+            <span>{says}</span>
+          </button>
+        </li>
+      ))}
+    </ol>
   );
 }

@@ -3,9 +3,10 @@ import { destroyReplica } from '../../../projections/fold/fold-region.ts';
 import { ownReplica } from '../../../projections/state/copy-on-write.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
-import { splitFixture } from '../../../testing/fixtures/weave-fixtures.ts';
+import { splitFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { splitCard } from './split-card.ts';
-import { weaveShape } from '../../views/weave/weave-shape.ts';
+import { keysIn } from '../../../projections/picture/replica-keys.ts';
+import { tableOf } from '../../../projections/picture/rows.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const fixture = await splitFixture();
@@ -86,11 +87,16 @@ test('keys stand in the part that holds them, whoever has still to apply the spl
   foldRecord(before, { ...split, n: before.records });
   const regionOn = (store: string) => before.transactions.versions[store]?.[0]?.region;
   expect([regionOn('s2'), regionOn('s3')]).toEqual([1013, 1001]);
-  const { keys } = weaveShape(before, fixture.at);
-  expect(keys.slice(0, 16).map(({ region }) => region)).toEqual(
-    Array.from({ length: 16 }, (_, i) => (i < 8 ? 1013 : 1001)),
+  const keys = tableOf(before).rows.flatMap((row) =>
+    keysIn(before, row).map(({ key, space }) => ({ region: row.region, key, space })),
   );
+  expect(
+    keys
+      .filter(({ key }) => key !== 'ann')
+      .slice(0, 16)
+      .map(({ region }) => region),
+  ).toEqual(Array.from({ length: 16 }, (_, i) => (i < 8 ? 1013 : 1001)));
   expect(keys.filter(({ key }) => key === 'ann')).toEqual([
-    { region: 1013, key: 'ann', bytes: 'ann', space: 'txn' },
+    { region: 1013, key: 'ann', space: 'txn' },
   ]);
 });

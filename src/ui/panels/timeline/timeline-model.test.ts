@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { commandMark } from '../../../projections/commands/all.ts';
 import { OWN_VOICE } from '../../../projections/wording/voice.ts';
 import { ringFixture } from '../../../testing/fixtures/ring-fixture.ts';
-import { splitFixture } from '../../../testing/fixtures/weave-fixtures.ts';
+import { splitFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 import { layoutTimeline } from './timeline-layout.ts';
 import { borderWords, commandLabels, markAt, timelineModel } from './timeline-model.ts';

@@ -63,7 +63,7 @@ function SpanBox({ span, y, height, layout }: SpanProps) {
     words.current?.setAttribute('visibility', fits ? 'visible' : 'hidden');
   });
   return (
-    <g className={`timeline-span times-span times-${span.does}`}>
+    <g className="timeline-span" data-does={span.does}>
       <rect ref={box} x={from} y={y} height={height} />
       <text ref={words} x={from + 6} y={y + height / 2 + 4.3}>
         {span.words}

@@ -1,7 +1,7 @@
 // The choice of view: tabs, or a menu on a phone.
 
 import { t } from '../../../language/translate.ts';
-import { viewActions } from '../../actions/table/view-actions.ts';
+import { tabActions } from '../../actions/table/view-actions.ts';
 import { ActionMenu } from '../../panels/action-bar/action-menu.tsx';
 import { Button } from '../../components/button.tsx';
 import { Hint } from '../../components/hint.tsx';
@@ -12,7 +12,7 @@ import { useHasCalls } from '../../state/cluster/program.ts';
 
 export function ViewTabs() {
   const live = useLive();
-  const views = viewActions(useView(), useHasCalls());
+  const views = tabActions(useView(), useHasCalls());
   return (
     <nav className="view-tabs" aria-label={t('Views')}>
       {views.map(({ id, label, title = label, shortcut, isOn, run }) => (
@@ -32,7 +32,7 @@ export function ViewTabs() {
 }
 
 export function ViewMenu() {
-  const shown = viewActions(useView(), useHasCalls()).find(({ isOn }) => isOn);
+  const shown = tabActions(useView(), useHasCalls()).find(({ isOn }) => isOn);
   return (
     <ActionMenu
       menu="views"

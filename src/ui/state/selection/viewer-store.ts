@@ -71,9 +71,6 @@ export interface Opened {
   readonly at?: { readonly x: number; readonly y: number };
 }
 
-/** What All Regions shows: replicas by store, or transactions by time. */
-export type WeaveShows = 'stores' | 'transactions';
-
 /** The last console line, and what came of it. */
 export interface SaidLine {
   readonly line: string;
@@ -88,7 +85,7 @@ export interface ViewerState {
   readonly selection: Selection | null;
   /** The Region that all views look at; null: the first one. */
   readonly region: RegionId | null;
-  /** Null: One Region until the first split, then All Regions; or a program's calls. */
+  /** With null, the stage shows a program's calls, the only Region, or else the whole cluster. */
   readonly view: ViewName | null;
   /** The name by which a demo asked for the view. It counts until another view is chosen. */
   readonly demoView: DemoView | null;
@@ -101,7 +98,6 @@ export interface ViewerState {
     /** The form asks for the amount. */
     readonly asks: boolean;
   } | null;
-  readonly weaveShows: WeaveShows;
   /** The log column under the pointer. */
   readonly hoveredIndex: number | null;
   readonly tool: Tool | null;
@@ -140,7 +136,6 @@ export const useViewer = create<ViewerState>()(() => ({
   demoView: null,
   pinned: [],
   draft: null,
-  weaveShows: 'stores',
   hoveredIndex: null,
   tool: null,
   toolKept: false,

@@ -1,4 +1,4 @@
-// Which picture the stage shows: what the viewer has chosen; else One Region, and from the first split on All Regions.
+// Which picture the stage shows: what the viewer has chosen, or else the only Region, and from the first split on the whole cluster.
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -70,16 +70,18 @@ interface ViewFacts {
 
 function viewOf(facts: ViewFacts): ViewName {
   const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
-  const { view: own } = named(picture);
+  const { view: own, isWhole } = named(picture);
+  // A Region that was opened in one step must not hide the figure of the next.
+  const yields = chosen === null || (!isDemo && !isApart(chosen));
   // The workbench has a tab for the pictures of keys. Beside a lesson with any other picture, it opens on the cluster.
   const keepsOwn =
-    familyOf(own) === 'keys' ? chosen === null || (!tools && !isDemo) : chosen === null && !tools;
+    familyOf(own) === 'keys' ? chosen === null || (!tools && !isDemo) : yields && !tools;
   if (replacesCluster(own) && keepsOwn) return own;
   if (chosen !== null && (calls || !rowOf(chosen).needsProgram)) return chosen;
   const isAboutCalls =
     scene === null ? calls && !isBank : own === 'calls' && scene.challenge === null;
   if (isAboutCalls) return 'calls';
-  return many ? 'weave' : 'ring';
+  return many || isWhole ? 'weave' : 'ring';
 }
 
 export function useView(): ViewName {
@@ -96,18 +98,26 @@ export function useView(): ViewName {
   });
 }
 
-/** The same, when a key or button is pressed. */
-export const viewNow = (live: Live): ViewName =>
-  viewOf({
-    chosen: useViewer.getState().view,
-    isDemo: demoViewOf(useViewer.getState()) !== null,
-    scene: useScene.getState().scene,
-    picture: pictureShown(useScene.getState()),
-    tools: routeNow().tools === true,
-    many: areApart(live.source.world, pinsNow()),
-    calls: hasCalls(live),
-    isBank: pinsNow().length > 0,
-  });
+const factsNow = (live: Live): ViewFacts => ({
+  chosen: useViewer.getState().view,
+  isDemo: demoViewOf(useViewer.getState()) !== null,
+  scene: useScene.getState().scene,
+  picture: pictureShown(useScene.getState()),
+  tools: routeNow().tools === true,
+  many: areApart(live.source.world, pinsNow()),
+  calls: hasCalls(live),
+  isBank: pinsNow().length > 0,
+});
+
+/** The same as `useView`, when a key or button is pressed. */
+export const viewNow = (live: Live): ViewName => viewOf(factsNow(live));
+
+/** The tab Cluster leaves the depth to the number of Regions. It names one only where another view would open otherwise. */
+export function openedByClusterTab(live: Live): ViewName | null {
+  const facts = { ...factsNow(live), chosen: null };
+  if (!isApart(viewOf(facts))) return null;
+  return facts.many ? 'weave' : 'ring';
+}
 
 /** There are several Regions, and pinned keys in more than one. */
 function areApart(world: World, pinned: readonly Bytes[]): boolean {
@@ -122,7 +132,7 @@ export const isApart = (view: ViewName | null): boolean => familyOf(view) !== 'c
 export const openedByTab = (view: ViewName): ViewName | null =>
   familyOf(view) === 'keys' && familyOf(pictureShown(useScene.getState())) === 'keys' ? null : view;
 
-/** In All Regions, where no Region is chosen, the timeline and its legend are of all Regions. */
+/** While the whole cluster is shown and no Region is chosen, the timeline and its legend are of all Regions. */
 export function useOfAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);

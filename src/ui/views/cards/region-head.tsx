@@ -1,16 +1,20 @@
-// One Region's title in the row above the picture: its name, its keys and its replicas, and the way to another Region.
+// A Region's title in the row above the picture: its name, keys and replicas, and the ways to the cluster and to other Regions.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { hasManyRegions } from '../../../projections/cluster/questions.ts';
 import { mapped, mapRegions, type MappedRegion } from '../../../projections/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { named } from '../../../projections/views/names.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import { showRegion } from '../../actions/table/one-region-actions.ts';
+import { showRegion, showWholeCluster } from '../../actions/table/one-region-actions.ts';
 import { useTouch } from '../controls/use-touch.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
+import { useRoute } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
+import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { replicasWords, voterSets } from '../ring/ring-model.ts';
@@ -37,8 +41,20 @@ export function RegionHead({ children }: { readonly children?: ReactNode }) {
   const isSelected = useViewer(
     ({ selection }) => selection?.type === 'region' && selection.region === region,
   );
+  const isBench = useRoute(isOnBench);
+  const isAboutCluster = useScene((state) => named(pictureShown(state)).isWhole === true);
   const title = (
     <>
+      {(hasOthers || isBench || isAboutCluster) && (
+        <>
+          <button type="button" className="cluster-crumb" onClick={showWholeCluster}>
+            {t('Cluster')}
+          </button>
+          <span className="crumb-arrow" aria-hidden="true">
+            ›
+          </span>
+        </>
+      )}
       <button
         type="button"
         className="region-name"

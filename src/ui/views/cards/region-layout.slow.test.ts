@@ -1,4 +1,4 @@
-// One Region is composed for every cluster in every window: nothing overlaps, and no lane runs through a card or the sentence.
+// A Region is composed for every cluster in every window: nothing overlaps, and no lane runs through a card or the sentence.
 
 import { expect, test } from 'vitest';
 import { CLIENTS_MAX } from '../../../sim/cluster-config.ts';

@@ -1,4 +1,4 @@
-// The layout of One Region in a picture of a given size. It leaves room below the cards for the bar of actions.
+// The layout of one Region in a picture of a given size. It leaves room below the cards for the bar of actions.
 
 import type { Size } from '../../components/use-size.ts';
 import { CLIENT_HEIGHT, type ClusterNodes } from '../ring/arrangements.ts';

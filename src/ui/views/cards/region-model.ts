@@ -1,4 +1,4 @@
-// What One Region shows: the cards of the first screen with all that a store can be doing, and its clients and PD. Dense
+// What a Region's picture shows: the cards of the first screen with all that a store can be doing, and its clients and PD. Dense
 // cards add Raft's numbers and timers.
 
 import { t } from '../../../language/translate.ts';

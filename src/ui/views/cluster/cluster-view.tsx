@@ -1,25 +1,28 @@
-// The tabs One Region and All Regions. With pinned keys, both show the bank.
+// The tab Cluster at both of its depths: the whole cluster, or one Region. With pinned keys, it shows the bank.
 
 import type { ReactNode } from 'react';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { usePinned } from '../../state/view/pins.ts';
-import { useRegionShown } from '../../state/view/use-view.ts';
+import { useManyRegions, useRegionShown } from '../../state/view/use-view.ts';
 import { BankStage } from '../bank/bank-stage.tsx';
-import { Unroll } from '../weave/region-transition.tsx';
-import { WeavePhone } from '../weave/weave-phone.tsx';
-import { WeaveView } from '../weave/weave-view.tsx';
+import { RegionHead } from '../cards/region-head.tsx';
+import { ClusterHead } from './cluster-head.tsx';
+import { ClusterPicture } from './cluster-picture.tsx';
 import { OneRegion } from './one-region.tsx';
 
 export function ClusterView({ name, width, height, phone }: ViewProps): ReactNode {
   const region = useRegionShown();
   const pinned = usePinned();
-  const size = { width, height };
-  if (pinned.length > 0) return <BankStage {...size} phone={phone} keys={pinned} />;
-  const AllRegions = phone ? WeavePhone : WeaveView;
+  const hasMany = useManyRegions();
+  const isWhole = name === 'weave';
+  const room = { width, height, phone };
+  if (pinned.length > 0) return <BankStage {...room} keys={pinned} />;
+  if (!isWhole && !hasMany) return <OneRegion {...room} />;
+  // Both depths share one element, so that its cards glide from one layout to the other.
   return (
     <>
-      {!phone && <Unroll key={name} view={name} region={region} />}
-      {name === 'weave' ? <AllRegions {...size} /> : <OneRegion {...size} phone={phone} />}
+      {isWhole ? <ClusterHead /> : <RegionHead />}
+      <ClusterPicture {...room} region={isWhole ? null : region} />
     </>
   );
 }

@@ -1,4 +1,4 @@
-// The picture of one Region: its cards, or the two sides of a partition. A lesson about Raft has the logs beside them.
+// The picture of a cluster with one Region: its cards, or the two sides of a partition. A lesson about Raft has the logs beside them.
 
 import { t } from '../../../language/translate.ts';
 import { comesBefore } from '../../../lessons/road.ts';
@@ -25,7 +25,6 @@ import { SidesView } from '../sides/sides-view.tsx';
 import { useSides } from '../sides/use-sides.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
-import { useManyRegions } from '../../state/view/use-view.ts';
 import { arrangeStage } from './stage-layout.ts';
 
 export const storeCount = (world: World) => storesOf(world).length || world.cluster.stores || 3;
@@ -50,9 +49,8 @@ export function OneRegion({ width, height, phone }: ArrangedProps) {
   const isScene = useScene(({ scene }) => scene !== null);
   const wantsRing = useSidesChoice((choice) => choice.wantsRing) && !isScene;
   const hasSwitch = hasSides && !isScene;
-  const hasOthers = useManyRegions();
   // A phone has no room for a title that says nothing new.
-  const hasHead = !useIsBefore('region') && (!phone || hasOthers || hasSwitch);
+  const hasHead = !useIsBefore('region') && (!phone || hasSwitch);
   const size = { width, height };
   const { label, run } = sidesAction(wantsRing);
   return (

@@ -13,7 +13,7 @@ export interface MarkPlaces {
 
 type Finder = (parts: readonly string[]) => MarkPlaces;
 
-const CELL = ':is(.weave-cell, .weave-phone-cell, .bank-cell, .bank-chip)';
+const CELL = ':is(.bank-cell, .bank-chip)';
 const ENTRY = ':is(.log-cell:not(.log-missing), .learn-write:not(.learn-has-no))';
 const GROUND = '> rect:first-of-type';
 
@@ -28,28 +28,21 @@ const FINDERS: readonly (readonly [RegExp, Finder])[] = [
   [
     /^key:([\w./-]+)$/,
     ([key]) => ({
-      framed: [
-        `:is(.account, .keys-row, .keys-column li, .routes-keys > *)[data-key='${key}']`,
-        `.weft-keys [data-key='${key}'] text`,
-      ],
+      framed: [`:is(.account, .keys-row, .keys-column li, .routes-keys > *)[data-key='${key}']`],
       stroked: [[`.learn-write[data-holds='${key}']`, GROUND]],
     }),
   ],
   [
     /^lock:([\w./-]+)$/,
     ([key]) => ({
-      stroked: [
-        [`.knot[data-key='${key}']`, '> .knot-focus'],
-        [`.weft-knot[data-key='${key}']`, '> :first-child'],
-      ],
+      stroked: [[`.knot[data-key='${key}']`, '> .knot-focus']],
     }),
   ],
   [
     /^txn:([\w-]+)$/,
     ([name]) => ({
-      framed: [`.times-hits [data-name='${name}']`],
       stroked: [[`.knot[data-name='${name}']`, '> .knot-focus']],
-      thickened: [`:is(.thread, .weft)[data-name='${name}'] :is(.thread-line, .weft-line)`],
+      thickened: [`.thread[data-name='${name}'] .thread-line`],
     }),
   ],
   [

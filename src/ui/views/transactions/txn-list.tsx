@@ -1,6 +1,7 @@
 // The transactions under way, or the newest ones: how far each is, what comes next, and why. Below them the locks, with who
 // waits for them.
 
+import { Fragment, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import {
   transactionsInSight,
@@ -8,7 +9,6 @@ import {
   lockedKeys,
   txnState,
 } from '../../../projections/transactions/transaction.ts';
-import { storeOfKey } from '../../../projections/transactions/key-home.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import { txnNextWords } from '../../../projections/transactions/txn-next-words.ts';
@@ -18,19 +18,18 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
-import { useView } from '../../state/view/use-view.ts';
-import { select, useViewer } from '../../state/selection/viewer-store.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import { toneOf } from './txn-tone.ts';
 
 const LOCKS_SHOWN = 8;
 const TRANSACTIONS_SHOWN = 4;
 
-function modelOf(world: World, now: Micros, withEnded: boolean) {
+function modelOf(world: World, now: Micros, withEnded: boolean, most: number) {
   const under = transactionsInSight(world, now).filter(
     (txn) => txn.endedAt === null || lockedKeys(txn).length > 0,
   );
   const newest = withEnded ? world.transactions.list.slice(-TRANSACTIONS_SHOWN).toReversed() : [];
-  const listed = under.length > 0 ? under.slice(0, TRANSACTIONS_SHOWN) : newest;
+  const listed = under.length > 0 ? under.slice(0, most) : newest;
   return {
     title:
       under.length > 0
@@ -41,7 +40,7 @@ function modelOf(world: World, now: Micros, withEnded: boolean) {
     transactions: listed
       .toSorted((a, b) => (under.length > 0 ? a.startTs - b.startTs : b.startTs - a.startTs))
       .map((txn) => rowOf(world, txn, under.length > 0)),
-    moreTransactions: Math.max(0, under.length - TRANSACTIONS_SHOWN),
+    moreTransactions: Math.max(0, under.length - most),
   };
 }
 
@@ -56,13 +55,11 @@ const rowOf = (world: World, txn: Transaction, explains: boolean) => ({
 
 /** With `withEnded`, it lists the newest transactions while none is under way. */
 export function TxnList({ withEnded = false }: { readonly withEnded?: boolean }) {
-  const isWeave = useView() === 'weave';
+  const [most, setMost] = useState(TRANSACTIONS_SHOWN);
   const { title, transactions, moreTransactions } = useModel(
-    (world, now) => modelOf(world, now, withEnded),
-    [withEnded],
+    (world, now) => modelOf(world, now, withEnded, most),
+    [withEnded, most],
   );
-  // The picture of transactions by time has the locks below it.
-  const besideTimes = useViewer(({ weaveShows }) => weaveShows === 'transactions') && isWeave;
   if (transactions.length === 0) return null;
   return (
     <section aria-label={t('Transactions')}>
@@ -87,10 +84,14 @@ export function TxnList({ withEnded = false }: { readonly withEnded?: boolean })
           </li>
         ))}
         {moreTransactions > 0 && (
-          <li className="job-note">{t('and {count} more', { count: moreTransactions })}</li>
+          <li className="job-note">
+            <Button look="text" onClick={() => setMost(most + moreTransactions)}>
+              {t('and {count} more', { count: moreTransactions })}
+            </Button>
+          </li>
         )}
       </ul>
-      {!besideTimes && <LockedKeys />}
+      <LockedKeys />
     </section>
   );
 }
@@ -98,32 +99,28 @@ export function TxnList({ withEnded = false }: { readonly withEnded?: boolean })
 function locksOf(world: World) {
   const held = heldLocks(world);
   return {
-    rows: held.slice(0, LOCKS_SHOWN).map(({ key, region, lock, waiting }) => ({
+    rows: held.slice(0, LOCKS_SHOWN).map(({ key, lock, waiting }) => ({
       key,
-      place: `R${region}, ${nodeName(storeOfKey(world, key) ?? '')}`,
-      // Untranslated: this is TiKV’s identifier.
-      isPessimistic: lock.lockType === 'Pessimistic',
       startTs: Number(lock.startTs),
       by: txnName(world, lock.startTs),
       left: lifeLeft(world, lock),
-      waiting: waiting.map(({ name }) => name).join(', '),
+      waiting: waiting.map(({ name, startTs }) => ({ name, startTs })),
     })),
     more: Math.max(0, held.length - LOCKS_SHOWN),
   };
 }
 
+const TxnButton = ({ startTs, name }: Pick<Transaction, 'startTs' | 'name'>): ReactNode => (
+  <Button look="text" data-txn={startTs} onClick={() => select({ type: 'transaction', startTs })}>
+    <strong>{name}</strong>
+  </Button>
+);
+
 /** Who holds which key, for how long at most, and who waits for it. */
-export function LockedKeys({ wide = false }: { wide?: boolean }) {
+function LockedKeys() {
   const { rows, more } = useModel(locksOf);
-  if (rows.length === 0)
-    return wide ? <p className="panel-empty">{t('No key is locked.')}</p> : null;
-  const heads = [
-    t('Locked key'),
-    ...(wide ? [t('Region'), t('Kind')] : []),
-    t('By'),
-    t('Expires in'),
-    t('Waiting'),
-  ];
+  if (rows.length === 0) return null;
+  const heads = [t('Locked key'), t('By'), t('Expires in'), t('Waiting')];
   return (
     <table className="inspector-table txn-locks">
       <thead>
@@ -136,27 +133,24 @@ export function LockedKeys({ wide = false }: { wide?: boolean }) {
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ key, place, isPessimistic, startTs, by, left, waiting }) => (
+        {rows.map(({ key, startTs, by, left, waiting }) => (
           <tr key={key}>
             <td>
               <Button look="text" className="txn-key" onClick={() => select({ type: 'key', key })}>
                 <code>{shown(key)}</code>
               </Button>
             </td>
-            {wide && <td>{place}</td>}
-            {wide && <td>{isPessimistic ? t('pessimistic') : t('prewrite')}</td>}
             <td>
-              <Button
-                look="text"
-                data-txn={startTs}
-                onClick={() => select({ type: 'transaction', startTs })}
-              >
-                <strong>{by}</strong>
-              </Button>
+              <TxnButton startTs={startTs} name={by} />
             </td>
             <td data-expired={left === null || undefined}>{left ?? t('expired')}</td>
             <td>
-              <strong>{waiting}</strong>
+              {waiting.map((txn, i) => (
+                <Fragment key={txn.startTs}>
+                  {i > 0 && ', '}
+                  <TxnButton {...txn} />
+                </Fragment>
+              ))}
             </td>
           </tr>
         ))}

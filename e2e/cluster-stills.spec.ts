@@ -1,4 +1,4 @@
-// The pictures of All Regions, drawn from their journals: complete, readable, reachable without a mouse, at every size.
+// The pictures of a cluster with several Regions, drawn from their journals: complete, readable, reachable without a mouse, at every size.
 
 import { expect, test, type Page } from './support/test.ts';
 import {
@@ -7,8 +7,8 @@ import {
   partitionFixture,
   splitFixture,
   txnFixture,
-  weaveFixture,
-} from '../src/testing/fixtures/weave-fixtures.ts';
+  deadStoreFixture,
+} from '../src/testing/fixtures/cluster-fixtures.ts';
 import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
 import { axeFindings, fitsEverySize, showStaticPage } from './support/screen-page.ts';
 import { fromMore, fromPanels, menuEntry, sidePanel, thingBar } from './support/bench.ts';
@@ -20,7 +20,7 @@ async function show(page: Page, fixture: HandJournal | Promise<HandJournal>): Pr
 }
 
 const FIXTURES = {
-  weave: weaveFixture,
+  'a dead store': deadStoreFixture,
   partition: partitionFixture,
   split: splitFixture,
   '300 Regions': bigFixture,
@@ -32,10 +32,10 @@ for (const [title, fixture] of Object.entries(FIXTURES))
     await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
     await fitsEverySize(page, title);
     // The last size is a phone's.
-    if (title === 'weave') expect(await axeFindings(page)).toEqual([]);
+    if (title === 'a dead store') expect(await axeFindings(page)).toEqual([]);
   });
 
-for (const title of ['weave', '300 Regions'] as const)
+for (const title of ['a dead store', '300 Regions'] as const)
   test(`axe: ${title}`, async ({ page }) => {
     await show(page, FIXTURES[title]());
     expect(await axeFindings(page)).toEqual([]);
@@ -47,22 +47,28 @@ for (const title of ['weave', '300 Regions'] as const)
   });
 
 test('every replica has its name, and the arrows lead from one to the next', async ({ page }) => {
-  await show(page, weaveFixture());
+  await show(page, deadStoreFixture());
   const grid = page.getByRole('grid', { name: /^Replicas/ });
-  await expect(grid.getByRole('gridcell')).toHaveCount(24);
-  const candidate = grid.getByRole('gridcell', {
-    name: /^Store 1, candidate of Region 1013, term 9/,
-  });
-  await expect(candidate).toHaveAccessibleName(/1 of 3 votes/);
-  await grid.getByRole('gridcell', { name: /^Store 1, leader of Region 1017/ }).focus();
-  await page.keyboard.press('ArrowRight');
-  await expect(
-    grid.getByRole('gridcell', { name: /^Store 1, leader of Region 1021/ }),
-  ).toBeFocused();
-  await page.keyboard.press('ArrowDown');
-  await expect(
-    grid.getByRole('gridcell', { name: /^Store 2, follower of Region 1021/ }),
-  ).toBeFocused();
+  const replica = (name: RegExp) => grid.getByRole('gridcell', { name });
+  await expect(grid).toHaveAttribute('aria-rowcount', '9');
+  await expect(replica(/^Store 1, Region 1013, candidate/)).toHaveAccessibleName(/needs 1 more/);
+  // A closed row opens when the focus comes to it.
+  await grid.getByRole('button', { name: /^Store 1/ }).focus();
+  for (let row = 2; row <= 9; row++) {
+    await page.keyboard.press('ArrowDown');
+    await expect(
+      grid
+        .locator(`[aria-rowindex="${row}"]:focus-within`)
+        .getByRole('gridcell', { name: /^Store \d, Region \d+, \w/ }),
+    ).toHaveCount(3);
+  }
+  await press(page, 'ArrowUp ArrowUp Home ArrowRight ArrowRight');
+  await expect(replica(/^Store 1, Region 1021, leader/)).toBeFocused();
+  const keys = await replica(/^Store 1, Region 1021/)
+    .getByRole('button')
+    .count();
+  for (let i = 0; i <= keys; i++) await page.keyboard.press('ArrowRight');
+  await expect(replica(/^Store 2, Region 1021, follower/)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(thingBar(page)).toHaveAccessibleName(/S2/);
   await fromPanels(page, 'Details');
@@ -70,19 +76,21 @@ test('every replica has its name, and the arrows lead from one to the next', asy
   await expect(inspector.getByRole('heading', { name: 'Store 2, Region 1021' })).toBeVisible();
 });
 
-test('a Region is looked at, opened in One Region, and the way leads back', async ({ page }) => {
-  await show(page, weaveFixture());
+test('a Region is looked at, opened, and the way leads back', async ({ page }) => {
+  await show(page, deadStoreFixture());
+  await page.getByRole('button', { name: /^Store 1/ }).focus();
+  await press(page, 'ArrowDown ArrowDown ArrowDown');
   const name = page.getByRole('button', { name: 'Region 1009', exact: true });
   await fromMore(name, 'Details');
   await expect(sidePanel(page)).toContainText('d to h');
   await expect(sidePanel(page)).toContainText('S2 (leader, term 7)');
   await fromMore(name, 'Show its replicas');
-  await expect(page.getByRole('group', { name: /^Region 1009/ })).toBeVisible();
+  await expect(page.locator('.picture-title')).toHaveText('Cluster›Region 1009');
   await page.keyboard.press('Alt+2');
-  await expect(page.getByRole('grid', { name: /^Replicas/ })).toBeVisible();
+  await expect(page.locator('.picture-title')).toHaveText('8 Regions');
   await page.keyboard.press(']');
   await page.getByRole('button', { name: 'R1013 in focus' }).click();
-  await expect(page.locator('.weave-chosen')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /in focus$/ })).toHaveCount(0);
 });
 
 test('of 300 Regions those that need attention are named, and one can be chosen', async ({
@@ -95,24 +103,19 @@ test('of 300 Regions those that need attention are named, and one can be chosen'
   await expect(list.getByRole('button', { name: /R271: S2 is 40 entries behind/ })).toBeVisible();
   await list.getByRole('button', { name: /R117 is electing a leader/ }).click();
   await expect(page.getByRole('button', { name: 'R117 in focus' })).toBeVisible();
-  await expect(page.getByText('those of the chosen Region drawn one by one')).toBeVisible();
+  await expect(page.getByRole('gridcell', { name: /Region 117,/ })).toHaveCount(3);
   expect(await page.evaluate(() => document.querySelectorAll('*').length)).toBeLessThan(1500);
 });
 
 test('a torn network says which side can write', async ({ page }) => {
   await show(page, partitionFixture());
   await expect(page.getByText('S1 and S4 reach each other, but no other store.')).toBeVisible();
-  await expect(page.locator('.weave-writer')).toHaveText([
-    'below',
-    'below',
-    'below',
-    'above',
-    'above',
-    'below',
-    'below',
-    'below',
+  await expect(page.locator('.store-group')).toHaveText([
+    /a majority in 2 of 8 Regions/,
+    /a majority in 6 of 8 Regions/,
   ]);
-  await page.getByRole('button', { name: /^S1 to S2.* cut/ }).click();
+  await fromPanels(page, 'Links');
+  await page.getByRole('gridcell', { name: /^S1 to S2.* cut/ }).click();
   await expect(thingBar(page)).toHaveAccessibleName(/S1.*S2/);
 });
 
@@ -121,8 +124,8 @@ test('a split says who has applied it', async ({ page }) => {
   await expect(page.getByText(/S1 and S2 have applied the split/)).toBeVisible();
 });
 
-test('clients and PD stand below the Regions, and can be selected', async ({ page }) => {
-  await show(page, weaveFixture());
+test('clients and PD can be selected', async ({ page }) => {
+  await show(page, deadStoreFixture());
   const sides = page.getByRole('group', { name: 'Clients and the placement driver' });
   await expect(sides.getByRole('button')).toHaveCount(2);
   await fromMore(sides.getByRole('button', { name: /^Placement driver/ }), 'Details');
@@ -135,42 +138,42 @@ test('clients and PD stand below the Regions, and can be selected', async ({ pag
   await expect(page.locator('.deck')).not.toContainText('Elections');
 });
 
-test('transactions run across All Regions: by pointer, by keyboard, and by time', async ({
+test('transactions are selected by pointer and by keyboard, and Race is one key away', async ({
   page,
 }) => {
   await show(page, txnFixture());
   await fitsEverySize(page, 'transactions');
   await page.setViewportSize({ width: 1440, height: 900 });
   await expect(page.getByText('A is committed. C waits for B, which is about')).toBeVisible();
-  const threads = page.getByRole('list', { name: 'Transactions under way' });
-  await expect(threads.getByRole('listitem')).toHaveCount(3);
+  const transactions = page.getByRole('button', { name: /^Its transaction/ });
+  await expect(transactions).toHaveCount(3);
+  await expect(page.getByRole('button', { name: /^max, .*locked by B/ })).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
 
   // Who is waited for is one click away, and the timeline shows the phases of the chosen transaction.
+  const panel = page.getByRole('region', { name: 'Transactions', exact: true });
+  const lock = panel.getByRole('row', { name: /^max B 2.* C$/ });
+  for (const name of ['C', 'B']) {
+    await lock.getByRole('button', { name, exact: true }).click();
+    await expect(thingBar(page)).toHaveAccessibleName(RegExp(` ${name}$`));
+  }
   await fromPanels(page, 'Details');
-  await threads.getByRole('button', { name: 'B, which C waits for' }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Transaction B' })).toBeVisible();
   await expect(page.locator('.timeline-txn-name')).toHaveText(['A', 'B', 'C']);
-  await threads.getByRole('button', { name: /^Transaction A of c1: committed/ }).focus();
-  await page.keyboard.press('Enter');
+  await transactions.first().press('Enter');
   await expect(inspector.getByRole('heading', { name: 'Transaction A' })).toBeVisible();
   await expect(page.getByText('A’s commit point')).toBeVisible();
 
-  await threads.getByRole('button', { name: /^Transaction C/ }).click({ button: 'right' });
+  await transactions.last().click({ button: 'right' });
   for (const entry of ['Kill c3', 'Roll back', 'Show its snapshot in Versions', 'Details'])
     await expect(menuEntry(page, entry)).toBeVisible();
   await page.keyboard.press('Escape');
-  await fromPanels(page, 'Now');
 
-  const panel = page.getByRole('region', { name: 'Transactions', exact: true });
-  await expect(panel.getByRole('row', { name: /^max B 2.* C$/ })).toBeVisible();
   await page.keyboard.press('Shift+T');
-  const times = page.getByRole('list', { name: 'Transactions by time' });
-  await expect(times.getByRole('button', { name: /^Transaction B .*commits max$/ })).toBeVisible();
-  await expect(page.getByRole('img', { name: 'C waits for B at max' })).toBeVisible();
-  await fitsEverySize(page, 'transactions by time');
-  expect(await axeFindings(page)).toEqual([]);
+  await expect(page.locator('[data-figure=race]')).toBeVisible();
+  await page.keyboard.press('Shift+T');
+  await expect(transactions).toHaveCount(3);
 });
 
 test('two transactions that wait for each other are a circle', async ({ page }) => {
