@@ -75,6 +75,7 @@ const stores = (): Mark[] => [
   // Untranslated: these are the names of marks.
   mark('candidate pre-candidate', t('Candidate'), box('var(--raised)', 'var(--election)', '4 2.4')),
   mark('learner', t('Learner, which has no vote'), box('var(--raised)', 'var(--ink2)', '1.5 3')),
+  mark('empty', t('A replica that has no data yet'), box('var(--raised)', 'var(--muted)', '3 2.5')),
   // Untranslated: these are the names of marks.
   mark('down destroyed', t('Down'), box(HATCH, 'var(--muted)', '2 2')),
   mark(
@@ -85,6 +86,11 @@ const stores = (): Mark[] => [
   mark('key', t('A key and its value'), tile('var(--cloth)', 'var(--ink2)')),
   mark('fresh', t('Just written'), tile('var(--commit-soft)', 'var(--commit)')),
   mark('missed', t('A write that this store missed'), box('none', 'var(--line2)', '3 2.5')),
+  mark(
+    'not-kept',
+    t('A value that the picture no longer keeps'),
+    both(box('none', 'var(--line2)', '3 2.5'), line('M11 11h10', 'var(--muted)', 2, '2 2')),
+  ),
   mark(
     'votes',
     t('Votes: given, on the way, missing'),
@@ -148,6 +154,28 @@ const messages = (): Mark[] => [
     t('A link that is cut'),
     both(line('M1 11H31', 'var(--fault)', 1.5, '5 3.4'), line(CROSS, 'var(--fault)', 2)),
   ),
+  mark(
+    'tear',
+    t('A partition: no message crosses it'),
+    line('M19 1l-6 5 6 5-6 5 6 5', 'var(--fault)', 2),
+  ),
+  mark('tick', t('A heartbeat or a routine report'), line('M16 6v10', 'var(--muted)', 2)),
+  mark(
+    'message',
+    t('A message, and where it is going'),
+    both(
+      <rect
+        x="1"
+        y="4"
+        width="30"
+        height="14"
+        rx="7"
+        fill="var(--replication-soft)"
+        stroke="var(--replication)"
+      />,
+      line('M7 11h11m4-3l3 3-3 3', 'var(--replication)'),
+    ),
+  ),
   mark('request', t('A request'), message({})),
   mark(
     'answer',
@@ -180,32 +208,27 @@ const logs = (): Mark[] => [
 ];
 
 const regions = (): Mark[] => [
+  mark('thread', t('A Region’s Raft group'), line('M2 6v9h28V6M16 6v9', 'var(--line2)', 2)),
   mark(
-    'heat',
-    t('Load: darker is busier'),
-    [0.15, 0.5, 0.9].map((opacity, i) => (
-      <rect
-        key={i}
-        x={1 + i * 10}
-        y="6"
-        width="10"
-        height="10"
-        fill="var(--replication)"
-        opacity={opacity}
-      />
-    )),
+    'stripe',
+    t('Regions that are not open: bold where a store leads'),
+    both(line('M1 5H31M1 17H31', 'var(--line2)', 4), line('M1 11H31', 'var(--inv)', 4)),
+  ),
+  mark('heat', t('A hot Region'), box('var(--fault-soft)')),
+  mark(
+    'lock',
+    t('A locked key, with the value that waits'),
+    both(
+      box('var(--lock-soft)', 'var(--lock)'),
+      line('M12 10h8v6h-8zM13.5 10V8a2.5 2.5 0 0 1 5 0v2', 'var(--lock-text)'),
+    ),
   ),
   mark(
-    'knot',
-    t('A lock, and who holds it'),
-    <path d="M16 4l7 7-7 7-7-7z" fill="var(--lock-text)" />,
+    'undone',
+    t('A write that was just undone'),
+    box('var(--fault-soft)', 'var(--fault)', '3 2.5'),
   ),
-  mark(
-    'settled',
-    t('A key that is committed'),
-    <circle cx="16" cy="11" r="6" fill="var(--commit)" />,
-  ),
-  mark('wait', t('Waiting for a lock'), line('M2 11H30', 'var(--lock)', 2.5, '4 4')),
+  mark('wait', t('What a client waits for'), line('M2 11H30', 'var(--lock)', 2.5, '4 4')),
 ];
 
 const bar = (end: ReactNode) => (
