@@ -137,7 +137,9 @@ async function send(
   { verb, words }: Filled,
   line: string,
 ): Promise<void> {
-  const opened = verb === 'move' ? accountsToOpen(source.world, client, words) : [];
+  // A transfer that began at a key opens no account, because that could give a raw key a twin.
+  const mayOpen = verb === 'move' && useViewer.getState().draft?.asks !== true;
+  const opened = mayOpen ? accountsToOpen(source.world, client, words) : [];
   const isAlone = verb === 'txn-put' && !isInTransaction(source.world, client);
   for (const each of isAlone ? ['begin', line, 'commit'] : [...openingLines(opened), line])
     if (!(await runLine(session, `${by(client)}${each}`)).answer.ok) return;
