@@ -66,7 +66,7 @@ export const storeJoins = defineScene({
       within: '20s',
       bind: { $sender: 'leader($moved)' },
       expect: ["last('raft/snapshot-sent').node == $sender"],
-      highlight: ['store:s4', 'store:{{$sender}}'],
+      highlight: ['store:s4', 'store:{{$sender}}', 'region:r{{$moved}}'],
       title: 'The Region’s leader does.',
       say: '[{{$sender}}](store:{{$sender}}) sends [S4](store:s4) a snapshot, a copy of all the Region’s data, and log entries after that. No write waits for it, because a learner does not count toward a majority.',
     },

@@ -3,8 +3,16 @@
 import { t } from '../../language/translate.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, type Bounds } from '../../tikv/raftstore/region.ts';
-import { heartbeatDue, isAlive, leaderOf, leaseOf, replicasOf } from '../cluster/questions.ts';
+import {
+  heartbeatDue,
+  isAlive,
+  leaderOf,
+  leadersOf,
+  leaseOf,
+  replicasOf,
+} from '../cluster/questions.ts';
 import { entryState, lastIndexOf, type EntryState } from '../raft/entry.ts';
 import {
   asksForVotes,
@@ -53,6 +61,8 @@ export interface Card extends Bounds {
   readonly instead: string;
   /** How much of a snapshot has arrived, from 0 to 1. */
   readonly received: number | null;
+  /** This leader's snapshot has arrived, and is being installed. */
+  readonly snapshotFrom: NodeId | null;
   readonly log: readonly LogCell[];
   readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly Tile[] }[];
 }
@@ -178,7 +188,9 @@ function faceOf(
   const isUp = isAlive(world, store);
   const status = replicaStatus(replica, isUp);
   const group = replicasOf(world, region);
-  const isKnown = replica.described !== null && isListComplete(world, replica.described);
+  const sender = leadersOf(world, region).find(({ progress }) =>
+    progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
+  );
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
@@ -187,10 +199,29 @@ function faceOf(
     role: isUp ? roleWord(world, replica) : t('on disk'),
     notes: isUp && initialized ? notesOf(world, replica, group, hasNumbers) : [],
     isFrozen: isUp && replica.mergingInto !== undefined,
-    instead: initialized ? (isKnown ? t('no keys') : t('not kept')) : t('no data yet'),
+    instead: emptyWords(world, replica, isUp && arrived === 1),
+    snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
     received: isUp ? arrived : null,
     log: initialized ? logOf(world, replica, group, cells) : [],
   };
+}
+
+function emptyWords(
+  world: World,
+  { initialized, described }: Replica,
+  hasSnapshot: boolean,
+): string {
+  if (hasSnapshot) return t('snapshot arrived');
+  if (!initialized || described === null) return t('no data yet');
+  return isListComplete(world, described) ? t('no keys') : t('not kept');
+}
+
+/** It is false while the replica has its Region's newest range. */
+function rangeNote(world: World, { described, region }: Replica): string | false {
+  const newest = world.regions[region]?.region;
+  if (described === null || newest === undefined) return false;
+  if (!covers(newest, described)) return t('not split yet');
+  return !covers(described, newest) && t('not merged yet');
 }
 
 /** An empty replica does not know its role yet, but its Region's members do. */
@@ -213,8 +244,10 @@ function notesOf(
   const isOld = terms.some((other) => other > term);
   const count = lagOf(replica, leaderOf(world, region));
   return [
-    campaign !== null && t('needs {count} more', { count: votesMissing(campaign) }),
+    campaign !== null &&
+      t('needs {count, plural, one {# vote} other {# votes}}', { count: votesMissing(campaign) }),
     replica.mergingInto !== undefined && t('frozen'),
+    rangeNote(world, replica),
     leavingStore(world, region) === store && roleOf(replica) !== 'leaving' && t('will leave'),
     (hasNumbers || terms.some((other) => other !== term)) &&
       (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),

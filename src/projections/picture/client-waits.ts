@@ -24,7 +24,7 @@ export interface LockWait {
 
 /** Every wait for a lock that is still there. A read outside a transaction is known only to the holder that it met. */
 export function lockWaits(world: World): LockWait[] {
-  const { list, versions } = world.transactions;
+  const { list } = world.transactions;
   // An optimistic prewrite does not wait for a transaction that began later. It fails.
   const waiters = list.flatMap(({ client, waits, conflict, pessimistic }) =>
     waits === null || (!pessimistic && conflict?.startTs === waits.lockTs)
@@ -39,16 +39,21 @@ export function lockWaits(world: World): LockWait[] {
     );
     const met = [...waiters.filter(({ lockTs }) => lockTs === holder.startTs), ...readers];
     return met.flatMap(({ client, key }) => {
-      const region = regionOfKey(world, key);
-      if (region === null || !lockedKeys(holder).includes(key)) return [];
-      const node = [leaderOfKey(world, key) ?? '', ...Object.keys(versions)].find(
-        (store) => versionsOn(world.transactions, store, key)?.lock?.startTs === holder.startTs,
-      );
-      return node === undefined
-        ? []
-        : { client, key, holder, place: { node, lock: { region, key } } };
+      const place = lockedKeys(holder).includes(key)
+        ? placeOfLock(world, key, holder.startTs)
+        : null;
+      return place === null ? [] : { client, key, holder, place };
     });
   });
+}
+
+/** A store that has this lock, which is the leader's if possible. */
+export function placeOfLock(world: World, key: Bytes, startTs: number): LockWait['place'] | null {
+  const region = regionOfKey(world, key);
+  const node = [leaderOfKey(world, key) ?? '', ...Object.keys(world.transactions.versions)].find(
+    (store) => versionsOn(world.transactions, store, key)?.lock?.startTs === startTs,
+  );
+  return region === null || node === undefined ? null : { node, lock: { region, key } };
 }
 
 const isOutOfReach = (world: World, client: NodeId, node: NodeId): boolean =>

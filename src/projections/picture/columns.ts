@@ -4,12 +4,13 @@ import { t } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { storesOf } from '../cluster/questions.ts';
 import { groupsOf, holdsMajority, mapRegions } from '../cluster/region-map.ts';
+import { zoneOf } from '../cluster/zone.ts';
 import { mishapWords } from '../network/link-words.ts';
 import type { LinkState, NodeStatus } from '../state/cluster.ts';
 import { duration, nameIn, series } from '../state/format.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
-import type { StoreRemark } from './parts.ts';
-import { storeRemark, zoneOf } from './remarks.ts';
+import type { StoreRemark, Tone } from './parts.ts';
+import { storeRemark } from './remarks.ts';
 import { replicasOn } from './rows.ts';
 
 export interface StoreHead {
@@ -30,7 +31,8 @@ export interface StoreGroup {
 export interface LinkFault {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly isCut: boolean;
+  /** A cut link has the tone of a fault. */
+  readonly tone: Tone;
   readonly words: string;
 }
 
@@ -85,6 +87,11 @@ const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
 function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean): LinkFault[] {
   const groupOf = (node: NodeId): number => groups.findIndex(({ stores }) => stores.includes(node));
   const nodes = Object.keys(world.nodes);
+  const isSevered = (a: NodeId, b: NodeId): boolean => ways(world, a, b).every(({ cut }) => cut);
+  // The tear already says it of a store that nobody outside its side can reach.
+  const sealed = (isTorn ? storesOf(world) : []).filter((store) =>
+    nodes.every((other) => groupOf(other) === groupOf(store) || isSevered(store, other)),
+  );
   return nodes.flatMap((from, i) =>
     nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
       const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
@@ -92,9 +99,13 @@ function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean):
       const [a, b] = [groupOf(from), groupOf(to)];
       const apart = a < 0 || b < 0 ? 0 : Math.abs(a - b);
       if (isTorn && apart > 0) return [];
+      if (a !== b && (sealed.includes(from) || sealed.includes(to))) return [];
+      const usual = newLink(world, from, to).latency;
       const drawn = apart === 1 ? groups[Math.max(a, b)]?.delay : null;
-      const words = faultWords(world, links, drawn ?? newLink(world, from, to).latency);
-      return words === '' ? [] : { from, to, isCut: links.some(({ cut }) => cut), words };
+      const words = faultWords(world, links, drawn ?? usual);
+      const isWorse = links.some((link) => link.latency > usual || mishapWords(link).length > 0);
+      const tone = links.some(({ cut }) => cut) ? 'fault' : isWorse ? 'wait' : 'plain';
+      return words === '' ? [] : { from, to, tone, words };
     }),
   );
 }

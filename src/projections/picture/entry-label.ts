@@ -19,9 +19,8 @@ export const briefKeys = (keys: readonly Bytes[]): string =>
     ? brief(keys[0] ?? '')
     : t('{count, plural, one {# key} other {# keys}}', { count: keys.length });
 
-/** `ann=5`, `lock ann`, `split`, `empty`. */
+/** `ann=5`, `lock ann`, `split`, `no-op`. */
 export function entryLabel(content: EntryContent): string {
-  if (content.type === 'empty') return t('empty');
   if (content.type === 'put') return `${brief(content.key)}=${brief(content.value)}`;
   if (content.type !== 'txn') return entryWord(content, LONGEST_LABEL);
   const operation = content.does === 'commit' ? t('commit') : entryWord(content, LONGEST_LABEL);

@@ -5,7 +5,8 @@ import { clientCard } from './client-card.ts';
 import { entryLabel } from './entry-label.ts';
 import { isRoutine, messageLook } from './message-look.ts';
 import { pdCard } from './pd-card.ts';
-import { leavingStore, regionRemarks, storeRemark, zoneOf } from './remarks.ts';
+import { leavingStore, regionRemarks, storeRemark } from './remarks.ts';
+import { zoneOf } from '../cluster/zone.ts';
 
 const BANK = ['begin', 'put ann 100', 'put zoe 100', 'commit', 1, 'split kim --txn', 4];
 

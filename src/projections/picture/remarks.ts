@@ -14,8 +14,6 @@ import { shortfallsOf, type Availability } from '../status/availability.ts';
 import { regionStatus, type RegionStatus } from '../status/region-status.ts';
 import type { RegionRemark, Remark, StoreRemark, Tone } from './parts.ts';
 
-export { zoneOf } from '../cluster/zone.ts';
-
 /** A Region counts as new for this long after its split. */
 const NEW_FOR: Micros = 3_000_000;
 /** A meter appears once it is this full. */
@@ -92,7 +90,7 @@ function leadRemark(status: RegionStatus): RegionRemark | null {
 
 function changeRemark(leader: Replica | null, plan: OperatorPlan | undefined): RegionRemark | null {
   if (leader === null) return null;
-  if (leader.mergingInto !== undefined) return remark('frozen', t('frozen'), 'wait');
+  if (leader.mergingInto !== undefined) return remark('frozen', t('frozen'), 'data');
   // PD keeps its operator until it hears of the split, which is over by then.
   const isOrdered =
     plan?.steps[0]?.type === 'SplitRegion' &&

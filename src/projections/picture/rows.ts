@@ -2,8 +2,9 @@
 // Region has more rows where it crosses from raw to transactional keys, or where a running store still has a border in it.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { clipped } from '../../base/printable.ts';
+import { cutsAround } from '../../base/printable.ts';
 import { countWhile } from '../../base/sorted.ts';
+import { fittingLength, lengthInLetters } from '../../language/text-width.ts';
 import { t } from '../../language/translate.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, upperBoundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
@@ -83,17 +84,27 @@ function rowsOf(world: StableWorld): Row[] {
   });
 }
 
-/** A border as people write its key. It is null at either end of a kind of keys. */
-export function borderText(bound: Bytes): string | null {
+/** A border as people write its key, in the room of so many letters. It is null at either end of a kind of keys. */
+export function borderText(bound: Bytes, letters: number): string | null {
   const isEdge = bound === '' || (bound >= RAW_END && bound <= TXN_START);
-  return isEdge ? null : clipped(keyText(bound), 24) || null;
+  return isEdge ? null : shortKey(keyText(bound), letters) || null;
+}
+
+/** Long keys usually differ at their ends, so the middle is left out. */
+export function shortKey(name: string, letters: number): string {
+  if (lengthInLetters(name) <= letters) return name;
+  const start = fittingLength(name, Math.floor((letters - 1) / 3), 'start');
+  const end = name.length - fittingLength(name, Math.max(1, letters - 1 - start), 'end');
+  return `${name.slice(0, cutsAround(name, start).before)}…${name.slice(cutsAround(name, end).after)}`;
 }
 
 /** The names of a row, from the longest to the shortest. None of them seems to include the row's end. */
-export function rowNames({ startKey, endKey }: Bounds): string[] {
-  const from = borderText(startKey);
-  const to = borderText(endKey);
-  if (from === null) return [to === null ? t('all keys') : t('before {to}', { to })];
-  const whole = to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
-  return [whole, t('from {from}', { from })];
-}
+export const rowNames = ({ startKey, endKey }: Bounds): string[] =>
+  [40, 9, 7, 5].flatMap((letters, i) => {
+    const from = borderText(startKey, letters);
+    const to = borderText(endKey, letters);
+    if (from === null) return to === null ? t('all keys') : t('before {to}', { to });
+    const whole =
+      to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
+    return [...(i === 0 ? [whole] : []), t('from {from}', { from })];
+  });

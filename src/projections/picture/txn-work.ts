@@ -9,7 +9,13 @@ import { capital } from '../state/format.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { isTorn, keysEnded, lockedKeys } from '../transactions/transaction.ts';
-import { lacksLeader, lockWaits, silentAfterCommit, silentNode } from './client-waits.ts';
+import {
+  lacksLeader,
+  lockWaits,
+  placeOfLock,
+  silentAfterCommit,
+  silentNode,
+} from './client-waits.ts';
 import { brief } from './entry-label.ts';
 import type { ClientCard, Step, Wait } from './parts.ts';
 import { MOST_STEPS, txnStages, type Stage } from './txn-stages.ts';
@@ -64,6 +70,10 @@ export function txnWork(world: World, operation: Operation, txn: Transaction | n
       : progressOf(world, operation, txn, stage);
     steps[step] = stepOf(noted(stage.words, note), state, stage.shortWords);
     if (lock) waits.push({ kind: 'waits', words: t('waits'), step, ...lock.place });
+    // The wait that would have closed a circle stays in sight until its client goes on.
+    const circle = outcome?.status === 'failed' ? txn?.deadlock : null;
+    const refused = circle && placeOfLock(world, circle.key, circle.lockTs);
+    if (refused) waits.push({ kind: 'waits', words: t('deadlock'), step, ...refused });
   }
   const silent = waits.length === 0 ? silentIn(world, operation, txn) : null;
   if (silent !== null && stages.length > 0) {
@@ -146,7 +156,7 @@ function progressOf(
   if (!stage.locks && awaitsEarlierStage(operation, txn)) return { state: 'to-do' };
   const keys = isCommitted ? lockedKeys(txn) : stage.keys;
   const isStuck = silentIn(world, operation, txn) !== null || lacksLeader(world, keys);
-  return isStuck ? { state: 'blocked', note: t('waiting') } : { state: 'running' };
+  return isStuck ? { state: 'running', note: t('waiting') } : { state: 'running' };
 }
 
 function moveDoing(move: MoveRequest, { endedAt }: Operation, txn: Transaction | null): string {

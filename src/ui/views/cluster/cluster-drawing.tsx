@@ -80,8 +80,9 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         outlined={frame.outlined}
         isWhole={isWhole}
       />
-      <LineLayer lines={lines} pdMembers={overview.pd.members.map(({ node }) => node)} />
-      <MessageLayer {...drawn} lines={lines} />
+      <LineLayer lines={lines} pdMembers={overview.pd.members.map(({ node }) => node)}>
+        <MessageLayer {...drawn} lines={lines} />
+      </LineLayer>
       {drag !== null && <DragLine drag={drag} width={plan.width} />}
     </div>
   );

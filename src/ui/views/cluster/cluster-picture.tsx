@@ -27,6 +27,9 @@ interface Props extends Size {
 /** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
 
+/** Among more rows than this, the one that a lesson speaks of would be hard to find, so the others close. */
+const MOST_BESIDE_TAUGHT = 4;
+
 // Untranslated: this is a selector.
 const IN_ROWS = '.replica, .row-name';
 
@@ -42,7 +45,6 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
   const zoom = useKeyZoom(element, rows.length);
   const [from, to] = zoom.range;
   const [isPointedAt, setPointedAt] = useState(false);
-  const room = rowsThatFit(overview, props);
   const inSight = rows.slice(from, to);
   const rowsOf = (regions: readonly RegionId[], among = rows): Bytes[] =>
     regions.flatMap((id) => among.filter((row) => row.region === id).map((row) => row.startKey));
@@ -52,6 +54,8 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
       .flatMap((it) => rows[rowAt(rows, it)]?.startKey ?? []),
     ...rowsOf(attention.regions),
   ];
+  const isFocused = attention.isTaught && chosen.length > 0 && rows.length > MOST_BESIDE_TAUGHT;
+  const room = Math.min(rowsThatFit(overview, props), isFocused ? new Set(chosen).size : Infinity);
   const open = useOpenRows({
     rows: inSight.map(({ startKey }) => startKey),
     room,

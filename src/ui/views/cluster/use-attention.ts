@@ -17,6 +17,8 @@ export interface Attention {
   readonly regions: readonly RegionId[];
   /** These keys are encoded. */
   readonly keys: readonly Bytes[];
+  /** A lesson's sentence is about some of these Regions. */
+  readonly isTaught: boolean;
 }
 
 export const boundOfKey = ({ space, key }: KeyThing): Bytes => boundOf(space ?? 'txn', key);
@@ -38,8 +40,9 @@ export function useAttention(): Attention {
           spaces.map((it) => boundOf(it, bytesOf(key))),
         ),
       ];
-      const regions = [message?.region ?? null, region, ...named(/^region:r(\d+)$/).map(Number)];
-      return { keys, regions: regions.filter((id) => id !== null) };
+      const taught = named(/^region:r(\d+)$/).map(Number);
+      const regions = [message?.region ?? null, region, ...taught];
+      return { keys, regions: regions.filter((id) => id !== null), isTaught: taught.length > 0 };
     },
     [selection, region, highlight],
   );

@@ -71,7 +71,13 @@ export function placeSteps(steps: readonly Step[], cardWidth: number): PlacedSte
       return { index, words, state: step.state, width: textWidth(words, 14, true) + 18 };
     });
   const [long, short] = [worded(() => true), worded(() => false)];
-  const choices = [long, worded((i) => i === current), short, long.slice(current, current + 1)];
+  const alone = long.slice(current, current + 1);
+  const isStuck = alone.some(({ state }) => state === 'blocked' || state === 'failed');
+  const choices = [
+    long,
+    worded((i) => i === current),
+    ...(isStuck ? [alone, short] : [short, alone]),
+  ];
   const fitting = choices.find((row) => sum(row, ({ width }) => width + STEP_GAP) <= room);
   return (fitting ?? short.slice(current, current + 1)).map((step, i, row) => ({
     ...step,

@@ -6,8 +6,9 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { boxIn, clamp, idOf, type Boxes, type Plan } from './layout.ts';
 
 const TILE_GAP = 4;
+export const LOW_TILE = 40;
 const NAMED_LOG = 32;
-const NAMED_CELL = 76;
+const NAMED_CELL = 72;
 
 /** How a card of the plan's size is divided. */
 export interface CardRoom {
@@ -23,13 +24,13 @@ export interface CardRoom {
 export function cardRoom({ card: { width, height } }: Plan): CardRoom {
   const isLow = height < 74;
   const head = isLow ? 22 : height < 96 ? 26 : 31;
-  const padding = isLow || width < 140 ? 4 : 8;
-  const log = height >= 128 && width >= 160 ? NAMED_LOG : 0;
+  const padding = isLow || width < 170 ? 4 : 8;
+  const log = height >= 128 && width >= 110 ? NAMED_LOG : 0;
   // A low tile has its name and its value side by side.
-  const tile = isLow ? 96 : width < 140 ? 52 : 80;
+  const tile = height - head - padding < LOW_TILE ? 88 : width < 140 ? 54 : width < 240 ? 70 : 84;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 ? 2 : 1;
-  const cells = log > 0 ? Math.floor((width - 2 * padding) / NAMED_CELL) : width < 220 ? 3 : 5;
+  const cells = log > 0 ? Math.floor((width - 2 * padding - 26) / NAMED_CELL) : width < 220 ? 3 : 5;
   return { head, padding, log, perLine, tiles: perLine * lines, cells };
 }
 

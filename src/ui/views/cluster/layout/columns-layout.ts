@@ -25,7 +25,13 @@ function frameOf(overview: Overview, size: Size) {
   const { groups, groupedBy, heads, faults, rows } = overview;
   const narrow = isNarrow(size.width);
   const margin = marginOf(size.width);
-  const gutter = narrow ? 0 : heads.length > 6 || size.width < 800 ? 116 : 136;
+  const gutter = narrow
+    ? 0
+    : heads.length > 6 || size.width < 800
+      ? 116
+      : size.width < 1000
+        ? 132
+        : 146;
   const near = narrow || heads.length > 6 ? 5 : 12;
   const gaps = groups.flatMap(({ stores, delay }, g) => {
     const apart = narrow ? 18 : groupedBy === 'zone' ? distanceOf(delay ?? 0) : 44;
@@ -88,7 +94,7 @@ export function planColumns(
   const { column, top, storeHead, room, name, margin, width } = frame;
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
-  const highest = closed > 0 || column < 150 ? 100 : CARD.highest;
+  const highest = column < 110 || closed > 12 ? 100 : open.length > 2 ? 120 : CARD.highest;
   const card = Math.floor(clamp(CARD.lowest, Math.min(share - THREAD, share * 0.76), highest));
   const pitch = name + card + (closed > 0 ? THREAD : clamp(THREAD, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);

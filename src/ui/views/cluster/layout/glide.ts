@@ -7,7 +7,7 @@ import type { Card } from '../../../../projections/picture/cards.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { regionsOverlap } from '../../../../tikv/raftstore/region.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import type { Layout } from './cards-layout.ts';
+import { cardRoom, type Layout } from './cards-layout.ts';
 import { boxIn, idOf, type Boxes } from './layout.ts';
 
 export const GLIDE_MS = 600;
@@ -76,13 +76,14 @@ function counterpart(card: Card, own: Layout, other: Layout): Box {
     : { ...box, y: box.y + box.height / 2, height: 0 };
 }
 
-/** A card in one row parts between two tiles, and a card that spans rows parts between the rows. */
+/** A card parts between two tiles, or between two lines of tiles if it has several. */
 function shareOf(card: Card, whole: Card, own: Layout, other: Layout): Box {
   const box = boxIn(other.boxes, idOf.card(whole));
   const keys = whole.parts.flatMap(({ tiles }) => tiles.map(({ bound }) => bound));
-  const isUpright = whole.parts.length > 1;
+  const isUpright = whole.parts.length > 1 || keys.length > cardRoom(other.plan).perLine;
   const halves = relativesOf(whole, own).map(({ startKey }) => startKey);
-  const marks = isUpright ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
+  const marks =
+    whole.parts.length > 1 ? whole.parts.map(({ row }) => row) : keys.length > 0 ? keys : halves;
   const before = (bound: string): number => marks.filter((it) => it < bound).length / marks.length;
   const from = before(card.startKey);
   const share = (card.endKey === '' ? 1 : before(card.endKey)) - from;

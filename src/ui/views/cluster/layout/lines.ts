@@ -1,6 +1,7 @@
 // The lines that stand still: each Raft group's thread, links, and what clients wait for.
 
 import { cross, least, pairs } from 'd3';
+import { t } from '../../../../language/translate.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
 import type { Tone, Wait } from '../../../../projections/picture/parts.ts';
@@ -13,14 +14,14 @@ import type { ShownStep } from '../../../state/selection/why-marks.ts';
 import { placeSteps } from './actors-layout.ts';
 import type { Layout } from './cards-layout.ts';
 import { boxIn, idOf } from './layout.ts';
-import { across, curveThrough, labelWidth, topOf, type Routes } from './routes.ts';
+import { across, curveThrough, labelWidth, topOf, withDirection, type Routes } from './routes.ts';
 
 export interface Line {
   readonly id: string;
   readonly lane: Lane;
   readonly tone: Tone;
   /** Its name in the legend. */
-  readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'why';
+  readonly mark: 'thread' | 'link' | 'link-down' | 'cut' | 'wait' | 'message' | 'why';
   readonly isDashed: boolean;
   readonly words?: string;
   /** The words are left out where they would cover something. */
@@ -38,7 +39,12 @@ export interface Drawn {
 export function linesOf(drawn: Drawn, step: ShownStep | null): Line[] {
   const { routes } = drawn;
   const taken: Box[] = [];
-  const lines = [...stepLines(drawn, step), ...waitLines(drawn), ...linkLines(drawn)];
+  const lines = [
+    ...stepLines(drawn, step),
+    ...waitLines(drawn),
+    ...snapshotLines(drawn),
+    ...linkLines(drawn),
+  ];
   const labeled = lines.map((line): Line => {
     if (line.words === undefined) return line;
     const width = labelWidth(line.words);
@@ -85,10 +91,13 @@ function linkLines({ overview: { faults, heads }, layout: { plan }, routes }: Dr
     const lane = routes.link(from, to);
     return lane === null ? [] : { id: `${from}-${to}`, lane, link: { from, to }, ...look };
   };
-  const faulty = faults.flatMap(({ from, to, isCut, words }) =>
-    isCut
-      ? line(from, to, { tone: 'fault', mark: 'cut', isDashed: true, words })
-      : line(from, to, { tone: 'wait', mark: 'link', isDashed: false, words }),
+  const faulty = faults.flatMap(({ from, to, tone, words }) =>
+    line(from, to, {
+      tone,
+      mark: tone === 'fault' ? 'cut' : 'link',
+      isDashed: tone === 'fault',
+      words,
+    }),
   );
   const inRing = heads.filter(({ node }) => plan.shape === 'ring' && plan.stores.includes(node));
   const healthy = cross(inRing, inRing).flatMap(([a, b]) => {
@@ -123,12 +132,28 @@ function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[]
         return { ...look, lane, isDashed: true };
       }
       // The owner's line and the waiter's end side by side.
-      const end = { x: topOf(tile).x + (kind === 'waits' ? 10 : -10), y: tile.y };
-      const [, ...bends] = across(from, plan.laneY, { ...end, y: plan.laneY + 40 });
-      return { ...look, lane: [...curveThrough([from, ...bends]), end], isDashed: false };
+      const side = kind === 'waits' ? 1 : -1;
+      const end = { x: topOf(tile).x + 10 * side, y: tile.y };
+      const store = boxIn(boxes, node);
+      // A line to a lower row runs down the store's edge, where it crosses no other key.
+      const isBelow = tile.y > store.y + plan.storeHead + plan.card.height;
+      const x = isBelow ? store.x + store.width - 2 + 2 * side : end.x;
+      const curve = curveThrough(across(from, plan.laneY, { x, y: plan.laneY + 40 }));
+      const [, ...last] = across({ x, y: 0 }, tile.y - (isBelow ? 35 - 2 * side : 0), end);
+      return { ...look, lane: [...curve, ...last], isDashed: false };
     });
   });
 }
+
+/** A snapshot's way stays drawn until it is installed. */
+const snapshotLines = ({ layout: { cards }, routes }: Drawn): Line[] =>
+  cards.flatMap((card): Line | [] => {
+    const { snapshotFrom, store, region } = card;
+    const lane = snapshotFrom === null ? null : routes.between(snapshotFrom, store, region);
+    if (lane === null) return [];
+    const words = withDirection(t('Snapshot'), lane);
+    return { id: idOf.card(card), lane, words, tone: 'data', mark: 'message', isDashed: false };
+  });
 
 function stepLines({ routes }: Drawn, step: ShownStep | null): Line[] {
   if (!step?.exchange) return [];

@@ -3,13 +3,15 @@
 import type { ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
 import { printable } from '../../../../base/printable.ts';
-import { codeWidth, fittingLength, textWidth } from '../../../../language/text-width.ts';
+import { codeWidth, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Tile } from '../../../../projections/picture/cards.ts';
 import type { KeyState } from '../../../../projections/picture/parts.ts';
+import { shortKey } from '../../../../projections/picture/rows.ts';
 import { series, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import type { Box } from '../../../drawing/geometry.ts';
+import { LOW_TILE } from '../layout/cards-layout.ts';
 import { clamp } from '../layout/layout.ts';
 import { namesOf, styleOf } from './place.ts';
 
@@ -53,20 +55,13 @@ function spoken({ key, state, value, next = null, lock, owner }: Tile): string {
   return series(parts.filter((part) => part !== false));
 }
 
-/** Long keys usually differ at their ends, so the middle is left out. */
-function shortened(name: string, size: number, room: number): string {
-  if (codeWidth(name, size) <= room) return name;
-  const letters = Math.max(2, Math.floor(room / codeWidth('a', size)) - 1);
-  const start = fittingLength(name, Math.floor(letters / 3), 'start');
-  return `${name.slice(0, start)}…${name.slice(-fittingLength(name, letters - start, 'end'))}`;
-}
-
 export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Props): ReactNode {
   const { key, space, state, value, next, lock, owner } = tile;
-  const isLow = box.height < 40;
+  const isLow = box.height < LOW_TILE;
   const room = box.width - 8;
   const nameSize = box.height >= 72 ? 16 : box.width < 60 ? 12 : 14;
-  const name = shortened(printable(key) || shown(key), nameSize, isLow ? room * 0.6 : room);
+  const letters = Math.floor((isLow ? room * 0.6 : room) / codeWidth('a', nameSize));
+  const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const beside = room - codeWidth(name, nameSize) - 6;
   const tags = [namesOwner && owner, lock?.isPrimary === true && t('primary')].filter(Boolean);
   const tag = [tags.join(' · '), namesOwner ? owner : null].find(
@@ -78,7 +73,7 @@ export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Pro
   const sizeFor = (after: string): number =>
     (isLow ? beside : room) / (textWidth(now, 1, true) + 0.75 * textWidth(after, 1, true));
   const hasNext = then !== '' && (sizeFor(then) >= 14 || now === '');
-  const largest = isLow ? 16 : clamp(17, box.height * 0.4, 32);
+  const largest = isLow ? 16 : clamp(17, Math.min(box.height * 0.4, box.width * 0.3), 32);
   return (
     <button
       type="button"

@@ -18,7 +18,7 @@ import { useLive } from '../../../state/cluster/live.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../ring/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
-import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
+import { labelWidth, pathOf, withDirection, type Routes } from '../layout/routes.ts';
 import { Pill } from './pill.tsx';
 
 const MOST_DRAWN = 40;
@@ -32,7 +32,8 @@ const isTick = (flight: Flight): boolean =>
 
 /** The messages that explain the most come first, and keep their words the longest. */
 function rankOf(flight: Flight): number {
-  if (isTick(flight)) return 3;
+  if (isTick(flight)) return 4;
+  if (flight.doomed !== null) return 3;
   if (flight.kind === 'snapshot' || flight.heldAt !== null) return 0;
   return flight.kind.includes('vote') ? 1 : 2;
 }
@@ -115,11 +116,11 @@ export function MessageLayer({ rows, routes, lines }: Props): ReactNode {
   );
 }
 
-function spoken({ message, from, to, heldAt }: Flight): string {
-  const parts = { message: messageLabel(message), from, to };
+function spoken({ message: content, from, to, heldAt }: Flight): string {
+  const message = messageLabel(content);
   return heldAt === null
-    ? t('{message}, {from} to {to}', parts)
-    : t('{message}, {from} to {to}, held', parts);
+    ? t('{message}, {from} to {to}', { message, from, to })
+    : t('{message}, {from} to {to}, held', { message, from, to });
 }
 
 interface Message {
@@ -139,7 +140,7 @@ function messageOf(world: World, flight: Flight, routes: Routes): Message | null
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = look.words ?? messageLabel(flight.message);
   const said = flight.heldAt === null ? message : t('{message} (held)', { message });
-  const words = spotOn(lane, 1).x < spotOn(lane, 0).x ? `‹ ${said}` : `${said} ›`;
+  const words = withDirection(said, lane);
   return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words)) };
 }
 
@@ -150,6 +151,8 @@ function spotsAt(
   labels: readonly Box[],
 ) {
   const taken = [...labels];
+  // The chunks of one snapshot would all say the same.
+  const said = new Map<Lane, string | null>();
   const spots = messages.flatMap(({ flight, lane, words, clear }) => {
     const done = progressOf(flight, now);
     if (done === null) return [];
@@ -158,10 +161,14 @@ function spotsAt(
     const box = routes.labelAt(spot, labelWidth(words ?? ''));
     const hasWords =
       words !== null &&
+      said.get(lane) !== words &&
       taken.length < labels.length + MOST_WORDED &&
       routes.isClear(box) &&
       !taken.some((other) => overlaps(other, box));
-    if (hasWords) taken.push(box);
+    if (hasWords) {
+      taken.push(box);
+      said.set(lane, words);
+    }
     return [[flight.id, { ...(hasWords ? centreOf(box) : spot), part, hasWords }] as const];
   });
   return new Map(spots);

@@ -6,6 +6,7 @@ import { equalPlain } from '../../../../base/plain.ts';
 import { textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { timeLeft, type Card } from '../../../../projections/picture/cards.ts';
+import { asksForVotes } from '../../../../projections/raft/replica-status.ts';
 import { longName, series } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
@@ -42,11 +43,12 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const { store, region, status, role, notes, log, parts, received } = card;
   const tiles = parts.flatMap((part) => part.tiles);
   const size = box.width < 140 ? 12 : 14;
-  const inner = box.width - 2 * room.padding - 6;
+  const inner = box.width - 2 * room.padding - 4;
   const wordings = [3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
-  // A plain card is a follower's, so its news can take the place of that word.
-  const alone = status === 'follower' ? notes.slice(0, 1) : [];
-  const head = fitting([...wordings, ...alone, role], size, inner);
+  // The color tells a follower or a candidate, so its news can take the place of that word.
+  const alone = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
+  const head = fitting([...wordings, ...alone, role], size - 1, inner);
+  const fontSize = textWidth(head, size, true) <= inner ? size : size - 1;
   const hasMarks = textWidth(head, size, true) + 44 + 11 * log.length <= inner;
   const name = t('{store}, Region {region}', { store: longName(store), region });
   return (
@@ -54,7 +56,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
       className="replica"
       role="gridcell"
       tabIndex={-1}
-      style={{ ...styleOf(box), padding: `0 ${room.padding}px`, fontSize: size }}
+      style={{ ...styleOf(box), padding: `0 ${room.padding}px`, fontSize }}
       aria-label={series([name, role, ...notes])}
       aria-colindex={props.column}
       aria-rowspan={parts.length}
@@ -79,6 +81,13 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
           namesOwner={props.namesOwners}
           isSelected={tile.bound === props.selectedKey}
           isAfterSplit={tile.isAfterSplit || tile.bound === props.aimedKey}
+        />
+      ))}
+      {parts.slice(1).map(({ row }, i) => (
+        <i
+          key={row}
+          className="replica-border"
+          style={{ top: (box.height * (i + 1)) / parts.length }}
         />
       ))}
       {tiles.length === 0 && <p className="replica-empty ellipsis">{card.instead}</p>}

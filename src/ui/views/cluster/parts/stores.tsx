@@ -107,7 +107,7 @@ export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
           <div className="zone-frame" style={styleOf(grown(around([area, caption]), 4))} />
         )}
         <p className="store-group ellipsis" style={styleOf(caption)} title={captions[0]}>
-          {fitting(captions, 14, area.width - 8)}
+          <span>{fitting(captions, 14, area.width - 8)}</span>
         </p>
         {groupedBy === 'side' && before && <Tear gap={gap} />}
         {delay !== null && gap.width >= 56 && (

@@ -96,7 +96,7 @@ export function Stripes(props: Props): ReactNode {
             style={styleOf({ ...box, width: gutter - 14 })}
             aria-hidden="true"
           >
-            {borderText(row.startKey) ?? t('first key')}
+            {borderText(row.startKey, 12) ?? t('first key')}
           </span>
         ))}
     </>
