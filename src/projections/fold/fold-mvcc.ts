@@ -5,38 +5,51 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
-import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
+import { regionHolds } from '../../tikv/raftstore/region.ts';
 import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
 import {
   COLLECTED_KEPT,
   isVersion,
-  KEYS_KEPT,
   TIMESTAMPS_KEPT,
   VERSIONS_KEPT,
   valueOf,
   type KeyVersions,
   type LockRow,
-  type Transactions,
   type WriteRow,
 } from '../state/mvcc.ts';
 import { foldCollected, foldUnlocked } from './fold-transactions.ts';
-import { removeRow, rowOf, setRow } from './keyed-rows.ts';
+import { rowOf } from './keyed-rows.ts';
+import { noteChange, noVersions, ownStored, ownVersions, storeRow } from './stored-rows.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 
-/** A store has removed all versions and locks of a range. */
-export function foldRangeGone(world: World, at: Micros, node: NodeId, range: BytesRange): void {
+/** A store reports the rows of an entry before it reports the entry as applied. */
+function applyRow(world: World, node: NodeId, region: RegionId, row: KeyVersions): void {
+  const replica = world.replicas[node]?.[region];
+  noteChange(world, replica, (replica?.applied ?? 0) + 1, storeRow(world, node, row));
+}
+
+/** A store has removed all versions and locks of a range. Without a Region, it did so outside any log. */
+export function foldRangeGone(
+  world: World,
+  at: Micros,
+  node: NodeId,
+  range: BytesRange & { readonly region?: RegionId },
+): void {
   const all = world.transactions.versions[node] ?? [];
-  for (const { key, lock } of all)
-    if (lock !== null && isInRange(key, range)) foldUnlocked(world, at, key, lock.startTs);
-  if (all.length > 0) ownVersions(world)[node] = all.filter(({ key }) => !isInRange(key, range));
+  for (const { key, lock } of all.filter((row) => isInRange(row.key, range))) {
+    if (lock !== null) foldUnlocked(world, at, key, lock.startTs);
+    applyRow(world, node, range.region ?? 0, noVersions(key));
+  }
 }
 
 /** These rows are on the store's disk after all. They replace what it has applied to their keys since. */
 export function foldReturned(world: World, node: NodeId, rows: readonly KeyVersions[]): void {
-  const returned = new Set(rows.map(({ key }) => key));
-  const others = (world.transactions.versions[node] ?? []).filter(({ key }) => !returned.has(key));
-  ownVersions(world)[node] = [...rows, ...others].slice(-KEYS_KEPT);
+  const stored = ownStored(world, node);
+  for (const row of rows) storeRow(world, node, row);
+  stored.changes = stored.changes.filter(
+    ({ at, before }) => !('lock' in before) || at <= (rowOf(rows, before.key)?.changedAt ?? at),
+  );
 }
 
 /** A store has applied a change of a key's versions. Other events of the chapter change nothing here. */
@@ -44,9 +57,11 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
   if (event.type === 'mvcc/range-deleted') return foldRangeGone(world, at, node, event);
   if (!CHANGES.includes(event.type) || !('key' in event)) return;
   const { region, key } = event;
-  const versions = versionsOf(world, node, key);
+  const found = rowOf(world.transactions.versions[node] ?? [], key);
+  const versions: Own<KeyVersions> = found === undefined ? noVersions(key) : { ...found };
   versions.region = region;
   versions.changedAt = at;
+  applyRow(world, node, region, versions);
   switch (event.type) {
     case 'mvcc/lock-written':
       versions.lock = lockRowOf(event);
@@ -128,33 +143,6 @@ const CHANGES: readonly string[] = [
   'mvcc/value-removed',
 ];
 
-/** The rows of a key, made the newest of its store; of too many keys the one that changed first goes. */
-function versionsOf(world: World, node: NodeId, key: Bytes): Own<KeyVersions> {
-  const all = ownVersions(world);
-  const store = all[node] === undefined ? [] : own(world, all, node);
-  all[node] = store;
-  const found = rowOf(store, key);
-  if (found !== undefined) removeRow(store, found);
-  const kept = found === undefined ? newVersions(key) : { ...found };
-  setRow(store, kept);
-  if (store.length > KEYS_KEPT) removeRow(store, store[0]!);
-  return kept;
-}
-
-const ownVersions = (world: World): Own<Transactions['versions']> =>
-  own(world, own(world, world, 'transactions'), 'versions');
-
-const newVersions = (key: Bytes): KeyVersions => ({
-  key,
-  region: 0,
-  lock: null,
-  writes: [],
-  values: [],
-  collected: [],
-  dropped: 0,
-  changedAt: 0,
-});
-
 function putRow<Name extends 'writes' | 'values'>(
   versions: Own<KeyVersions>,
   name: Name,
@@ -183,55 +171,28 @@ export function foldTimestamps(world: World, event: PdEvent): void {
   while (given.length > TIMESTAMPS_KEPT) given.shift();
 }
 
-/**
- * A snapshot has replaced a store's data. It tells no single version, so each key is taken from the replica that has
- * applied most: what that one has beyond the snapshot the store learns from its log in a moment. The Region may have been
- * split since on those replicas, or here while this store had no part in it: only the keys say what is the Region's.
- */
-export function foldInstalled(world: World, node: NodeId, region: Region): void {
-  const { versions } = world.transactions;
-  const isInside = ({ key }: KeyVersions) => regionHolds(region, encodeKey(key));
-  const found = new Map<Bytes, Held>();
-  for (const [store, all] of Object.entries(versions)) {
-    if (store === node) continue;
-    for (const rows of all.filter(isInside)) {
-      const other = found.get(rows.key);
-      if (other === undefined || isAhead(world, { rows, store }, other))
-        found.set(rows.key, { rows, store });
-    }
-  }
-  const copied = [...found.values()].map(({ rows }) => ({ ...rows, region: region.id }));
-  const kept = (versions[node] ?? []).filter(
-    (rows) => rows.region !== region.id && !isInside(rows),
-  );
-  if (kept.length + copied.length > 0)
-    ownVersions(world)[node] = [...kept, ...copied].slice(-KEYS_KEPT);
-}
-
-interface Held {
-  readonly rows: KeyVersions;
-  readonly store: NodeId;
-}
-
-/** Of two replicas that hold a key: who has applied a later split, or more of the same Region. */
-function isAhead(world: World, a: Held, b: Held): boolean {
-  const replicaOf = ({ rows, store }: Held) => world.replicas[store]?.[rows.region];
-  const one = replicaOf(a);
-  const other = replicaOf(b);
-  const later = (one?.described?.epoch.version ?? 0) - (other?.described?.epoch.version ?? 0);
-  return later === 0 ? (one?.applied ?? 0) > (other?.applied ?? 0) : later > 0;
-}
-
 /** A disk is gone with its versions. */
 export function foldDestroyed(world: World, node: NodeId): void {
   delete ownVersions(world)[node];
 }
 
-/** A store has no replica of the Region any more, and no data of it. */
-export function foldRemoved(world: World, node: NodeId, region: RegionId): void {
-  const { versions } = world.transactions;
-  const kept = versions[node]?.filter((rows) => rows.region !== region);
-  if (kept !== undefined) ownVersions(world)[node] = kept;
+/** A store drops its rows of a Region, for good or for the snapshot at `index`. Call while it still has the replica. */
+export function foldRemoved(
+  world: World,
+  node: NodeId,
+  region: RegionId,
+  index = Number.MAX_SAFE_INTEGER,
+): void {
+  const { [region]: replica, ...rest } = world.replicas[node] ?? {};
+  const others = Object.values(rest);
+  for (const row of world.transactions.versions[node]?.filter((each) => each.region === region) ??
+    []) {
+    // A store that lost power may have stored a split that it never reported.
+    const bound = encodeKey(row.key);
+    const heir = others.find(({ described }) => described && regionHolds(described, bound));
+    if (heir !== undefined) storeRow(world, node, { ...row, region: heir.region });
+    else noteChange(world, replica, index, storeRow(world, node, noVersions(row.key)));
+  }
 }
 
 /** A store has applied a split: the keys of a part are that part's from here on, as far as this store knows. */

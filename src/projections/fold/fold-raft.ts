@@ -10,6 +10,7 @@ import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import { storeOfPeer } from '../cluster/region.ts';
 import { foldRegionData } from './fold-data.ts';
+import { foldApplied, foldRestarted } from './fold-stored.ts';
 import { emptyLog, takeEntries, truncateLog } from '../state/log-window.ts';
 import {
   beginLeadership,
@@ -69,6 +70,7 @@ export function foldRaftstore(
       return;
     case 'raftstore/applied':
       replica.applied = event.index;
+      foldApplied(world, replica, event);
       return foldRegionData(world, replica, event);
     case 'raftstore/hibernated':
       replica.sleep = { asleep: true, since: at };
@@ -89,6 +91,7 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
   takeEntries(world, log, event.log);
   log.lastIndex = lastIndex;
   const lastTerm = event.log.at(-1)?.term ?? term;
+  const old = world.replicas[store]?.[region.id];
   putReplica(world, {
     ...newReplica(store, region.id, peer),
     described: region,
@@ -105,6 +108,7 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
     disk: { term, vote, lastIndex, lastTerm },
     ...(event.mergingInto !== undefined && { mergingInto: event.mergingInto }),
   });
+  foldRestarted(world, store, event, old);
   termSpan(world, { region: region.id, term, at });
 }
 

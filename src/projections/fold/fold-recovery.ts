@@ -23,8 +23,10 @@ import {
   type SurvivingLog,
 } from '../state/recovery.ts';
 import type { LogEntry } from '../state/raft.ts';
+import { TXN_KEYS } from '../state/stored.ts';
 import type { World } from '../state/world.ts';
 import { foldDestroyed } from './fold-mvcc.ts';
+import { addGap } from './stored-rows.ts';
 
 export function foldRecoveryStage(
   world: World,
@@ -40,7 +42,11 @@ export function foldRecoveryStage(
   if (stage === 'Finished' && before !== null)
     recovery.applied = except(recovery.applied, before.lost);
   // A buried store never starts again, so the versions on its disk count for nothing.
-  if (before === null) for (const id of failed) foldDestroyed(world, storeNode(id));
+  if (before === null)
+    for (const id of failed) {
+      foldDestroyed(world, storeNode(id));
+      addGap(world, storeNode(id), TXN_KEYS);
+    }
 }
 
 const entryKey = ({ region, index, at }: AppliedEntry): string => `${region.id} ${index} ${at}`;

@@ -9,7 +9,6 @@ import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts'
 import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-destroyed-ranges.ts';
 import {
   foldDestroyed,
-  foldInstalled,
   foldMergedVersions,
   foldRemoved,
   foldSplitVersions,
@@ -41,9 +40,10 @@ import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldProgram, foldProgramCut } from './fold-program.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { foldForced, foldLoss, foldOutdated } from './fold-recovery.ts';
+import { foldGenerated, foldInstalled, foldRecovered } from './fold-stored.ts';
 import type { IgnoredEvent } from './ignored.ts';
 import { markFault } from './fold-timeline.ts';
-import type { Own } from '../state/copy-on-write.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
 import { withWrittenRule } from '../../tikv/written-rules.ts';
@@ -80,7 +80,10 @@ const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked
   const { type, node } = event;
   foldNode(world, at, event);
   foldDestroyLost(world, at, node);
-  if (type === 'node/destroyed') foldDestroyed(world, node);
+  if (type === 'node/destroyed') {
+    foldDestroyed(world, node);
+    delete own(world, world, 'stored')[node];
+  }
   foldAbandoned(world, at, node);
   foldProgramCut(world, at, node);
   if (!isPdNode(node)) return;
@@ -108,7 +111,10 @@ const inMerge: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, even
 
 const inRecovery: Fold<
   EventOf<`raftstore/${'region-recreated' | 'region-salvaged' | 'members-edited'}`>
-> = (world, _at, { node }, event) => foldLoss(world, node, event);
+> = (world, _at, { node }, event) => {
+  foldLoss(world, node, event);
+  if (event.type !== 'raftstore/members-edited') foldRecovered(world, node, event);
+};
 
 const inProgram: Fold<EventOf<`client/outside-${string}`>> = (world, at, { node }, event) =>
   foldProgram(world, at, node, event);
@@ -227,11 +233,14 @@ const FOLDS: { readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent>]: Fold
     'raftstore/peer-destroyed': (world, at, { node }, event) => {
       foldMerge(world, at, node, event);
       if (event.reason === 'outdated') foldOutdated(world, node, event.region);
-      foldRaftstore(world, at, node, event);
       if (!isTakenOver(world, node, event.region)) foldRemoved(world, node, event.region);
+      foldRaftstore(world, at, node, event);
     },
+    'raftstore/snapshot-generated': (world, _at, { node }, event) =>
+      foldGenerated(world, node, event),
     'raftstore/snapshot-installed': (world, at, { node }, event) => {
       foldRaftstore(world, at, node, event);
+      foldRemoved(world, node, event.region, event.index);
       foldInstalled(world, node, event.to);
     },
     'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),

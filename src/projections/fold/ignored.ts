@@ -37,7 +37,6 @@ export type IgnoredEvent =
   | 'raftstore/proposed'
   | 'raftstore/request-refused'
   | 'raftstore/slow-leader-resigning'
-  | 'raftstore/snapshot-generated'
   | 'raftstore/snapshot-generating'
   | 'raftstore/snapshot-refused'
   | 'raftstore/snapshot-sending'

@@ -1,4 +1,4 @@
-// A snapshot tells no single version: what a store has then is taken from the stores that have it already.
+// The journal does not list a snapshot's versions, so a store gets those that the leader had when it made the snapshot.
 
 import { beforeEach, expect, test } from 'vitest';
 import { regionOf, HandJournal, type RegionSpec } from '../../testing/fixtures/hand-journal.ts';
@@ -39,6 +39,18 @@ function split(node: NodeId): void {
   journal.begin({ ...SPEC, id: 2, to: 'm', version: 5, last: 5 }, [Number(node.slice(1))]);
 }
 
+function generate({ id: region }: Region): void {
+  const size = { keys: 0, bytes: 0 };
+  journal.tell('s1', {
+    type: 'raftstore/snapshot-generated',
+    region,
+    to: 0,
+    index: 9,
+    term: 6,
+    ...size,
+  });
+}
+
 function install(node: NodeId, to: Region): void {
   const peer = to.peers[0]?.id ?? 0;
   const told = { peer, term: 6, vote: 0, commit: 9, applied: 9, firstIndex: 10, lastIndex: 9 };
@@ -54,17 +66,20 @@ function rowsOn(store: NodeId): [string, number, string | null | undefined][] {
   return rows.map(({ key, region, writes }) => [key, region, writes[0]?.shortValue]);
 }
 
-test('a store that left a Region, and comes back after its split, has what the others have', () => {
+test('a store that left a Region, and comes back after its split, has what the snapshot holds', () => {
   journal.tell('s3', { type: 'raftstore/peer-destroyed', region: 1, peer: 13, reason: 'removed' });
   expect(rowsOn('s3')).toEqual([]);
   for (const store of ['s1', 's2']) split(store);
   for (const store of ['s1', 's2']) write(store, 2, 'ann', 'new');
+  generate(LEFT);
+  write('s1', 2, 'ann', 'too new');
   install('s3', LEFT);
   expect(rowsOn('s3')).toEqual([['ann', 2, 'new']]);
 });
 
 test('a snapshot of before a split that the others have applied brings both parts', () => {
   for (const store of ['s1', 's2']) write(store, 1, 'zoe', 'old');
+  generate(WHOLE);
   for (const store of ['s1', 's2']) split(store);
   install('s4', WHOLE);
   expect(rowsOn('s4')).toEqual([

@@ -11,21 +11,31 @@ import { regionStatesOn, type RaftApplyState } from '../../tikv/raftstore/engine
 import { decodeRawKey, decodeRawValue } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { foldVersions } from './fold-mvcc.ts';
+import { addGap, storeRow } from './stored-rows.ts';
 import { own } from '../state/copy-on-write.ts';
 import { KEYS_KEPT } from '../state/mvcc.ts';
+import { TXN_KEYS } from '../state/stored.ts';
 import { newWorld, type World } from '../state/world.ts';
 
 export function worldOnDisks(disks: readonly (readonly [NodeId, DiskImage])[]): World {
   const world = newWorld();
   for (const [node, disk] of disks) {
     if (parseNodeId(node)?.kind !== 'store') continue;
-    const regions = regionsOn(disk);
+    const regions = regionStatesOn(disk).filter(
+      ({ state }) => state === 'Normal' || state === 'Merging',
+    );
     const rows = bytesOn(disk, 'cf_default');
-    for (const region of regions) rememberData(world, disk, region, rows);
-    for (const event of eventsOfDisk(shownPart(disk))) {
-      const home = regions.find((each) => regionHolds(each, encodeKey(event.key)));
+    for (const { state, region } of regions) {
+      const data = rawPairs(rowsBetween(rows, region.startKey, region.endKey));
+      for (const [key, value] of data) storeRow(world, node, { key, value, changedAt: 0 });
+      if (state === 'Normal') rememberData(world, disk, region, data);
+    }
+    const events = eventsOfDisk(shownPart(disk));
+    for (const event of events) {
+      const home = regions.find(({ region }) => regionHolds(region, encodeKey(event.key)))?.region;
       if (home !== undefined) foldVersions(world, 0, node, { ...event, region: home.id });
     }
+    if (new Set(events.map(({ key }) => key)).size >= KEYS_KEPT) addGap(world, node, TXN_KEYS);
   }
   return world;
 }
@@ -52,19 +62,17 @@ function shownPart(disk: DiskImage): DiskImage {
   return { cf_default: shown(values), cf_lock: locks, cf_write: shown(writes) };
 }
 
-const regionsOn = (disk: DiskImage): Region[] =>
-  regionStatesOn(disk).flatMap(({ state, region }) => (state === 'Normal' ? [region] : []));
+const rawPairs = (rows: Rows): Rows =>
+  rows.flatMap(([engineKey, stored]) => {
+    const key = decodeRawKey(engineKey);
+    const value = decodeRawValue(stored);
+    return key === null || value === null ? [] : [[key, value] as const];
+  });
 
 /** Of all replicas, the one that has applied most says what the Region holds. */
-function rememberData(world: World, disk: DiskImage, region: Region, rows: Rows): void {
+function rememberData(world: World, disk: DiskImage, region: Region, data: Rows): void {
   const state = disk.apply_state?.find(([id]) => id === region.id)?.[1];
   const applied = (state as unknown as RaftApplyState | undefined)?.appliedIndex ?? 0;
   if (applied <= (world.regions[region.id]?.applied ?? 0)) return;
-  const data: [string, string][] = [];
-  for (const [engineKey, stored] of rowsBetween(rows, region.startKey, region.endKey)) {
-    const key = decodeRawKey(engineKey);
-    const value = decodeRawValue(stored);
-    if (key !== null && value !== null) data.push([key, value]);
-  }
   own(world, world, 'regions')[region.id] = { region, applied, data, whole: true };
 }

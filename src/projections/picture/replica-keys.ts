@@ -1,52 +1,286 @@
 // The keys of a range, and what each replica itself holds of them.
 
+import type { Bytes } from '../../base/bytes.ts';
+import { countWhile } from '../../base/sorted.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import type { Bounds } from '../../tikv/raftstore/region.ts';
+import { regionsOverlap, type Bounds } from '../../tikv/raftstore/region.ts';
+import { isAlive, leaderOf, replicasOf } from '../cluster/questions.ts';
 import { mapRegions, regionAt } from '../cluster/region-map.ts';
-import { newestValue, versionsOn } from '../state/mvcc.ts';
+import type { Own } from '../state/copy-on-write.ts';
+import { isVersion, type KeyVersions } from '../state/mvcc.ts';
 import type { Replica } from '../state/raft.ts';
-import { dataAt } from '../state/region-data.ts';
-import type { World } from '../state/world.ts';
+import { writesIn } from '../state/recovery.ts';
+import { rawRowsIn, rowAt, rowsIn, spaceOf, TXN_KEYS, type Row } from '../state/stored.ts';
+import { untilChange } from '../state/until-change.ts';
+import type { StableWorld, World } from '../state/world.ts';
 import type { HeldKey, KeyName, ListedKey } from './parts.ts';
+import {
+  FRESH_FOR,
+  isNews,
+  newsOf,
+  pendingOn,
+  rowOn,
+  undoneOn,
+  untilInputsChange,
+  valueIn,
+  versionsOf,
+  waitingIn,
+} from './store-keys.ts';
 
-export function keysIn(world: World, { startKey, endKey }: Bounds): readonly ListedKey[] {
-  const found = new Map<string, ListedKey>();
-  const add = (name: KeyName, isLocked: boolean, changedAt: Micros): void => {
-    const bound = boundOf(name.space, name.key);
-    if (bound >= startKey && (endKey === '' || bound < endKey) && (isLocked || !found.has(bound)))
-      found.set(bound, { ...name, bound, isLocked, isChanging: false, changedAt });
-  };
-  for (const { data } of Object.values(world.regions))
-    for (const [key] of data) add({ space: 'raw', key }, false, 0);
-  for (const { key, lock, changedAt } of Object.values(world.transactions.versions).flat())
-    add({ space: 'txn', key }, lock !== null, changedAt);
-  return [...found.values()].toSorted((a, b) => (a.bound < b.bound ? -1 : 1));
-}
+type Holder = Replica & { readonly described: Bounds };
 
-export const isListComplete = (_world: World, _range: Bounds): boolean => true;
+const isWithin = ({ startKey, endKey }: Bounds, bound: Bytes): boolean =>
+  bound >= startKey && (endKey === '' || bound < endKey);
 
-export function heldKey(world: World, replica: Replica, name: KeyName, _now: Micros): HeldKey {
-  const region = world.regions[replica.region];
-  if (!replica.initialized || region === undefined) return { state: 'absent', value: null };
-  const row = name.space === 'txn' ? versionsOn(world.transactions, replica.store, name.key) : null;
-  const value = name.space === 'raw' ? dataAt(region, name.key) : row && newestValue(row);
-  if (!row?.lock) return { state: value === null ? 'absent' : 'applied', value };
-  const lock = { startTs: Number(row.lock.startTs), isPrimary: row.lock.primary === name.key };
-  return { state: 'locked', value, next: row.lock.shortValue, lock };
-}
+/** A destroyed disk has no entry in `stored`. */
+const hasData = (world: StableWorld, replica: Replica): replica is Holder =>
+  replica.initialized && replica.described !== null && replica.store in world.stored;
 
-export function lockedRegions(world: World): ReadonlyMap<NodeId, ReadonlySet<RegionId>> {
-  const map = mapRegions(world);
-  return new Map(
-    Object.entries(world.transactions.versions).map(([store, rows]) => [
-      store,
-      new Set(rows.flatMap(({ key, lock }) => (lock && regionAt(map, boundOf('txn', key))) ?? [])),
-    ]),
+const holdersOf = untilChange((world) =>
+  Object.values(world.replicas).map((replicas) => Object.values(replicas)),
+);
+
+const holdersIn = (world: World, range: Bounds): Holder[] =>
+  holdersOf(world).flatMap((replicas) =>
+    replicas.filter(
+      (each): each is Holder =>
+        regionsOverlap(each.described ?? range, range) && hasData(world, each),
+    ),
   );
+
+/** It has restarted from before changes that the world can no longer take back, and has yet to apply them again. */
+const isUnknown = ({ stored }: World, { store, region, applied }: Replica): boolean =>
+  applied < (stored[store]?.forgotten[region] ?? 0);
+
+const lockIn = (row: Row | undefined): KeyVersions['lock'] =>
+  row && 'lock' in row ? row.lock : null;
+
+const isPresent = (row: Row): boolean => lockIn(row) !== null || valueIn(row) !== null;
+
+type Listed = Own<ListedKey>;
+
+const newListed = (space: KeyName['space'], key: Bytes): Listed => ({
+  space,
+  key,
+  bound: boundOf(space, key),
+  isLocked: false,
+  isChanging: false,
+  changedAt: 0,
+});
+
+/** One replica's rows of one key space, in key order. */
+interface Column {
+  readonly rows: readonly Row[];
+  readonly range: Bounds;
+  readonly isRunning: boolean;
 }
 
-export const keySpacesOf = (world: World): { raw: boolean; txn: boolean } => ({
-  raw: Object.values(world.regions).some(({ data }) => data.length > 0),
-  txn: Object.values(world.transactions.versions).some((rows) => rows.length > 0),
+const appliedKeys = untilInputsChange<readonly ListedKey[]>();
+
+/** Every key of the range that some replica has applied, locked, waiting in its log or just undone, in key order. */
+export function keysIn(world: World, range: Bounds): readonly ListedKey[] {
+  const holders = holdersIn(world, range);
+  const [raw = [], txn = []] = (['raw', 'txn'] as const).map((space) => {
+    const columns = holders.map(({ store, described }): Column => {
+      const rows: Row[] =
+        space === 'raw'
+          ? rawRowsIn(world.stored[store]!.raw, range)
+          : rowsIn(versionsOf(world, store), range);
+      return { rows: rowsIn(rows, described), range: described, isRunning: isAlive(world, store) };
+    });
+    const inputs = ([] as unknown[]).concat(...columns.flatMap((each) => Object.values(each)));
+    return appliedKeys(`${space} ${range.startKey}`, inputs, () => mergeColumns(columns));
+  });
+  const listed = raw.concat(txn);
+  for (const holder of holders) {
+    const add = (more: Listed, isNew: boolean): void => {
+      const { bound } = more;
+      if (!isWithin(range, bound) || !isWithin(holder.described, bound)) return;
+      const place = countWhile(listed, (each) => each.bound < bound);
+      const known = listed[place];
+      if (known?.bound === bound)
+        listed[place] = {
+          ...known,
+          isChanging: known.isChanging || more.isChanging,
+          changedAt: Math.max(known.changedAt, more.changedAt),
+        };
+      else if (isNew) listed.splice(place, 0, more);
+    };
+    for (const space of ['raw', 'txn'] as const) {
+      for (const [key, { value }] of pendingOn(world, holder)[space])
+        add({ ...newListed(space, key), isChanging: true }, value !== null);
+      for (const [key, { at }] of undoneOn(world, holder)[space])
+        if (world.at < at + FRESH_FOR) add({ ...newListed(space, key), changedAt: at }, true);
+    }
+  }
+  return listed;
+}
+
+/** Walks all columns side by side, which spares a map and a sort of thousands of keys. */
+function mergeColumns(columns: readonly Column[]): ListedKey[] {
+  const listed: ListedKey[] = [];
+  const cursors = columns.map((column) => ({ column, place: 0 }));
+  for (;;) {
+    let first: Row | undefined;
+    for (const { column, place } of cursors) {
+      const row = column.rows[place];
+      if (row !== undefined && (first === undefined || row.key < first.key)) first = row;
+    }
+    if (first === undefined) return listed;
+    const key = newListed(spaceOf(first), first.key);
+    let exists = false;
+    let seen: Bytes | null | undefined;
+    for (const cursor of cursors) {
+      const { rows, range, isRunning } = cursor.column;
+      const row = rows[cursor.place]?.key === first.key ? rows[cursor.place++] : undefined;
+      const value = row === undefined ? null : valueIn(row);
+      exists ||= value !== null;
+      key.isLocked ||= lockIn(row) !== null;
+      key.changedAt = Math.max(key.changedAt, row?.changedAt ?? 0);
+      if (!isRunning || (row === undefined && !isWithin(range, key.bound))) continue;
+      key.isChanging ||= seen !== undefined && seen !== value;
+      seen = value;
+    }
+    if (exists || key.isLocked) listed.push(key);
+  }
+}
+
+/** It is false if the world's limits may have dropped keys of this range. */
+export const isListComplete = (world: World, range: Bounds): boolean =>
+  !holdersIn(world, range).some(
+    (holder) =>
+      isUnknown(world, holder) ||
+      holder.log.firstKept > holder.applied + 1 ||
+      world.stored[holder.store]!.gaps.some((gap) => regionsOverlap(gap, range)),
+  );
+
+/** A key whose value is not kept still has its `lock` and `next`, if those are known. */
+export function heldKey(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
+  const { space, key } = name;
+  const { store } = replica;
+  const bound = boundOf(space, key);
+  if (!hasData(world, replica) || !isWithin(replica.described, bound))
+    return { state: 'absent', value: null };
+  if (isUnknown(world, replica)) return { state: 'not-kept', value: null };
+  const row = rowOn(world, store, name);
+  const value = row === undefined ? null : valueIn(row);
+  const versions = row && 'lock' in row ? row : undefined;
+  const isKept =
+    value !== null ||
+    versions?.writes.find(isVersion)?.writeType === 'Delete' ||
+    !(versions?.dropped || world.stored[store]!.gaps.some((gap) => isWithin(gap, bound)));
+  if (versions?.lock) {
+    const next = waitingIn(versions);
+    const lock = {
+      startTs: Number(versions.lock.startTs),
+      isPrimary: versions.lock.primary === key,
+    };
+    return {
+      state: isKept ? 'locked' : 'not-kept',
+      value,
+      lock,
+      ...(next !== undefined && { next }),
+    };
+  }
+  if (!isKept) return { state: 'not-kept', value };
+  const pending = pendingOn(world, replica)[space].get(key);
+  if (pending !== undefined) {
+    const state = pending.entry.index > replica.persistedIndex ? 'memory' : 'disk';
+    if (state === 'disk' || isAlive(world, store)) return { state, value, next: pending.value };
+  }
+  const undone = undoneOn(world, replica)[space].get(key);
+  if (undone !== undefined && now < undone.at + FRESH_FOR && undone.value !== value)
+    return { state: 'undone', value, next: undone.value };
+  if (row === undefined || value === null) return { state: 'absent', value };
+  return {
+    state:
+      isAlive(world, store) && isJustCommitted(world, store, row, now) ? 'committed' : 'applied',
+    value,
+  };
+}
+
+function isJustCommitted(world: World, store: NodeId, row: Row, now: Micros): boolean {
+  const { key, changedAt } = row;
+  const isRecent = now < changedAt + FRESH_FOR;
+  const first = isRecent ? newsOf(world)['lock' in row ? 'commit' : 'raw'].get(key) : undefined;
+  const content = isNews(world, store, changedAt, first) ? first?.content : undefined;
+  if (!('lock' in row))
+    return (
+      content !== undefined &&
+      writesIn(content).findLast(([each]) => each === key)?.[1] === row.value
+    );
+  const { startTs, commitTs } = row.writes.find(isVersion)!;
+  if (!(content?.type === 'txn' && content.startTs === startTs) && !unfinished(world).has(startTs))
+    return false;
+  // A lock whose transaction has passed its commit point already decides what readers get.
+  return !Object.keys(world.stored).some((other) => {
+    const theirs = rowAt(versionsOf(world, other), key);
+    if (theirs === undefined) return false;
+    const owner =
+      waitingIn(theirs) === undefined
+        ? undefined
+        : world.transactions.list.findLast((txn) => txn.startTs === theirs.lock?.startTs);
+    return (
+      Number(theirs.writes.find(isVersion)?.commitTs) > Number(commitTs) ||
+      (owner !== undefined &&
+        owner.committedAt !== null &&
+        (owner.commitTs ?? Infinity) > Number(commitTs) &&
+        owner.startTs !== startTs)
+    );
+  });
+}
+
+/** Each store's locks, with the Region that has the key today. */
+const locksOf = untilChange((world) => {
+  const map = mapRegions(world);
+  return Object.entries(world.transactions.versions).map(([store, rows]) => ({
+    store,
+    locks: rows
+      .filter(({ lock }) => lock !== null)
+      .flatMap(({ key, lock }) => {
+        const region = regionAt(map, boundOf('txn', key));
+        return region === null ? [] : { region, startTs: lock!.startTs };
+      }),
+  }));
 });
+
+/** The transactions that have a lock on a leader or, without one, on a replica that has applied as much as any other. */
+const unfinished = untilChange((world) => {
+  const decides = (store: NodeId, region: RegionId): boolean => {
+    const leader = leaderOf(world, region);
+    if (leader !== null) return leader.store === store;
+    const applied = world.replicas[store]?.[region]?.applied ?? 0;
+    return replicasOf(world, region).every(
+      (other) => other.applied <= applied || !isAlive(world, other.store),
+    );
+  };
+  const found = new Set<number | 'max'>();
+  for (const { store, locks } of locksOf(world))
+    for (const { region, startTs } of locks)
+      if (!found.has(startTs) && decides(store, region)) found.add(startTs);
+  return found;
+});
+
+/** For each store, the Regions in whose range it has a lock. */
+export const lockedRegions = untilChange(
+  (world): ReadonlyMap<NodeId, ReadonlySet<RegionId>> =>
+    new Map(
+      locksOf(world).map(({ store, locks }) => [store, new Set(locks.map(({ region }) => region))]),
+    ),
+);
+
+/** Whether any keys of each kind exist. */
+export const keySpacesOf = untilChange((world): { raw: boolean; txn: boolean } => ({
+  raw: Object.entries(world.stored).some(
+    ([store, { raw }]) =>
+      raw.length > 0 &&
+      Object.values(world.replicas[store] ?? {}).some(
+        ({ described }) =>
+          described &&
+          described.startKey < TXN_KEYS.startKey &&
+          rawRowsIn(raw, described).length > 0,
+      ),
+  ),
+  txn: Object.values(world.transactions.versions).some((rows) => rows.some(isPresent)),
+}));

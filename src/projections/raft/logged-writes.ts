@@ -1,9 +1,12 @@
-// What the entries of one log do to raw keys.
+// What entries of a replica's log do to raw keys.
 
-import type { Bytes } from '../../base/bytes.ts';
-import type { RegionState } from '../state/cluster.ts';
+import { isInRange, type Bytes } from '../../base/bytes.ts';
+import { boundsOf } from '../../tikv/raftstore/key-space.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
-import { dataAt } from '../state/region-data.ts';
+import { writesIn } from '../state/recovery.ts';
+import { rawRowsIn } from '../state/stored.ts';
+import type { StableWorld } from '../state/world.ts';
+import { lastIndexOf } from './entry.ts';
 
 export interface Written {
   /** It is null after a delete. */
@@ -12,52 +15,27 @@ export interface Written {
   readonly entry: LogEntry;
 }
 
-/** For each key that an applied entry names, the index of the last such entry. */
-export function appliedIndexes(
-  { applied }: RegionState,
-  replicas: readonly Replica[],
-): Map<Bytes, number> {
-  const indexes = new Map<Bytes, number>();
-  const note = (key: Bytes, index: number) =>
-    indexes.set(key, Math.max(index, indexes.get(key) ?? 0));
-  for (const { log, commit } of replicas)
-    for (const { index, content } of log.entries) {
-      if (index > Math.min(commit, applied)) break;
-      if ('key' in content) note(content.key, index);
-      if (content.type === 'batch') for (const [key] of content.writes) note(key, index);
-    }
-  return indexes;
+/** A store that is down has only the entries on its disk. */
+export function entriesAfter(world: StableWorld, replica: Replica, index: number): LogEntry[] {
+  const { entries, firstKept } = replica.log;
+  const placeAfter = (each: number): number => Math.max(0, each + 1 - firstKept);
+  return entries.slice(placeAfter(index), placeAfter(lastIndexOf(world, replica)));
 }
 
 /** The value that these entries leave for each key that they change. */
-export function writesIn(
+export function loggedWrites(
+  world: StableWorld,
+  { store }: Replica,
   entries: readonly LogEntry[],
-  state: RegionState,
-  appliedAt: ReadonlyMap<Bytes, number>,
 ): Map<Bytes, Written> {
   const written = new Map<Bytes, Written>();
-  const write = (entry: LogEntry, key: Bytes, value: Bytes | null) =>
-    written.set(key, { value, entry });
   for (const entry of entries) {
-    const { content, index } = entry;
-    if (content.type === 'put') write(entry, content.key, content.value);
-    else if (content.type === 'delete') write(entry, content.key, null);
-    else if (content.type === 'batch')
-      for (const [key, value] of content.writes) write(entry, key, value);
-    else if (content.type === 'cas') {
-      const { key, previous, value } = content;
-      const before = written.get(key);
-      // If the value before it is older than the log, the Region's data tells how the comparison went.
-      const expected = index <= (appliedAt.get(key) ?? 0) ? value : previous;
-      const swaps =
-        before === undefined ? dataAt(state, key) === expected : before.value === previous;
-      if (swaps) write(entry, key, value);
-    } else if (content.type === 'delete-range' && content.space === 'raw') {
-      const { from, to } = content;
-      const present = index > state.applied ? state.data.map(([key]) => key) : [];
-      for (const key of [...written.keys(), ...present])
-        if (key >= from && (to === '' || key < to)) write(entry, key, null);
-    }
+    const { content } = entry;
+    for (const [key, value] of writesIn(content)) written.set(key, { value, entry });
+    if (content.type !== 'delete-range' || content.space !== 'raw') continue;
+    const rows = rawRowsIn(world.stored[store]?.raw ?? [], boundsOf('raw', content));
+    for (const key of [...written.keys(), ...rows.map((row) => row.key)])
+      if (isInRange(key, content)) written.set(key, { value: null, entry });
   }
   return written;
 }

@@ -1,5 +1,4 @@
-// The newest keys of a Region, and what each store itself holds of them. A store's value comes from its own log, or else
-// from the Region's data as it was at that store's applied index.
+// The newest keys of a Region, and what each store itself holds of them, in its log or else in its data.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
@@ -8,13 +7,11 @@ import { regionHolds } from '../../tikv/raftstore/region.ts';
 import { replicasOf } from '../cluster/questions.ts';
 import type { RegionState } from '../state/cluster.ts';
 import { newestValue } from '../state/mvcc.ts';
-import type { LogEntry, Replica } from '../state/raft.ts';
-import { lacksWithin } from '../state/recovery.ts';
-import { dataAt } from '../state/region-data.ts';
+import type { Replica } from '../state/raft.ts';
+import { rawRowsIn, rowAt, type RawRow } from '../state/stored.ts';
 import { untilChange } from '../state/until-change.ts';
 import type { World } from '../state/world.ts';
-import { lastIndexOf } from './entry.ts';
-import { appliedIndexes, writesIn, type Written } from './logged-writes.ts';
+import { entriesAfter, loggedWrites } from './logged-writes.ts';
 import { freshWrite } from './fresh-write.ts';
 import { hasEntry, type HasWrite } from './writes.ts';
 
@@ -62,10 +59,10 @@ export function regionKeys(world: World, region: RegionId): RegionKeys {
 /** The keys of one key space. */
 interface Source {
   readonly space: KeySpace;
-  /** Keys on which the stores may differ, each with the index of the entry that wrote it last. */
+  /** The keys that may be followed, each with the index of the entry that wrote it last, or 0. */
   readonly recent: ReadonlyMap<Bytes, number>;
-  /** All keys that the Region has applied, if `recent` may lack some. */
-  readonly applied: RegionState['data'];
+  /** How many keys the replica has besides those. */
+  readonly countRest: (replica: Replica) => number;
   readonly furthest: Replica;
   readonly held: (replica: Replica, key: Bytes, isExact: boolean) => HeldValue;
 }
@@ -77,12 +74,9 @@ function findKeys(world: World, region: RegionId): RegionKeys {
   );
   if (state === undefined || replicas.length === 0) return NO_KEYS;
   const sources = [rawKeys(world, state, replicas), txnKeys(world, state, replicas)];
-  const candidates = sources.flatMap((source) => {
-    const old = source.applied.slice(0, source.recent.size + KEYS_FOLLOWED);
-    const unlogged = old.flatMap(([key]) => (source.recent.has(key) ? [] : { key, index: 0 }));
-    const logged = Array.from(source.recent, ([key, index]) => ({ key, index }));
-    return [...logged, ...unlogged].map(({ key, index }) => ({ source, key, index }));
-  });
+  const candidates = sources.flatMap((source) =>
+    Array.from(source.recent, ([key, index]) => ({ source, key, index })),
+  );
   const isFresh = freshWrite(world);
   const followed: FollowedKey[] = [];
   for (const { source, key } of candidates.toSorted((a, b) => b.index - a.index)) {
@@ -101,24 +95,21 @@ function findKeys(world: World, region: RegionId): RegionKeys {
   }
   const others = replicas.map((replica) => [
     replica.store,
-    sources.reduce((sum, source) => sum + countOthers(state, source, replica, followed), 0),
+    sources.reduce((sum, source) => sum + countOthers(source, replica, followed), 0),
   ]);
   return { followed, others: Object.fromEntries(others) };
 }
 
 function countOthers(
-  state: RegionState,
-  { space, recent, applied, held }: Source,
+  { space, recent, countRest, held }: Source,
   replica: Replica,
   followed: readonly FollowedKey[],
 ): number {
   if (!replica.initialized) return 0;
   const shown = followed.filter((each) => each.space === space).map(({ key }) => key);
-  let count = applied.length;
-  for (const key of new Set([...recent.keys(), ...shown])) {
-    if (space === 'raw' && dataAt(state, key) !== null) count -= 1;
+  let count = countRest(replica);
+  for (const key of recent.keys())
     if (!shown.includes(key) && held(replica, key, false).value !== null) count += 1;
-  }
   return count;
 }
 
@@ -131,54 +122,47 @@ function holds({ region }: RegionState, space: KeySpace, key: Bytes): boolean {
   return isWhole || regionHolds(region, boundOf(space, key));
 }
 
-/**
- * The Region's data is ahead of a replica that lags. These are the values that the entries in between replaced. The logs
- * cannot tell them, because a log may have been compacted or destroyed.
- */
-function olderValues(
-  world: World,
-  state: RegionState,
-  { applied, described }: Replica,
-): Map<Bytes, Bytes | null> {
-  if (described === null || applied >= state.applied) return new Map();
-  const log = { region: described, applied, tail: [] };
-  const missed = world.recovery.applied.filter((entry) => lacksWithin(state.region, log, entry));
-  return new Map(missed.flatMap(({ before }) => before).toReversed());
-}
-
 function rawKeys(world: World, state: RegionState, replicas: readonly Replica[]): Source {
-  const entriesOf = (replica: Replica, upTo: number): LogEntry[] =>
-    replica.log.entries.filter(({ index }) => index <= upTo);
-  const appliedAt = appliedIndexes(state, replicas);
-  const logs = new Map<Replica, ReadonlyMap<Bytes, Written>>(
-    replicas.map((replica) => [
-      replica,
-      writesIn(entriesOf(replica, lastIndexOf(world, replica)), state, appliedAt),
-    ]),
+  const recent = new Map<Bytes, number>();
+  const own = new Map(
+    replicas.map((replica) => {
+      const pages = replica.initialized ? world.stored[replica.store]?.raw : undefined;
+      const log = loggedWrites(world, replica, entriesAfter(world, replica, 0));
+      for (const [key, { entry }] of log)
+        if (holds(state, 'raw', key)) recent.set(key, Math.max(entry.index, recent.get(key) ?? 0));
+      return [replica, { log, rows: rawRowsIn(pages ?? [], state.region) }];
+    }),
   );
-  const indexes = new Map<Bytes, number>();
-  const older = new Map(replicas.map((replica) => [replica, olderValues(world, state, replica)]));
-  for (const values of older.values()) for (const key of values.keys()) indexes.set(key, 0);
-  for (const log of logs.values())
-    for (const [key, { entry }] of log)
-      indexes.set(key, Math.max(entry.index, indexes.get(key) ?? 0));
+  // Of the keys that have left the logs, those come first on which the stores differ.
+  const all = [...own].flatMap(([{ initialized }, { rows }]) => (initialized ? [rows] : []));
+  const isLagging = replicas.some(({ applied }) =>
+    replicas.some(({ log }) => applied + 1 < log.firstKept),
+  );
+  const differs = ({ key, value }: RawRow): boolean =>
+    all.some((rows) => rowAt(rows, key)?.value !== value);
+  const older = [
+    ...all.flatMap((rows) => (isLagging ? rows.filter(differs) : [])),
+    ...all.flatMap((rows) => rows.slice(0, recent.size + KEYS_FOLLOWED)),
+  ];
+  for (const { key } of older) if (!recent.has(key)) recent.set(key, 0);
   return {
     space: 'raw',
-    recent: new Map([...indexes].filter(([key]) => holds(state, 'raw', key))),
-    applied: state.data,
+    recent,
+    countRest(replica) {
+      const { rows } = own.get(replica)!;
+      return rows.length - [...recent.keys()].filter((key) => rowAt(rows, key)).length;
+    },
     furthest: furthestBy(replicas, (replica) => {
-      const last = entriesOf(replica, lastIndexOf(world, replica)).at(-1);
+      const last = entriesAfter(world, replica, 0).at(-1);
       return last === undefined ? 0 : last.term * 1e9 + last.index;
     }),
     held(replica, key, isExact) {
       if (!replica.initialized) return LACKING;
-      const own = logs.get(replica)?.get(key);
-      if (own !== undefined) {
-        const has = isExact ? hasEntry(world, replica, own.entry) : 'yes';
-        return { value: own.value, has, isDeleted: own.value === null };
-      }
-      const old = older.get(replica)?.get(key);
-      return { ...LACKING, value: old === undefined ? dataAt(state, key) : old };
+      const { log, rows } = own.get(replica)!;
+      const written = log.get(key);
+      if (written === undefined) return { ...LACKING, value: rowAt(rows, key)?.value ?? null };
+      const has = isExact ? hasEntry(world, replica, written.entry) : 'yes';
+      return { value: written.value, has, isDeleted: written.value === null };
     },
   };
 }
@@ -201,7 +185,7 @@ function txnKeys(world: World, state: RegionState, replicas: readonly Replica[])
   return {
     space: 'txn',
     recent,
-    applied: [],
+    countRest: () => 0,
     furthest,
     held({ store, initialized }, key) {
       const row = stores.get(store)?.get(key);

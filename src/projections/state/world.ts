@@ -15,6 +15,7 @@ import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
 import { newRecoveryState, type RecoveryState } from './recovery.ts';
 import type { ProgramState } from './program.ts';
 import type { Replica } from './raft.ts';
+import type { SnapshotRows, Stored } from './stored.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { microsOf } from '../../tikv/config.ts';
 
@@ -39,6 +40,9 @@ export interface World {
   readonly regions: Readonly<Record<RegionId, RegionState>>;
   /** By store, then by Region. A replica on a store that is down stays, as it last was. */
   readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
+  readonly stored: Readonly<Record<NodeId, Stored>>;
+  /** The snapshots that were made and are not installed yet, oldest first. */
+  readonly snapshots: readonly SnapshotRows[];
   readonly pd: PdState;
   readonly clients: Readonly<Record<NodeId, ClientState>>;
   /** By `linkKey`; both directions of each pair of nodes. */
@@ -85,6 +89,8 @@ export function newWorld(): World {
     nodes: {},
     regions: {},
     replicas: {},
+    stored: {},
+    snapshots: [],
     pd: newPdState(),
     clients: {},
     links: {},

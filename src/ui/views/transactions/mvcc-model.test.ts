@@ -127,7 +127,9 @@ test('a snapshot brings a store what the others have', () => {
   const fixture = mvccFixture();
   fixture.tell('world', { type: 'node/destroyed', node: 's2' });
   const to = must(fixture.regions.get(1), 'Region 1');
-  const installed = { region: 1, to, index: 5, term: 5, state: 0 } as const;
+  const place = { region: 1, index: 500, term: 5 };
+  fixture.tell('s1', { type: 'raftstore/snapshot-generated', ...place, to: 0, keys: 0, bytes: 0 });
+  const installed = { ...place, to, state: 0 };
   fixture.tell('s2', { type: 'raftstore/snapshot-installed', ...installed });
   const { versions } = worldOf(fixture).transactions;
   expect(versions['s2']).toEqual(versions['s1']);

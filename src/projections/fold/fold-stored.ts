@@ -1,0 +1,146 @@
+// Follows each store's own rows through the entries that it applies, its snapshots and its restarts.
+
+import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { boundsOf } from '../../tikv/raftstore/key-space.ts';
+import { covers } from '../../tikv/raftstore/merge.ts';
+import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { Replica } from '../state/raft.ts';
+import { writesIn } from '../state/recovery.ts';
+import { boundOfRow, rawRowsIn, TXN_KEYS, type Row, type SnapshotRows } from '../state/stored.ts';
+import type { World } from '../state/world.ts';
+import { addGap, changeRow, noValue, noVersions, ownStored, storeRow } from './stored-rows.ts';
+
+type EventOf<Name extends string> = Extract<RaftstoreEvent, { type: `raftstore/${Name}` }>;
+
+const SNAPSHOTS_PER_PEER = 8;
+/** A snapshot that no member needs is kept this long, because a peer that has left may still install it. */
+const SNAPSHOT_LASTS: Micros = 60_000_000;
+
+export function foldApplied(
+  world: World,
+  replica: Replica,
+  { region, index, term, refused }: EventOf<'applied'>,
+): void {
+  const { store, log, described } = replica;
+  if (refused === true || described === null) return;
+  // A replica that catches up may take more entries at once than its window keeps.
+  const content = (
+    entryAt(log, index) ??
+    world.recovery.applied.findLast(
+      (each) =>
+        each.index === index &&
+        each.term === term &&
+        each.region.id === region &&
+        world.regions[region]?.whole,
+    )
+  )?.content;
+  if (content === undefined || content.type === 'delete-range') {
+    const range = content === undefined ? described : boundsOf(content.space, content);
+    for (const { key } of rawRowsIn(ownStored(world, store).raw, range))
+      changeRow(world, replica, index, noValue(key));
+    if (content === undefined) addGap(world, store, range);
+  } else
+    for (const [key, value] of writesIn(content))
+      changeRow(world, replica, index, { key, value, changedAt: world.at });
+}
+
+const rowsOf = (world: World, store: NodeId, region: Region): Row[] => [
+  ...rawRowsIn(ownStored(world, store).raw, region),
+  ...(world.transactions.versions[store] ?? []).filter((row) =>
+    regionHolds(region, boundOfRow(row)),
+  ),
+];
+
+const without = (row: Row): Row => ('lock' in row ? noVersions : noValue)(row.key);
+
+export function foldGenerated(
+  world: Own<World>,
+  store: NodeId,
+  { region, to, index }: EventOf<'snapshot-generated'>,
+): void {
+  const described = world.replicas[store]?.[region]?.described;
+  if (!described) return;
+  const { at, snapshots, regions, replicas } = world;
+  // A store that hangs goes on with one of its first snapshots or with one of its last, so one from the middle goes.
+  const earlier = snapshots.filter((each) => each.to === to);
+  const spare = earlier.length < SNAPSHOTS_PER_PEER ? null : earlier[SNAPSHOTS_PER_PEER / 2];
+  const kept = snapshots.filter(
+    (each) =>
+      each !== spare &&
+      (each.at > at - SNAPSHOT_LASTS ||
+        regions[each.region]?.region.peers.some(
+          ({ storeId }) => (replicas[storeNode(storeId)]?.[each.region]?.applied ?? 0) < each.index,
+        )),
+  );
+  const { gaps, forgotten } = ownStored(world, store);
+  if (index < (forgotten[region] ?? 0)) return;
+  const rows = rowsOf(world, store, described);
+  world.snapshots = [...kept, { region, to, index, at, rows, gaps }];
+}
+
+/** A snapshot may go to another peer than the one that it was made for. */
+const snapshotOf = ({ snapshots }: World, { region, applied }: Replica): SnapshotRows | undefined =>
+  snapshots.findLast((each) => each.region === region && each.index === applied);
+
+/** The replica's rows become those of the snapshot at its applied index. */
+function install(world: World, replica: Replica, region: Region): void {
+  const { store, applied } = replica;
+  const { rows, gaps } = snapshotOf(world, replica) ?? { rows: [], gaps: [region] };
+  const stored = ownStored(world, store);
+  stored.gaps = stored.gaps.filter((gap) => !covers(region, gap));
+  delete own(world, stored, 'forgotten')[region.id];
+  for (const gap of gaps) if (regionsOverlap(gap, region)) addGap(world, store, gap);
+  for (const row of [...rowsOf(world, store, region).map(without), ...rows])
+    changeRow(world, replica, applied, row);
+}
+
+/** Call after the replica has taken the event in. */
+export function foldInstalled(world: Own<World>, store: NodeId, region: Region): void {
+  const replica = world.replicas[store]?.[region.id];
+  if (replica === undefined) return;
+  install(world, replica, region);
+  const used = snapshotOf(world, replica);
+  world.snapshots = world.snapshots.filter((each) => each !== used);
+}
+
+/** Only now does the journal say how much of its data the disk had kept. `old` is the replica as it last was. */
+export function foldRestarted(
+  world: World,
+  store: NodeId,
+  { region, peer, applied }: EventOf<'peer-started'>,
+  old: Replica | undefined,
+): void {
+  // The disk has a snapshot that the store did not live to report.
+  if (applied > (old?.applied ?? applied) && applied > RAFT_INIT_LOG_INDEX)
+    return install(world, world.replicas[store]![region.id]!, region);
+  const changes = own(world, ownStored(world, store), 'changes');
+  for (let i = changes.length - 1; i >= 0; i--) {
+    const change = changes[i]!;
+    if (change.peer === peer && change.index <= applied) return;
+    // A lying disk can lose a split or a merge, and with it whatever the later Regions did to these keys.
+    const isLater =
+      change.region.epoch.version > region.epoch.version &&
+      regionHolds(region, boundOfRow(change.before));
+    if (change.peer !== peer && !isLater) continue;
+    storeRow(world, store, change.before);
+    changes.splice(i, 1);
+  }
+}
+
+/** An unsafe recovery has made a Region on this store. The journal does not say which transactional rows it salvaged. */
+export function foldRecovered(
+  world: World,
+  store: NodeId,
+  { type, described }: EventOf<'region-recreated' | 'region-salvaged'>,
+): void {
+  const known = world.regions[described.id];
+  for (const row of rowsOf(world, store, described)) storeRow(world, store, without(row));
+  if (type === 'raftstore/region-recreated') return;
+  addGap(world, store, known?.whole ? TXN_KEYS : described);
+  for (const [key, value] of known?.whole ? known.data : [])
+    storeRow(world, store, { key, value, changedAt: 0 });
+}

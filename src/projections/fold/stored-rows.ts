@@ -1,0 +1,104 @@
+// Changes the rows of one store, and remembers what they were for as long as a power loss could bring that back.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { countWhile } from '../../base/sorted.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { covers } from '../../tikv/raftstore/merge.ts';
+import type { Bounds } from '../../tikv/raftstore/region.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
+import { KEYS_KEPT, type KeyVersions, type Transactions } from '../state/mvcc.ts';
+import type { Replica } from '../state/raft.ts';
+import { pageOf, TXN_KEYS, type RawRow, type Row, type Stored } from '../state/stored.ts';
+import type { World } from '../state/world.ts';
+import { removeRow, rowOf, setRow } from './keyed-rows.ts';
+
+const PAGE_MAX = 64;
+
+/** Between these two counts, a store keeps its changes for `CHANGES_LAST`. */
+const CHANGES_MIN = 128;
+const CHANGES_MAX = 4096;
+const CHANGES_LAST: Micros = 2_000_000;
+
+export function ownStored(world: World, store: NodeId): Own<Stored> {
+  const all = own(world, world, 'stored');
+  all[store] ??= { raw: [], changes: [], forgotten: {}, gaps: [] };
+  return own(world, all, store);
+}
+
+export const ownVersions = (world: World): Own<Transactions['versions']> =>
+  own(world, own(world, world, 'transactions'), 'versions');
+
+/** Region 0 marks the row of a key that the store does not have. */
+export const noVersions = (key: Bytes): KeyVersions => ({
+  key,
+  region: 0,
+  lock: null,
+  writes: [],
+  values: [],
+  collected: [],
+  dropped: 0,
+  changedAt: 0,
+});
+
+export const noValue = (key: Bytes): RawRow => ({ key, value: null, changedAt: 0 });
+
+export function addGap(world: World, store: NodeId, gap: Bounds): void {
+  const stored = ownStored(world, store);
+  if (!stored.gaps.some((each) => covers(each, gap))) stored.gaps = [...stored.gaps, gap];
+}
+
+/** Returns the row that it replaces. */
+export const storeRow = (world: World, store: NodeId, row: Row): Row =>
+  'lock' in row ? storeVersions(world, store, row) : storeRaw(world, store, row);
+
+/** With too many keys, the one that changed longest ago goes. */
+function storeVersions(world: World, store: NodeId, row: KeyVersions): Row {
+  const all = ownVersions(world);
+  all[store] ??= [];
+  const rows = own(world, all, store);
+  const old = rowOf(rows, row.key);
+  if (old !== undefined) removeRow(rows, old);
+  if (row.region !== 0) setRow(rows, row);
+  if (rows.length > KEYS_KEPT) {
+    removeRow(rows, rows[0]!);
+    addGap(world, store, TXN_KEYS);
+  }
+  return old ?? noVersions(row.key);
+}
+
+function storeRaw(world: World, store: NodeId, row: RawRow): Row {
+  const { key } = row;
+  const pages = own(world, ownStored(world, store), 'raw');
+  const number = pageOf(pages, key);
+  const old = pages[number] ?? [];
+  const place = countWhile(old, (each) => each.key < key);
+  const count = Number(old[place]?.key === key);
+  const page = row.value === null ? old.toSpliced(place, count) : old.toSpliced(place, count, row);
+  pages[number] = page;
+  if (page.length === 0) pages.splice(number, 1);
+  if (page.length > PAGE_MAX) pages.splice(number + 1, 0, page.splice(PAGE_MAX / 2));
+  return count === 0 ? noValue(key) : old[place]!;
+}
+
+/** The replica has replaced a row. That is taken back if it restarts with less than `index` applied. */
+export function noteChange(
+  world: World,
+  replica: Replica | undefined,
+  index: number,
+  before: Row,
+): void {
+  if (!replica?.described) return;
+  const { store, described: region, peer } = replica;
+  const stored = ownStored(world, store);
+  const changes = own(world, stored, 'changes');
+  const count = changes.push({ region, peer, index, at: world.at, before });
+  const half = count >> 1;
+  if (count < (changes[half]!.at < world.at - CHANGES_LAST ? CHANGES_MIN : CHANGES_MAX)) return;
+  const forgotten = own(world, stored, 'forgotten');
+  for (const each of changes.splice(0, half))
+    if (each.peer === (world.replicas[store]?.[each.region.id] ?? each).peer)
+      forgotten[each.region.id] = each.index;
+}
+
+export const changeRow = (world: World, replica: Replica, index: number, row: Row): void =>
+  noteChange(world, replica, index, storeRow(world, replica.store, row));

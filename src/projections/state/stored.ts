@@ -1,0 +1,85 @@
+// What each store has applied. As in its engine, all Regions share one sorted set of rows, so a split or a merge moves
+// nothing. A replica holds the rows within its own range. The transactional rows are in mvcc.ts.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { countWhile } from '../../base/sorted.ts';
+import type { Micros, PeerId, RegionId } from '../../tikv/ids.ts';
+import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
+import type { Bounds, Region } from '../../tikv/raftstore/region.ts';
+import type { KeyVersions } from './mvcc.ts';
+
+export interface RawRow {
+  readonly key: Bytes;
+  /** It is null only in a `Change`, for a key that did not exist. */
+  readonly value: Bytes | null;
+  readonly changedAt: Micros;
+}
+
+export type Row = RawRow | KeyVersions;
+
+/** A write replaces one short page, so kept worlds share all others. No page is empty. */
+export type Pages = readonly (readonly RawRow[])[];
+
+/** A store does not sync what it applies, so a restart may take a change back. */
+export interface Change {
+  readonly region: Region;
+  readonly peer: PeerId;
+  readonly index: number;
+  readonly at: Micros;
+  readonly before: Row;
+}
+
+export interface Stored {
+  /** The rows of a removed replica stay until a snapshot replaces them, because a power loss may bring it back. */
+  readonly raw: Pages;
+  /** The oldest comes first. */
+  readonly changes: readonly Change[];
+  /** For each Region, the newest entry that has left `changes`. A replica that restarts before it has unknown rows. */
+  readonly forgotten: Readonly<Record<RegionId, number>>;
+  /** In these ranges, the store may have keys for which the world has no row. */
+  readonly gaps: readonly Bounds[];
+}
+
+/** The journal does not list a snapshot's keys, so they are noted when the leader makes it. */
+export interface SnapshotRows {
+  readonly rows: readonly Row[];
+  readonly gaps: readonly Bounds[];
+  readonly region: RegionId;
+  readonly to: PeerId;
+  readonly index: number;
+  readonly at: Micros;
+}
+
+export const TXN_KEYS: Bounds = { startKey: 'x', endKey: '' };
+
+export const spaceOf = (row: Row): KeySpace => ('lock' in row ? 'txn' : 'raw');
+
+export const boundOfRow = (row: Row): Bytes => boundOf(spaceOf(row), row.key);
+
+/** The page that has this key, or would get it. */
+export const pageOf = (pages: Pages, key: Bytes): number =>
+  Math.max(0, countWhile(pages, (page) => page[0]!.key <= key) - 1);
+
+export function rowAt<Each extends Row>(sorted: readonly Each[], key: Bytes): Each | undefined {
+  const row = sorted[countWhile(sorted, (each) => each.key < key)];
+  return row?.key === key ? row : undefined;
+}
+
+function placesIn<Each>(
+  sorted: readonly Each[],
+  { startKey, endKey }: Bounds,
+  rowOf: (each: Each) => Row,
+): [number, number] {
+  const below = (bound: Bytes): number =>
+    countWhile(sorted, (each) => boundOfRow(rowOf(each)) < bound);
+  return [below(startKey), endKey === '' ? sorted.length : below(endKey)];
+}
+
+export const rowsIn = <Each extends Row>(sorted: readonly Each[], range: Bounds): Each[] =>
+  sorted.slice(...placesIn(sorted, range, (row) => row));
+
+export function rawRowsIn(pages: Pages, range: Bounds): RawRow[] {
+  const [first, last] = placesIn(pages, range, (page) => page.at(-1)!);
+  // `flat` is many times slower.
+  return rowsIn(([] as RawRow[]).concat(...pages.slice(first, last + 1)), range);
+}
