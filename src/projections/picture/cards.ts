@@ -22,8 +22,9 @@ import {
   type ReplicaStatus,
 } from '../raft/replica-status.ts';
 import { standingWord } from '../raft/replica-words.ts';
+import { nodeName } from '../state/format.ts';
 import { entryAt } from '../state/log-window.ts';
-import type { Campaign, Replica } from '../state/raft.ts';
+import type { Campaign, LogEntry, Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { LAG_THAT_ALARMS } from '../status/alarms.ts';
 import { lastLeadership } from '../status/region-status.ts';
@@ -46,6 +47,8 @@ export interface LogCell {
   readonly index: number;
   readonly state: EntryState;
   readonly label: string;
+  /** A newer term has committed without it, so it will be overwritten. */
+  readonly isDoomed: boolean;
 }
 
 /** Its bounds are those of the neighboring open rows that it covers. */
@@ -191,13 +194,15 @@ function faceOf(
   const sender = leadersOf(world, region).find(({ progress }) =>
     progress.some((peer) => peer.store === store && peer.state === 'snapshot'),
   );
+  const { term, lastIndex: index } = replica.disk;
+  const onDisk = hasNumbers ? [t('term {term}', { term }), t('log to {index}', { index })] : [];
   const arrived = installing === null ? arriving && arriving.chunk / arriving.chunks : 1;
   return {
     store,
     region,
     status,
     role: isUp ? roleWord(world, replica) : t('on disk'),
-    notes: isUp && initialized ? notesOf(world, replica, group, hasNumbers) : [],
+    notes: !initialized ? [] : isUp ? notesOf(world, replica, group, hasNumbers) : onDisk,
     isFrozen: isUp && replica.mergingInto !== undefined,
     instead: emptyWords(world, replica, isUp && arrived === 1),
     snapshotFrom: isUp && arrived === 1 ? (sender?.store ?? null) : null,
@@ -237,7 +242,7 @@ function notesOf(
   group: readonly Replica[],
   hasNumbers: boolean,
 ): string[] {
-  const { store, region, campaign, term, commit } = replica;
+  const { store, region, campaign, term, commit, votedFor } = replica;
   const terms = group
     .filter((each) => each.initialized && isAlive(world, each.store))
     .map((each) => each.term);
@@ -252,6 +257,12 @@ function notesOf(
     (hasNumbers || terms.some((other) => other !== term)) &&
       (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
     count >= LAG_THAT_ALARMS && t('{count} behind', { count }),
+    hasNumbers &&
+      votedFor !== null &&
+      votedFor !== store &&
+      replica.leader === null &&
+      t('voted for {store}', { store: nodeName(votedFor) }),
+    hasNumbers && t('log to {index}', { index: replica.log.lastIndex }),
     hasNumbers && t('commit {index}', { index: commit }),
   ].filter((note) => note !== false);
 }
@@ -281,8 +292,16 @@ function logOf(
     const index = first + i;
     const state = entryState(world, replica, index);
     const entry = state === 'missing' ? null : entryAt(replica.log, index);
-    return { index, state, label: entry === null ? '' : entryLabel(entry.content) };
+    if (entry === null) return { index, state, label: '', isDoomed: false };
+    const isDoomed = index > replica.commit && group.some((other) => overrules(other, entry));
+    return { index, state, label: entryLabel(entry.content), isDoomed };
   });
+}
+
+/** Whether this replica has committed another entry in that place, or an earlier entry of a newer term. */
+function overrules({ log, commit }: Replica, { index, term }: LogEntry): boolean {
+  const committed = entryAt(log, Math.min(index, commit))?.term ?? term;
+  return index <= commit ? committed !== term : committed > term;
 }
 
 /**

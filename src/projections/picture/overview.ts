@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { isAlive } from '../cluster/questions.ts';
+import { hasManyRegions, isAlive } from '../cluster/questions.ts';
 import { replicaStatus, type ReplicaStatus } from '../raft/replica-status.ts';
 import type { World } from '../state/world.ts';
 import { alarmsOf } from '../status/alarms.ts';
@@ -16,6 +16,8 @@ import { lockedRegions } from './replica-keys.ts';
 import { rowAt, tableOf, type Row } from './rows.ts';
 
 export interface Overview extends Columns {
+  /** It is about the whole cluster, about one Region of several, or about the only Region. */
+  readonly scope: 'cluster' | 'one-region' | 'only-region';
   readonly clients: readonly ClientCard[];
   readonly pd: PdCard;
   readonly rows: readonly Row[];
@@ -50,6 +52,7 @@ export function overviewOf(world: World, now: Micros, only: RegionId | null): Ov
   ];
   return {
     ...columnsOf(world, only),
+    scope: only === null ? 'cluster' : hasManyRegions(world) ? 'one-region' : 'only-region',
     clients,
     pd: pdCard(world, now),
     rows: shown(table.rows),

@@ -5,6 +5,7 @@ import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/i
 import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
 import { storeStatus } from '../cluster/store-status.ts';
 import { evictedStores } from '../pd/evicted-stores.ts';
+import { culpritOf } from '../rules/written-words.ts';
 import type { NodeState } from '../state/cluster.ts';
 import { duration, nodeName } from '../state/format.ts';
 import { operatorOn } from '../state/pd.ts';
@@ -195,6 +196,8 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
   if (node === undefined) return null;
   const { kind } = storeStatus(world, store);
   if (kind === 'destroyed') return remark(kind, t('destroyed'), 'fault');
+  if (kind === 'down' && node.panic !== null)
+    return remark(kind, t('stopped by {culprit}', { culprit: culpritOf(world) }), 'fault');
   if (kind === 'down') return remark(kind, t('down'), 'fault');
   if (kind === 'paused') return remark(kind, t('paused'), 'wait');
   if (kind === 'cut-off') return remark(kind, t('cut off'), 'fault');

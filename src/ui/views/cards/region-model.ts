@@ -6,8 +6,7 @@ import { storeStatus } from '../../../projections/cluster/store-status.ts';
 import { culpritOf } from '../../../projections/rules/written-words.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { momentOf } from '../../../projections/status/moment.ts';
-import { freshWriteSentences, plainMoment } from '../../../projections/status/plain-moment.ts';
+import { regionWords } from '../../../projections/picture/region-words.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { DialModel } from '../ring/dial-words.ts';
 import {
@@ -143,17 +142,6 @@ function cardOf(
   };
 }
 
-function wordsOf(world: World, now: Micros, region: RegionId, isDense: boolean) {
-  if (isDense) {
-    const { title, lines, tone } = momentOf(world, region, now);
-    // While all is well, the first sentence only names the leader, which the cards show too.
-    return { title, sentences: lines, keepsLast: tone === 'calm' || tone === 'replication' };
-  }
-  const { title, sentences } = plainMoment(world, region);
-  const fresh = freshWriteSentences(world, region);
-  return { title, sentences: fresh.length > 0 ? fresh : sentences };
-}
-
 export function regionModel(
   world: World,
   now: Micros,
@@ -176,6 +164,6 @@ export function regionModel(
     links: [...clientLinks(world, ring), ...ring.memberLinks, ...ring.links],
     sets: ring.sets,
     busy: [...new Set(busy)].toSorted(),
-    ...wordsOf(world, now, region, options.isDense),
+    ...regionWords(world, now, region, options.isDense),
   };
 }

@@ -28,11 +28,10 @@ interface Props extends Omit<Drawn, 'routes'> {
   readonly setting: string;
   readonly pointedAt: readonly RegionId[];
   readonly hasNumbers: boolean;
-  readonly isWhole: boolean;
 }
 
 export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactNode {
-  const { overview, rows, hasNumbers, isWhole } = props;
+  const { overview, rows, hasNumbers } = props;
   const live = useLive();
   const frame = useGlide(props.layout, props.setting);
   const { layout } = frame;
@@ -78,10 +77,9 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         remarks={remarks}
         costs={costs.stores}
         outlined={frame.outlined}
-        isWhole={isWhole}
       />
       <LineLayer lines={lines} pdMembers={overview.pd.members.map(({ node }) => node)}>
-        <MessageLayer {...drawn} lines={lines} />
+        <MessageLayer {...drawn} lines={lines} hasNumbers={hasNumbers} />
       </LineLayer>
       {drag !== null && <DragLine drag={drag} width={plan.width} />}
     </div>

@@ -8,6 +8,7 @@ import { rowAt } from '../../../projections/picture/rows.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { Size } from '../../components/use-size.ts';
+import { px } from '../../drawing/place.ts';
 import { useLive, useModel, usePacedModel } from '../../state/cluster/live.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { ClusterDrawing } from './cluster-drawing.tsx';
@@ -15,11 +16,11 @@ import { useKeyZoom } from './key-zoom.tsx';
 import { cardRoom, layoutCards } from './layout/cards-layout.ts';
 import { planColumns, rowsThatFit } from './layout/columns-layout.ts';
 import { planRing } from './layout/ring-layout.ts';
+import { RegionSentence, SENTENCE_HEIGHT } from './region-sentence.tsx';
 import { useAttention, useOpenRows } from './use-attention.ts';
 import { useTableKeys } from './use-table-keys.ts';
 
 interface Props extends Size {
-  readonly phone?: boolean;
   /** It is null for the whole cluster. */
   readonly region: RegionId | null;
 }
@@ -34,7 +35,9 @@ const MOST_BESIDE_TAUGHT = 4;
 const IN_ROWS = '.replica, .row-name';
 
 export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactNode {
-  const { width, height, region } = props;
+  const { width, region } = props;
+  const foot = region !== null && props.height >= 300 ? SENTENCE_HEIGHT : 0;
+  const height = props.height - foot;
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
   const isCalm = useModel(isLarge);
@@ -55,7 +58,10 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
     ...rowsOf(attention.regions),
   ];
   const isFocused = attention.isTaught && chosen.length > 0 && rows.length > MOST_BESIDE_TAUGHT;
-  const room = Math.min(rowsThatFit(overview, props), isFocused ? new Set(chosen).size : Infinity);
+  const room = Math.min(
+    rowsThatFit(overview, { width, height }),
+    isFocused ? new Set(chosen).size : Infinity,
+  );
   const open = useOpenRows({
     rows: inSight.map(({ startKey }) => startKey),
     room,
@@ -68,10 +74,8 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
     const shown = overview.rows.filter(
       (row, i) => (i >= from && i < to) || open.includes(row.startKey),
     );
-    return (
-      (region !== null && planRing(overview, size)) || planColumns(overview, size, shown, open)
-    );
-  }, [overview, width, height, region, open, from, to]);
+    return planRing(overview, size) ?? planColumns(overview, size, shown, open);
+  }, [overview, width, height, open, from, to]);
   const { tiles, cells } = cardRoom(plan);
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
   const options = { open, tiles, cells, hasNumbers, inUse, chosen: attention.keys };
@@ -89,6 +93,7 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
       <div
         ref={element}
         className="cluster-scroll"
+        style={{ bottom: px(foot) }}
         data-x={plan.width > width || undefined}
         data-y={plan.height > height || undefined}
         onKeyDown={keys.onKeyDown}
@@ -103,12 +108,12 @@ export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactN
           overview={overview}
           rows={opened.rows}
           layout={layout}
-          setting={`${width} ${height} ${source.history} ${to - from < rows.length && from}`}
+          setting={`${width} ${props.height} ${source.history} ${to - from < rows.length && from}`}
           pointedAt={attention.regions}
           hasNumbers={hasNumbers}
-          isWhole={region === null}
         />
       </div>
+      {foot > 0 && <RegionSentence hasNumbers={hasNumbers} />}
     </>
   );
 });

@@ -49,7 +49,10 @@ function frameOf(overview: Overview, size: Size) {
   });
   const lane = size.height < 560 ? 32 : 46;
   const top =
-    actors.bottom + lane + (faults.length > 0 ? 26 : 0) + (groupedBy === 'nothing' ? 0 : CAPTION);
+    actors.bottom +
+    lane +
+    (faults.length > 0 && size.height >= 400 ? 26 : 0) +
+    (groupedBy === 'nothing' ? 0 : CAPTION);
   const storeHead = column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
@@ -62,7 +65,7 @@ function frameOf(overview: Overview, size: Size) {
     laneY: actors.bottom + lane / 2,
     width: Math.max(size.width, Math.floor(taken + column * heads.length)),
     xs: gaps.map((_, i) => left + i * column + sum(gaps.slice(0, i + 1))),
-    name: narrow ? LABEL_HEIGHT + 2 : 0,
+    name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
     room: size.height - top - storeHead - FOOT - spaces * CAPTION,
   };
 }

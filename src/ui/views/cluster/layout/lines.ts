@@ -85,8 +85,12 @@ function threads({ overview, rows, layout: { plan, cards }, routes }: Drawn): Li
   });
 }
 
-/** A ring draws every link between its stores. Columns draw only those with a fault. */
-function linkLines({ overview: { faults, heads }, layout: { plan }, routes }: Drawn): Line[] {
+/** A Region's picture draws every link between its stores. The cluster's draws only those with a fault. */
+function linkLines({
+  overview: { faults, heads, scope, groupedBy },
+  layout: { plan },
+  routes,
+}: Drawn): Line[] {
   const line = (from: NodeId, to: NodeId, look: Omit<Line, 'id' | 'lane'>): Line | [] => {
     const lane = routes.link(from, to);
     return lane === null ? [] : { id: `${from}-${to}`, lane, link: { from, to }, ...look };
@@ -99,10 +103,12 @@ function linkLines({ overview: { faults, heads }, layout: { plan }, routes }: Dr
       words,
     }),
   );
-  const inRing = heads.filter(({ node }) => plan.shape === 'ring' && plan.stores.includes(node));
-  const healthy = cross(inRing, inRing).flatMap(([a, b]) => {
+  const drawsAll =
+    plan.shape === 'ring' || (scope !== 'cluster' && groupedBy === 'nothing' && heads.length <= 5);
+  const linked = heads.filter(({ node }) => drawsAll && plan.stores.includes(node));
+  const healthy = cross(linked, linked).flatMap(([a, b]) => {
     const isDrawn = faults.some(({ from, to }) => from === a.node && to === b.node);
-    if (inRing.indexOf(a) >= inRing.indexOf(b) || isDrawn) return [];
+    if (linked.indexOf(a) >= linked.indexOf(b) || isDrawn) return [];
     const isDashed = a.status === 'down' || b.status === 'down';
     return line(a.node, b.node, { tone: 'plain', mark: isDashed ? 'link-down' : 'link', isDashed });
   });

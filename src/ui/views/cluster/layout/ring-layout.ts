@@ -7,28 +7,32 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { planActors } from './actors-layout.ts';
 import { boxIn, clamp, isNarrow, marginOf, type Plan } from './layout.ts';
 
-const STORE_HEAD = 36;
+const STORE_HEAD = 34;
 const INSET = 6;
-const LOWEST_CARD = 72;
+const LOWEST_CARD = 68;
 
 /**
- * It is null where columns say it better: they show the sides of a partition, zones and the two kinds of keys, and they need
- * less height.
+ * It is null where columns say it better: they show the sides of a partition, zones, the two kinds of keys and the first
+ * split, and they need less height.
  */
 export function planRing(overview: Overview, size: Size): Plan | null {
-  const { heads, stripes, rows, groupedBy } = overview;
-  if (groupedBy !== 'nothing' || rows.length !== 1) return null;
-  const stores = heads.map(({ node }) => node).filter((store) => stripes[store]?.[0]);
+  const { heads, stripes, rows, groupedBy, scope, remarks } = overview;
+  const isSplitting = rows.some(({ region }) => remarks[region]?.kind === 'splitting');
+  if (scope === 'cluster' || groupedBy !== 'nothing' || rows.length > 1) return null;
+  if (scope === 'only-region' && isSplitting) return null;
+  const stores = heads
+    .map(({ node }) => node)
+    .filter((store) => scope === 'only-region' || stripes[store]?.[0]);
   const narrow = isNarrow(size.width);
   const margin = marginOf(size.width);
   const across = size.width - 2 * margin;
   const actors = planActors(overview, { ...size, x: margin, y: 4, width: across });
-  const top = actors.bottom + 40;
+  const top = actors.bottom + 34;
   const levels = Math.max(1, Math.ceil(stores.length / 2));
   const room = size.height - top - 10;
   const gap = clamp(36, (room * 0.36) / levels, 110);
   const fitting = (room - (levels - 1) * gap) / levels - STORE_HEAD - INSET;
-  if (fitting < LOWEST_CARD && !narrow) return null;
+  if (fitting < LOWEST_CARD && !(narrow && stores.length > 3)) return null;
   const card = Math.floor(clamp(LOWEST_CARD, fitting, 190));
   const height = STORE_HEAD + card + INSET;
   const width = Math.min(440, (across - (narrow ? 28 : 190)) / 2);
@@ -51,7 +55,7 @@ export function planRing(overview: Overview, size: Size): Plan | null {
     height: Math.max(size.height, Math.floor(top + levels * (height + gap) - gap + 10)),
     boxes,
     stores,
-    laneY: actors.bottom + 20,
+    laneY: actors.bottom + 17,
     storeHead: STORE_HEAD,
     gutter: 0,
     card: { width: width - 2 * INSET, height: card, inset: INSET },

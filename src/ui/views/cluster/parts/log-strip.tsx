@@ -18,13 +18,17 @@ export function LogStrip({ store, cells, isNamed }: Props): ReactNode {
   return (
     <span className="log-strip" data-named={isNamed || undefined} data-names={`log:${store}`}>
       <span>{t('log')}</span>
-      {cells.map(({ index, state, label }) => (
+      {cells.map(({ index, state, label, isDoomed }) => (
         <i
           key={index}
           title={series(
-            [t('entry {index}', { index }), label, STATE_WORDS[state]()].filter(Boolean),
+            [
+              t('entry {index}', { index }),
+              label,
+              isDoomed ? t('will be overwritten') : STATE_WORDS[state](),
+            ].filter(Boolean),
           )}
-          data-state={state}
+          data-state={isDoomed ? 'undone' : state}
           data-mark={state === 'disk' ? 'on-disk' : state}
           data-names={namesOf(`entry:${index}`, `entry:${store}/${index}`)}
         >

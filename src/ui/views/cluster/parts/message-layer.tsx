@@ -40,9 +40,10 @@ function rankOf(flight: Flight): number {
 
 interface Props extends Drawn {
   readonly lines: readonly Line[];
+  readonly hasNumbers: boolean;
 }
 
-export function MessageLayer({ rows, routes, lines }: Props): ReactNode {
+export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactNode {
   const { source } = useLive();
   const tempo = useTempo();
   const selected = useViewer(({ selection }) =>
@@ -65,8 +66,8 @@ export function MessageLayer({ rows, routes, lines }: Props): ReactNode {
     return { key, flights: drawn };
   });
   const messages = useMemo(
-    () => flights.flatMap((flight) => messageOf(source.world, flight, routes) ?? []),
-    [flights, routes, source],
+    () => flights.flatMap((flight) => messageOf(source.world, flight, routes, hasNumbers) ?? []),
+    [flights, routes, source, hasNumbers],
   );
   const labels = lines.flatMap(({ label }) => label ?? []);
   const { marks, trails } = useMessageAnimator(
@@ -132,13 +133,18 @@ interface Message {
   readonly clear: readonly number[];
 }
 
-function messageOf(world: World, flight: Flight, routes: Routes): Message | null {
+function messageOf(
+  world: World,
+  flight: Flight,
+  routes: Routes,
+  hasNumbers: boolean,
+): Message | null {
   const lane = routes.between(flight.from, flight.to, flight.region);
   if (lane === null) return null;
   const look = messageLook(world, flight);
   const tone = flight.doomed === null ? look.tone : 'fault';
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
-  const message = look.words ?? messageLabel(flight.message);
+  const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
   const said = flight.heldAt === null ? message : t('{message} (held)', { message });
   const words = withDirection(said, lane);
   return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words)) };

@@ -44,7 +44,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const tiles = parts.flatMap((part) => part.tiles);
   const size = box.width < 140 ? 12 : 14;
   const inner = box.width - 2 * room.padding - 4;
-  const wordings = [3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
+  const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color tells a follower or a candidate, so its news can take the place of that word.
   const alone = status === 'follower' || asksForVotes(status) ? notes.slice(0, 1) : [];
   const head = fitting([...wordings, ...alone, role], size - 1, inner);

@@ -23,11 +23,11 @@ interface Props extends Drawn {
   readonly remarks: Readonly<Record<RegionId, Remark>>;
   readonly costs: Readonly<Record<NodeId, Remark>>;
   readonly outlined: readonly string[];
-  readonly isWhole: boolean;
 }
 
 export function ReplicaTable(props: Props): ReactNode {
-  const { overview, rows, layout, look, remarks, outlined, isWhole } = props;
+  const { overview, rows, layout, look, remarks, outlined } = props;
+  const isWhole = overview.scope === 'cluster';
   const { plan, boxes, cards } = layout;
   const store = useSelectedNode();
   const region = useViewer((viewer) => viewer.region);

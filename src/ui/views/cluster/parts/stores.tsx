@@ -4,7 +4,7 @@ import { max, mean, range } from 'd3';
 import { Fragment, type ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { Remark } from '../../../../projections/picture/parts.ts';
-import { duration, longName, nodeName, series } from '../../../../projections/state/format.ts';
+import { duration, nodeName, series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
@@ -48,7 +48,11 @@ interface HeadsProps extends Drawn {
   readonly costs: Readonly<Record<NodeId, Remark>>;
 }
 
-export function StoreHeads({ overview, layout: { plan, boxes }, costs }: HeadsProps): ReactNode {
+export function StoreHeads({
+  overview,
+  layout: { plan, boxes, cards },
+  costs,
+}: HeadsProps): ReactNode {
   const selected = useSelectedNode();
   const step = useShownStep((shown) => shown.step);
   const { heads, rows } = overview;
@@ -56,13 +60,16 @@ export function StoreHeads({ overview, layout: { plan, boxes }, costs }: HeadsPr
   const most = 1.2 * (max(heads, ({ replicas }) => replicas) || 1);
   const usual = mean(heads, ({ status, replicas }) => (status === 'up' ? replicas : null)) ?? 0;
   return plan.stores.map((node, i) => {
-    const { remark: own = null, replicas = 0 } = heads.find((it) => it.node === node) ?? {};
+    const { remark: own = null, replicas = 0, status } = heads.find((it) => it.node === node) ?? {};
     const count: Remark = {
       kind: 'count',
       words: t('has {replicas}', { replicas }),
       tone: 'plain',
     };
     const remark = costs[node] ?? own ?? (isCounted ? count : null);
+    // In one Region's picture, a store and its replica are one thing to a listener.
+    const card = overview.scope === 'cluster' ? undefined : cards.find((it) => it.store === node);
+    const role = card && status === 'up' ? [card.role, ...card.notes] : [];
     const box = { ...boxIn(boxes, node), height: plan.storeHead };
     return (
       <div key={node} role="columnheader" aria-colindex={i + 2}>
@@ -70,7 +77,7 @@ export function StoreHeads({ overview, layout: { plan, boxes }, costs }: HeadsPr
           type="button"
           className="store-head"
           style={styleOf(box)}
-          aria-label={series([longName(node), ...(remark ? [remark.words] : [])])}
+          aria-label={series([nodeName(node), ...role, ...(remark ? [remark.words] : [])])}
           aria-pressed={node === selected}
           data-node={node}
           data-narrow={box.width < 150 || undefined}

@@ -1,0 +1,29 @@
+// What a Region's Raft group is doing right now, in plain words or with Raft's numbers.
+
+import type { Micros, RegionId } from '../../tikv/ids.ts';
+import type { World } from '../state/world.ts';
+import { momentOf } from '../status/moment.ts';
+import { freshWriteSentences, plainMoment } from '../status/plain-moment.ts';
+
+interface RegionWords {
+  readonly title: string;
+  readonly sentences: readonly string[];
+  /** If there is room for only one sentence, it is the last one and not the first. */
+  readonly keepsLast?: boolean;
+}
+
+export function regionWords(
+  world: World,
+  now: Micros,
+  region: RegionId,
+  hasNumbers: boolean,
+): RegionWords {
+  if (hasNumbers) {
+    const { title, lines, tone } = momentOf(world, region, now);
+    // While all is well, the first sentence only names the leader, which the cards show too.
+    return { title, sentences: lines, keepsLast: tone === 'calm' || tone === 'replication' };
+  }
+  const { title, sentences } = plainMoment(world, region);
+  const fresh = freshWriteSentences(world, region);
+  return { title, sentences: fresh.length > 0 ? fresh : sentences };
+}
