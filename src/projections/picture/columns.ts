@@ -7,7 +7,7 @@ import { groupsOf, holdsMajority, mapRegions } from '../cluster/region-map.ts';
 import { zoneOf } from '../cluster/zone.ts';
 import { mishapWords } from '../network/link-words.ts';
 import type { LinkState, NodeStatus } from '../state/cluster.ts';
-import { duration, nameIn, series } from '../state/format.ts';
+import { duration, nameIn, namesIn, series } from '../state/format.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
 import type { StoreRemark, Tone } from './parts.ts';
 import { storeRemark } from './remarks.ts';
@@ -24,6 +24,8 @@ export interface StoreGroup {
   readonly stores: readonly NodeId[];
   /** Its captions, from the longest to the shortest. */
   readonly captions: readonly string[];
+  /** It names the clients and PD's members on this side, unless every side has them all. */
+  readonly company?: string;
   /** The latency to the previous zone, if all links between the two have the same. */
   readonly delay: Micros | null;
 }
@@ -65,8 +67,19 @@ function sideOf(world: World, stores: readonly NodeId[], only: RegionId | null):
   const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
   const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
   const can = count === 0 ? t('no majority') : count === regions.length ? t('a majority') : some;
-  return { stores, captions: [`${size} · ${can}`, can, size], delay: null };
+  const side = { stores, captions: [`${size} · ${can}`, can, size], delay: null };
+  const everyone = Object.keys(world.nodes).length - storesOf(world).length;
+  if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;
+  const nodes = namesIn(world, companyOf(world, stores));
+  return { ...side, company: nodes === '' ? t('no client, no PD') : t('with {nodes}', { nodes }) };
 }
+
+/** The nodes other than stores that have an open link to one of these stores. */
+const companyOf = (world: World, stores: readonly NodeId[]): NodeId[] =>
+  Object.values(world.nodes)
+    .filter(({ kind }) => kind !== 'store')
+    .map(({ id }) => id)
+    .filter((node) => stores.some((store) => ways(world, node, store).some(({ cut }) => !cut)));
 
 function zonesOf(world: World): StoreGroup[] {
   const all = storesOf(world);
@@ -87,19 +100,14 @@ const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
 function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean): LinkFault[] {
   const groupOf = (node: NodeId): number => groups.findIndex(({ stores }) => stores.includes(node));
   const nodes = Object.keys(world.nodes);
-  const isSevered = (a: NodeId, b: NodeId): boolean => ways(world, a, b).every(({ cut }) => cut);
-  // The tear already says it of a store that nobody outside its side can reach.
-  const sealed = (isTorn ? storesOf(world) : []).filter((store) =>
-    nodes.every((other) => groupOf(other) === groupOf(store) || isSevered(store, other)),
-  );
+  const sides = groups.map(({ stores }) => [...stores, ...companyOf(world, stores)]);
   return nodes.flatMap((from, i) =>
     nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
       const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
       if (links.length === 0) return [];
       const [a, b] = [groupOf(from), groupOf(to)];
       const apart = a < 0 || b < 0 ? 0 : Math.abs(a - b);
-      if (isTorn && apart > 0) return [];
-      if (a !== b && (sealed.includes(from) || sealed.includes(to))) return [];
+      if (isTorn && !sides.some((side) => side.includes(from) && side.includes(to))) return [];
       const usual = newLink(world, from, to).latency;
       const drawn = apart === 1 ? groups[Math.max(a, b)]?.delay : null;
       const words = faultWords(world, links, drawn ?? usual);

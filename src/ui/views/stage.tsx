@@ -9,8 +9,9 @@ import { usePinned } from '../state/view/pins.ts';
 import { SceneMarks } from './highlights/scene-marks.tsx';
 import { useToolTargets } from './controls/use-touch.ts';
 import { useModel } from '../state/cluster/live.ts';
-import { useManyRegions, useView } from '../state/view/use-view.ts';
+import { useView } from '../state/view/use-view.ts';
 import { useSides } from './sides/use-sides.ts';
+import { useIsLessonRing } from './cluster/cluster-view.tsx';
 import { memberCount, storeCount, type ArrangedProps } from './cluster/one-region.tsx';
 import { PictureHeadSlot } from '../drawing/picture-head.tsx';
 import { View } from './registry.tsx';
@@ -46,13 +47,12 @@ function WithPd({ width, height, phone }: ArrangedProps) {
   const view = useView();
   const hasSides = useSides();
   const pinned = usePinned();
-  const hasMany = useManyRegions();
+  const isLessonRing = useIsLessonRing(view);
   const scale = typeScale();
   const props = { name: view, width: width / scale, height: height / scale, scale, phone };
   const isOfStores = familyOf(view) === 'cluster' || familyOf(view) === 'keys';
   const isRing = view === 'ring' && !hasSides && pinned.length === 0;
-  const isClusterPicture =
-    pinned.length === 0 && (view === 'weave' || (view === 'ring' && hasMany));
+  const isClusterPicture = pinned.length === 0 && familyOf(view) === 'cluster' && !isLessonRing;
   const drawsMembers = isClusterPicture || (isRing && hasRoomForPd(props.width, stores, members));
   if (members === 1 || !isOfStores || drawsMembers) return <View {...props} />;
   return (

@@ -9,7 +9,6 @@ import { kindOf } from '../../navigation/route.ts';
 import { useVersions } from '../../state/selection/versions-store.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
-import { useSidesChoice } from '../../state/selection/sides-store.ts';
 import { thingId, thingOf, thingWithBar } from '../../state/selection/things.ts';
 import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -26,7 +25,6 @@ import { historyActions } from './history-actions.ts';
 import { keyActions } from './key-actions.ts';
 import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
-import { oneRegionActions } from './one-region-actions.ts';
 import { courseAction, pageActions } from './page-actions.ts';
 import { panelActions } from './panel-actions.ts';
 import { pictureActions, rowActions } from './picture-actions.ts';
@@ -49,7 +47,6 @@ function benchActions(live: Live): Action[] {
     ...viewActions(viewNow(live), hasCalls(live)),
     ...pictureActions(live),
     courseAction(),
-    ...oneRegionActions(live),
     ...panelActions(usePanels.getState()),
     ...figureActions(viewNow(live)),
     ...ruleActions(live.source.world.broken, isCaseOpen(useScene.getState())),
@@ -71,7 +68,6 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
     useVersions.subscribe(changed),
     useMessagesView.subscribe(changed),
     useRunOn.subscribe(changed),
-    useSidesChoice.subscribe(changed),
     useScene.subscribe(changed),
     useNavigation.subscribe(changed),
   ];

@@ -35,7 +35,7 @@ function headOf(world: World, _now: Micros, region: RegionId) {
   return { region, about, sets: voterSets(world, region), hasOthers: hasManyRegions(world) };
 }
 
-export function RegionHead({ children }: { readonly children?: ReactNode }) {
+export function RegionHead(): ReactNode {
   const { region, about, sets, hasOthers } = useModel(headOf);
   const { chooseRegion } = useTouch(useViewer((viewer) => viewer.tool));
   const isSelected = useViewer(
@@ -81,7 +81,6 @@ export function RegionHead({ children }: { readonly children?: ReactNode }) {
           {words}
         </span>
       ))}
-      {children}
     </PictureHead>
   );
 }

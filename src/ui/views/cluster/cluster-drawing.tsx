@@ -36,8 +36,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const frame = useGlide(props.layout, props.setting);
   const { layout } = frame;
   const { plan, cards } = layout;
-  const hasCaptions = overview.groupedBy !== 'nothing';
-  const routes = useMemo(() => routesOf(layout, rows, hasCaptions), [layout, rows, hasCaptions]);
+  const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
   const lines = linesOf(drawn, step);

@@ -1,4 +1,4 @@
-// The picture of a cluster with one Region: its cards, or the two sides of a partition. A lesson about Raft has the logs beside them.
+// A lesson's picture of its only Region: its cards, or the two sides of a partition. A lesson about Raft has the logs beside them.
 
 import { t } from '../../../language/translate.ts';
 import { comesBefore } from '../../../lessons/road.ts';
@@ -6,13 +6,10 @@ import { pdMembers } from '../../../projections/cluster/pd-group.ts';
 import { storesOf } from '../../../projections/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { named } from '../../../projections/views/names.ts';
-import { sidesAction } from '../../actions/table/one-region-actions.ts';
-import { Button } from '../../components/button.tsx';
 import { placeOf } from '../../drawing/place.ts';
 import type { Size } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { usePanels } from '../../state/selection/panels.ts';
-import { useSidesChoice } from '../../state/selection/sides-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { RegionHead } from '../cards/region-head.tsx';
 import { RegionPicture } from '../cards/region-picture.tsx';
@@ -23,7 +20,7 @@ import { QuorumRow } from '../logs/quorum-row.tsx';
 import { hasRoomForPd } from '../ring/cluster-layout.ts';
 import { SidesView } from '../sides/sides-view.tsx';
 import { useSides } from '../sides/use-sides.ts';
-import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useModel } from '../../state/cluster/live.ts';
 import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { arrangeStage } from './stage-layout.ts';
 
@@ -42,34 +39,20 @@ function useIsBefore(word: 'region' | 'pd'): boolean {
   return useScene(({ scene }) => scene !== null && comesBefore(scene.id, word)) && !hasTools;
 }
 
-/** A partition is drawn as two sides. The ring stays a click away, for its links and PD. */
 export function OneRegion({ width, height, phone }: ArrangedProps) {
-  const live = useLive();
   const hasSides = useSides();
-  const isScene = useScene(({ scene }) => scene !== null);
-  const wantsRing = useSidesChoice((choice) => choice.wantsRing) && !isScene;
-  const hasSwitch = hasSides && !isScene;
   // A phone has no room for a title that says nothing new.
-  const hasHead = !useIsBefore('region') && (!phone || hasSwitch);
+  const hasHead = !useIsBefore('region') && !phone;
   const size = { width, height };
-  const { label, run } = sidesAction(wantsRing);
   return (
     <>
-      {hasHead && (
-        <RegionHead>
-          {hasSwitch && (
-            <Button look="small" onClick={() => run(live)}>
-              {label}
-            </Button>
-          )}
-        </RegionHead>
-      )}
-      {hasSides && !wantsRing ? (
+      {hasHead && <RegionHead />}
+      {hasSides ? (
         <div className="stage-part" style={placeOf({ x: 0, y: 0, ...size })}>
           <SidesView {...size} />
         </div>
       ) : (
-        <Cards {...size} phone={phone} hasPdRow={hasSides} />
+        <Cards {...size} phone={phone} />
       )}
     </>
   );
@@ -77,18 +60,15 @@ export function OneRegion({ width, height, phone }: ArrangedProps) {
 
 interface CardsProps extends Size {
   readonly phone: boolean;
-  /** The stage shows PD's members in a row, however much room there is. */
-  readonly hasPdRow: boolean;
 }
 
-function Cards({ width, height, phone, hasPdRow }: CardsProps) {
+function Cards({ width, height, phone }: CardsProps) {
   const stores = useModel(storeCount);
   const members = useModel(memberCount);
-  const isScene = useScene(({ scene }) => scene !== null);
   const isAboutRaft = useScene(
     (state) => state.scene !== null && !named(pictureShown(state)).isPlain,
   );
-  const isBench = useRoute((route) => route.tools === true) || !isScene;
+  const isBench = useRoute((route) => route.tools === true);
   const hasDrawerLogs = usePanels(({ drawer }) => drawer.includes('logs')) && isBench;
   const isBeforePd = useIsBefore('pd');
   const { ring, logs, logsBelow, rule } = arrangeStage({
@@ -97,7 +77,7 @@ function Cards({ width, height, phone, hasPdRow }: CardsProps) {
     stores,
     hasLogs: isAboutRaft && !hasDrawerLogs && !phone,
   });
-  const hasMembers = !hasPdRow && hasRoomForPd(width, stores, members);
+  const hasMembers = hasRoomForPd(width, stores, members);
   return (
     <>
       <div className="stage-part" style={placeOf(ring)}>

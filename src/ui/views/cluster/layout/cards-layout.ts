@@ -27,7 +27,7 @@ export function cardRoom({ card: { width, height } }: Plan): CardRoom {
   const padding = isLow || width < 170 ? 4 : 8;
   const log = height >= 128 && width >= 110 ? NAMED_LOG : 0;
   // A low tile has its name and its value side by side.
-  const tile = height - head - padding < LOW_TILE ? 88 : width < 140 ? 54 : width < 240 ? 70 : 84;
+  const tile = height - head - padding < LOW_TILE ? 88 : clamp(54, width / 2.4, 84);
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 ? 2 : 1;
   const cells = log > 0 ? Math.floor((width - 2 * padding - 26) / NAMED_CELL) : width < 220 ? 3 : 5;

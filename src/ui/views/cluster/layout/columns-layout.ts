@@ -48,15 +48,14 @@ function frameOf(overview: Overview, size: Size) {
     width: size.width - from - margin,
   });
   const lane = size.height < 560 ? 32 : 46;
-  const top =
-    actors.bottom +
-    lane +
-    (faults.length > 0 && size.height >= 400 ? 26 : 0) +
-    (groupedBy === 'nothing' ? 0 : CAPTION);
+  const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
+  const caption = captions * CAPTION;
+  const top = actors.bottom + lane + (faults.length > 0 && size.height >= 400 ? 26 : 0) + caption;
   const storeHead = column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
     actors,
+    caption,
     gutter,
     column,
     top,
@@ -123,6 +122,7 @@ export function planColumns(
     stores,
     laneY: frame.laneY,
     storeHead,
+    caption: frame.caption,
     gutter: frame.gutter,
     card: { width: column - 2 * inset, height: card, inset },
     cardTop: (_store, row) => boxIn(boxes, idOf.row(row)).y + name,

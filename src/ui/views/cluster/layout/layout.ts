@@ -29,6 +29,8 @@ export interface Plan {
   /** Messages between clients and stores travel at this height. */
   readonly laneY: number;
   readonly storeHead: number;
+  /** The height of the words above a side or a zone. */
+  readonly caption: number;
   /** The width for the rows' names. It is 0 where each name stands above its row. */
   readonly gutter: number;
   /** The size of a card in one row, and its distance from the sides of its store. */

@@ -104,7 +104,7 @@ function linkLines({
     }),
   );
   const drawsAll =
-    plan.shape === 'ring' || (scope !== 'cluster' && groupedBy === 'nothing' && heads.length <= 5);
+    plan.shape === 'ring' || (scope !== 'cluster' && groupedBy === 'nothing' && heads.length <= 3);
   const linked = heads.filter(({ node }) => drawsAll && plan.stores.includes(node));
   const healthy = cross(linked, linked).flatMap(([a, b]) => {
     const isDrawn = faults.some(({ from, to }) => from === a.node && to === b.node);

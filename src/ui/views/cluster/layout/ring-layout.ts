@@ -57,6 +57,7 @@ export function planRing(overview: Overview, size: Size): Plan | null {
     stores,
     laneY: actors.bottom + 17,
     storeHead: STORE_HEAD,
+    caption: 0,
     gutter: 0,
     card: { width: width - 2 * INSET, height: card, inset: INSET },
     cardTop: (store) => boxIn(boxes, store).y + STORE_HEAD,

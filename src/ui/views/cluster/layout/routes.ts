@@ -8,7 +8,6 @@ import { centreOf, overlaps, type Box, type Point } from '../../../drawing/geome
 import { laneBetween, type Lane } from '../../../drawing/lane-route.ts';
 import { spotOn } from '../../../drawing/message-path.ts';
 import type { Layout } from './cards-layout.ts';
-import { CAPTION } from './columns-layout.ts';
 import { boxIn, clamp, idOf, LABEL_HEIGHT, marginOf } from './layout.ts';
 
 export interface Routes {
@@ -55,12 +54,12 @@ export function nameBox({ plan, boxes }: Layout, { startKey }: OpenRow): Box {
   return plan.gutter > 0 ? { ...box, width: plan.gutter - 4 } : { ...box, height: LABEL_HEIGHT };
 }
 
-export function routesOf(layout: Layout, rows: readonly OpenRow[], hasCaptions: boolean): Routes {
+export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
   const { plan, boxes, cards } = layout;
   const nodes = [...plan.boxes.keys()].filter((id) => !id.startsWith(idOf.row('')));
   const isStore = (node: NodeId): boolean => plan.stores.includes(node);
   const isRing = plan.shape === 'ring';
-  const caption = hasCaptions ? CAPTION : 0;
+  const { caption } = plan;
   const solids = [
     ...cards.map((card) => boxIn(boxes, idOf.card(card))),
     ...nodes.map((node) => {
@@ -81,7 +80,7 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[], hasCaptions: 
       return laneBetween(a, b, obstacles);
     }
     if (!isStore(from) || !isStore(to)) return across(door(from), plan.laneY, door(to));
-    const rise = clamp(24, Math.abs(a.x - b.x) / 10, a.y - caption - plan.laneY);
+    const rise = clamp(20, Math.abs(a.x - b.x) / 14, a.y - caption - plan.laneY + 14);
     return curveThrough(across(door(from), a.y - caption - rise, door(to)));
   }
 

@@ -27,6 +27,7 @@ function Client({ client, box }: { readonly client: ClientCard; readonly box: Bo
   const { node, status, doing, startTs, steps } = client;
   const isSelected = useSelectedNode() === node;
   const invites = !useInScene() && steps.length === 0 && status === 'up';
+  const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
   const chips = placeSteps(steps, box.width).map(({ index, words, state, width }) => (
     <span key={index} className="step-chip ellipsis" style={{ width }} data-state={state}>
       {words}
@@ -37,7 +38,7 @@ function Client({ client, box }: { readonly client: ClientCard; readonly box: Bo
       <button
         type="button"
         className="actor-main"
-        aria-label={t('Client {name}: {does}', { name: node, does: doing })}
+        aria-label={t('Client {name}: {does}', { name: node, does })}
         aria-pressed={isSelected}
         title={doing}
         data-node={node}

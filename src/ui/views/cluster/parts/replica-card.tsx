@@ -42,7 +42,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const { card, box, places, room } = props;
   const { store, region, status, role, notes, log, parts, received } = card;
   const tiles = parts.flatMap((part) => part.tiles);
-  const size = box.width < 140 ? 12 : 14;
+  const size = box.width < 120 ? 13 : 14;
   const inner = box.width - 2 * room.padding - 4;
   const wordings = [4, 3, 2, 1].map((count) => [role, ...notes.slice(0, count)].join(' · '));
   // The color tells a follower or a candidate, so its news can take the place of that word.

@@ -32,6 +32,7 @@ export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
   );
   const isInline = box.width > 200;
   const names = rowNames(row);
+  const name = fitting(names, 15, isInline ? 130 : box.width - 14);
   const more = moreWords(row);
   return (
     <div
@@ -52,7 +53,7 @@ export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
             title={t('{keys}: open this Region', { keys: names[0] ?? '' })}
             onClick={() => showRegion(region)}
           >
-            <span className="ellipsis">{fitting(names, 15, isInline ? 130 : box.width - 14)}</span>
+            <span className="ellipsis">{name}</span>
             <Icon name="right" />
           </button>
           <button type="button" tabIndex={-1} aria-pressed={isSelected} data-region={region}>
@@ -60,7 +61,7 @@ export function RowName({ row, remark, box, isNamed }: Props): ReactNode {
           </button>
         </>
       ) : (
-        <span className="unseen">{names[0]}</span>
+        <span className={isInline ? 'unseen' : 'row-keys'}>{name}</span>
       )}
       {remark && <RemarkWords remark={remark} />}
       {remark?.share !== undefined && !isInline && (

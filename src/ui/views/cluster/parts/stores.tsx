@@ -103,7 +103,7 @@ export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
   if (groupedBy === 'nothing') return null;
   const areas = groups.map(({ stores }) => around(stores.map((store) => boxIn(boxes, store))));
   return areas.map((area, i) => {
-    const { captions = [], delay = null, stores = [] } = groups[i] ?? {};
+    const { captions = [], delay = null, stores = [], company } = groups[i] ?? {};
     const before = areas[i - 1];
     const x = before === undefined ? area.x : before.x + before.width;
     const gap = { ...area, x, width: area.x - x };
@@ -116,6 +116,14 @@ export function StoreGroups({ overview, layout: { boxes } }: Drawn): ReactNode {
         <p className="store-group ellipsis" style={styleOf(caption)} title={captions[0]}>
           <span>{fitting(captions, 14, area.width - 8)}</span>
         </p>
+        {company !== undefined && (
+          <p
+            className="store-group ellipsis"
+            style={styleOf({ ...caption, y: caption.y - CAPTION })}
+          >
+            <span>{company}</span>
+          </p>
+        )}
         {groupedBy === 'side' && before && <Tear gap={gap} />}
         {delay !== null && gap.width >= 56 && (
           <p className="zone-delay" style={styleOf({ ...grown(gap, -4), height: CAPTION })}>
