@@ -109,7 +109,7 @@ test('each kind of part fails in its own place, and Try again brings it back', a
     await page.evaluate(() => window.lab.stop());
     await page.evaluate(() => Reflect.deleteProperty(SVGPathElement.prototype, 'setAttribute'));
     await mend('drawing', page.locator('.stage'));
-    await expect(page.locator('.ring .card')).toHaveCount(3);
+    await expect(page.locator('.store-head')).toHaveCount(3);
   });
   await test.step('a screen', async () => {
     await button(page, 'Course').click();

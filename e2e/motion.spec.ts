@@ -1,4 +1,4 @@
-// Without motion nothing glides: messages are arrows with a stroke at their progress, and changes are at once.
+// Without motion nothing glides: changes happen at once.
 
 import { expect, test } from './support/test.ts';
 import { ringFixture } from '../src/testing/fixtures/ring-fixture.ts';
@@ -6,13 +6,10 @@ import { showStaticPage, textsInTheWay } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
 
-test('messages are arrows, and nothing takes time', async ({ page }) => {
+test('messages are drawn, and nothing takes time', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await showStaticPage(page, still);
-  const message = page.locator('[data-kind="vote-answer"]');
-  await expect(message).toBeAttached();
-  await expect(message.locator('circle:not(.message-focus)')).toHaveCount(0);
-  await expect(message.locator('path')).toHaveCount(1);
+  await expect(page.locator('[data-names="message:vote-answer"]')).toBeVisible();
   const lasting = await page.evaluate(() =>
     [...document.querySelectorAll('*')]
       .filter((element) => {

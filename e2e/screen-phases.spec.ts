@@ -82,5 +82,5 @@ test('records that cannot be folded end in a page that says so', async ({ page }
 
 test('a picture is drawn in a still only once records have come', async ({ page }) => {
   await showStaticPage(page, { records, at });
-  await expect(page.locator('.ring .card')).toHaveCount(3);
+  await expect(page.locator('.store-head')).toHaveCount(3);
 });

@@ -14,18 +14,19 @@ test('the picture fits every size', async ({ page }) => {
 
 test('the picture shows what the journal says, and Logs add Raft’s numbers', async ({ page }) => {
   await showStaticPage(page, still);
-  const candidate = page.getByRole('button', { name: /^S2, candidate, term 7.*1 of 3 votes/ });
-  await expect(page.getByRole('button', { name: /^S1, down/ })).toContainText('disk intact');
-  await expect(page.locator('.learn-centre')).toContainText('S2 asks for votes');
-  await expect(candidate.locator('[data-mark=votes]')).toBeVisible();
+  const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
+  await expect(page.getByRole('gridcell', { name: /^Store 1/ })).toContainText('on disk');
+  await expect(page.locator('.region-sentence')).toContainText('S2 asks for votes');
+  await expect(candidate).toContainText('needs 1 vote');
   await expect(candidate).not.toContainText('term');
 
   await fromPanels(page, 'Logs');
   await expect(candidate).toContainText('term 7');
-  await expect(page.locator('.learn-centre')).toContainText('Term 7');
-  await expect(page.getByText('vote request, term 7').first()).toBeVisible();
-  await expect(page.getByText('will be lost: S1 is down').first()).toBeVisible();
-  await expect(page.getByText('arrives in 30', { exact: false }).first()).toBeVisible();
+  await expect(page.locator('.region-sentence')).toContainText('Term 7');
+  await expect(page.locator('.flight', { hasText: 'vote request, term 7' })).toBeVisible();
+  await expect(page.locator('.flight[data-mark=doomed]')).toHaveAccessibleName(
+    /vote request.*to s1/,
+  );
   await expect(sidePanel(page)).toContainText('You killed S1');
   await expect(page.locator('[data-log=s2] [data-state=disk]')).toHaveCount(1);
 });
@@ -35,7 +36,7 @@ test('selecting a store moves nothing, and a double-click inspects it', async ({
   const store = page.getByRole('button', { name: /^S3, follower/ });
   const places = () =>
     page
-      .locator('.learn-ground, .side-ground')
+      .locator('.replica, .actor')
       .evaluateAll((cards) => cards.map((card) => JSON.stringify(card.getBoundingClientRect())));
   const before = await places();
   await store.click();

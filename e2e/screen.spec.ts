@@ -48,27 +48,27 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
 
   await ask(page, 'put', { Key: 'ann', Value: '43' });
   expect(await until(page, 'op(1).ended')).toMatchObject({ met: true });
-  await expect(page.getByRole('button', { name: /^Client c1, put ann 43, ok/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client c1: wrote ann = 43/ })).toBeVisible();
   await expect(statusLine(page)).toContainText(/c1 wrote ann\s=\s43/);
-  await expect(leader(page).locator('[data-mark=fresh]')).toHaveText('ann43');
+  await expect(page.locator('[data-mark=leader] [data-mark=fresh]')).toHaveText('ann43');
 
   const dead = (await leader(page).getAttribute('data-node')) ?? '';
   await fromBar(leader(page), 'Kill');
-  await expect(nodeOf(page, dead)).toHaveAccessibleName(/^S\d, down.*: ann 43$/);
+  await expect(nodeOf(page, dead)).toHaveAccessibleName(/^S\d, down/);
   await expect(statusLine(page)).toContainText(`You killed ${dead.toUpperCase()}`);
-  await expect(page.locator('.ring [data-mark=fresh]')).toHaveCount(0);
+  await expect(page.locator('[data-mark=down] .tile')).toHaveAccessibleName('ann, 43');
 
   expect(await until(page, `count('raft/became-leader') > 1`)).toMatchObject({ met: true });
   await expect(leader(page)).not.toHaveAccessibleName(new RegExp(dead.toUpperCase()));
   await ask(page, 'get', { Key: 'ann' });
   expect(await until(page, 'op(2).ended')).toMatchObject({ met: true });
-  await expect(page.getByRole('button', { name: /^Client c1, get ann, ok: 43/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client c1: has read ann, = 43/ })).toBeVisible();
 
   await reload(page);
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await ask(page, 'get', { Key: 'ann' });
   expect(await until(page, 'op(3).ended')).toMatchObject({ met: true });
-  await expect(page.getByRole('button', { name: /^Client c1, get ann, ok: 43/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Client c1: has read ann, = 43/ })).toBeVisible();
 });
 
 test('a message that is under way can still be lost: its link is cut, and it never arrives', async ({
@@ -94,9 +94,9 @@ test('a message that is under way can still be lost: its link is cut, and it nev
 
   const pair = [flight.from, flight.to].toSorted().join('-');
   await page.keyboard.press('x');
-  await page.locator(`[data-link="${pair}"] .lane-hit`).dispatchEvent('click');
+  await page.locator(`[data-link="${pair}"] .wire-hit`).dispatchEvent('click');
   await expect(statusLine(page)).toContainText('You cut the link between');
-  await expect(page.locator(`[data-link="${pair}"] .lane-cut`).first()).toBeVisible();
+  await expect(page.locator(`[data-link="${pair}"][data-mark=cut]`)).toHaveAccessibleName(/cut$/);
 
   await page.evaluate(() => window.lab.run('wait 2s'));
   const { sent } = flight;
@@ -215,7 +215,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
 
   // A click leaves the focus on the card, but Space still starts and stops time.
-  await page.locator('.card[data-node=s2]').click();
+  await page.locator('.store-head[data-node=s2]').click();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
   await page.keyboard.press('Escape');
@@ -228,7 +228,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
 
   // Keys that transactions wrote count as keys too.
   for (const line of ['begin', 'put ann 1', 'put zoe 1', 'commit', 'wait 1s']) await run(line);
-  await expect(leader(page)).toHaveAccessibleName(/: ann 1, zoe 1$/);
+  await expect(page.locator('[data-mark=leader] .tile')).toHaveText(['ann1', 'zoe1']);
 
   // No field of a message overflows the panel.
   await run('put bob 1');

@@ -46,7 +46,7 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
 /** What only this picture draws. A figure is known by its name. */
 const DRAWN: Partial<Record<Picture, string>> = {
   cards: '.present .learn-card',
-  sides: '.sides',
+  sides: '.sides, .cluster-picture',
   cluster: '.cluster-picture',
   regions: '.cluster-picture',
   bank: '.bank',

@@ -46,7 +46,7 @@ export async function press(page: Page, keys: string): Promise<void> {
 }
 
 export const card = (page: Page, node: string) => page.locator(`main [data-node=${node}]`).first();
-export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pair}"] .lane-hit`);
+export const lane = (page: Page, pair: string) => page.locator(`[data-link="${pair}"] .wire-hit`);
 export const square = (page: Page, way: string) => page.locator(`.link-square[data-way="${way}"]`);
 
 /** Chooses an entry of the menu that a right-click opens on a thing. */

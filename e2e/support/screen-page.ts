@@ -29,10 +29,7 @@ export async function sendStaticPage(page: Page, still: StillPicture): Promise<v
 /** Draws a still picture. */
 export async function showStaticPage(page: Page, still: StillPicture): Promise<void> {
   await sendStaticPage(page, still);
-  await page
-    .locator('.ring .card, [data-cell], .cluster-picture')
-    .first()
-    .waitFor({ state: 'attached' });
+  await page.locator('.store-head').first().waitFor({ state: 'attached' });
   await page.evaluate(() => document.fonts.ready);
 }
 
@@ -87,8 +84,11 @@ export function smallTexts(page: Page): Promise<string[]> {
 export function textsInTheWay(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const found: string[] = [];
-    const seen = [...document.querySelectorAll<SVGTextElement>('.ring text, .logs text')]
+    const seen = [
+      ...document.querySelectorAll<SVGTextElement>('.ring text, .logs text, .cluster-layer text'),
+    ]
       .filter((text) => text.textContent?.trim() !== '' && text.getClientRects().length > 0)
+      .filter((text) => getComputedStyle(text).visibility === 'visible')
       .map((text) => ({ text, box: text.getBoundingClientRect() }));
     seen.forEach((a, i) => {
       const card = a.text

@@ -21,6 +21,8 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const region = useRegionShown();
   const pinned = usePinned();
   const isLessonRing = useIsLessonRing(name);
+  // A phone has no room for a title that says nothing new.
+  const hasTitle = useManyRegions() || !phone;
   const isWhole = name === 'weave';
   const room = { width, height, phone };
   if (pinned.length > 0) return <BankStage {...room} keys={pinned} />;
@@ -28,7 +30,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   // Both depths share one element, so that its cards glide from one layout to the other.
   return (
     <>
-      {isWhole ? <ClusterHead /> : <RegionHead />}
+      {isWhole ? <ClusterHead /> : hasTitle && <RegionHead />}
       <ClusterPicture width={width} height={height} region={isWhole ? null : region} />
     </>
   );

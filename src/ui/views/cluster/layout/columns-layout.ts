@@ -51,7 +51,7 @@ function frameOf(overview: Overview, size: Size) {
   const captions = Number(groupedBy !== 'nothing') + Number(groups[0]?.company !== undefined);
   const caption = captions * CAPTION;
   const top = actors.bottom + lane + (faults.length > 0 && size.height >= 400 ? 26 : 0) + caption;
-  const storeHead = column < 150 ? 48 : 40;
+  const storeHead = narrow || column < 150 ? 48 : 40;
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
   return {
     actors,

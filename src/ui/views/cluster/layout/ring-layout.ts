@@ -7,9 +7,7 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { planActors } from './actors-layout.ts';
 import { boxIn, clamp, isNarrow, marginOf, type Plan } from './layout.ts';
 
-const STORE_HEAD = 34;
 const INSET = 6;
-const LOWEST_CARD = 68;
 
 /**
  * It is null where columns say it better: they show the sides of a partition, zones, the two kinds of keys and the first
@@ -24,6 +22,8 @@ export function planRing(overview: Overview, size: Size): Plan | null {
     .map(({ node }) => node)
     .filter((store) => scope === 'only-region' || stripes[store]?.[0]);
   const narrow = isNarrow(size.width);
+  // A finger needs higher heads and tiles.
+  const [storeHead, lowest] = narrow ? [44, 78] : [34, 68];
   const margin = marginOf(size.width);
   const across = size.width - 2 * margin;
   const actors = planActors(overview, { ...size, x: margin, y: 4, width: across });
@@ -31,10 +31,10 @@ export function planRing(overview: Overview, size: Size): Plan | null {
   const levels = Math.max(1, Math.ceil(stores.length / 2));
   const room = size.height - top - 10;
   const gap = clamp(36, (room * 0.36) / levels, 110);
-  const fitting = (room - (levels - 1) * gap) / levels - STORE_HEAD - INSET;
-  if (fitting < LOWEST_CARD && !(narrow && stores.length > 3)) return null;
-  const card = Math.floor(clamp(LOWEST_CARD, fitting, 190));
-  const height = STORE_HEAD + card + INSET;
+  const fitting = (room - (levels - 1) * gap) / levels - storeHead - INSET;
+  if (fitting < lowest && !(narrow && stores.length > 3)) return null;
+  const card = Math.floor(clamp(lowest, fitting, 190));
+  const height = storeHead + card + INSET;
   const width = Math.min(440, (across - (narrow ? 28 : 190)) / 2);
   const at = (side: number, level: number): Box => {
     const y = top + level * (height + gap);
@@ -56,10 +56,10 @@ export function planRing(overview: Overview, size: Size): Plan | null {
     boxes,
     stores,
     laneY: actors.bottom + 17,
-    storeHead: STORE_HEAD,
+    storeHead,
     caption: 0,
     gutter: 0,
     card: { width: width - 2 * INSET, height: card, inset: INSET },
-    cardTop: (store) => boxIn(boxes, store).y + STORE_HEAD,
+    cardTop: (store) => boxIn(boxes, store).y + storeHead,
   };
 }

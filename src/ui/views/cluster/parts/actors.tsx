@@ -6,6 +6,7 @@ import { t } from '../../../../language/translate.ts';
 import type { ClientCard, PdCard } from '../../../../projections/picture/parts.ts';
 import { nodeName, series } from '../../../../projections/state/format.ts';
 import { PD_NODE } from '../../../../tikv/ids.ts';
+import { useScreenKind } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { useInScene } from '../../../state/lesson/scene-store.ts';
 import { ACTOR_PADDING, placeSteps } from '../layout/actors-layout.ts';
@@ -24,7 +25,9 @@ export const Actors = ({ overview: { clients, pd }, layout: { boxes } }: Drawn):
 );
 
 function Client({ client, box }: { readonly client: ClientCard; readonly box: Box }): ReactNode {
-  const { node, status, doing, startTs, steps } = client;
+  const { node, status, doing, steps } = client;
+  // A finger could not tell two buttons apart on one card.
+  const startTs = useScreenKind().phone ? null : client.startTs;
   const isSelected = useSelectedNode() === node;
   const invites = !useInScene() && steps.length === 0 && status === 'up';
   const does = series([doing, ...(startTs === null ? steps.map(({ words }) => words) : [])]);
@@ -100,7 +103,10 @@ function Pd({ pd, boxes }: { readonly pd: PdCard; readonly boxes: Boxes }): Reac
           type="button"
           className="actor-member"
           style={styleOf(boxIn(boxes, member.node), box)}
-          aria-label={series([member.name, member.words])}
+          aria-label={t('Placement driver {name}, {state}', {
+            name: member.name,
+            state: member.words,
+          })}
           aria-pressed={selected === member.node}
           data-node={member.node}
           data-names={member.node}

@@ -1,0 +1,118 @@
+// The picture of the cluster, live: its gestures, its table, its cost while idle, and its text in a crowded cluster.
+
+import { expect, test, type Locator, type Page } from './support/test.ts';
+import { nodeOf, thingBar } from './support/bench.ts';
+import { commands, linesSince } from './support/gestures.ts';
+import { frames, openStopped, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { sweep } from './support/sweep.ts';
+
+async function runAll(page: Page, lines: readonly string[]): Promise<void> {
+  for (const line of lines) await run(page, line);
+}
+
+async function drag(thing: Locator, onto: Locator): Promise<void> {
+  await expect(thing.page().locator('[data-gliding]')).toHaveCount(0);
+  await thing.hover();
+  await thing.page().mouse.down();
+  await onto.hover({ force: true });
+}
+
+const ACCOUNTS = ['wait 4s', 'begin', 'put ann 100', 'put zoe 100', 'commit', 'wait 3s'];
+
+test('keys split, pay and lock, and a replica moves, by pointer and by keyboard', async ({
+  page,
+}) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await runAll(page, [
+    'config set region-schedule-limit 0',
+    'config set leader-schedule-limit 0',
+    ...ACCOUNTS,
+  ]);
+  const tile = (key: string) => page.locator(`[data-cell^="s1 "] [data-key=${key}]`);
+  const picture = page.locator('.cluster-picture');
+  await expect(picture).toHaveAttribute('data-shape', 'ring');
+  await tile('zoe').click();
+  const split = thingBar(page).getByRole('button', { name: 'Split here' });
+  await split.hover();
+  await expect(page.locator('.tile-split')).toHaveCount(3);
+  let before = (await commands(page)).length;
+  await split.click();
+  expect(await linesSince(page, before)).toEqual([expect.stringContaining('zoe')]);
+  await page.keyboard.press('Escape');
+  await runAll(page, ['join s4', 'wait 4s']);
+  await expect(page.locator('.row-keys')).toHaveText(['before zoe', 'from zoe on']);
+
+  // Escape takes a drag back.
+  const head = page.locator('[data-cell="s2 1"] .replica-head');
+  const drop = picture.getByRole('status');
+  before = (await commands(page)).length;
+  await drag(head, nodeOf(page, 's4'));
+  await expect(drop).toHaveText('Move the replica of Region 1 from S2 to S4');
+  await page.keyboard.press('Escape');
+  await page.mouse.up();
+  await drag(head, nodeOf(page, 's4'));
+  await page.mouse.up();
+  expect(await linesSince(page, before)).toEqual(['operator add transfer-peer r1 s2 s4']);
+  await run(page, 'wait 10s');
+  await expect(page.locator('[data-cell="s4 1"] .tile')).toHaveAccessibleName('zoe, 100');
+
+  await drag(tile('ann'), tile('zoe'));
+  await expect(drop).toHaveText('Move money from ann to zoe');
+  await page.mouse.up();
+  before = (await commands(page)).length;
+  await page.getByRole('button', { name: 'Send', exact: true }).click();
+  expect(await linesSince(page, before)).toEqual([expect.stringMatching(/move \d+ ann zoe/)]);
+  await page.keyboard.press('Escape');
+  await runAll(page, ['wait 3s', 'begin pessimistic as L', 'lock ann', 'lock zoe', 'wait 1s']);
+  await expect(page.getByRole('button', { name: /^zoe, \d+, locked by L$/ })).toHaveCount(3);
+
+  await nodeOf(page, 's1').focus();
+  for (const key of ['ArrowDown', 'ArrowDown', 'ArrowRight', 'Enter'])
+    await page.keyboard.press(key);
+  await expect(thingBar(page)).toHaveAccessibleName(/zoe/);
+  expect(await axeFindings(page, picture)).toEqual([]);
+});
+
+test('heartbeats move without changing any other part of the picture', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await runAll(page, [...ACCOUNTS, 'speed 20ms', 'run']);
+  await page.locator('.cluster-ticks [style*=translate]').first().waitFor({ state: 'attached' });
+  await expect(page.locator('.flight, [data-gliding]')).toHaveCount(0);
+  const changes = await page.locator('.cluster-picture').evaluateHandle((picture) => {
+    const parents = new Set<string | undefined>();
+    new MutationObserver((records) => {
+      for (const { target } of records) parents.add(target.parentElement?.className);
+    }).observe(picture, { subtree: true, childList: true, attributes: true, characterData: true });
+    return parents;
+  });
+  await frames(page, 10);
+  await expect.poll(() => changes.evaluate((parents) => [...parents])).toEqual(['cluster-ticks']);
+});
+
+test('nine stores, four clients, zones, a partition and odd keys stay readable', async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openStopped(page, '?seed=7&host=one&storage=memory&stores=7&clients=4');
+  const long = 'customers/europe/0000000000123';
+  const look = async () =>
+    expect(await sweep(page, [{ name: 'the workbench', press: [], shows: '.replica' }])).toEqual(
+      [],
+    );
+  await runAll(page, [
+    ...ACCOUNTS,
+    'join s8',
+    'join s9',
+    `put ${long} ${long}`,
+    'put "\\xff\\x00" 李雷',
+  ]);
+  await runAll(page, [`split ${long}`, 'store label s1 zone=east', 'wait 2s']);
+  await look();
+  await runAll(page, [
+    'partition s1,s2,c1|s3,s4,s5,s6,s7,s8,s9',
+    'c2: move 30 ann zoe',
+    'wait 400ms',
+  ]);
+  await look();
+});

@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../testing/harness/lab-of.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import type { World } from '../state/world.ts';
+import { openRowsOf, timeLeft } from './cards.ts';
+import { columnsOf } from './columns.ts';
+import { rowNames, shortKey, tableOf } from './rows.ts';
+
+function opened(world: World, more = {}) {
+  const open = tableOf(world).rows.map(({ startKey }) => startKey);
+  const options = { open, tiles: 2, cells: 3, chosen: [], inUse: [], hasNumbers: false };
+  return openRowsOf(world, world.at, { ...options, ...more });
+}
+
+test('no key stands in a row that seems to exclude it, and chosen and locked keys get the tiles', async () => {
+  const lab = await labOf();
+  const puts = ['ann', 'bob', 'joe', 'zoe'].map((key) => `put ${key} 1`);
+  await runAll(lab, ['wait 4s', 'begin', ...puts, 'commit', 'wait 1s', 'split r', 'wait 2s']);
+  await runAll(lab, ['begin pessimistic as A', 'lock zoe', 'wait 1s']);
+  const { rows, cards } = opened(lab.world, { chosen: [boundOf('txn', 'joe')] });
+  expect(rows.map((row) => [row.space, rowNames(row)[0], row.more])).toEqual([
+    ['raw', 'before r', 0],
+    ['raw', 'from r on', 0],
+    ['txn', 'all keys', 2],
+  ]);
+  const tiles = [
+    { key: 'joe', owner: null },
+    { key: 'zoe', owner: 'A' },
+  ];
+  expect(cards.filter(({ region }) => region === 1)).toMatchObject(
+    ['s1', 's2', 's3'].map((store) => ({ store, parts: [{ tiles: [] }, { tiles }] })),
+  );
+  expect(shortKey('customer-000123', 7)).toBe('cu…0123');
+});
+
+test('a partition has its sides, running timers, and then a doomed entry', async () => {
+  const lab = await labOf();
+  const { world } = lab;
+  const timer = () => timeLeft(world, world.replicas['s1']![1]!, world.at, false);
+  const doomed = () =>
+    opened(world).cards.flatMap(({ store, log }) =>
+      log.filter((cell) => cell.isDoomed).map(({ label }) => `${store} ${label}`),
+    );
+  await runAll(lab, ['wait 4s', 'put ann 1', 'wait 1s']);
+  expect(timer()).toBe(0);
+  await runAll(lab, ['partition s3,c1|s1,s2,c2,pd1', 'put ann 2', 'wait 600ms']);
+  expect(timer()).toBeGreaterThan(0);
+  expect(doomed()).toEqual([]);
+  expect(columnsOf(world, 1)).toMatchObject({
+    faults: [],
+    groups: [
+      { company: expect.stringContaining('c2'), captions: expect.arrayContaining(['a majority']) },
+      { company: 'with c1', captions: expect.arrayContaining(['no majority']) },
+    ],
+  });
+  await runAll(lab, ['wait 4s']);
+  expect(doomed()).toEqual(['s3 ann=2']);
+});

@@ -1,0 +1,144 @@
+import { expect, test } from 'vitest';
+import { openRowsOf } from '../../../../projections/picture/cards.ts';
+import { overviewOf } from '../../../../projections/picture/overview.ts';
+import type { World } from '../../../../projections/state/world.ts';
+import { bigFixture } from '../../../../testing/fixtures/cluster-fixtures.ts';
+import { labOf, runAll } from '../../../../testing/harness/lab-of.ts';
+import { foldRecord } from '../../../../projections/fold/fold.ts';
+import { newWorld } from '../../../../projections/state/world.ts';
+import { grown, overlaps, within, type Box } from '../../../drawing/geometry.ts';
+import { cardRoom, layoutCards } from './cards-layout.ts';
+import { planColumns, rowsThatFit } from './columns-layout.ts';
+import { boxesAt, glideBetween, tileIds } from './glide.ts';
+import { boxIn, idOf } from './layout.ts';
+import { linesOf } from './lines.ts';
+import { nextOpened } from './open-rows.ts';
+import { planRing } from './ring-layout.ts';
+import { routesOf } from './routes.ts';
+
+const DESK = { width: 1040, height: 624 };
+const SIZES = [
+  DESK,
+  { width: 880, height: 444 },
+  { width: 620, height: 240 },
+  { width: 390, height: 480 },
+];
+
+function draw(world: World, size = DESK, region: number | null = null) {
+  const overview = overviewOf(world, world.at, region);
+  const open = overview.rows.slice(-rowsThatFit(overview, size)).map(({ startKey }) => startKey);
+  const plan = planRing(overview, size) ?? planColumns(overview, size, overview.rows, open);
+  const options = { ...cardRoom(plan), open, chosen: [], inUse: [], hasNumbers: false };
+  const opened = openRowsOf(world, world.at, options);
+  const layout = layoutCards(plan, opened);
+  return { overview, rows: opened.rows, layout, routes: routesOf(layout, opened.rows) };
+}
+
+function faultsOf(drawn: ReturnType<typeof draw>): string[] {
+  const { plan, boxes, cards } = drawn.layout;
+  const faults: string[] = [];
+  const check = (what: string, inner: Box[], outer: Box) =>
+    inner.forEach((box, i) => {
+      if (!within(box, grown(outer, 1))) faults.push(`${what} ${i} leaves its place`);
+      if (Math.min(box.width, box.height) < 24) faults.push(`${what} ${i} is too small`);
+      if (inner.slice(0, i).some((other) => overlaps(box, other)))
+        faults.push(`${what} ${i} overlaps`);
+    });
+  const of = (ids: string[]) => ids.map((id) => boxIn(boxes, id));
+  const whole = { x: 0, y: 0, width: plan.width, height: plan.height };
+  const { clients, pd } = drawn.overview;
+  check('node', of([...plan.stores, ...clients.map(({ node }) => node), idOf.pd]), whole);
+  check('member', of(pd.members.map(({ node }) => node)), boxIn(boxes, idOf.pd));
+  for (const store of plan.stores)
+    check('card', of(cards.filter((it) => it.store === store).map(idOf.card)), boxIn(boxes, store));
+  for (const card of cards) check('tile', of(tileIds(card)), boxIn(boxes, idOf.card(card)));
+  const labels = linesOf(drawn, null).flatMap(({ label }) => label ?? []);
+  check('label', [...labels, ...of(cards.map(idOf.card))], whole);
+  if (cards.length === 0) faults.push('no card');
+  return faults;
+}
+
+function sweep(world: World, name: string) {
+  for (const size of SIZES)
+    for (const region of [null, 1]) {
+      const drawn = draw(world, size, region);
+      expect(faultsOf(drawn), `${name}, ${size.width} wide, Region ${region}`).toEqual([]);
+      if (size === DESK)
+        expect(drawn.layout.plan, `${name} needs no scrolling`).toMatchObject(DESK);
+    }
+}
+
+test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i stores have room for everything', async (stores) => {
+  const isCrowded = stores % 2 === 1;
+  const settings = { 'pd.members': isCrowded ? 3 : 1, 'raftstore.hibernate-regions': true };
+  const lab = await labOf(7, { stores: Math.min(stores, 7), clients: isCrowded ? 4 : 1, settings });
+  const names = Array.from({ length: stores }, (_, i) => `s${i + 1}`);
+  const keys = Array.from({ length: 39 }, (_, i) => `k${i + 10}`);
+  const split = (from: number, to: number) =>
+    `operator add split-region r1 ${keys
+      .slice(from, to)
+      .map((key) => `--keys ${key}`)
+      .join(' ')}`;
+  await runAll(lab, ['wait 6s', ...names.slice(7).map((store) => `join ${store}`)]);
+  for (const [regions, ...lines] of [
+    [1, `batch-put ${[...'abcxyz'].map((key) => `${key} 1`).join(' ')}`],
+    [2, split(0, 1)],
+    [5, split(1, 4)],
+    [5, ...names.map((store, i) => `store label ${store} zone=z${i % 3}`)],
+    [40, split(4, 39)],
+    [40, 'begin', 'put ann 1', 'commit'],
+    [40, 'isolate s1', `cut c1 s${stores}`],
+  ] as const) {
+    await runAll(lab, [...lines, 'wait 1500ms']);
+    expect(Object.keys(lab.world.regions)).toHaveLength(regions);
+    sweep(lab.world, lines[0] ?? '');
+  }
+});
+
+test('300 Regions have room', () => {
+  const world = newWorld();
+  for (const record of bigFixture().records) foldRecord(world, record);
+  sweep(world, '300 Regions');
+});
+
+test('a card parts on the store that has applied a split, and joins again in the other direction', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['wait 4s', 'batch-put ann 1 zoe 2', 'wait 1s']);
+  const before = draw(lab.world).layout;
+  await runAll(lab, ['split joe', 'wait until {regions().length == 2}']);
+  const after = draw(lab.world).layout;
+  const halves = after.cards.filter(({ parts }) => parts.length === 1);
+  expect(after.cards.filter(({ notes }) => notes.includes('not split yet'))).toHaveLength(2);
+  const whole = boxIn(
+    before.boxes,
+    idOf.card(before.cards.find((it) => it.store === halves[0]?.store)!),
+  );
+  const width = whole.width / 2;
+  const sideBySide = [
+    { ...whole, width },
+    { ...whole, width, x: whole.x + width },
+  ];
+  const glide = glideBetween(before, after);
+  expect(halves.map((half) => boxesAt(glide, 0).get(idOf.card(half)))).toEqual(sideBySide);
+  expect(boxesAt(glide, 1)).toEqual(after.boxes);
+  for (const part of [0, 0.3, 0.7])
+    for (const card of after.cards) {
+      const boxes = boxesAt(glide, part);
+      expect(
+        tileIds(card).map((id) => within(boxIn(boxes, id), boxIn(boxes, idOf.card(card)))),
+      ).not.toContain(false);
+    }
+  const back = glideBetween(after, before);
+  expect(back.leaving.map((half) => boxesAt(back, 1).get(idOf.card(half)))).toEqual(sideBySide);
+});
+
+test('an event closes no row that is new or under the pointer, but a choice does', () => {
+  const wishes = { rows: ['a', 'b', 'c'], room: 1, chosen: [], eventful: ['b'], isHeld: false };
+  const open = (isNew: boolean, more = {}) => [
+    ...nextOpened(new Map([['a', isNew]]), { ...wishes, ...more }),
+  ];
+  expect(open(false)).toEqual([['b', true]]);
+  expect(open(true)).toEqual([['a', true]]);
+  expect(open(false, { isHeld: true })).toEqual([['a', false]]);
+  expect(open(true, { chosen: ['c'] })).toEqual([['c', true]]);
+});
