@@ -7,6 +7,8 @@ import { targetOf } from '../../actions/thing-element.ts';
 import { typeScale } from '../../components/use-size.ts';
 import { lengthOf, type Point, type Segment } from '../../drawing/geometry.ts';
 import { watchKeys } from '../../navigation/keys.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
 
@@ -29,8 +31,10 @@ export function pointIn(picture: Element, { clientX, clientY }: Pointed): Point 
 /** A tile fills most of its card, so dragging it moves the replica wherever it does not mean money. */
 function draggedAt(element: EventTarget): Dragged[] {
   const [thing, found] = targetOf(element) ?? [];
+  // Only the workbench has the form that asks for the amount.
+  const canPay = isOnBench(routeNow());
   if (thing?.type === 'key' && found?.parentElement)
-    return [thing, ...draggedAt(found.parentElement)];
+    return [...(canPay ? [thing] : []), ...draggedAt(found.parentElement)];
   return thing?.type === 'node' && thing.region !== undefined
     ? [{ type: 'replica', store: thing.node, region: thing.region }]
     : [];
