@@ -62,7 +62,8 @@ test('every replica has its name, and the arrows lead from one to the next', asy
         .getByRole('gridcell', { name: /^Store \d, Region \d+, \w/ }),
     ).toHaveCount(3);
   }
-  await press(page, 'ArrowUp ArrowUp Home ArrowRight ArrowRight');
+  for (const key of ['ArrowUp', 'ArrowUp', 'Home', 'ArrowRight', 'ArrowRight'])
+    await page.keyboard.press(key);
   await expect(replica(/^Store 1, Region 1021, leader/)).toBeFocused();
   const keys = await replica(/^Store 1, Region 1021/)
     .getByRole('button')
@@ -79,7 +80,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
 test('a Region is looked at, opened, and the way leads back', async ({ page }) => {
   await show(page, deadStoreFixture());
   await page.getByRole('button', { name: /^Store 1/ }).focus();
-  await press(page, 'ArrowDown ArrowDown ArrowDown');
+  for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
   const name = page.getByRole('button', { name: 'Region 1009', exact: true });
   await fromMore(name, 'Details');
   await expect(sidePanel(page)).toContainText('d to h');
@@ -127,7 +128,7 @@ test('a split says who has applied it', async ({ page }) => {
 test('clients and PD can be selected', async ({ page }) => {
   await show(page, deadStoreFixture());
   const sides = page.getByRole('group', { name: 'Clients and the placement driver' });
-  await expect(sides.getByRole('button')).toHaveCount(2);
+  await expect(sides.locator('[data-node]')).toHaveCount(2);
   await fromMore(sides.getByRole('button', { name: /^Placement driver/ }), 'Details');
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('Placement driver');
   await sides.getByRole('button', { name: /^Client/ }).click();

@@ -49,7 +49,9 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await send('kill s1');
   await expect(page.locator('.referee')).toHaveText('Referee: this attempt failed');
   await send('scheduler add evict-leader-scheduler s2');
-  await expect(page.getByRole('button', { name: /^Placement driver/ })).toContainText('evicts S2');
+  await expect(page.getByRole('button', { name: /^Placement driver/ })).toContainText(
+    'keeps leaders off S2',
+  );
   await expect(page.getByRole('button', { name: /^Store 2/ })).toContainText('evicted');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store/ })).toBeInViewport();

@@ -1,4 +1,4 @@
-// One Region with its clients and PD, as the workbench and the lessons about Raft show it.
+// One Region with its clients and PD, as the lessons about Raft show it.
 
 import { memo, useMemo } from 'react';
 import { t } from '../../../language/translate.ts';
