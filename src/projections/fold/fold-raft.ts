@@ -107,6 +107,8 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
     applied,
     disk: { term, vote, lastIndex, lastTerm },
     ...(event.mergingInto !== undefined && { mergingInto: event.mergingInto }),
+    // A peer can begin a campaign while it installs its first snapshot.
+    ...(old?.campaign && { role: old.role, term: old.term, campaign: old.campaign }),
   });
   foldRestarted(world, store, event, old);
   termSpan(world, { region: region.id, term, at });
@@ -177,10 +179,14 @@ function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEve
           content: EMPTY,
         })),
       );
-    case 'raft/truncated':
-      truncateLog(own(world, replica, 'log'), event.from, at);
-      replica.persistedIndex = Math.min(replica.persistedIndex, event.from - 1);
+    // A snapshot replaces the whole log, even entries beyond its own index.
+    case 'raft/snapshot-restored':
+    case 'raft/truncated': {
+      const from = 'from' in event ? event.from : event.index + 1;
+      truncateLog(own(world, replica, 'log'), from, at);
+      replica.persistedIndex = Math.min(replica.persistedIndex, from - 1);
       return;
+    }
     case 'raft/persisted':
       replica.persistedIndex = event.index;
       return;

@@ -43,9 +43,9 @@ export function foldRecoveryStage(
     recovery.applied = except(recovery.applied, before.lost);
   // A buried store never starts again, so the versions on its disk count for nothing.
   if (before === null)
-    for (const id of failed) {
-      foldDestroyed(world, storeNode(id));
-      addGap(world, storeNode(id), TXN_KEYS);
+    for (const store of failed.map(storeNode)) {
+      if (store in world.transactions.versions) addGap(world, store, TXN_KEYS);
+      foldDestroyed(world, store);
     }
 }
 

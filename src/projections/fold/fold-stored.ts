@@ -140,7 +140,7 @@ export function foldRecovered(
   const known = world.regions[described.id];
   for (const row of rowsOf(world, store, described)) storeRow(world, store, without(row));
   if (type === 'raftstore/region-recreated') return;
-  addGap(world, store, known?.whole ? TXN_KEYS : described);
+  if (!known?.whole || regionsOverlap(described, TXN_KEYS)) addGap(world, store, described);
   for (const [key, value] of known?.whole ? known.data : [])
     storeRow(world, store, { key, value, changedAt: 0 });
 }

@@ -194,6 +194,7 @@ const FOLDS: { readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent>]: Fold
     'raft/progress-changed': inRaft,
     'raft/appended': inRaft,
     'raft/truncated': inRaft,
+    'raft/snapshot-restored': inRaft,
     'raft/persisted': inRaft,
     'raft/committed': inRaft,
     'raft/conf-changed': inRaft,

@@ -21,7 +21,6 @@ export type IgnoredEvent =
   | 'raft/snapshot-postponed'
   | 'raft/snapshot-reported'
   | 'raft/snapshot-requested'
-  | 'raft/snapshot-restored'
   | 'raft/snapshot-sent'
   | 'raft/stale-ignored'
   | 'raft/transfer-aborted'

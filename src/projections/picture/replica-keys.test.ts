@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
 import { labOf, runAll } from '../../testing/harness/lab-of.ts';
 import { leaderOf } from '../cluster/questions.ts';
 import type { KeyName } from './parts.ts';
 import { heldKey, isListComplete, keysIn, keySpacesOf, lockedRegions } from './replica-keys.ts';
+
+type Lab = Awaited<ReturnType<typeof labOf>>;
 
 const ALL = { startKey: '', endKey: '' };
 const RAW: KeyName = { space: 'raw', key: 'ann' };

@@ -1,19 +1,19 @@
 // The picture agrees with the engines throughout storms. LOOM_STORMS sets how many run, and LOOM_SEED the first seed.
 
 import { afterAll, expect, test } from 'vitest';
-import { startInMemory } from '../../lab/in-memory.ts';
-import { Conductor } from '../../sim/conductor.ts';
-import { planOf } from '../../sim/recording.ts';
-import { NO_SPLITS } from '../../storm/quiet-pd.ts';
-import { KEYS_KEPT } from '../state/mvcc.ts';
-import { memoryHosts } from '../../sim/memory-hosts.ts';
-import type { ClientRequest } from '../../tikv/client/request.ts';
-import { runAll } from '../../testing/harness/lab-of.ts';
-import { runLostMajority } from '../../storm/lost-majority.ts';
-import { runToBreach, type StormPlan } from '../../storm/storm-kinds.ts';
-import type { StormResult } from '../../storm/storm-run.ts';
-import { runSwarmOnce } from '../../storm/swarm-storm.ts';
-import { comparePicture } from '../../testing/harness/picture-oracle.ts';
+import { startInMemory } from '../lab/in-memory.ts';
+import { Conductor } from '../sim/conductor.ts';
+import { planOf } from '../sim/recording.ts';
+import { NO_SPLITS } from '../storm/quiet-pd.ts';
+import { KEYS_KEPT } from '../projections/state/mvcc.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { ClientRequest } from '../tikv/client/request.ts';
+import { runAll } from './harness/lab-of.ts';
+import { runLostMajority } from '../storm/lost-majority.ts';
+import { runToBreach, type StormPlan } from '../storm/storm-kinds.ts';
+import type { StormResult } from '../storm/storm-run.ts';
+import { runSwarmOnce } from '../storm/swarm-storm.ts';
+import { comparePicture } from './harness/picture-oracle.ts';
 
 const KINDS = [
   'swarm',
@@ -43,6 +43,8 @@ const storms = Array.from(
   { length: Number(count ?? 6) },
   (_, i) => [KINDS[(first + i) % KINDS.length]!, first + i] as const,
 );
+// In these two, a peer campaigns during its first snapshot, and a snapshot ends before the log that it replaces.
+if (count === undefined) storms.push(['members', 94], ['members', 5044]);
 const totals: Record<string, number> = {};
 
 test.each(storms)(
