@@ -63,7 +63,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   before = (await commands(page)).length;
   await page.getByRole('button', { name: 'Send', exact: true }).click();
   expect(await linesSince(page, before)).toEqual([expect.stringMatching(/move \d+ ann zoe/)]);
-  await page.keyboard.press('Escape');
+  await expect(page.getByRole('form')).toBeHidden();
   await runAll(page, ['wait 3s', 'begin pessimistic as L', 'lock ann', 'lock zoe', 'wait 1s']);
   await expect(page.getByRole('button', { name: /^zoe, \d+, locked by L$/ })).toHaveCount(3);
 

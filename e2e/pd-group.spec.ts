@@ -37,7 +37,8 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
   await member(page, 'pd2').click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Cut off/ }).click();
   await run(page, 'wait 3s');
-  await expect(group).toContainText('It needs 2 of its 3 members');
+  await expect(group).toContainText('no majority');
+  await expect(page.getByText('It needs 2 of its 3 members').first()).toBeVisible();
   expect(await axeFindings(page, group)).toEqual([]);
   if (takesShots) await page.setViewportSize({ width: 1280, height: 720 });
   await shootThemes(page, 'pd-cluster-low');

@@ -127,7 +127,7 @@ test('a lesson’s kill is the lesson’s, in its one panel, and chance has no W
 
   await openStopped(page, `?storage=memory${REST}`);
   await run(page, 'wait 3s');
-  await page.locator('main .learn-leader').first().click();
+  await page.locator('[data-mark=leader] > .replica-head').first().click();
   await page.keyboard.press('y');
   await expect(why(page)).toContainText('By chance');
   await expect(why(page).getByRole('button', { name: /^What if/ })).toBeHidden();

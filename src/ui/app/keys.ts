@@ -45,8 +45,8 @@ function verbOf(live: Live, shortcut: string): (() => void) | null {
   return action === undefined ? null : () => perform(live, action);
 }
 
-/** A thing in the picture that a press selects, although it is not a real button. */
-const THINGS = '[role="button"]:not(button), [role="gridcell"]';
+/** A thing in the picture that a press selects. */
+const THINGS = '[role="button"]:not(button), [role="gridcell"], .cluster-picture button';
 
 /**
  * Space runs or stops time even if a click has left the focus on a thing of the picture, where it would only select that thing

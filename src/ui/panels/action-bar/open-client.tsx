@@ -36,7 +36,7 @@ function placeOf(
   form: HTMLElement,
   phone: boolean,
 ): Placed {
-  const box = thingBox(frame, element);
+  const box = thingBox(frame, element?.closest('.actor') ?? element);
   const foot = element?.querySelector('.client-foot');
   const { clientWidth, clientHeight } = frame;
   if (box !== null && foot && !phone) {

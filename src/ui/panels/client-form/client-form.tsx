@@ -13,7 +13,7 @@ import { Button } from '../../components/button.tsx';
 import { Choice } from '../../components/choice.tsx';
 import { showNotice } from '../../platform/notices.ts';
 import { useFormWanted } from '../../state/selection/things.ts';
-import { useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
+import { select, useViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
 import { useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { operations } from './operations.ts';
@@ -84,6 +84,11 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     if (line === null)
       return form.current?.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (verb.endsWith('put')) fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
+    // A request that began at a key is there to be watched, and the form would cover the cards.
+    if (pair !== undefined || (verb === 'move' && draft?.asks)) {
+      useFormWanted.setState({ pair: undefined });
+      select(null);
+    }
     const sendAll = (): Promise<void> => send(live, client, filled, line);
     // An Undo of the commit alone would leave the write's transaction open.
     return void (verb === 'txn-put' ? asOneAction(sendAll) : sendAll());
