@@ -53,6 +53,18 @@ const holdersIn = (world: World, range: Bounds): Holder[] =>
 const isUnknown = ({ stored }: World, { store, region, applied }: Replica): boolean =>
   applied < (stored[store]?.forgotten[region] ?? 0);
 
+/** A store can apply an entry before its own log has it on disk. After a power loss, only the restart tells what is left. */
+const mayBeLost = (world: World, { store, peer, applied, disk }: Replica, name: KeyName): boolean =>
+  applied > disk.lastIndex &&
+  !isAlive(world, store) &&
+  world.stored[store]!.changes.some(
+    (each) =>
+      each.peer === peer &&
+      each.index > disk.lastIndex &&
+      each.before.key === name.key &&
+      spaceOf(each.before) === name.space,
+  );
+
 const lockIn = (row: Row | undefined): KeyVersions['lock'] =>
   row && 'lock' in row ? row.lock : null;
 
@@ -162,7 +174,8 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
   const bound = boundOf(space, key);
   if (!hasData(world, replica) || !isWithin(replica.described, bound))
     return { state: 'absent', value: null };
-  if (isUnknown(world, replica)) return { state: 'not-kept', value: null };
+  if (isUnknown(world, replica) || mayBeLost(world, replica, name))
+    return { state: 'not-kept', value: null };
   const row = rowOn(world, store, name);
   const value = row === undefined ? null : valueIn(row);
   const versions = row && 'lock' in row ? row : undefined;
