@@ -66,8 +66,14 @@ function sideOf(world: World, stores: readonly NodeId[], only: RegionId | null):
   const count = regions.filter((region) => holdsMajority(world, region, stores)).length;
   const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
   const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
-  const can = count === 0 ? t('no majority') : count === regions.length ? t('a majority') : some;
-  const side = { stores, captions: [`${size} · ${can}`, can, size], delay: null };
+  const can = count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : some;
+  // A count of stores would read as the reason for the majority, which is counted among a Region's voters.
+  const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
+  const side = {
+    stores,
+    captions: isOnAll ? [`${size} · ${can}`, can, size] : [can, size],
+    delay: null,
+  };
   const everyone = Object.keys(world.nodes).length - storesOf(world).length;
   if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;
   const nodes = namesIn(world, companyOf(world, stores));

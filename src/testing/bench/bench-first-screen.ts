@@ -5,7 +5,10 @@ import { inBrowser } from './bench-page.ts';
 import { medians, type Figure } from './figures.ts';
 import { serveSlowly, type SlowSite } from './slow-site.ts';
 
-export const measureFirstScreen = (rounds: number): Promise<Figure[]> =>
+export const measureFirstScreen = (rounds: number): Promise<Figure[]> => inTurns(rounds, visit);
+
+/** Measures this build, in turns with the one in `LOOM_OLD_DIST` if that is set. */
+export const inTurns = (rounds: number, measure: typeof visit): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const sites = new Map([['this build', await serveSlowly('dist')]]);
     try {
@@ -13,7 +16,7 @@ export const measureFirstScreen = (rounds: number): Promise<Figure[]> =>
       if (old !== undefined) sites.set('old build', await serveSlowly(old));
       return await medians(rounds, async () => {
         const figures: Figure[] = [];
-        for (const [name, site] of sites) figures.push(...(await visit(browser, name, site)));
+        for (const [name, site] of sites) figures.push(...(await measure(browser, name, site)));
         return figures;
       });
     } finally {

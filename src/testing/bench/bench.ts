@@ -7,6 +7,7 @@ import { measureClass } from './bench-class.ts';
 import { measureCluster, measurePast, measureRegions } from './bench-cluster.ts';
 import { measureExperiments } from './bench-experiments.ts';
 import { measureFigures } from './bench-figures.ts';
+import { measureLaptop } from './bench-laptop.ts';
 import { measureFirstScreen } from './bench-first-screen.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
@@ -29,6 +30,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   mvcc: measureMvcc,
   txn: measureTxn,
   'first-screen': measureFirstScreen,
+  laptop: measureLaptop,
   reload: measureReload,
   weave: measureFrames,
   figures: measureFigures,
@@ -55,6 +57,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   txn        transfers between two accounts, committed in each way, beside what the protocol needs
   first-screen
              a first visit at 1.6 Mbit/s and 150 ms, in turns with the built page in LOOM_OLD_DIST if that is set
+  laptop     the processor time of an idle, a paused and a loaded page, in the same turns
   reload     a reload after a busy virtual hour, and after an idle day
   weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions
   figures    how fast each lesson's figure follows a drag of its handle; once

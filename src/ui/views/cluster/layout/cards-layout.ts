@@ -3,7 +3,7 @@
 import type { Card, OpenRows } from '../../../../projections/picture/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
-import { boxIn, clamp, idOf, type Boxes, type Plan } from './layout.ts';
+import { boxIn, clamp, idOf, isNarrow, type Boxes, type Plan } from './layout.ts';
 
 const TILE_GAP = 4;
 export const LOW_TILE = 40;
@@ -21,13 +21,15 @@ export interface CardRoom {
   readonly cells: number;
 }
 
-export function cardRoom({ card: { width, height } }: Plan): CardRoom {
+export function cardRoom(plan: Plan): CardRoom {
+  const { width, height } = plan.card;
   const isLow = height < 74;
   const head = isLow ? 22 : height < 96 ? 26 : 31;
   const padding = isLow || width < 170 ? 4 : 8;
-  const log = height >= 128 && width >= 110 ? NAMED_LOG : 0;
+  const log = height >= 128 && width >= 186 ? NAMED_LOG : 0;
+  const usual = isNarrow(plan.width) ? 50 : clamp(54, width / 2.4, 84);
   // A low tile has its name and its value side by side.
-  const tile = height - head - padding < LOW_TILE ? 88 : clamp(54, width / 2.4, 84);
+  const tile = height - head - padding < LOW_TILE ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 ? 2 : 1;
   const cells = log > 0 ? Math.floor((width - 2 * padding - 26) / NAMED_CELL) : width < 220 ? 3 : 5;

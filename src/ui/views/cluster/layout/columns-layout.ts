@@ -10,7 +10,7 @@ import { planActors } from './actors-layout.ts';
 import { boxIn, clamp, idOf, isNarrow, LABEL_HEIGHT, marginOf, type Plan } from './layout.ts';
 
 const NARROWEST_COLUMN = 66;
-const CARD = { lowest: 54, usual: 84, highest: 176 };
+const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 /** The thread under a row needs this height for its messages. */
 export const THREAD = 28;
 export const STRIPE = { usual: 12, thickest: 26 };
@@ -64,6 +64,7 @@ function frameOf(overview: Overview, size: Size) {
     laneY: actors.bottom + lane / 2,
     width: Math.max(size.width, Math.floor(taken + column * heads.length)),
     xs: gaps.map((_, i) => left + i * column + sum(gaps.slice(0, i + 1))),
+    lowest: narrow ? CARD.lowestOnPhone : CARD.lowest,
     name: gutter === 0 ? LABEL_HEIGHT + 2 : 0,
     room: size.height - top - storeHead - FOOT - spaces * CAPTION,
   };
@@ -75,11 +76,11 @@ const stripesHeight = (count: number, room: number): number =>
 
 /** How many rows can be open at once. */
 export function rowsThatFit(overview: Overview, size: Size): number {
-  const { room, name } = frameOf(overview, size);
+  const { room, name, lowest } = frameOf(overview, size);
   const count = overview.rows.length;
   // Two rows always stay open, because a split or a transfer needs both.
-  if (count <= 2 || count * (CARD.lowest + THREAD + name) <= room) return count;
-  const row = (count > 12 ? CARD.usual : CARD.lowest) + THREAD + name;
+  if (count <= 2 || count * (lowest + THREAD + name) <= room) return count;
+  const row = (count > 12 ? CARD.usual : lowest) + THREAD + name;
   let open = 1;
   while ((open + 1) * row + stripesHeight(count - open - 1, room) <= room) open++;
   return open;
@@ -97,7 +98,7 @@ export function planColumns(
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
   const highest = column < 110 || closed > 12 ? 100 : open.length > 2 ? 120 : CARD.highest;
-  const card = Math.floor(clamp(CARD.lowest, Math.min(share - THREAD, share * 0.76), highest));
+  const card = Math.floor(clamp(frame.lowest, Math.min(share - THREAD, share * 0.76), highest));
   const pitch = name + card + (closed > 0 ? THREAD : clamp(THREAD, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));

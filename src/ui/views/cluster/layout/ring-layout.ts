@@ -32,7 +32,8 @@ export function planRing(overview: Overview, size: Size): Plan | null {
   const room = size.height - top - 10;
   const gap = clamp(36, (room * 0.36) / levels, 110);
   const fitting = (room - (levels - 1) * gap) / levels - storeHead - INSET;
-  if (fitting < lowest && !(narrow && stores.length > 3)) return null;
+  // A phone keeps its ring and scrolls, because a bar of actions takes some of its height with every tap.
+  if (fitting < lowest && !narrow) return null;
   const card = Math.floor(clamp(lowest, fitting, 190));
   const height = storeHead + card + INSET;
   const width = Math.min(440, (across - (narrow ? 28 : 190)) / 2);

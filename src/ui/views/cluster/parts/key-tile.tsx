@@ -40,11 +40,10 @@ const nextWords = (next: Bytes | null): string => (next === null ? t('deleted') 
 
 /** `zoe, 100, locked by A`. */
 function spoken({ key, state, value, next = null, lock, owner }: Tile): string {
-  if (state === 'not-kept') return series([shown(key), t('not kept')]);
   const change = nextWords(next);
   const parts = [
     shown(key),
-    value === null ? t('no value') : shown(value),
+    state === 'not-kept' ? t('not kept') : value === null ? t('no value') : shown(value),
     owner !== null && t('locked by {owner}', { owner }),
     lock?.isPrimary === true && t('primary'),
     state === 'memory' && t('in the log, in memory: {change}', { change }),

@@ -1,0 +1,89 @@
+// What an open page costs: the processor time of all of Chromium's processes while it idles, is paused, or runs a load.
+
+import { sum } from 'd3';
+import type { Browser, Page } from 'playwright';
+import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
+import { inTurns } from './bench-first-screen.ts';
+import type { Figure } from './figures.ts';
+import type { SlowSite } from './slow-site.ts';
+
+const WATCHED_MS = 8000;
+const SETTLING_MS = 4000;
+
+type Counting = typeof globalThis & { lab: BrowserLab; frameCount: number };
+
+export const measureLaptop = (rounds: number): Promise<Figure[]> => inTurns(rounds, visit);
+
+async function visit(browser: Browser, build: string, site: SlowSite): Promise<Figure[]> {
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 900 },
+    serviceWorkers: 'block',
+  });
+  await page.addInitScript(countFrames);
+  const run = async (...lines: string[]): Promise<void> => {
+    await page.locator('.stage [data-node]').first().waitFor({ timeout: 120_000 });
+    for (const line of lines)
+      await page.evaluate((it) => (globalThis as Counting).lab.run(it), line);
+  };
+  await page.goto(site.address);
+  await run();
+  const first = await watch(browser, page);
+  await page.getByRole('button', { name: 'Workbench' }).first().click();
+  await page.locator('.bench').waitFor();
+  await run('run');
+  const idle = await watch(browser, page);
+  await run('stop');
+  const paused = await watch(browser, page);
+  await run('load uniform 10/s', 'speed max', 'run');
+  const loaded = await watch(browser, page);
+  await page.close();
+  const share = ({ cpu }: Watched): number => (100_000 * cpu) / WATCHED_MS;
+  return [
+    { name: `${build}: idle first screen`, value: share(first), unit: '% of a core' },
+    { name: `${build}: idle workbench`, value: share(idle), unit: '% of a core' },
+    { name: `${build}: paused workbench`, value: paused.frames, unit: 'frames' },
+    {
+      name: `${build}: a load at top speed`,
+      value: loaded.virtual / loaded.cpu,
+      unit: 'virtual s per processor s',
+    },
+  ];
+}
+
+/** Both times are in seconds. */
+interface Watched {
+  readonly cpu: number;
+  readonly virtual: number;
+  readonly frames: number;
+}
+
+async function watch(browser: Browser, page: Page): Promise<Watched> {
+  const session = await browser.newBrowserCDPSession();
+  const after = async (ms: number): Promise<Watched> => {
+    await page.waitForTimeout(ms);
+    const inPage = await page.evaluate(async () => {
+      const { lab, frameCount } = globalThis as Counting;
+      return { frames: frameCount, virtual: (await lab.now()) / 1000 };
+    });
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+    return { ...inPage, cpu: sum(processInfo, ({ cpuTime }) => cpuTime) };
+  };
+  const from = await after(SETTLING_MS);
+  const to = await after(WATCHED_MS);
+  return {
+    cpu: to.cpu - from.cpu,
+    virtual: to.virtual - from.virtual,
+    frames: to.frames - from.frames,
+  };
+}
+
+/** This runs in the page. */
+function countFrames(): void {
+  const page = globalThis as Counting;
+  const request = requestAnimationFrame;
+  page.frameCount = 0;
+  page.requestAnimationFrame = (callback) => {
+    page.frameCount += 1;
+    return request(callback);
+  };
+}
