@@ -128,7 +128,8 @@ function requestDoing({ request, endedAt, outcome }: Operation): string {
   const isOpen = endedAt === null;
   if (isOpen || outcome?.status === 'ok') {
     if (request.type === 'put') {
-      const [key, value] = [brief(request.key), brief(request.value)];
+      const key = brief(request.key);
+      const value = brief(request.value);
       return isOpen
         ? t('writes {key} = {value}', { key, value })
         : t('wrote {key} = {value}', { key, value });

@@ -111,7 +111,8 @@ function faultsOf(world: World, groups: readonly StoreGroup[], isTorn: boolean):
     nodes.slice(i + 1).flatMap((to): LinkFault | [] => {
       const links = ways(world, from, to).filter(({ cut, changed }) => cut || changed);
       if (links.length === 0) return [];
-      const [a, b] = [groupOf(from), groupOf(to)];
+      const a = groupOf(from);
+      const b = groupOf(to);
       const apart = a < 0 || b < 0 ? 0 : Math.abs(a - b);
       if (isTorn && !sides.some((side) => side.includes(from) && side.includes(to))) return [];
       const usual = newLink(world, from, to).latency;

@@ -185,6 +185,8 @@ function answerLook(message: KvResponse | TxnKvResponse): MessageLook | null {
 function pdLook(message: Message): MessageLook | null {
   if (message.type === 'pd-order' && message.order.type === 'ChangePeerV2')
     return message.order.changes.length > 1 ? look(t('Change members')) : null;
+  if (message.type === 'pd-request' && message.call.type === 'put-store')
+    return look(t('Register me'));
   if (message.type === 'pd-request' && message.call.type === 'tso') return look(t('Timestamp?'));
   if (message.type === 'pd-request' && message.call.type === 'get-region')
     return look(t('Which Region?'));

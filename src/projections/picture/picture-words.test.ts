@@ -54,7 +54,7 @@ test('a store dies in the middle of a transfer', async () => {
     'Read both (done)',
     'Lock both (done)',
     'Commit ann, the primary (committed)',
-    'Commit zoe: waiting (blocked)',
+    'Commit zoe: waiting (running)',
     'no-answer s1 3',
   ]);
   expect(remarks(lab)).toEqual(['no leader', '2 of 3 are up']);

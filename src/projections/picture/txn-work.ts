@@ -160,7 +160,9 @@ function progressOf(
 }
 
 function moveDoing(move: MoveRequest, { endedAt }: Operation, txn: Transaction | null): string {
-  const [amount, from, to] = [move.amount, brief(move.from), brief(move.to)];
+  const amount = move.amount;
+  const from = brief(move.from);
+  const to = brief(move.to);
   if (txn !== null && txn.committedAt !== null && !isTorn(txn))
     return t('moved {amount} from {from} to {to}', { amount, from, to });
   return endedAt === null

@@ -4,13 +4,9 @@ import type { Bytes } from '../../base/bytes.ts';
 import { luck, newRng } from '../../base/rng.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
+import { openRowsOf, type Tile } from '../../projections/picture/cards.ts';
 import type { HeldKey } from '../../projections/picture/parts.ts';
-import {
-  heldKey,
-  isListComplete,
-  keysIn,
-  lockedRegions,
-} from '../../projections/picture/replica-keys.ts';
+import { isListComplete, lockedRegions } from '../../projections/picture/replica-keys.ts';
 import { tableOf, type Row } from '../../projections/picture/rows.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { Replica } from '../../projections/state/raft.ts';
@@ -127,15 +123,29 @@ class Moment {
   compare(): void {
     this.#count('moments');
     const { rows, replicas } = tableOf(this.#world);
+    const { cards } = openRowsOf(this.#world, this.#world.at, {
+      open: rows.map(({ startKey }) => startKey),
+      tiles: Infinity,
+      cells: 1,
+      chosen: [],
+      inUse: [],
+      hasNumbers: false,
+    });
     for (const [i, row] of rows.entries())
       for (const seen of this.#stores) {
         const drawn = replicas.get(seen.store)?.[i];
         this.#place = `${seen.store}${seen.hasPower ? '' : ' (down)'} r${drawn?.region ?? row.region}`;
-        this.#compareCard(seen, row, drawn);
+        const parts = cards.flatMap((card) => (card.store === seen.store ? card.parts : []));
+        this.#compareCard(
+          seen,
+          row,
+          drawn,
+          parts.find((it) => it.row === row.startKey)?.tiles ?? [],
+        );
       }
   }
 
-  #compareCard(seen: Seen, row: Row, drawn: Replica | undefined): void {
+  #compareCard(seen: Seen, row: Row, drawn: Replica | undefined, tiles: readonly Tile[]): void {
     const inRow = [...seen.replicas.values()].filter(
       ({ range }) => range && regionsOverlap(range, row),
     );
@@ -171,15 +181,13 @@ class Moment {
       this.#count(
         seen.hasLied ? 'down cards ahead of a lying disk' : 'down cards ahead of their disk',
       );
-    const listed = keysIn(this.#world, row);
-    const bounds = listed.map(({ bound }) => bound);
+    const bounds = tiles.map(({ bound }) => bound);
     this.#same('the order', bounds, [...new Set(bounds)].toSorted());
-    for (const name of listed) {
-      const tile = heldKey(this.#world, drawn, name, this.#world.at);
+    for (const tile of tiles) {
       this.#count(tile.state);
-      if (holds(range, name.bound)) this.#compareTile(seen, real, name.bound, tile);
-      else if (inRow.length > 1) this.#count('tiles of a hidden replica');
-      else this.#same(name.key, tile.state, 'absent');
+      const holder = [real, ...inRow].find((each) => each.range && holds(each.range, tile.bound));
+      if (holder) this.#compareTile(seen, holder, tile.bound, tile);
+      else this.#same(tile.key, tile.state, 'absent');
     }
     if (!isListComplete(this.#world, row)) return this.#count('cards with an incomplete list');
     const known = new Set(bounds);

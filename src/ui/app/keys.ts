@@ -46,6 +46,7 @@ function verbOf(live: Live, shortcut: string): (() => void) | null {
 }
 
 /** A thing in the picture that a press selects. */
+// Untranslated: this is a selector.
 const THINGS = '[role="button"]:not(button), [role="gridcell"], .cluster-picture button';
 
 /**

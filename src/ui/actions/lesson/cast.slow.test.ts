@@ -107,7 +107,9 @@ test('every picture marks a client that is cut off', async () => {
   const bank = bankModel(world, world.at, ['ann', 'bob'], false);
   expect(bank.tellers.map(({ fault }) => fault)).toEqual(expected);
   const { faults } = overviewOf(world, world.at, null);
-  const cutNodes = faults.filter(({ tone }) => tone === 'fault').flatMap(({ from, to }) => [from, to]);
+  const cutNodes = faults
+    .filter(({ tone }) => tone === 'fault')
+    .flatMap(({ from, to }) => [from, to]);
   expect(cutNodes).toEqual(expect.arrayContaining(['c1', 'c2']));
   const { links } = sceneCardsModel(world, world.at, 1);
   expect(links.filter(({ a, cutThere }) => a === 'c1' && cutThere)).toHaveLength(1);

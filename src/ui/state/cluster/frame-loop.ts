@@ -14,6 +14,8 @@ const PANELS_EVERY_MS = 80;
 const STAGE_UP_TO: Micros = 2_000_000;
 /** While the engine rushes through a long wait, nobody can follow the picture, and every frame takes time from the engine. */
 const RUSH_EVERY_MS = 500;
+/** The same holds at top speed, but there somebody is watching. */
+const TOP_SPEED_EVERY_MS = 200;
 
 /** Drawing goes on for this long after the last change, so that every glide arrives. */
 const REST_AFTER_MS = 1000;
@@ -41,6 +43,13 @@ function stageKeepsUp(session: Session): boolean {
   return speed !== 'max' && speed <= STAGE_UP_TO;
 }
 
+/** The time between two pictures. It is 0 while every frame is drawn. */
+function pauseOf(session: Session): number {
+  if (session.rushes()) return RUSH_EVERY_MS;
+  const { playing, speed } = session.state();
+  return playing && speed === 'max' ? TOP_SPEED_EVERY_MS : 0;
+}
+
 /** In a rush, pictures are too far apart for one to glide into the next. An endless animation cannot be finished. */
 function finishAnimations(): void {
   for (const animation of document.getAnimations())
@@ -66,8 +75,9 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     try {
       session.frame(wallMs);
       world.lookBack.frame(wallMs);
-      if (session.rushes() && world.looking === null) {
-        if (wallMs - framedAt < RUSH_EVERY_MS) return wake();
+      const pause = world.looking === null ? pauseOf(session) : 0;
+      if (pause > 0) {
+        if (wallMs - framedAt < pause) return wake();
         world.announce();
         // After React has drawn.
         queueMicrotask(finishAnimations);

@@ -33,7 +33,13 @@ function styleOf(ref: string, look: typeof MARKED): string {
 }
 
 /** The marks go with their sentence. An answer that has been read is no longer shown at the next question. */
-export function highlightShown({ phase, steps, world, asking, touched }: SceneState): readonly string[] {
+export function highlightShown({
+  phase,
+  steps,
+  world,
+  asking,
+  touched,
+}: SceneState): readonly string[] {
   const step = world === null ? steps.at(-1) : world.step;
   const isShown = phase === 'standing' && !touched && !(asking && step?.answer !== null);
   return (isShown ? step?.highlight : undefined) ?? NONE;

@@ -70,7 +70,8 @@ export function placeSteps(steps: readonly Step[], cardWidth: number): PlacedSte
       const words = isLong(index) ? step.words : step.shortWords;
       return { index, words, state: step.state, width: textWidth(words, 14, true) + 18 };
     });
-  const [long, short] = [worded(() => true), worded(() => false)];
+  const long = worded(() => true);
+  const short = worded(() => false);
   const alone = long.slice(current, current + 1);
   const isStuck = alone.some(({ state }) => state === 'blocked' || state === 'failed');
   const choices = [

@@ -72,7 +72,8 @@ export function routesOf(layout: Layout, rows: readonly OpenRow[]): Routes {
   const door = (node: NodeId): Point => (isStore(node) ? topOf : footOf)(boxIn(boxes, node));
 
   function link(from: NodeId, to: NodeId): Lane | null {
-    const [a, b] = [boxes.get(from), boxes.get(to)];
+    const a = boxes.get(from);
+    const b = boxes.get(to);
     if (a === undefined || b === undefined) return null;
     if (isRing && (isStore(from) || isStore(to))) {
       const others = plan.stores.filter((store) => store !== from && store !== to);

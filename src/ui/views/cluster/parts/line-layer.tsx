@@ -22,7 +22,8 @@ interface Props {
 export function LineLayer({ lines, pdMembers, children }: Props): ReactNode {
   const selected = thingOf(useViewer((viewer) => viewer.selection));
   const asButton = ({ from, to }: NonNullable<Line['link']>, words: string | undefined) => {
-    const [a, b] = [nameAmong(pdMembers, from), nameAmong(pdMembers, to)];
+    const a = nameAmong(pdMembers, from);
+    const b = nameAmong(pdMembers, to);
     return {
       role: 'button',
       tabIndex: 0,
