@@ -51,9 +51,9 @@ test('every replica has its name, and the arrows lead from one to the next', asy
   const grid = page.getByRole('grid', { name: /^Replicas/ });
   const replica = (name: RegExp) => grid.getByRole('gridcell', { name });
   await expect(grid).toHaveAttribute('aria-rowcount', '9');
-  await expect(replica(/^Store 1, Region 1013, candidate/)).toHaveAccessibleName(/needs 1 more/);
+  await expect(replica(/^Store 1, Region 1013, candidate/)).toHaveAccessibleName(/needs 1 vote/);
   // A closed row opens when the focus comes to it.
-  await grid.getByRole('button', { name: /^Store 1/ }).focus();
+  await grid.getByRole('button', { name: /^S1,/ }).focus();
   for (let row = 2; row <= 9; row++) {
     await page.keyboard.press('ArrowDown');
     await expect(
@@ -79,7 +79,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
 
 test('a Region is looked at, opened, and the way leads back', async ({ page }) => {
   await show(page, deadStoreFixture());
-  await page.getByRole('button', { name: /^Store 1/ }).focus();
+  await page.getByRole('button', { name: /^S1,/ }).focus();
   for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');
   const name = page.getByRole('button', { name: 'Region 1009', exact: true });
   await fromMore(name, 'Details');

@@ -102,6 +102,8 @@ test('each kind of part fails in its own place, and Try again brings it back', a
       };
     });
     await showView(page, 'Cluster');
+    // Heartbeats have no trails, so it takes a request to change a path.
+    await page.evaluate(() => window.lab.run('get precious'));
     await page.evaluate(() => window.lab.play());
     await expect(page.locator('.stage')).toContainText('could not be shown');
     const failedAt = await page.evaluate(() => window.lab.now());

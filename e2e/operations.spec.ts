@@ -45,14 +45,14 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await send('scheduler add shuffle');
   await expect(page.locator('.challenge-line code').first()).toHaveText('shuffle');
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
-  await expect(page.getByRole('button', { name: /^Store 1/ })).toContainText(/\d leader/);
+  await expect(page.getByRole('button', { name: /^S1,/ })).toContainText(/\d leader/);
   await send('kill s1');
   await expect(page.locator('.referee')).toHaveText('Referee: this attempt failed');
   await send('scheduler add evict-leader-scheduler s2');
   await expect(page.getByRole('button', { name: /^Placement driver/ })).toContainText(
     'keeps leaders off S2',
   );
-  await expect(page.getByRole('button', { name: /^Store 2/ })).toContainText('evicted');
+  await expect(page.getByRole('button', { name: /^S2,/ })).toContainText('evicted');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store/ })).toBeInViewport();
   await expect(page.getByRole('button', { name: 'Course' })).toBeInViewport();
