@@ -55,7 +55,7 @@ test('keys split, pay and lock, and a replica moves, by pointer and by keyboard'
   await page.mouse.up();
   expect(await linesSince(page, before)).toEqual(['operator add transfer-peer r1 s2 s4']);
   await run(page, 'wait 10s');
-  await expect(page.locator('[data-cell="s4 1"] .tile')).toHaveAccessibleName('zoe, 100');
+  await expect(page.locator('[data-cell="s4 1"] .key-tile')).toHaveAccessibleName('zoe, 100');
 
   await drag(tile('ann'), tile('zoe'));
   await expect(drop).toHaveText('Move money from ann to zoe');
@@ -78,7 +78,7 @@ test('heartbeats move without changing any other part of the picture', async ({ 
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await runAll(page, [...ACCOUNTS, 'speed 20ms', 'run']);
   await page.locator('.cluster-ticks [style*=translate]').first().waitFor({ state: 'attached' });
-  await expect(page.locator('.flight, [data-gliding]')).toHaveCount(0);
+  await expect(page.locator('.flight-mark, [data-gliding]')).toHaveCount(0);
   const changes = await page.locator('.cluster-picture').evaluateHandle((picture) => {
     const parents = new Set<string | undefined>();
     new MutationObserver((records) => {
@@ -97,7 +97,7 @@ test('nine stores, four clients, zones, a partition and odd keys stay readable',
   await openStopped(page, '?seed=7&host=one&storage=memory&stores=7&clients=4');
   const long = 'customers/europe/0000000000123';
   const look = async () =>
-    expect(await sweep(page, [{ name: 'the workbench', press: [], shows: '.replica' }])).toEqual(
+    expect(await sweep(page, [{ name: 'the workbench', press: [], shows: '.replica-card' }])).toEqual(
       [],
     );
   await runAll(page, [

@@ -137,7 +137,7 @@ test('no view shows a control byte, and Split here takes the whole key', async (
   const pair = (end: string): string => `'${stem}${end}' '${stem}'`;
   await run('wait 2s', `batch-put a 1 ${pair('a')}`, 'split z');
   await page.keyboard.press('Alt+2');
-  await fromBar(page.locator('.tile[data-key^=k]').first(), 'Split here');
+  await fromBar(page.locator('.key-tile[data-key^=k]').first(), 'Split here');
   await run('wait 1s');
   expect(await page.evaluate((line) => window.lab.run(line), `split '${stem}a'`)).toMatchObject({
     reason: expect.stringContaining('already begins'),

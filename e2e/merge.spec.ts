@@ -27,7 +27,7 @@ test('a click merges a Region, and its cards join store by store', async ({ page
   expect((await linesSince(page, before))[0]).toContain('r1005 r1009');
   await until(page, "count('raftstore/merge-prepared') == 3");
   await until(page, "count('raftstore/region-merged') == 1");
-  await expect(page.locator('.replica[aria-rowspan="2"]')).toHaveCount(1);
+  await expect(page.locator('.replica-card[aria-rowspan="2"]')).toHaveCount(1);
   await expect(page.getByRole('gridcell', { name: /Region 1005, .*frozen/ })).toHaveCount(2);
   await expect(page.getByRole('list', { name: 'Phases of the merge' })).toContainText(
     '1 of 3 stores',

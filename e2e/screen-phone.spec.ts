@@ -14,7 +14,7 @@ test.use(pixel);
 /** The controls that a finger could miss. */
 const smallTargets = (page: Page): Promise<string[]> =>
   page
-    .locator('button, input, [role^=menuitem], [role=combobox], .replica')
+    .locator('button, input, [role^=menuitem], [role=combobox], .replica-card')
     .filter({ visible: true })
     .evaluateAll((all) =>
       all.flatMap((element) => {

@@ -23,8 +23,8 @@ test('the picture shows what the journal says, and Logs add Raft’s numbers', a
   await fromPanels(page, 'Logs');
   await expect(candidate).toContainText('term 7');
   await expect(page.locator('.region-sentence')).toContainText('Term 7');
-  await expect(page.locator('.flight', { hasText: 'vote request, term 7' })).toBeVisible();
-  await expect(page.locator('.flight[data-mark=doomed]')).toHaveAccessibleName(
+  await expect(page.locator('.flight-mark', { hasText: 'vote request, term 7' })).toBeVisible();
+  await expect(page.locator('.flight-mark[data-mark=doomed]')).toHaveAccessibleName(
     /vote request.*to s1/,
   );
   await expect(sidePanel(page)).toContainText('You killed S1');
@@ -36,7 +36,7 @@ test('selecting a store moves nothing, and a double-click inspects it', async ({
   const store = page.getByRole('button', { name: /^S3, follower/ });
   const places = () =>
     page
-      .locator('.replica, .actor')
+      .locator('.replica-card, .actor')
       .evaluateAll((cards) => cards.map((card) => JSON.stringify(card.getBoundingClientRect())));
   const before = await places();
   await store.click();

@@ -56,7 +56,7 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
   await fromBar(leader(page), 'Kill');
   await expect(nodeOf(page, dead)).toHaveAccessibleName(/^S\d, down/);
   await expect(statusLine(page)).toContainText(`You killed ${dead.toUpperCase()}`);
-  await expect(page.locator('[data-mark=down] .tile')).toHaveAccessibleName('ann, 43');
+  await expect(page.locator('[data-mark=down] .key-tile')).toHaveAccessibleName('ann, 43');
 
   expect(await until(page, `count('raft/became-leader') > 1`)).toMatchObject({ met: true });
   await expect(leader(page)).not.toHaveAccessibleName(new RegExp(dead.toUpperCase()));
@@ -96,7 +96,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   await page.keyboard.press('x');
   await page.locator(`[data-link="${pair}"] .wire-hit`).dispatchEvent('click');
   await expect(statusLine(page)).toContainText('You cut the link between');
-  await expect(page.locator(`[data-link="${pair}"][data-mark=cut]`)).toHaveAccessibleName(/cut$/);
+  await expect(page.locator(`[data-link="${pair}"][data-mark=cut]`)).toBeAttached();
 
   await page.evaluate(() => window.lab.run('wait 2s'));
   const { sent } = flight;
@@ -228,7 +228,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
 
   // Keys that transactions wrote count as keys too.
   for (const line of ['begin', 'put ann 1', 'put zoe 1', 'commit', 'wait 1s']) await run(line);
-  await expect(page.locator('[data-mark=leader] .tile')).toHaveText(['ann1', 'zoe1']);
+  await expect(page.locator('[data-mark=leader] .key-tile')).toHaveText(['ann1', 'zoe1']);
 
   // No field of a message overflows the panel.
   await run('put bob 1');

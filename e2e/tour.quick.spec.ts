@@ -41,7 +41,7 @@ test('data outlasts the leader’s death, a split and a reload', async ({ page }
     expect(await complete(page, 'commit t1')).toMatchObject({ status: 'ok' });
     await page.getByRole('button', { name: 'Workbench' }).click();
     // The dead store has missed the split, so its one card spans both Regions.
-    await expect(page.locator('.cluster-picture .replica')).toHaveCount(5);
+    await expect(page.locator('.cluster-picture .replica-card')).toHaveCount(5);
   });
 
   await test.step('a reload finds all of it on the disks', async () => {

@@ -12,7 +12,7 @@ export interface Fault {
 export function layoutInspector(): () => Fault[] {
   type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   const CARDS = `.side-ground, .learn-ground, .account, .teller, .bank-cell, .bank-chip, .keys-region,
-    .keys-column, .replica, .actor`;
+    .keys-column, .replica-card, .actor`;
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** A learner must see how to go on without scrolling for it. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';

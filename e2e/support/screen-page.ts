@@ -29,7 +29,10 @@ export async function sendStaticPage(page: Page, still: StillPicture): Promise<v
 /** Draws a still picture. */
 export async function showStaticPage(page: Page, still: StillPicture): Promise<void> {
   await sendStaticPage(page, still);
-  await page.locator('.store-head, .bank').first().waitFor({ state: 'attached' });
+  await page
+    .locator('.store-head, .ring .card, [data-cell]')
+    .first()
+    .waitFor({ state: 'attached' });
   await page.evaluate(() => document.fonts.ready);
 }
 

@@ -92,8 +92,10 @@ function selectorTest(code) {
   const words = new Set(code.match(/[\w-]+/g));
   // Some names are put together, as in `button-${look}`.
   const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
-  return (selector) => {
-    // A class inside `:not()` or `:is()` need not be there.
+  return function canMatch(selector) {
+    const choices = /^:is\(([^()]*)\)/.exec(selector)?.[1]?.split(',');
+    if (choices?.some(canMatch) === false) return false;
+    // Otherwise, a class inside `:not()` or `:is()` need not be there.
     const needed = selector.replace(/\(.*\)/, '').match(/(?<=\.)[a-z][\w-]*/g) ?? [];
     return needed.every((name) => words.has(name) || stems.some((stem) => name.startsWith(stem)));
   };

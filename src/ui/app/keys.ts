@@ -47,7 +47,7 @@ function verbOf(live: Live, shortcut: string): (() => void) | null {
 
 /** A thing in the picture that a press selects. */
 // Untranslated: this is a selector.
-const THINGS = '[role="button"]:not(button), [role="gridcell"], .cluster-picture button';
+const THINGS = '[role="button"]:not(button), [role="gridcell"], [role="grid"] button, .actor-main';
 
 /**
  * Space runs or stops time even if a click has left the focus on a thing of the picture, where it would only select that thing

@@ -77,7 +77,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         costs={costs.stores}
         outlined={frame.outlined}
       />
-      <LineLayer lines={lines} pdMembers={overview.pd.members.map(({ node }) => node)}>
+      <LineLayer lines={lines}>
         <MessageLayer {...drawn} lines={lines} hasNumbers={hasNumbers} />
       </LineLayer>
       {drag !== null && <DragLine drag={drag} width={plan.width} />}
@@ -89,7 +89,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
 function click(live: Live, drawn: Drawn, event: MouseEvent): void {
   const { target, currentTarget, shiftKey } = event;
   const [thing, element] = targetOf(target) ?? [];
-  const [aimed] = targetOf(element?.closest('.replica') ?? target) ?? [];
+  const [aimed] = targetOf(element?.closest('.replica-card') ?? target) ?? [];
   if (aimed !== undefined && touch(live, aimed, shiftKey)) return;
   const { y } = pointIn(currentTarget, event);
   // Untranslated: this is a selector.

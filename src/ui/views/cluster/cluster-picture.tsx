@@ -32,7 +32,7 @@ const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 1
 const MOST_BESIDE_TAUGHT = 4;
 
 // Untranslated: this is a selector.
-const IN_ROWS = '.replica, .row-name';
+const IN_ROWS = '.replica-card, .row-name';
 
 export const ClusterPicture = memo(function ClusterPicture(props: Props): ReactNode {
   const { width, region } = props;

@@ -8,7 +8,7 @@ import type { Row } from '../../../projections/picture/rows.ts';
 import { hasModifier } from '../../navigation/keys.ts';
 import { clamp } from './layout/layout.ts';
 
-const STOPS = '.store-head, .row-name button, .replica, .tile';
+const STOPS = '.store-head, .row-name button, .replica-card, .key-tile';
 const ROW_STEPS: Readonly<Record<string, number>> = {
   ArrowUp: -1,
   ArrowDown: 1,
@@ -49,7 +49,7 @@ export function useTableKeys(
     const at = stops.findIndex((stop) => stop === target);
     const sideways = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: stops.length - 1 }[key];
     const step = ROW_STEPS[key];
-    if ((key === 'Enter' || key === ' ') && target.matches('.replica, g'))
+    if ((key === 'Enter' || key === ' ') && target.matches('.replica-card, g'))
       target.dispatchEvent(new MouseEvent('click', { bubbles: true, shiftKey }));
     else if (at >= 0 && sideways !== undefined) stops[sideways]?.focus();
     else if (at >= 0 && step !== undefined) {

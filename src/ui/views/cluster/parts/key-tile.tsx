@@ -76,7 +76,7 @@ export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Pro
   return (
     <button
       type="button"
-      className="tile"
+      className="key-tile"
       tabIndex={-1}
       style={styleOf(box)}
       aria-label={spoken(tile)}

@@ -1,9 +1,6 @@
-// Draws threads, links and waits, with their words. A link can be selected.
+// Draws threads, links and waits, with their words. A pointer selects a link here, and the keyboard does in Links.
 
 import type { ReactNode } from 'react';
-import { t } from '../../../../language/translate.ts';
-import { nameAmong, series } from '../../../../projections/state/format.ts';
-import type { NodeId } from '../../../../tikv/ids.ts';
 import { centreOf } from '../../../drawing/geometry.ts';
 import { isSameThing, thingOf } from '../../../state/selection/things.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
@@ -14,35 +11,27 @@ import { namesOf } from './place.ts';
 
 interface Props {
   readonly lines: readonly Line[];
-  readonly pdMembers: readonly NodeId[];
   /** These are drawn over the lines and under their words. */
   readonly children: ReactNode;
 }
 
-export function LineLayer({ lines, pdMembers, children }: Props): ReactNode {
+export function LineLayer({ lines, children }: Props): ReactNode {
   const selected = thingOf(useViewer((viewer) => viewer.selection));
-  const asButton = ({ from, to }: NonNullable<Line['link']>, words: string | undefined) => {
-    const a = nameAmong(pdMembers, from);
-    const b = nameAmong(pdMembers, to);
-    return {
-      role: 'button',
-      tabIndex: 0,
-      'aria-label': series([t('Link between {a} and {b}', { a, b }), ...(words ? [words] : [])]),
-      'aria-pressed': isSameThing(selected, { type: 'link', from, to, both: true }),
-      'data-names': namesOf(`link:${from}-${to}`, `link:${to}-${from}`),
-    };
-  };
+  const asLink = ({ from, to }: NonNullable<Line['link']>) => ({
+    'data-selected': isSameThing(selected, { type: 'link', from, to, both: true }) || undefined,
+    'data-names': namesOf(`link:${from}-${to}`, `link:${to}-${from}`),
+  });
   return (
     <>
       <svg className="cluster-layer">
-        {lines.map(({ id, lane, tone, mark, isDashed, link, words }) => (
+        {lines.map(({ id, lane, tone, mark, isDashed, link }) => (
           <g
             key={id}
             className="wire"
             data-tone={tone}
             data-mark={mark}
             data-link={link && id}
-            {...(link && asButton(link, words))}
+            {...(link && asLink(link))}
           >
             {link && <path className="wire-hit" d={pathOf(lane)} />}
             <path d={pathOf(lane)} strokeDasharray={isDashed ? '4 4' : undefined} />

@@ -95,7 +95,7 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
           <g
             key={flight.id}
             ref={marks.ref(flight.id)}
-            className="flight"
+            className="flight-mark"
             data-message={flight.id}
             data-tone={tone}
             data-mark={flight.doomed ? 'doomed' : words === null ? 'tick' : 'message'}

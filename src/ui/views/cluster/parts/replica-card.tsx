@@ -53,7 +53,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const name = t('{store}, Region {region}', { store: longName(store), region });
   return (
     <div
-      className="replica"
+      className="replica-card"
       role="gridcell"
       tabIndex={-1}
       style={{ ...styleOf(box), padding: `0 ${room.padding}px`, fontSize }}
