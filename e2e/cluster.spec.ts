@@ -97,9 +97,9 @@ test('nine stores, four clients, zones, a partition and odd keys stay readable',
   await openStopped(page, '?seed=7&host=one&storage=memory&stores=7&clients=4');
   const long = 'customers/europe/0000000000123';
   const look = async () =>
-    expect(await sweep(page, [{ name: 'the workbench', press: [], shows: '.replica-card' }])).toEqual(
-      [],
-    );
+    expect(
+      await sweep(page, [{ name: 'the workbench', press: [], shows: '.replica-card' }]),
+    ).toEqual([]);
   await runAll(page, [
     ...ACCOUNTS,
     'join s8',

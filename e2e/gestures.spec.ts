@@ -327,7 +327,8 @@ const MESSAGES: readonly Action[] = [
     menu: ofRow('Hold'),
     wait: '100ms',
     event: { type: 'network/held', sent: 'MESSAGE' },
-    look: (page, message) => page.locator(`.flight-mark[data-message="${message}"][aria-label$=held]`),
+    look: (page, message) =>
+      page.locator(`.flight-mark[data-message="${message}"][aria-label$=held]`),
   },
   {
     name: 'release',
