@@ -83,8 +83,8 @@ const stores = (): Mark[] => [
     t('Paused'),
     both(box('var(--raised)', 'var(--ink2)'), line('M13.5 6v10M18.5 6v10', 'var(--lock)', 2.5)),
   ),
-  mark('key', t('A key and its value'), tile('var(--cloth)', 'var(--ink2)')),
-  mark('fresh', t('Just written'), tile('var(--commit-soft)', 'var(--commit)')),
+  mark('key', t('A key and its value'), box('var(--cloth)', 'var(--cloth)')),
+  mark('fresh', t('Just written'), box('var(--commit-soft)', 'var(--commit)')),
   mark('missed', t('A write that this store missed'), box('none', 'var(--line2)', '3 2.5')),
   mark(
     'not-kept',

@@ -12,10 +12,12 @@ import { boxIn, clamp, idOf, isNarrow, LABEL_HEIGHT, marginOf, type Plan } from 
 const NARROWEST_COLUMN = 66;
 const CARD = { lowest: 54, lowestOnPhone: 70, usual: 84, highest: 176 };
 /** The thread under a row needs this height for its messages. */
-export const THREAD = 28;
-export const STRIPE = { usual: 12, thickest: 26 };
+const THREAD = 28;
+const STRIPE = { usual: 12, thickest: 36 };
 export const CAPTION = 22;
 const FOOT = 10;
+/** More stripes than this need all the room that they can get. */
+const MANY = 12;
 
 /** Zones stand further apart as the delay between them grows. */
 const distanceOf = scaleSqrt([0, 200_000], [28, 120]).clamp(true);
@@ -80,7 +82,7 @@ export function rowsThatFit(overview: Overview, size: Size): number {
   const count = overview.rows.length;
   // Two rows always stay open, because a split or a transfer needs both.
   if (count <= 2 || count * (lowest + THREAD + name) <= room) return count;
-  const row = (count > 12 ? CARD.usual : lowest) + THREAD + name;
+  const row = (count > MANY ? CARD.usual : lowest) + THREAD + name;
   let open = 1;
   while ((open + 1) * row + stripesHeight(count - open - 1, room) <= room) open++;
   return open;
@@ -97,9 +99,9 @@ export function planColumns(
   const { column, top, storeHead, room, name, margin, width } = frame;
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
-  const highest = column < 110 || closed > 12 ? 100 : open.length > 2 ? 120 : CARD.highest;
+  const highest = column < 110 || closed > MANY ? 100 : open.length > 2 ? 120 : CARD.highest;
   const card = Math.floor(clamp(frame.lowest, Math.min(share - THREAD, share * 0.76), highest));
-  const pitch = name + card + (closed > 0 ? THREAD : clamp(THREAD, share - card, 56));
+  const pitch = name + card + (closed > MANY ? THREAD : clamp(THREAD, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
   const boxes = new Map<string, Box>(frame.actors.boxes);

@@ -100,6 +100,11 @@ export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Pro
           {now}
           {hasNext && <small>{then}</small>}
         </b>
+        {!hasNext && then !== '' && box.height >= 56 && (
+          <b>
+            <small>{then}</small>
+          </b>
+        )}
       </span>
       {lock && (
         <span className="padlock" data-primary={lock.isPrimary || undefined}>
