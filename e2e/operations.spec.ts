@@ -52,6 +52,8 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await expect(page.getByRole('button', { name: /^Placement driver/ })).toContainText(
     'keeps leaders off S2',
   );
+  // While Kill is in hand, a store's head shows its cost instead.
+  await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(page.getByRole('button', { name: /^S2,/ })).toContainText('evicted');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store/ })).toBeInViewport();
