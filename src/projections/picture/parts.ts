@@ -72,7 +72,7 @@ export type RegionRemark = Remark<
 >;
 
 export type StoreRemark = Remark<
-  'down' | 'destroyed' | 'paused' | 'disk' | 'clock' | 'cut-off' | 'retiring' | 'evicted'
+  'down' | 'destroyed' | 'paused' | 'disk' | 'lying' | 'clock' | 'cut-off' | 'retiring' | 'evicted'
 >;
 
 /** One step of a request or a transaction. */

@@ -212,7 +212,7 @@ const DISKS: Readonly<Record<Exclude<NodeState['diskFault']['type'], 'none'>, ()
   {
     slow: () => remark('disk', t('slow disk'), 'wait'),
     stuck: () => remark('disk', t('disk stuck'), 'fault'),
-    lying: () => remark('disk', t('lying disk'), 'fault'),
+    lying: () => remark('lying', t('lying disk'), 'fault'),
     'almost-full': () => remark('disk', t('disk almost full'), 'wait'),
     full: () => remark('disk', t('disk full'), 'fault', 1),
   };

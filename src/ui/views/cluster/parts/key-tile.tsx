@@ -58,7 +58,7 @@ export function KeyTile({ tile, box, namesOwner, isSelected, isAfterSplit }: Pro
   const { key, space, state, value, next, lock, owner } = tile;
   const isLow = box.height < LOW_TILE;
   const room = box.width - 8;
-  const nameSize = box.height >= 72 ? 16 : box.width < 60 ? 12 : 14;
+  const nameSize = box.height >= 72 && box.width >= 96 ? 16 : box.width < 60 ? 12 : 14;
   const letters = Math.floor((isLow ? room * 0.6 : room) / codeWidth('a', nameSize));
   const name = shortKey(printable(key) || shown(key), Math.max(3, letters));
   const beside = room - codeWidth(name, nameSize) - 6;

@@ -7,6 +7,7 @@ import { Icon, type IconName } from '../../../components/icon.tsx';
 const SIGNS: Readonly<Record<string, IconName>> = {
   paused: 'pause',
   disk: 'disk',
+  lying: 'disk',
   clock: 'clock',
   'cut-off': 'cut',
   retiring: 'retire',

@@ -7,6 +7,7 @@ import type { Remark } from '../../../../projections/picture/parts.ts';
 import { duration, nodeName, series } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
+import { useScene } from '../../../state/lesson/scene-store.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useShownStep } from '../../../state/selection/why-marks.ts';
 import { CAPTION } from '../layout/columns-layout.ts';
@@ -55,6 +56,7 @@ export function StoreHeads({
 }: HeadsProps): ReactNode {
   const selected = useSelectedNode();
   const step = useShownStep((shown) => shown.step);
+  const isChallenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const { heads, rows } = overview;
   const isCounted = rows.length > FEW_ROWS;
   const most = 1.2 * (max(heads, ({ replicas }) => replicas) || 1);
@@ -66,7 +68,9 @@ export function StoreHeads({
       words: t('has {replicas}', { replicas }),
       tone: 'plain',
     };
-    const remark = costs[node] ?? own ?? (isCounted ? count : null);
+    // A challenge may ask the visitor to find the disk that lies.
+    const isSecret = isChallenge && own?.kind === 'lying';
+    const remark = costs[node] ?? (isSecret ? null : own) ?? (isCounted ? count : null);
     // In one Region's picture, a store and its replica are one thing to a listener.
     const card = overview.scope === 'cluster' ? undefined : cards.find((it) => it.store === node);
     const role = card && status === 'up' ? [card.role, ...card.notes] : [];
