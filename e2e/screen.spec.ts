@@ -263,7 +263,7 @@ test('focus, layout, context menus and the chosen view hold up in ordinary use',
   // The view is the same after a reload.
   const ring = page.locator('.cluster-picture[data-shape=ring]');
   await page.keyboard.press('Alt+1');
-  await expect(ring).toBeVisible();
+  await expect(page.locator('.picture-title')).toContainText('Region 1');
   await page.getByRole('button', { name: 'Go to another Region' }).click();
   await page.getByRole('menuitem', { name: /keys before joe/ }).click();
   const leadersKey = ring.getByRole('gridcell', { name: /leader/ }).getByRole('button');

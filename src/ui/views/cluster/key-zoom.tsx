@@ -33,13 +33,14 @@ export function useKeyZoom(picture: RefObject<HTMLElement | null>, count: number
         setWindow({ top: -y / k / element.clientHeight || 0, share: 1 / k }),
       );
     const selection = select(element).call(behavior);
-    return () => void selection.call(behavior.transform, zoomIdentity).on('.zoom', null);
+    return () => behavior.transform(selection.on('.zoom', null), zoomIdentity);
   }, [behavior, canZoom, picture]);
   if (!canZoom) return { range: [0, count], controls: null };
   const change = (factor: number, pages: number) => (): void => {
     if (picture.current === null) return;
     const distance = -pages * share * picture.current.clientHeight;
-    select(picture.current).call(behavior.scaleBy, factor).call(behavior.translateBy, 0, distance);
+    behavior.scaleBy(select(picture.current), factor);
+    behavior.translateBy(select(picture.current), 0, distance);
   };
   const from = Math.round(top * count);
   const to = Math.min(count, Math.round((top + share) * count));

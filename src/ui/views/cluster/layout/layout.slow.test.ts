@@ -81,7 +81,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])('%i stores have room for everything', asy
       .join(' ')}`;
   await runAll(lab, ['wait 6s', ...names.slice(7).map((store) => `join ${store}`)]);
   for (const [regions, ...lines] of [
-    [1, `batch-put ${[...'abcxyz'].map((key) => `${key} 1`).join(' ')}`],
+    [1, 'batch-put a 1 b 1 c 1 x 1 y 1 z 1'],
     [2, split(0, 1)],
     [5, split(1, 4)],
     [5, ...names.map((store, i) => `store label ${store} zone=z${i % 3}`)],
