@@ -65,7 +65,7 @@ export const twoBecomeOne = defineScene({
       until: "count('pd/operator-step-finished', e => e.regionId == 1005 && e.step == 3) == 2",
       expect: ["seen('raftstore/snapshot-installed', e => e.node == 's3' && e.region == 1005)"],
       picture: 'regions',
-      highlight: ['store:s3', 'store:s4'],
+      highlight: ['store:s3', 'store:s4', 'region:r1005', 'region:r1009'],
       title: 'First, PD lines the replicas up.',
       say: 'PD may now merge Regions with up to 3 keys. A store can merge only what it holds, so PD has given [S3](store:s3) a replica of Region 1005, and will remove the one on [S4](store:s4).',
     },

@@ -246,6 +246,10 @@ function notesOf(
   const terms = group
     .filter((each) => each.initialized && isAlive(world, each.store))
     .map((each) => each.term);
+  // A replica that has been removed stays until it hears of that.
+  const isRemoved =
+    world.regions[region]?.region.peers.every(({ id }) => id !== replica.peer) === true;
+  const isLeaving = isRemoved || leavingStore(world, region) === store;
   const isOld = terms.some((other) => other > term);
   const count = lagOf(replica, leaderOf(world, region));
   return [
@@ -253,7 +257,7 @@ function notesOf(
       t('needs {count, plural, one {# vote} other {# votes}}', { count: votesMissing(campaign) }),
     replica.mergingInto !== undefined && t('frozen'),
     rangeNote(world, replica),
-    leavingStore(world, region) === store && roleOf(replica) !== 'leaving' && t('will leave'),
+    isLeaving && roleOf(replica) !== 'leaving' && t('will leave'),
     (hasNumbers || terms.some((other) => other !== term)) &&
       (isOld ? t('old term {term}', { term }) : t('term {term}', { term })),
     count >= LAG_THAT_ALARMS && t('{count} behind', { count }),

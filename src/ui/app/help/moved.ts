@@ -13,6 +13,8 @@ const MOVED: Readonly<Record<string, string>> = {
   'teaching.md#challenges': 'lessons.md#challenges',
   'recovery.md#differences-from-tikv': 'differences.md#unsafe-recovery',
   'slow-disks.md#differences-from-tikv': 'differences.md#slow-disks',
+  'views.md#one-region': 'views.md#cluster',
+  'views.md#all-regions': 'views.md#cluster',
   'workbench.md#why': 'why.md',
   'architecture.md#how-the-engine-works': 'engine.md',
   'architecture.md#ready': 'engine.md#ready',

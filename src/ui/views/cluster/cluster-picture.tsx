@@ -29,7 +29,7 @@ interface Props extends Size {
 const isLarge = ({ regions }: World): boolean => Object.keys(regions).length > 16;
 
 /** Among more rows than this, the one that a lesson speaks of would be hard to find, so the others close. */
-const MOST_BESIDE_TAUGHT = 4;
+const MOST_BESIDE_TAUGHT = 3;
 
 // Untranslated: this is a selector.
 const IN_ROWS = '.replica-card, .row-name';

@@ -99,7 +99,7 @@ export function planColumns(
   const { column, top, storeHead, room, name, margin, width } = frame;
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
-  const highest = column < 110 || closed > MANY ? 100 : open.length > 2 ? 120 : CARD.highest;
+  const highest = column < 110 || closed > MANY ? 100 : rows.length > 2 ? 120 : CARD.highest;
   const card = Math.floor(clamp(frame.lowest, Math.min(share - THREAD, share * 0.76), highest));
   const pitch = name + card + (closed > MANY ? THREAD : clamp(THREAD, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);

@@ -5,6 +5,7 @@ import { t } from '../../../../language/translate.ts';
 import type { OpenRow } from '../../../../projections/picture/cards.ts';
 import type { Overview } from '../../../../projections/picture/overview.ts';
 import type { Tone, Wait } from '../../../../projections/picture/parts.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { overlaps, type Box } from '../../../drawing/geometry.ts';
@@ -14,7 +15,7 @@ import type { ShownStep } from '../../../state/selection/why-marks.ts';
 import { placeSteps } from './actors-layout.ts';
 import type { Layout } from './cards-layout.ts';
 import { boxIn, idOf } from './layout.ts';
-import { across, curveThrough, labelWidth, topOf, withDirection, type Routes } from './routes.ts';
+import { across, curveThrough, labelWidth, topOf, type Routes } from './routes.ts';
 
 export interface Line {
   readonly id: string;
@@ -156,8 +157,8 @@ const snapshotLines = ({ layout: { cards }, routes }: Drawn): Line[] =>
   cards.flatMap((card): Line | [] => {
     const { snapshotFrom, store, region } = card;
     const lane = snapshotFrom === null ? null : routes.between(snapshotFrom, store, region);
-    if (lane === null) return [];
-    const words = withDirection(t('Snapshot'), lane);
+    if (snapshotFrom === null || lane === null) return [];
+    const words = t('Snapshot from {store}', { store: nodeName(snapshotFrom) });
     return { id: idOf.card(card), lane, words, tone: 'data', mark: 'message', isDashed: false };
   });
 

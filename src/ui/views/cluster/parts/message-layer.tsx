@@ -18,7 +18,7 @@ import { useLive } from '../../../state/cluster/live.ts';
 import { useViewer } from '../../../state/selection/viewer-store.ts';
 import { useTempo } from '../../ring/tempo.ts';
 import type { Drawn, Line } from '../layout/lines.ts';
-import { labelWidth, pathOf, withDirection, type Routes } from '../layout/routes.ts';
+import { labelWidth, pathOf, type Routes } from '../layout/routes.ts';
 import { Pill } from './pill.tsx';
 
 const MOST_DRAWN = 40;
@@ -58,7 +58,7 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
         progressOf(flight, now) !== null,
     );
     // While time runs, ticks bypass React. Once it stops, they can be selected like any message.
-    routine.current = tempo.playing ? all.filter(isTick) : [];
+    routine.current = all.filter(isTick);
     const drawn = (tempo.playing ? all.filter((flight) => !isTick(flight)) : all)
       .toSorted((a, b) => rankOf(a) - rankOf(b))
       .slice(0, MOST_DRAWN);
@@ -81,7 +81,9 @@ export function MessageLayer({ rows, routes, lines, hasNumbers }: Props): ReactN
   );
   return (
     <div onKeyDown={focusByArrows('[data-message]')}>
-      <Ticks flights={() => routine.current} routes={routes} />
+      {tempo.playing && tempo.heartbeats && (
+        <Ticks flights={() => routine.current} routes={routes} />
+      )}
       <svg className="cluster-layer" aria-hidden={tempo.playing}>
         {messages.map(
           ({ flight: { id }, lane, tone, words }) =>
@@ -146,7 +148,7 @@ function messageOf(
   if (isTick(flight)) return { flight, lane, tone, words: null, clear: [] };
   const message = (hasNumbers ? null : look.words) ?? messageLabel(flight.message);
   const said = flight.heldAt === null ? message : t('{message} (held)', { message });
-  const words = withDirection(said, lane);
+  const words = spotOn(lane, 1).x < spotOn(lane, 0).x ? `‹ ${said}` : `${said} ›`;
   return { flight, lane, tone, words, clear: routes.clearParts(lane, labelWidth(words)) };
 }
 

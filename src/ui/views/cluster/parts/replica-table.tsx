@@ -98,11 +98,15 @@ export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): 
         <div
           key={idOf.row(startKey)}
           className="row-band"
-          style={styleOf({ ...box, x: box.x - 4, y: box.y - lift, width: box.width + 8 })}
+          style={styleOf({ ...box, x: box.x - 8, y: box.y - lift, width: box.width + 16 })}
           data-tinted={isTinted || undefined}
           data-mark={kind === 'hot' ? 'heat' : undefined}
-          data-names={`region:r${region}`}
-        />
+        >
+          <i
+            style={{ width: layout.plan.gutter > 0 ? layout.plan.gutter + 6 : undefined }}
+            data-names={`region:r${region}`}
+          />
+        </div>
       ),
       space !== null && space !== rows[i - 1]?.space && (
         <p
