@@ -68,7 +68,9 @@ export function useMeasuring(frame: Element, measure: () => void): void {
     const look = (): void => latest.current();
     const timer = setInterval(look, LOOK_MS);
     const observer = new ResizeObserver(look);
-    observer.observe(frame);
+    // The cluster's picture gets its new layout only after its frame has a new size.
+    for (const part of [frame, ...frame.querySelectorAll('.cluster-picture')])
+      observer.observe(part);
     return () => {
       clearInterval(timer);
       observer.disconnect();
