@@ -88,6 +88,13 @@ test('heartbeats move without changing any other part of the picture', async ({ 
   });
   await frames(page, 10);
   await expect.poll(() => changes.evaluate((parents) => [...parents])).toEqual(['cluster-ticks']);
+
+  // Without heartbeats, the old leader's edge is an election timer, and not the lease that it had.
+  await runAll(page, ['stop', 'isolate s3', 'wait 3s']);
+  await expect(page.locator('[data-cell="s3 1"] .replica-timer')).toHaveAttribute(
+    'data-mark',
+    'timer',
+  );
 });
 
 test('nine stores, four clients, zones, a partition and odd keys stay readable', async ({

@@ -99,7 +99,7 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
 }, equalPlain);
 
 /** Each heartbeat resets the timer, so it is drawn outside React, with a transform that needs no layout. */
-function Timer({ card: { store, region, status }, isAlways }: { card: Card; isAlways: boolean }) {
+function Timer({ card: { store, region }, isAlways }: { card: Card; isAlways: boolean }) {
   const { source } = useLive();
   const bar = useRef<HTMLElement>(null);
   const drawn = useRef(0);
@@ -109,7 +109,7 @@ function Timer({ card: { store, region, status }, isAlways }: { card: Card; isAl
     if (bar.current === null || left === drawn.current) return;
     drawn.current = left;
     bar.current.style.scale = `${left} 1`;
-    bar.current.dataset['mark'] = left === 0 ? '' : status === 'leader' ? 'lease' : 'timer';
+    bar.current.dataset['mark'] = left === 0 ? '' : replica?.role === 'leader' ? 'lease' : 'timer';
   });
   return <i ref={bar} className="replica-timer" data-names={`timer:${store}`} />;
 }
